@@ -62,7 +62,7 @@ fn equal_scenarios_give_equal_reports() {
 
 /// Every request is counted in exactly one outcome, and every arrival appears in the balance.
 #[test]
-fn what_is_counted_is_what_the_journal_says() {
+fn counts_match_the_journal() {
     let scenario = small();
     let counted_from = scenario.start.plus_seconds(u64::from(scenario.warm_up) * 86_400);
     let (mut tally, mut asked) = (Tally::new(&scenario), BTreeSet::new());
@@ -103,7 +103,7 @@ fn what_is_counted_is_what_the_journal_says() {
 /// In each exchange mode, patients cross institutions only by their own consent or in an emergency.
 /// Without consent, only emergencies cross.
 #[test]
-fn nobody_crosses_without_a_right() {
+fn every_crossing_has_a_legal_basis() {
     let scenario = small();
     for (exchange, by_consent) in [(Exchange::Alone, false), (Exchange::Consent(600), true)] {
         let (mut permitted, mut kinds) = (BTreeSet::new(), BTreeMap::<_, u32>::new());
@@ -124,7 +124,7 @@ fn nobody_crosses_without_a_right() {
 }
 
 #[test]
-fn surges_bring_more_and_closed_facilities_take_nobody() {
+fn surges_add_demand_and_closed_facilities_admit_none() {
     let usual = small();
     let oaxaca = state_of_letters("OC").expect("a state");
     let beds = |one: &synthetic::Establishment| {
@@ -203,7 +203,7 @@ fn replayed(data: &Path, from: &str, until: &str) -> occupancy::Options {
 }
 
 #[test]
-fn consent_opens_the_hospital_next_door() {
+fn consent_gives_access_to_the_neighbouring_hospital() {
     let data = directory("replay");
     written(&data);
     let options = replayed(&data, "2021-01-01", "2021-01-28");
@@ -221,7 +221,7 @@ fn consent_opens_the_hospital_next_door() {
 }
 
 #[test]
-fn what_cannot_be_read_is_said() {
+fn unreadable_data_gives_clear_errors() {
     let empty = directory("empty");
     let options = replayed(&empty, "2021-01-01", "2021-01-31");
     let why = occupancy::scenario(&options).err().expect("there is nothing");

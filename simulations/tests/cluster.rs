@@ -17,7 +17,7 @@ const SEEDS_AGAIN: usize = 6;
 
 /// Determinism comes first: without it, no other finding could be reproduced.
 #[test]
-fn the_same_seed_is_the_same_run() {
+fn same_seed_gives_the_same_trace() {
     let (one, other) = (live(1, 3, 20, None), live(1, 3, 20, None));
     println!("trace {}", one.hash);
     assert_eq!(one.hash, other.hash);
@@ -26,7 +26,7 @@ fn the_same_seed_is_the_same_run() {
 }
 
 #[test]
-fn seeds_that_showed_something_name_where_and_what_and_are_clean() {
+fn regression_seeds_are_documented_and_pass() {
     let seeds = include_str!("../seeds.txt");
     let seeds: Vec<&str> = seeds.lines().filter(|line| !line.starts_with('#')).collect();
     for (nth, line) in seeds.iter().rev().enumerate() {
@@ -46,7 +46,7 @@ fn seeds_that_showed_something_name_where_and_what_and_are_clean() {
 
 /// A quick check. `simulations run` runs more seeds.
 #[test]
-fn no_promise_is_broken() {
+fn sample_seeds_have_no_violations() {
     for seed in 1_000..1_005 {
         let nodes = if seed % 4 == 0 { 5 } else { 3 };
         assert_clean(&live(seed, nodes, 20, None), &format!("seed {seed}"));
@@ -54,7 +54,7 @@ fn no_promise_is_broken() {
 }
 
 #[test]
-fn every_bug_is_caught() {
+fn every_seam_mutant_is_caught() {
     for (mutant, within, judges) in Mutant::ALL {
         let sees = |seed: &u64| {
             let verdict = live(*seed, 3, 20, Some(mutant));

@@ -21,7 +21,7 @@ const COMMANDS_TO_FIND: u64 = 3_000;
 const COMMANDS_TO_SHORTEN: u64 = 400;
 
 #[test]
-fn the_ledger_is_as_the_model_says_and_nearly_everything_is_reached() {
+fn ledger_matches_model_and_reaches_most_outcomes() {
     let mut coverage = Coverage::default();
     for seed in 0..SEEDS {
         let report = run(seed, COMMANDS, None);
@@ -35,7 +35,7 @@ fn the_ledger_is_as_the_model_says_and_nearly_everything_is_reached() {
 }
 
 #[test]
-fn every_mistake_is_found() {
+fn every_model_mutant_is_detected() {
     for mistake in Mistake::ALL {
         let found = (0..SEEDS_TO_FIND)
             .find(|seed| run(*seed, COMMANDS_TO_FIND, Some(mistake)).failure.is_some());
@@ -45,14 +45,14 @@ fn every_mistake_is_found() {
 }
 
 #[test]
-fn the_same_seed_tells_the_same_story() {
+fn same_seed_gives_the_same_scenario() {
     let [one, other] = [(); 2].map(|()| found(Mistake::FencingStays));
     assert_eq!(one.mismatch, other.mismatch);
     assert_eq!(format!("{:?}", one.story), format!("{:?}", other.story));
 }
 
 #[test]
-fn a_failing_story_is_made_short_and_still_fails() {
+fn shrunk_scenario_is_shorter_and_still_fails() {
     let mistake = Some(Mistake::FencingStays);
     let failure = found(Mistake::FencingStays);
     let shorter = shrink(&failure.story, mistake);

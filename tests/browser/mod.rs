@@ -6,7 +6,7 @@ use std::process::Command;
 
 #[tokio::test]
 #[ignore = "needs a browser"]
-async fn every_role_does_its_task_in_a_browser() {
+async fn every_role_completes_its_tasks_in_a_browser() {
     let folder = root().join("tests/browser");
     assert!(folder.join("node_modules").exists(), "run tests/browser/install.sh first");
     let _turn = turn().await;

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 const AUDITOR: [&str; 2] = ["--author", "auditor:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_nodes_sign_one_journal_and_an_export_needs_none_of_them() {
+async fn nodes_sign_one_journal_and_export_verifies_offline() {
     let mut cluster = Cluster::start().await;
     cluster.ask(&["cluster", "upgrade", "--author", "operator:1"]).await.done();
     let nation = Nation::found(&cluster.client(), 6, 2).await;
@@ -159,7 +159,7 @@ fn tampered(whole: &Path) {
 
 /// A node in a forbidden jurisdiction does not start, and reports the reason.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_abroad_does_not_start() {
+async fn node_in_forbidden_jurisdiction_does_not_start() {
     let cluster = Cluster::files().await;
     let config = &cluster.nodes[0].config;
     let mut text = fs::read_to_string(config).expect("its file is there");

@@ -15,13 +15,13 @@ use std::time::Duration;
 const SYNTHETIC_ROWS: u32 = 600;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_was_imported_and_booked_is_found_the_same_after_everything_was_restarted() {
+async fn synthetic_catalogue_and_bookings_survive_restart() {
     import_book_and_restart(synthetic_files).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs the published data"]
-async fn the_published_catalogue_is_imported_booked_and_survives_a_restart() {
+async fn published_catalogue_and_bookings_survive_restart() {
     import_book_and_restart(published_files).await;
 }
 

@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::path::PathBuf;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_place_is_found_held_confirmed_and_cancelled_at_the_command_line() {
+async fn place_is_found_held_confirmed_and_cancelled() {
     let cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 2, 1).await;
     let person = uuid::Uuid::now_v7().to_string();

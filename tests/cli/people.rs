@@ -32,7 +32,7 @@ struct Story {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn people_and_what_they_permit_at_the_command_line() {
+async fn patient_and_consent_lifecycle_works_through_the_cli() {
     let story = Story::begin().await;
     story.policy().await;
     let (ana, newborn) = story.people().await;

@@ -28,7 +28,7 @@ struct Story {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_patient_is_triaged_sent_and_written_about() {
+async fn referral_is_triaged_placed_and_printed_with_its_note() {
     let cluster = Cluster::with_identity_keys().await;
     let nation = Nation::found(&cluster.client(), 1, 1).await;
     let desk = tempfile::tempdir().expect("a temporary directory");

@@ -78,7 +78,7 @@ fn without_members(cluster: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_server_that_must_not_start_says_why_and_what_to_do() {
+async fn startup_failures_report_reason_and_remedy() {
     let mut cluster = Cluster::start().await;
     // Write some log entries, so that there is something to corrupt.
     crate::support::Nation::found(&cluster.client(), 3, 1).await;

@@ -49,7 +49,7 @@ fn booking(reminder: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_appointment_that_stands_is_recalled_at_least_once() {
+async fn every_appointment_is_notified_at_least_once() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 1, 1).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
@@ -125,7 +125,7 @@ fn mail_server() -> (String, Receiver<String>) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_offer_and_a_closed_hour_are_mailed_at_once() {
+async fn offers_and_closed_slots_are_mailed_immediately() {
     let cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 1, 0).await;
     let clues = nation.facilities[0].trim_start_matches("facilities/");
@@ -329,7 +329,7 @@ impl Visit {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn last_message_and_calendar_are_true_after_random_changes() {
+async fn last_message_and_calendar_match_after_random_changes() {
     let mut it = Followed::new().await;
     let mut random = StdRng::seed_from_u64(4);
     let days = [it.slots(3).await, it.slots(4).await];

@@ -33,7 +33,7 @@ struct Kept {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn data_of_every_released_format_open_whole_and_go_on() {
+async fn data_of_every_released_format_opens_and_accepts_writes() {
     let sets = fs::read_dir(root().join("tests/released")).expect("the sets are there");
     let sets = sets.map(|entry| entry.expect("an entry").path());
     let sets: Vec<_> = sets.filter(|path| path.extension().is_some_and(|e| e == "gz")).collect();
@@ -138,7 +138,7 @@ fn released(start: &str) -> Vec<String> {
 }
 
 #[test]
-fn released_commands_flags_values_and_variables_are_understood() {
+fn released_flags_and_variables_are_still_accepted() {
     let mut wrong = Vec::new();
     for line in released("$ cupo") {
         // With --help, the preceding arguments are parsed but nothing is executed.
@@ -157,7 +157,7 @@ fn released_commands_flags_values_and_variables_are_understood() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_program_written_against_the_release_runs_and_reads_what_it_read() {
+async fn released_script_runs_and_gets_the_same_columns() {
     let _turn = turn().await;
     let directory = tempfile::tempdir().expect("a temporary directory");
     let mut story = bare(&root().join("tests/released/story.sh"));

@@ -54,7 +54,7 @@ const MUTE: Duration = Duration::from_secs(13);
 const DEAD: Duration = Duration::from_secs(45);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn who_does_not_read_holds_back_only_himself_and_is_cut_with_a_reason() {
+async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));

@@ -65,10 +65,10 @@ impl Drop for SmallDisk {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs permission to mount"]
-async fn a_node_without_room_says_so() {
+async fn node_with_full_disk_reports_it() {
     let place = tempfile::tempdir().expect("a temporary directory");
     if SmallDisk::at(place.path()).is_none() {
-        return tell_where_mounting_is_permitted("a_node_without_room_says_so").await;
+        return tell_where_mounting_is_permitted("node_with_full_disk_reports_it").await;
     }
     let mut cluster = Cluster::start().await;
     let small = (cluster.leader().await + 1) % 3;
@@ -107,10 +107,11 @@ async fn a_node_without_room_says_so() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs permission to mount"]
-async fn a_leader_without_room_lets_another_lead() {
+async fn leader_with_full_disk_transfers_leadership() {
     let place = tempfile::tempdir().expect("a temporary directory");
     if SmallDisk::at(place.path()).is_none() {
-        return tell_where_mounting_is_permitted("a_leader_without_room_lets_another_lead").await;
+        return tell_where_mounting_is_permitted("leader_with_full_disk_transfers_leadership")
+            .await;
     }
     let mut cluster = Cluster::start().await;
     // Use the first node, because a graceful stop transfers leadership to the first eligible one.

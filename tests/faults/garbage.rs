@@ -32,7 +32,7 @@ const EMPTY_PARTS: &str = "half a million empty parts";
 const LONG: usize = 1 << 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn whatever_is_sent_the_node_stays_and_books() {
+async fn node_survives_malformed_input_and_keeps_booking() {
     let seed = seed();
     eprintln!("draws the same again: CUPO_SEED={seed} cargo test -p tests garbage");
     let mut chance = StdRng::seed_from_u64(seed);

@@ -28,7 +28,7 @@ const COMMAND_SHARE: Duration = Duration::from_secs(6);
 const WAITING: usize = 16;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_hung_node_costs_little_and_says_nothing_stale_once_it_wakes() {
+async fn hung_node_costs_little_and_serves_no_stale_reads() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), nation, PATIENCE);

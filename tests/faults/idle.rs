@@ -32,7 +32,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 const ACKNOWLEDGED: &[u8] = b"\0\0\0\x04\x01\0\0\0\0";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn thousands_of_idle_connections_cost_little_and_hinder_nobody() {
+async fn idle_connections_are_cheap_and_do_not_block_bookings() {
     let wanted: usize = said("CUPO_IDLE").unwrap_or(IDLE);
     let allowed = raise_descriptors();
     assert!(
@@ -67,7 +67,7 @@ async fn thousands_of_idle_connections_cost_little_and_hinder_nobody() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn where_the_descriptors_end_callers_are_told_and_the_node_recovers() {
+async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     raise_descriptors();
     let mut cluster = Cluster::files().await;
     let few = 1;

@@ -13,7 +13,7 @@ const KILLS: u32 = 4;
 const PATIENCE: Duration = Duration::from_secs(20);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn whoever_is_killed_whenever_what_was_acknowledged_is_there_once() {
+async fn acknowledged_writes_survive_random_kills_exactly_once() {
     let (seed, kills) = (seed(), said("CUPO_KILLS").unwrap_or(KILLS));
     let story = format!("CUPO_SEED={seed} CUPO_KILLS={kills} cargo test -p tests kill");
     eprintln!("draws the same again: {story}");

@@ -36,7 +36,7 @@ enum Fault {
 const KINDS: u8 = 8;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn whatever_the_links_do_what_was_acknowledged_is_there_once() {
+async fn acknowledged_writes_survive_link_faults_exactly_once() {
     let story = Story::drawn(SECONDS, "cargo test -p tests links");
     let (mut cluster, proxy) = Cluster::behind_proxy(story.seed).await;
     let links = &proxy.links;

@@ -138,7 +138,7 @@ async fn ready(client: &Client, terminal: &Terminal) {
 /// Two machines are lost, and only the journal of the third is readable. That journal is ahead of
 /// the backup but behind the lost nodes.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn two_of_three_nodes_are_lost_and_the_page_is_followed() {
+async fn manual_recovers_from_loss_of_two_nodes() {
     let mut story = Story::begin().await;
     story.book(4);
     story.terminal.types("cupo snapshot save --to copies").done();
@@ -163,7 +163,7 @@ async fn two_of_three_nodes_are_lost_and_the_page_is_followed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn all_nodes_are_lost_and_the_page_is_followed() {
+async fn manual_recovers_from_loss_of_all_nodes() {
     let mut story = Story::begin().await;
     story.book(4);
     story.terminal.types("cupo snapshot save --to copies").done();
@@ -179,7 +179,7 @@ async fn all_nodes_are_lost_and_the_page_is_followed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_of_three_nodes_is_lost_and_the_page_is_followed() {
+async fn manual_recovers_from_loss_of_one_node() {
     let mut story = Story::begin().await;
     story.book(4);
     story.list();
@@ -237,7 +237,7 @@ impl Single {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn other_identity_keys_are_rejected_at_restore_and_at_start() {
+async fn wrong_identity_keys_are_rejected_at_restore_and_start() {
     let mut single = Single::with_backup().await;
     single.0.stop(1);
     single.0.types("mv data/three/node-1 lost").done();

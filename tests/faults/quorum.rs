@@ -27,7 +27,7 @@ enum Missing {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn without_a_majority_bookings_are_refused_with_a_time_and_old_answers_go_on() {
+async fn quorum_loss_rejects_writes_but_allows_stale_reads() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 2, 1).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));

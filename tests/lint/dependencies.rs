@@ -48,7 +48,7 @@ fn dependencies_are_allowed() {
 }
 
 #[test]
-fn a_licence_is_allowed_when_one_of_a_choice_is() {
+fn licence_expression_needs_one_allowed_choice() {
     let allowed = ["MIT", "Apache-2.0", "ISC", "MPL-2.0", "Apache-2.0 WITH LLVM-exception"];
     for (license, expected) in [
         ("MIT", true),

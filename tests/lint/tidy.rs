@@ -23,7 +23,7 @@ const BANNED: [(&str, &str); 6] = [
 ];
 
 #[test]
-fn sources_are_tidy() {
+fn sources_follow_conventions() {
     let mut found = String::new();
     for path in sources() {
         let text = std::fs::read_to_string(&path).expect("a source file is UTF-8 text");
@@ -38,7 +38,7 @@ fn sources_are_tidy() {
 
 /// An ignored test whose requirement `tests/run.sh` does not know would never run.
 #[test]
-fn every_ignored_test_names_a_requirement_that_the_runner_checks() {
+fn ignored_tests_name_a_requirement_known_to_the_runner() {
     let runner = std::fs::read_to_string(root().join("tests/run.sh")).expect("there is a runner");
     for path in sources().iter().filter(|path| !path.ends_with("tests/tidy.rs")) {
         let text = std::fs::read_to_string(path).expect("a source file is UTF-8 text");
@@ -56,7 +56,7 @@ fn every_ignored_test_names_a_requirement_that_the_runner_checks() {
 }
 
 #[test]
-fn every_room_is_on_the_map() {
+fn architecture_doc_lists_every_crate() {
     let map =
         std::fs::read_to_string(root().join("crates/ARCHITECTURE.md")).expect("there is a map");
     for manifest in manifests() {

@@ -7,7 +7,7 @@ const INIT: [&str; 2] = ["cluster", "init"];
 const OPERATOR: [&str; 2] = ["--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_founding_that_was_cut_short_is_finished_with_a_policy() {
+async fn interrupted_bootstrap_resumes_with_a_policy() {
     // The servers have formed a cluster, but no policy has been installed.
     let mut cluster = Cluster::start().await;
     let show = ["policy", "show"];

@@ -16,7 +16,7 @@ const ENTRIES_KEPT: u64 = 2_000;
 const WRITING: Duration = Duration::from_secs(60);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_new_node_takes_the_place_of_a_lost_one_and_has_everything() {
+async fn replacement_node_catches_up_from_a_checkpoint() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
@@ -59,7 +59,7 @@ async fn a_new_node_takes_the_place_of_a_lost_one_and_has_everything() {
 /// A member that lost its data has also lost its raft votes, so it must not restart under its old
 /// ID.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_that_lost_its_disk_does_not_return_under_its_number() {
+async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 1, 1).await;
     let wiped = (cluster.leader().await + 1) % 3;

@@ -7,7 +7,7 @@ use std::time::Duration;
 const DEADLINE: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn restarting_all_nodes_in_turn_under_load_refuses_nothing() {
+async fn rolling_restart_under_load_rejects_no_request() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), nation, DEADLINE);

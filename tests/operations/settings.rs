@@ -3,7 +3,7 @@
 use crate::support::{Cluster, Nation};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn shared_settings_change_once_all_stopped_nodes_have_adopted_them() {
+async fn shared_settings_change_after_all_nodes_adopt_them() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 2, 1).await;
     let place = nation.slots().next().expect("a nation has slots");

@@ -16,7 +16,7 @@ const UPGRADE: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs released programs"]
-async fn a_cluster_of_each_release_is_upgraded_in_turn_and_loses_nothing() {
+async fn rolling_upgrade_from_each_release_loses_nothing() {
     let folder = std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES names their folder");
     let entries = fs::read_dir(&folder).expect("TEST_RELEASES is a folder");
     let packed = entries.map(|entry| entry.expect("an entry").path().join("cupo.xz"));

@@ -95,7 +95,7 @@ async fn comes<F: Future<Output = bool>>(what: &str, mut is: impl FnMut() -> F) 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
+async fn certificate_changes_reject_only_revoked_callers() {
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), nation, PATIENCE);
@@ -140,7 +140,7 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn pages_are_served_over_https_and_a_certificate_opens_its_own_workplace() {
+async fn web_ui_uses_https_and_certificate_selects_portal() {
     let mut cluster = Cluster::files().await;
     let certificates = Certificates(cluster.directory().join("certificates"));
     certificates.make("authority three");
@@ -170,7 +170,7 @@ async fn pages_are_served_over_https_and_a_certificate_opens_its_own_workplace()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn browsers_get_the_public_certificate_and_other_callers_the_nodes() {
+async fn only_browsers_get_the_public_certificate() {
     const HOST: &str = "citas.example.mx";
     let mut cluster = Cluster::files().await;
     let [own, public] = ["own", "public"].map(|name| Certificates(cluster.directory().join(name)));
@@ -199,7 +199,7 @@ async fn browsers_get_the_public_certificate_and_other_callers_the_nodes() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_machines_are_set_up_as_the_page_says() {
+async fn three_machine_setup_in_the_manual_works() {
     let mut terminal = Terminal::open().await;
     let page = fs::read_to_string(root().join("cluster/docs/install.md")).expect("it is a page");
     let keys = page.lines().filter_map(|line| line.strip_prefix("$ "));
@@ -224,8 +224,8 @@ async fn three_machines_are_set_up_as_the_page_says() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs network namespaces"]
-async fn between_machines_keys_change_under_bookings_and_nobody_is_refused() {
-    let test = "certificates::between_machines_keys_change_under_bookings_and_nobody_is_refused";
+async fn key_rotation_across_machines_rejects_no_caller() {
+    let test = "certificates::key_rotation_across_machines_rejects_no_caller";
     among_namespaces(test, change_keys()).await;
 }
 

@@ -36,7 +36,7 @@ fn named(person: Named) -> Option<v1::PersonReference> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_byte_written_or_said_says_who_somebody_is() {
+async fn no_file_or_response_contains_a_personal_identifier() {
     let mut cluster = Cluster::files().await;
     give_keys(&cluster);
     cluster.begin().await;
@@ -72,7 +72,7 @@ async fn no_byte_written_or_said_says_who_somebody_is() {
 /// Anyone who reads a token in a log could impersonate its subject. Checks a valid token, another
 /// cluster's, a modified one and a malformed one.
 #[tokio::test(flavor = "multi_thread")]
-async fn no_log_says_what_somebody_signed_in_with() {
+async fn no_log_contains_a_bearer_token() {
     let elsewhere = TempDir::new().expect("a temporary directory");
     let file = |name: &str| elsewhere.path().join(name).display().to_string();
     let token = |cluster: &str| {
@@ -282,7 +282,7 @@ async fn erased(channel: &Channel, everybody: &[Somebody]) -> String {
 }
 
 #[test]
-fn the_search_finds_what_it_looks_for() {
+fn secret_scanner_finds_each_kind_of_identifier() {
     let everybody: Vec<Somebody> = (0..PEOPLE).map(Somebody::new).collect();
     for told in [|one: &Somebody| one.curp.clone(), |one: &Somebody| one.nss.clone()] {
         let mut distinct: Vec<String> = everybody.iter().map(told).collect();

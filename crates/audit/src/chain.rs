@@ -32,7 +32,7 @@ mod tests {
     use crate::hexadecimal;
 
     #[test]
-    fn the_chain_is_the_one_that_store_writes() {
+    fn chain_hash_matches_the_store_crate() {
         // The golden value of `store/src/journal/batch.rs`.
         let golden = "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5";
         assert_eq!(hexadecimal(&chain(&GENESIS, 1, 2, b"payload")), golden);

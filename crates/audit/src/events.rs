@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn events_are_counted_and_held_to_their_order() {
+    fn events_are_counted_and_their_order_is_checked() {
         #[track_caller]
         fn check(events: &[(u8, u8)], expected: Result<Count, &str>) {
             let found = count(&batch(events), 5, 7, 90);
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_cut_short_are_an_error_and_no_panic() {
+    fn truncated_input_never_panics() {
         let whole = batch(&[(0, 0), (1, 0)]);
         for end in 0..whole.len() {
             if let Ok(found) = count(&whole[..end], 5, 7, 90) {

@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_signed_is_read_back_and_bound() {
+    fn signed_head_round_trips_and_detects_changes() {
         let signed = Signer::new(&[3; 32]).sign(head());
         assert!(signed.holds());
         assert_eq!(SignedHead::parse(&signed.text()), Ok(signed.clone()));
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_has_one_form() {
+    fn non_canonical_text_is_rejected() {
         let text = Signer::new(&[3; 32]).sign(head()).text();
         let wrong = [
             text.replace("revision = 30", "revision = 030"),

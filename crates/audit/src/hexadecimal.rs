@@ -37,7 +37,7 @@ mod tests {
     use super::{from_hexadecimal, hexadecimal};
 
     #[test]
-    fn one_value_has_one_text() {
+    fn only_canonical_hex_is_accepted() {
         let bytes = [0, 1, 0xab, 0xff];
         assert_eq!(hexadecimal(&bytes), "0001abff");
         assert_eq!(from_hexadecimal("0001abff"), Some(bytes));

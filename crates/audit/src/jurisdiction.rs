@@ -46,7 +46,7 @@ mod tests {
     use super::Jurisdiction;
 
     #[test]
-    fn two_capitals_are_one() {
+    fn only_two_capital_letters_are_accepted() {
         assert_eq!("MX".parse(), Ok(Jurisdiction::MEXICO));
         for wrong in ["", "M", "mx", "MEX", "M1", "É"] {
             assert!(wrong.parse::<Jurisdiction>().is_err(), "{wrong}");

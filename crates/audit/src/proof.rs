@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn roots_are_those_of_the_definition() {
+    fn frontier_roots_match_the_recursive_definition() {
         let (kept, roots) = grown(33);
         for size in 1..=33 {
             assert_eq!(Ok(roots[size as usize]), range(&kept, 0, size), "{size}");
@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn every_leaf_is_proven_and_no_other() {
+    fn inclusion_proof_verifies_only_its_own_leaf() {
         let (kept, roots) = grown(33);
         for size in 1..=33 {
             for index in 0..size {
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn every_beginning_is_proven_and_no_other() {
+    fn consistency_proof_verifies_only_its_own_roots() {
         let (kept, roots) = grown(33);
         for to in 1..=33 {
             for from in 1..=to {

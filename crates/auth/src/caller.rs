@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_has_one_number_for_each_issuer() {
+    fn principal_is_stable_per_issuer_and_subject() {
         let number = principal("https://login.imss.example", "17");
         assert_eq!(number, principal("https://login.imss.example", "17"));
         assert_ne!(number, principal("https://login.issste.example", "17"));

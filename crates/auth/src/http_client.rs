@@ -172,7 +172,7 @@ mod tests {
 
     /// The URLs are only validated; no request is made.
     #[test]
-    fn a_plain_address_is_asked_on_this_machine_alone() {
+    fn plaintext_url_is_allowed_only_on_localhost() {
         for (address, is_safe) in [
             ("https://login.example/keys", true),
             ("http://127.0.0.1:8080/keys", true),

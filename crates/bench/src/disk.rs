@@ -71,7 +71,7 @@ mod tests {
     use std::fs;
 
     #[test]
-    fn bytes_are_counted_by_the_folder_they_are_in() {
+    fn disk_usage_is_grouped_by_top_level_entry() {
         let disk = tempfile::tempdir().unwrap();
         fs::create_dir_all(disk.path().join("log/old")).unwrap();
         fs::write(disk.path().join("log/1"), [0; 10]).unwrap();

@@ -150,7 +150,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_many_counted_is_one_line() {
+    fn merged_measurements_sum_counts_and_rates() {
         let mut all = Measure::new();
         for worker in 1..=4 {
             let mut one = Measure { operations: 100, counted: 50, ..Measure::new() };

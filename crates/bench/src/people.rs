@@ -75,7 +75,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn everybody_has_a_curp_of_their_own() {
+    fn generated_curps_are_distinct() {
         let some = (0..PEOPLE_MAX).step_by(7_919);
         let count = some.clone().count();
         assert_eq!(some.map(curp).collect::<BTreeSet<_>>().len(), count);

@@ -54,7 +54,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[test]
-    fn every_place_comes_as_often_as_it_has_room() {
+    fn each_place_is_returned_as_often_as_its_capacity() {
         let agenda = |number, columns, capacity| Published {
             number,
             shape: AgendaShape {

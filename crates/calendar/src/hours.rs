@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn thursday_mornings_are_those_of_the_place() {
+    fn intervals_follow_local_time() {
         let days = Weekdays::NONE.with(Weekday::Thursday);
         let mornings = Hours { days, from_minute: 8 * 60, until_minute: 12 * 60 };
         let tijuana = Zone::parse("America/Tijuana").expect("a zone");
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn all_hours_leave_nothing_out() {
+    fn all_hours_cover_the_whole_window() {
         let zone = Zone::CAPITAL;
         let (from, until) = (at("2027-01-05T23:00:00-06:00"), at("2027-01-08T01:00:00-06:00"));
         let found: Vec<_> = Hours::ALL.stretches(zone, from, until).collect();

@@ -237,7 +237,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dates_are_read_and_written() {
+    fn dates_are_parsed_and_formatted() {
         #[track_caller]
         fn check(text: &str, expected: Result<&str, DateError>) {
             let read = LocalDate::parse(text).map(|date| date.to_string());
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_read_and_written() {
+    fn times_are_parsed_and_formatted() {
         #[track_caller]
         fn check(text: &str, expected: Result<&str, DateError>) {
             let read = LocalTime::parse(text).map(|time| time.to_string());
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn weekdays_are_a_set() {
+    fn weekdays_behave_as_a_set() {
         let weekend = Weekdays::NONE.with(Weekday::Saturday).with(Weekday::Sunday);
         for day in Weekday::ALL {
             assert_ne!(weekend.has(day), Weekdays::WORKING.has(day));

@@ -80,7 +80,7 @@ mod tests {
     use ledger::model::Moment;
 
     #[test]
-    fn municipalities_are_in_their_zones() {
+    fn municipalities_map_to_their_zones() {
         #[track_caller]
         fn check(code: u16, expected: Option<&str>) {
             assert_eq!(zone_of_municipality(code).map(Zone::name), expected, "{code}");
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_border_changes_clocks() {
+    fn only_border_municipalities_have_daylight_saving() {
         let july = Moment::from_seconds(1_782_900_000);
         let january = Moment::from_seconds(1_799_000_000);
         for code in (1..=32).flat_map(|state| (1..=570).map(move |m| state * 1_000 + m)) {

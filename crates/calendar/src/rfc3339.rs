@@ -56,7 +56,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn moments_are_read() {
+    fn timestamps_are_parsed() {
         #[track_caller]
         fn check(text: &str, expected: Result<u64, DateError>) {
             assert_eq!(parse(text).map(Moment::micros), expected, "{text}");
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn people_read_no_utc() {
+    fn utc_timestamps_are_displayed_in_local_time() {
         let told = |text| shown(text, Zone::CAPITAL);
         let evening = Some("2027-01-05 23:30 (America/Mexico_City)".to_owned());
         assert_eq!(told("2027-01-06T05:30:00Z"), evening);
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn moments_are_written() {
+    fn timestamps_are_formatted() {
         #[track_caller]
         fn check(micros: u64, zone: &str, expected: [&str; 2]) {
             let (moment, zone) = (Moment::from_micros(micros), Zone::parse(zone).expect("a zone"));
@@ -110,7 +110,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_is_written_is_read_back(micros in 0..200_000_000_000_000_000_u64) {
+        fn format_and_parse_round_trip(micros in 0..200_000_000_000_000_000_u64) {
             let moment = Moment::from_micros(micros);
             prop_assert_eq!(parse(&format(moment)), Ok(moment));
             let zone = Zone::parse("America/Ojinaga").expect("a zone");
@@ -118,7 +118,7 @@ mod tests {
         }
 
         #[test]
-        fn no_text_panics(text in "\\PC{0,40}") {
+        fn parse_never_panics(text in "\\PC{0,40}") {
             let _ = parse(&text);
         }
     }

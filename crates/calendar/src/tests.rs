@@ -52,7 +52,7 @@ fn check(zone: Zone, theirs: &TimeZone, second: i64) {
 }
 
 #[test]
-fn both_agree_around_every_change_of_the_clocks() {
+fn matches_jiff_around_every_clock_change() {
     let mut changes = 0;
     for zone in MEXICAN_ZONES {
         let theirs = theirs(zone);
@@ -72,7 +72,7 @@ fn both_agree_around_every_change_of_the_clocks() {
 proptest! {
     /// Each case makes 1,200 conversions, so `PROPTEST_CASES=8400` makes ten million.
     #[test]
-    fn both_agree_at_any_second(seconds in prop::collection::vec(YEARS, 50)) {
+    fn matches_jiff_at_any_second(seconds in prop::collection::vec(YEARS, 50)) {
         for zone in MEXICAN_ZONES {
             let theirs = theirs(zone);
             seconds.iter().for_each(|second| check(zone, &theirs, *second));

@@ -28,7 +28,7 @@ fn example(of: &str, file: &str) -> PathBuf {
 }
 
 #[test]
-fn what_is_wrong_is_named() {
+fn invalid_configuration_error_names_the_problem() {
     #[track_caller]
     fn check(cluster: &str, node: &str, expected: &str) {
         let files = Files::new(cluster, node);
@@ -106,7 +106,7 @@ fn what_is_wrong_is_named() {
 }
 
 #[test]
-fn a_node_with_tls_is_reached_from_elsewhere() {
+fn non_loopback_listen_needs_tls_callers_and_member_address() {
     let tls = "[tls]\ncertificate = \"a.pem\"\nkey = \"a.key\"\nauthorities = \"b.pem\"";
     let members = "name = \"a\"\n[[members]]\nnode = 1\naddress = \"10.0.0.1:7401\"";
     let listens = |address: &str, callers: &str| {
@@ -127,7 +127,7 @@ fn a_node_with_tls_is_reached_from_elsewhere() {
 }
 
 #[test]
-fn a_missing_file_is_named() {
+fn missing_file_is_named_in_the_error() {
     let error = read(Path::new("/nowhere/node.toml"), None, &NodeFlags::default())
         .expect_err("there is no such file");
     assert!(matches!(error, ConfigurationError::Unreadable { ref file, .. }
@@ -135,7 +135,7 @@ fn a_missing_file_is_named() {
 }
 
 #[test]
-fn flags_go_before_variables_before_files_before_defaults() {
+fn precedence_is_flags_variables_files_defaults() {
     let files = Files::new(CLUSTER, NODE);
     let variables = [
         ("CUPO_NODE_DATA", "of the environment"),
@@ -167,7 +167,7 @@ fn flags_go_before_variables_before_files_before_defaults() {
 }
 
 #[test]
-fn only_what_must_be_equal_is_in_the_fingerprint() {
+fn fingerprint_covers_only_cluster_wide_values() {
     let fingerprint = |cluster: &str| {
         let files = Files::new(cluster, NODE);
         let read = read(&files.node(), None, &NodeFlags::default()).expect("all is well said");
@@ -190,7 +190,7 @@ fn only_what_must_be_equal_is_in_the_fingerprint() {
 }
 
 #[test]
-fn the_examples_are_well_said() {
+fn example_configurations_are_valid() {
     is_well_said("three");
     is_well_said("machines");
 }

@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_misspelt_variable_is_found_with_the_one_that_was_meant() {
+    fn misspelt_variable_is_reported_with_a_suggestion() {
         #[track_caller]
         fn check(name: &str, expected: Option<&str>) {
             let found = unknown_variables([name.to_owned()].into_iter());

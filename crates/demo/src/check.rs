@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn promises_that_are_kept_are_not_complained_of() {
+    fn consistent_histories_have_no_violations() {
         check(&[(1, booked(10, 0)), (2, booked(11, 1))], &[at(10, 1, 0), at(11, 2, 1)], &[]);
         // A request without a response may or may not have created a booking.
         check(&[(1, Told::Nothing), (2, Told::Nothing)], &[at(10, 1, 0)], &[]);
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn every_broken_promise_is_found() {
+    fn each_kind_of_violation_is_detected() {
         check(&[(1, booked(10, 0))], &[], &[Broken::Lost { id: 10 }]);
         check(&[(1, booked(10, 0))], &[at(10, 2, 0)], &[Broken::Lost { id: 10 }]);
         check(&[(1, booked(10, 0))], &[at(10, 1, 1)], &[Broken::Moved { id: 10 }]);

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_stay_and_latencies_begin_anew() {
+    fn snapshot_keeps_counts_and_resets_latencies() {
         let figures = Figures::default();
         for millis in 1..=100 {
             figures.booked(Duration::from_millis(millis));

@@ -171,7 +171,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn files_are_those_of_the_project_with_places_of_their_own() {
+    fn layout_copies_examples_with_free_ports_and_own_paths() {
         let directory = tempfile::tempdir().expect("a directory");
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, PORT_FIRST + 1));
         let layout = Layout::create(&directory.path().join("demo")).expect("writable");
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn what_others_put_there_stays() {
+    fn remove_keeps_unrelated_files() {
         let directory = tempfile::tempdir().expect("a directory");
         fs::write(directory.path().join("mine"), "x").expect("writable");
         let layout = Layout::create(directory.path()).expect("writable");
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_directory_in_use_is_left_as_it_is() {
+    fn directory_in_use_is_rejected_and_unchanged() {
         let directory = tempfile::tempdir().expect("a directory");
         let layout = Layout::create(directory.path()).expect("writable");
         let before = fs::read(layout.cluster_file()).expect("written");

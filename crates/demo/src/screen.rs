@@ -203,7 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_revision_never_goes_back() {
+    fn shown_revision_never_decreases() {
         let mut picture = Picture::default();
         let mut shown = Vec::new();
         for said in [Some((Some(1), 10)), None, Some((Some(2), 7)), Some((None, 12))] {
@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_is_told_in_both_languages() {
+    fn status_is_rendered_in_both_languages() {
         let picture = Picture {
             leader: Some(2),
             revision: 4_711,

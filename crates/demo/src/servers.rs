@@ -273,7 +273,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn servers_speak_the_demos_language() {
+    fn servers_use_the_demos_language() {
         let path = PathBuf::from("node.toml");
         let process = Process { node: 1, program: "cupo".into(), config: path.clone(), log: path };
         let command = process.command();

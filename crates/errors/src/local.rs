@@ -202,7 +202,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_error_is_told_in_both_languages() {
+    fn every_error_is_explained_in_both_languages() {
         let problem = || "why".to_owned();
         let file = || "a file".to_owned();
         let both = |said: String| Texts { es: said.clone(), en: said };

@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_heaviest_known_language_is_taken() {
+    fn supported_language_with_the_highest_weight_wins() {
         #[track_caller]
         fn check(header: &str, expected: Language) {
             assert_eq!(asked(Some(header)), expected, "{header}");

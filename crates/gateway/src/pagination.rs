@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tokens_are_read_back_and_refused_for_another_filter() {
+    fn token_round_trips_and_is_bound_to_its_filter() {
         let token = Token::new(Revision(77), u64::MAX, 5);
         assert_eq!(Token::read(&token.text(), 5), Ok(Some(token)));
         let long = Token::new(Revision(77), [1, 0, u64::MAX], 5);
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn pages_are_as_large_as_asked_within_their_bound() {
+    fn page_size_is_capped_and_must_not_be_negative() {
         for (asked, expected) in [(0, 100), (1, 1), (1_000, 1_000), (1_001, 1_000)] {
             assert_eq!(size(asked, 1_000), Ok(expected), "{asked}");
         }
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_is_bounded_by_entries_and_by_bytes() {
+    fn page_is_limited_by_entries_and_bytes() {
         let taken = |entries: usize, entry: &String| {
             let mut room = Room::new(entries);
             (0..).take_while(|_: &u32| room.takes(entry)).count()

@@ -88,7 +88,7 @@ mod tests {
     use ledger::Act;
 
     #[test]
-    fn a_look_counts_again_after_a_while_and_few_wait() {
+    fn reads_are_deduplicated_and_the_queue_is_bounded() {
         let (reads, now) = (Reads::default(), Instant::now());
         let looks = [(1, 0), (1, 1), (2, 1), (1, 2), (2, 2)];
         let new = looks.map(|(look, halves)| reads.is_new(look, now + READ_INTERVAL / 2 * halves));

@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn who_asks_again_joins_the_look_that_goes_on() {
+    async fn retry_joins_the_running_check() {
         let scan = Scan::default();
         let (release, held) = mpsc::channel::<()>();
         let long = move || {

@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_setting_that_names_a_language_decides() {
+    fn first_setting_with_a_language_wins() {
         #[track_caller]
         fn check(settings: &[Option<&str>], expected: Language) {
             assert_eq!(choose(settings.iter().copied()), expected, "{settings:?}");

@@ -110,7 +110,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn dates_are_days() {
+    fn dates_parse_to_day_numbers() {
         #[track_caller]
         fn check(text: &str, expected: Option<i32>) {
             assert_eq!(Day::parse(text).map(|day| day.0), expected, "{text}");
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_is_told_as_people_read_it() {
+    fn timestamp_is_formatted_as_utc() {
         assert_eq!(date_and_time(0), "1970-01-01 00:00:00 UTC");
         assert_eq!(date_and_time(1_797_491_288), "2026-12-17 07:08:08 UTC");
         assert!(date_and_time(u64::MAX).ends_with(" UTC"));
@@ -141,13 +141,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_day_written_and_read_is_the_same(number in -719_162..=2_932_896_i32) {
+        fn day_round_trips_through_text(number in -719_162..=2_932_896_i32) {
             let day = Day(number);
             prop_assert_eq!(Day::parse(&day.to_string()), Some(day));
         }
 
         #[test]
-        fn any_number_and_text_is_taken(number: i32, year: i32, month: u8, day: u8, text: String) {
+        fn arbitrary_numbers_and_text_do_not_panic(number: i32, year: i32, month: u8, day: u8, text: String) {
             let _ = Day(number).civil();
             let _ = Day::parse(&text);
             if let Some(found) = Day::of(year, month, day) {

@@ -75,7 +75,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn numbers_are_read_and_checked() {
+    fn parse_validates_length_digits_and_checksum() {
         #[track_caller]
         fn check(text: &str, expected: Result<(), NssError>) {
             assert_eq!(Nss::parse(text).map(drop), expected, "{text}");
@@ -94,14 +94,14 @@ mod tests {
     }
 
     #[test]
-    fn it_shows_nothing_of_itself() {
+    fn debug_and_display_are_redacted() {
         let number = Nss::parse("12345678903").expect("its check digit holds");
         assert_eq!(format!("{number:?} {number}"), "Nss(…) …");
     }
 
     proptest! {
         #[test]
-        fn one_digit_written_wrong_is_refused(
+        fn single_digit_typo_is_rejected(
             body in "[0-9]{10}",
             at in 0..11_usize,
             by in 1..10_u8,
@@ -118,7 +118,7 @@ mod tests {
         }
 
         #[test]
-        fn any_text_is_taken(text: String) {
+        fn parse_never_panics(text: String) {
             let _ = Nss::parse(&text);
         }
     }

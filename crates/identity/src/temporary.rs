@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_are_read_and_checked() {
+    fn new_validates_and_uppercases_label() {
         #[track_caller]
         fn check(label: &str, expected: Result<&str, TemporaryError>) {
             let found = Temporary::new(TemporaryKind::Newborn, facility(), label);
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn it_shows_nothing_of_its_label() {
+    fn debug_and_display_redact_label() {
         let found = Temporary::new(TemporaryKind::Unidentified, facility(), "RN-7");
         let found = found.expect("the label is a plain one");
         assert_eq!(format!("{found:?} {found}"), "Temporary(Unidentified, OCIMB001234, …) …");

@@ -133,7 +133,7 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
 
     #[test]
-    fn a_secret_is_its_owners_and_is_not_written_over() {
+    fn secret_file_is_owner_only_and_not_overwritten() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let file = directory.path().join("key");
         write_secret(&file, b"one").expect("it is new");
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_curp_in_the_place_of_a_file_is_not_repeated() {
+    fn curp_passed_as_file_name_is_redacted() {
         let told = text(Path::new("XEXA400413MOCXXXA5"), 256).expect_err("there is no such file");
         assert!(!format!("{told} {told:?}").contains("XEXA"), "{told:?}");
         assert_eq!(name(Path::new("keys/curp.txt")), "keys/curp.txt");

@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn circular_gives_periods_and_its_title_gives_source_and_year() {
+    fn title_supplies_source_and_year_for_periods() {
         let text = "Días inhábiles 2028,,\nMes,Conmemoración,Día inhábil\n\
                     Abril,Semana Santa,Jueves 13/04/2028 al Viernes 14/04/2028\n\
                     Noviembre,Muertos,1° y 2 de noviembre\n";
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn days_are_read_alike_and_each_needs_its_source() {
+    fn date_order_is_inferred_and_source_is_required() {
         let text =
             "Fecha;Motivo;Fundamento\n10/05/2027;Madres;cláusula 1\n25/03/2027;Jueves;c. 1\n";
         let days = read(text.as_bytes()).expect("it is a table of days");

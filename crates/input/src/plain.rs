@@ -29,7 +29,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_alike_however_they_are_written() {
+    fn ignores_case_accents_and_separators() {
         for written in [
             "CLAVE DE LA INSTITUCIÓN",
             "clave_de_la_institucion",

@@ -334,7 +334,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_heading_that_is_not_read_is_named() {
+    fn unused_heading_causes_a_warning() {
         let text =
             "Servicio,días,from,to,minutes,capcity,,time_zone,to\nroom,lun,8,9,30,3,,UTC,10\n";
         let mut warnings = Warnings::default();
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn weeks_of_a_month_are_a_list() {
+    fn parses_list_of_month_weeks() {
         assert_eq!(weeks("1 y última"), Ok(vec![1, 5]));
         assert!(weeks("1-3").is_err() && weeks("5").is_err());
     }
@@ -393,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn time_cells_are_as_ambiguous_as_their_text() {
+    fn ambiguous_time_cells_are_rejected_like_text() {
         use crate::table::sheet::tests::{Value, xlsx};
         let read = |from: f64, to: f64| {
             let heading = ["servicio", "días", "desde", "hasta", "minutos"].map(Value::Text);
@@ -412,7 +412,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clinic_is_read_as_its_spreadsheet_saves_it() {
+    fn reads_shifts_exported_from_a_spreadsheet() {
         let text = "Horarios;;;\r\nServicio;Días;Entrada;Salida;Duración;Cupo;Festivos\r\n\
                     dental;L-V;8:00;14:00;20.0;;\r\ndental;sáb;20:00;8:00;30;2;Sí\r\n";
         let shifts = read(text).expect("it is a table of shifts");
@@ -424,7 +424,7 @@ mod tests {
     }
 
     #[test]
-    fn quotas_are_read_and_fit_into_their_shift() {
+    fn quotas_must_fit_in_the_shift() {
         let heading = "servicio,días,desde,hasta,minutos,fichas,mesa,app,primera vez,subsecuentes";
         let shift = |quotas| read(&format!("{heading}\ndental,L-V,8,13,30,{quotas}\n"));
         let kept = Quotas { walk_in: 4, desk: 3, app: 0, first_visit: 2, follow_up: 1 };
@@ -434,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn a_day_is_read_like_the_others_and_a_code_whatever_its_capitals() {
+    fn infers_date_order_and_ignores_code_case() {
         let text = "service,days,from,to,minutes,first_date\nDental,mon,8,9,20,03/02/2027\n";
         assert!(read(text).is_err(), "it may be in February or in March");
         for (other, expected) in [("15/01/2027", "2027-02-03"), ("1/15/2027", "2027-03-02")] {
@@ -444,7 +444,7 @@ mod tests {
     }
 
     #[test]
-    fn all_wrong_lines_are_told_at_once() {
+    fn all_invalid_lines_are_reported_together() {
         let rows = [
             ("M,8,9,20,,", "days: days are written"),
             ("mon,8,,20,,", "to: "),

@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn callers_get_what_files_and_peers_leave() {
+    fn client_limit_excludes_reserved_descriptors() {
         let rows = [
             (Some(64), 16),
             (Some(512), 128),

@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_fatal_end_is_told_with_its_reason() {
+    fn every_fatal_error_has_a_translated_explanation() {
         let ends = [
             Fatal::Disk { reason: "it burns".into() },
             Fatal::Damaged { reason: "it burns".into() },

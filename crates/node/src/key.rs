@@ -59,7 +59,7 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
 
     #[test]
-    fn a_key_is_made_once_and_read_by_nobody_else() {
+    fn key_is_generated_once_with_owner_only_permissions() {
         let folder = tempfile::tempdir().expect("there is room for a directory");
         let unsaid = Path::new("");
         let made = open(folder.path(), unsaid).expect("it is made");
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_without_a_key_is_refused() {
+    fn missing_or_malformed_key_file_is_rejected() {
         let folder = tempfile::tempdir().expect("there is room for a directory");
         let file = folder.path().join("key");
         let refused = |file: &Path| open(folder.path(), file).map(|key| key.key()).is_err();

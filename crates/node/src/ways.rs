@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_says_a_way_and_a_wrong_one_where_it_is_wrong() {
+    fn rows_are_parsed_and_errors_name_their_line() {
         #[track_caller]
         fn check(lines: &str, expected: Result<usize, &str>) {
             let text = format!("from_municipality,to_municipality,seconds\n{lines}");
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_not_there_is_named() {
+    fn missing_file_is_named_in_the_error() {
         assert!(read(Path::new("")).expect("none is named").is_empty());
         let missing = read(Path::new("/nowhere/ways.csv")).expect_err("there is none");
         assert!(missing.to_string().starts_with("measured_ways /nowhere/ways.csv: "), "{missing}");

@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reminders_come_in_time_and_never_at_night() {
+    fn reminders_are_on_time_and_outside_quiet_hours() {
         let quiet = Quiet::parse("21:00-8:00").expect("these are hours");
         let at = |text| calendar::rfc3339::parse(&format!("2027-03-{text}:00")).expect("a time");
         for (city, start, now, expected) in [
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn the_night_in_which_clocks_go_back_swallows_no_reminder() {
+    fn end_of_daylight_saving_loses_no_reminder() {
         let quiet = Quiet::parse("21:00-8:00").expect("these are hours");
         let [start, now] = ["2027-11-07T08:00:00-08:00", "2027-11-06T20:00:00-07:00"]
             .map(|text| calendar::rfc3339::parse(text).expect("a time"));
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn quiet_hours_leave_time_to_send() {
+    fn invalid_quiet_hours_are_rejected() {
         for wrong in ["", "21:00", "8:00-8:00", "8:00-7:30", "25:00-8:00"] {
             assert!(Quiet::parse(wrong).is_err(), "{wrong}");
         }

@@ -161,7 +161,7 @@ mod tests {
     use std::io::{Error, ErrorKind};
 
     #[test]
-    fn operating_system_errors_are_sorted_by_what_to_do() {
+    fn os_errors_are_classified() {
         let rows = [
             (ErrorKind::StorageFull, "no space left"),
             (ErrorKind::QuotaExceeded, "no space left"),

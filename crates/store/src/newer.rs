@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn a_newer_file_is_named_and_a_damaged_one_is_not() {
+    fn newer_file_is_reported_but_corrupt_file_is_not() {
         let disk = MemoryDisk::new(1);
         let shared: Arc<dyn Disk> = Arc::new(disk.clone());
         drop(Log::open(shared.clone(), "log", &LogOptions::default()).unwrap());

@@ -38,7 +38,7 @@ mod tests {
     use super::Random;
 
     #[test]
-    fn equal_seeds_give_equal_streams_and_others_differ() {
+    fn output_depends_only_on_the_seed() {
         let draw = |seed| {
             let mut random = Random::new(seed);
             (0..8).map(|_| random.next()).collect::<Vec<_>>()
@@ -48,7 +48,7 @@ mod tests {
     }
 
     #[test]
-    fn a_draw_stays_below_its_bound() {
+    fn below_stays_under_its_bound() {
         let mut random = Random::new(1);
         for bound in [0, 1, 2, 10, 1 << 40] {
             for _ in 0..100 {

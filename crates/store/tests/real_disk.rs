@@ -21,7 +21,7 @@ fn open_log(root: &Path) -> Log {
 }
 
 #[test]
-fn a_log_reopens_and_is_read_while_it_grows() {
+fn log_is_readable_while_written_and_reopens() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let mut log = open_log(directory.path());
     let reader = log.reader();
@@ -56,7 +56,7 @@ fn a_log_reopens_and_is_read_while_it_grows() {
 }
 
 #[test]
-fn a_journal_and_checkpoints_reopen() {
+fn journal_and_checkpoints_reopen() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let options = JournalOptions { segment_bytes: 4_000 };
     let open = || Journal::open(disk(directory.path()), "journal", &options).expect("sound");

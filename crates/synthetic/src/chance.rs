@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn draws_are_the_same_for_ever() {
+    fn output_for_a_seed_is_stable() {
         let mut chance = Chance::new(42, 7);
         let drawn: Vec<u32> = (0..6).map(|_| chance.below(1_000)).collect();
         assert_eq!(drawn, DRAWN);
@@ -84,7 +84,7 @@ mod tests {
     const DRAWN: [u32; 6] = [634, 185, 810, 580, 397, 945];
 
     #[test]
-    fn draws_stay_within_their_bounds() {
+    fn values_stay_within_their_bounds() {
         let mut chance = Chance::new(1, 1);
         let mut seen = [false; 3];
         for _ in 0..1_000 {

@@ -124,7 +124,7 @@ mod tests {
     const NATION: Nation = Nation { seed: 1, facilities: 3_000 };
 
     #[test]
-    fn the_same_seed_is_the_same_nation_for_ever() {
+    fn generated_country_is_stable_for_a_seed() {
         let mut hash = Sha256::new();
         for establishment in NATION.establishments() {
             hash.update(written(&establishment));
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_nation_has_what_a_nation_has() {
+    fn generated_country_is_plausible() {
         let mut codes = BTreeSet::new();
         let mut states: BTreeMap<String, u32> = BTreeMap::new();
         let mut zones = BTreeSet::new();

@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_is_well_formed() {
+    fn state_table_is_well_formed() {
         assert_eq!(STATES.iter().map(|state| state.thousands).sum::<u32>(), 126_014);
         for (index, state) in STATES.iter().enumerate() {
             assert!(state.letters.len() == 2 && state.towns.len() >= 3, "{}", state.name);
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn villages_lie_nearer_to_their_own_town() {
+    fn sites_are_near_their_town() {
         let mut chance = Chance::new(3, 3);
         for index in 0..5_000 {
             let site = site(index, &mut chance);

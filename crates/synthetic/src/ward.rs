@@ -364,7 +364,7 @@ mod tests {
         /// However late events arrive, live commitments never exceed the beds, and every bed
         /// becomes available again once activity stops.
         #[test]
-        fn no_bed_is_given_twice_and_none_is_lost(seed in 0..u64::MAX, beds in 1..40_u32) {
+        fn no_bed_is_double_booked_or_lost(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut chance = Chance::new(seed, 0);
             let mut ward = SimulatedWard::new(beds, &mut chance);
             let room = beds - ward.walk_ins;
@@ -402,7 +402,7 @@ mod tests {
 
         /// The counts stay consistent with walk-ins.
         #[test]
-        fn walk_ins_keep_the_counts_whole(seed in 0..u64::MAX, beds in 1..40_u32) {
+        fn counts_stay_consistent_with_walk_ins(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut chance = Chance::new(seed, 1);
             let mut ward = SimulatedWard::new(beds, &mut chance);
             let mut desk = Desk::default();
@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_missed_is_made_up_for() {
+    fn resync_recovers_missed_events() {
         let mut ward = SimulatedWard::new(10, &mut Chance::new(1, 1));
         ward.resume(7, 3);
         ward.heard(4, booked(104));
@@ -462,7 +462,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_comes_on_a_hold() {
+    fn patient_does_not_arrive_on_a_hold() {
         let eager = Habits { notice: 100, arrive: 100, leave: 0, clean: 0, walk_in: 0 };
         let mut chance = Chance::new(1, 1);
         let mut ward = SimulatedWard::new(10, &mut chance);

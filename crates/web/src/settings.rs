@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_wrong_is_named() {
+    fn invalid_settings_error_names_the_problem() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("pages.toml");
         std::fs::write(folder.path().join("small.svg"), "<svg/>").unwrap();

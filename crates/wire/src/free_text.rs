@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_identifies_somebody_is_not_kept() {
+    fn text_with_personal_identifiers_is_rejected() {
         let cases = [
             ("", true),
             ("cama prestada por pediatría, tel. 951 123 4567", true),

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn days_are_read_as_they_are_written() {
+    fn dates_round_trip_and_invalid_ones_are_rejected() {
         for text in ["2000-01-01", "2026-04-13", "2024-02-29", "2179-06-05"] {
             assert_eq!(day("from", text).map(day_text), Ok(text.to_owned()));
         }
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn lengths_of_time_are_taken_within_their_bounds_and_refused_beyond() {
+    fn durations_out_of_range_are_rejected() {
         #[track_caller]
         fn check(seconds: i64, nanos: i32, expected: Option<Duration>) {
             let given = prost_types::Duration { seconds, nanos };

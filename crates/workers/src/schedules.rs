@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn who_left_an_offer_unanswered_gets_no_other_at_night() {
+    fn no_night_offer_follows_an_unanswered_one() {
         let room = PutService::new("room", ServiceKind::Outpatient(Specialty(1)));
         let clinic = PutFacility::example("OCIMB000011", vec![room]);
         let (code, name) = (clinic.profile.institution, Text::new("IMB").expect("it is short"));

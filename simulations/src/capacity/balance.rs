@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn sums_are_those_of_what_was_added() {
+    fn totals_match_the_added_counts() {
         let (mut balance, all) = (Balance::default(), [code("IMS"), code("IST")]);
         for (home, by, state, times) in [(0, 0, 9, 40), (0, 1, 9, 12), (1, 0, 9, 30), (1, 1, 1, 7)]
         {
@@ -232,7 +232,7 @@ mod tests {
     /// Enumerates all small tables that match the published values. Each small count must have
     /// several possible values, not all of them small.
     #[test]
-    fn no_small_count_follows_from_the_others() {
+    fn small_counts_cannot_be_derived() {
         let mut chance = Chance::new(1, 1);
         let (mut hidden, mut shown) = (0, 0);
         let mut drawn = Vec::new();
@@ -277,7 +277,7 @@ mod tests {
 
     /// Suppression also works, and is fast enough, for nationwide tables.
     #[test]
-    fn many_states_are_suppressed_together() {
+    fn nationwide_tables_are_suppressed() {
         let mut chance = Chance::new(2, 2);
         let drawn: BTreeMap<At, u64> =
             every([32, 3, 3]).into_iter().map(|at| (at, chance.below(60).into())).collect();

@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quantiles_are_those_of_a_sorted_list() {
+    fn quantiles_match_a_sorted_list() {
         let mut spread = Spread::default();
         assert_eq!((spread.quantile(500), spread.mean()), (None, None));
         for number in [9, 1, 5, 5, 7, 3, 100, 2, 8, 4] {

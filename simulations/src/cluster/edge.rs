@@ -84,7 +84,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn what_is_planted_is_found_and_nothing_else() {
+    fn canary_scan_finds_only_canaries() {
         let rows: [(&[u8], Option<&str>); 6] = [
             (b"", None),
             (b"PEGJ80010", None),
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_planted_leaves_the_edge() {
+    fn tokens_and_envelopes_contain_no_canary() {
         let (curps, tokens): (BTreeSet<_>, BTreeSet<_>) =
             (0..PEOPLE).map(|number| (curp(number), link(number).token)).unzip();
         assert_eq!((curps.len(), tokens.len()), (PEOPLE as usize, PEOPLE as usize));

@@ -102,7 +102,7 @@ mod tests {
     use std::time::Duration;
 
     #[test]
-    fn a_time_is_a_number_and_a_unit() {
+    fn duration_needs_a_number_and_a_unit() {
         let seconds = |text| duration(text).ok().map(|time| time.as_secs());
         let read = ["90s", "5m", "1h", "24h"].map(seconds);
         assert_eq!(read, [Some(90), Some(300), Some(3_600), Some(86_400)]);
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn each_seed_comes_once_until_there_were_enough() {
+    fn each_seed_runs_once_until_stopped() {
         let seen = Mutex::new(BTreeSet::new());
         let note = |seed| seen.lock().unwrap().insert(seed);
         let some = Seeds { seeds: 50, bounds: Bounds::default() };
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn too_little_in_a_time_is_not_enough() {
+    fn too_few_seeds_within_the_time_limit_fail() {
         let within = |least| {
             let bounds = Bounds { lasting: Some(Duration::from_millis(20)), least };
             Seeds { seeds: 1, bounds }.each(0, |_| true)

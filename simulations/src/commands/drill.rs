@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn surges_are_read_as_written() {
+    fn surges_and_closures_are_parsed() {
         let read = surge("OC:2.5:3-5").expect("sound");
         assert_eq!(read, Surge { state: 20, permille: 2_500, first: 2, last: 4 });
         assert_eq!(surge("AS:2:1").expect("sound").permille, 2_000);

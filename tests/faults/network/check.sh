@@ -29,7 +29,7 @@ if [ "${1:-}" != inside ]; then
         cargo build -p cupo
         tests=$(cargo test -p tests --no-run 2>&1 | sed -n 's/.*(\(.*\/tests-[^)]*\)).*/\1/p')
     fi
-    test=${1:-network::whatever_befalls_the_wires_what_was_acknowledged_is_there_once}
+    test=${1:-network::acknowledged_writes_survive_network_faults_exactly_once}
     exec unshare -Urnm --kill-child --fork bash "$0" inside "$(realpath "$tests")" "$test"
 fi
 

@@ -37,12 +37,9 @@ const KINDS: u8 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs network namespaces"]
-async fn whatever_befalls_the_wires_what_was_acknowledged_is_there_once() {
-    among_namespaces(
-        "network::whatever_befalls_the_wires_what_was_acknowledged_is_there_once",
-        tell(),
-    )
-    .await;
+async fn acknowledged_writes_survive_network_faults_exactly_once() {
+    among_namespaces("network::acknowledged_writes_survive_network_faults_exactly_once", tell())
+        .await;
 }
 
 /// Reruns the test named `test` inside network namespaces through `check.sh`. Inside them, runs

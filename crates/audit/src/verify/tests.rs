@@ -104,7 +104,7 @@ fn seal(bytes: &mut [u8], start: usize) {
 }
 
 #[test]
-fn a_whole_export_holds() {
+fn unmodified_export_verifies() {
     for (before, count, per_head) in [(0, 1, 1), (0, 7, 3), (5, 7, 3), (8, 4, 2)] {
         let (bytes, _) = export(before, count, per_head);
         let report = verify(&bytes[..], &[signer().key()]).expect("an export that was not touched");
@@ -115,7 +115,7 @@ fn a_whole_export_holds() {
 }
 
 #[test]
-fn a_stranger_is_not_believed() {
+fn untrusted_key_is_rejected() {
     let (bytes, _) = export(0, 2, 1);
     let other = Signer::new(&[6; 32]).key();
     assert!(matches!(
@@ -125,7 +125,7 @@ fn a_stranger_is_not_believed() {
 }
 
 #[test]
-fn what_was_changed_with_its_checksum_is_found_by_the_chain() {
+fn tampering_with_fixed_checksum_breaks_the_chain() {
     let (whole, starts) = export(5, 7, 3);
     for (batch, start) in starts.iter().enumerate() {
         let (content, batch) = (start + PREFIX_BYTES, batch as u64);
@@ -148,7 +148,7 @@ fn what_was_changed_with_its_checksum_is_found_by_the_chain() {
 }
 
 #[test]
-fn what_was_changed_with_all_hashes_is_found_by_the_next_signature() {
+fn tampering_with_fixed_hashes_fails_the_next_signature() {
     // The attacker rewrites history from batch 5 on, but does not have the node's key.
     let forged = |first: u64| {
         let mut bytes = payload(first);
@@ -174,7 +174,7 @@ fn what_was_changed_with_all_hashes_is_found_by_the_next_signature() {
 }
 
 #[test]
-fn moments_and_revisions_that_go_back_are_found() {
+fn decreasing_timestamps_are_detected() {
     let late = |first: u64| {
         let mut bytes = payload(first);
         if first == 4 {
@@ -191,7 +191,7 @@ fn moments_and_revisions_that_go_back_are_found() {
 }
 
 #[test]
-fn an_export_that_ends_early_or_late_is_found() {
+fn truncated_or_extended_export_is_detected() {
     let (whole, starts) = export(0, 3, 2);
     for length in 0..whole.len() {
         assert!(verify(&whole[..length], &[]).is_err(), "{length}");
@@ -205,7 +205,7 @@ fn an_export_that_ends_early_or_late_is_found() {
 }
 
 #[test]
-fn a_header_is_bound_by_the_end() {
+fn header_change_is_detected_by_the_trailer() {
     let (mut bytes, _) = export(5, 2, 1);
     let at = bytes.windows(7).position(|text| text == b"to = MX").expect("a line of the header");
     bytes[at + 5..at + 7].copy_from_slice(b"US");
@@ -214,14 +214,14 @@ fn a_header_is_bound_by_the_end() {
 }
 
 #[test]
-fn an_empty_tree_has_the_root_of_nothing() {
+fn empty_tree_root_is_hash_of_empty_string() {
     let nothing = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
     assert_eq!(crate::hexadecimal(&Frontier::default().root()), nothing);
 }
 
 proptest! {
     #[test]
-    fn any_flipped_bit_is_found_and_located(
+    fn any_bit_flip_is_detected_and_located(
         before in 0_u64..6, count in 1_u64..9, per_head in 1_u64..5,
         at in any::<prop::sample::Index>(), bit in 0_u8..8,
     ) {
@@ -248,7 +248,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_are_taken_for_an_export(bytes in prop::collection::vec(any::<u8>(), 0..400)) {
+    fn random_bytes_never_verify(bytes in prop::collection::vec(any::<u8>(), 0..400)) {
         prop_assert!(verify(&bytes[..], &[]).is_err());
         let begun = [MAGIC.as_slice(), &bytes].concat();
         prop_assert!(verify(&begun[..], &[]).is_err());

@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_read_as_they_are_written() {
+    fn subject_uri_round_trips() {
         for name in
             ["cupo://three/node/1", "cupo://three/facility/OCIMB000011", "cupo://three/operator/1"]
         {

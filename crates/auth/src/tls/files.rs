@@ -158,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_that_others_may_read_is_refused() {
+    fn key_accessible_to_other_users_is_rejected() {
         let folder = tempfile::tempdir().expect("there is room for a directory");
         let file = folder.path().join("node.key");
         let accepted = [0o600, 0o400, 0o440, 0o640].map(|mode| (mode, true));

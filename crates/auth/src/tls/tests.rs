@@ -71,7 +71,7 @@ async fn greet(stream: io::Result<Stream>) -> Result<(), Option<Unsecured>> {
 }
 
 #[tokio::test]
-async fn nodes_know_each_other_by_number() {
+async fn peers_verify_each_others_node_id_and_ca() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let three = authority(&folder, "three");
     let (one, two) = (open(&three, 1), open(&three, 2));
@@ -89,7 +89,7 @@ async fn nodes_know_each_other_by_number() {
 }
 
 #[tokio::test]
-async fn on_one_machine_a_cluster_moves_to_tls_node_by_node() {
+async fn single_machine_cluster_migrates_to_tls_node_by_node() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let one = open(&authority(&folder, "three"), 1);
     let old = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
@@ -111,7 +111,7 @@ async fn on_one_machine_a_cluster_moves_to_tls_node_by_node() {
 }
 
 #[tokio::test]
-async fn callers_prove_who_they_are_if_they_will() {
+async fn client_certificates_are_optional_and_revocable() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let three = authority(&folder, "three");
     let address = listen(open(&three, 1).for_callers()).await;
@@ -142,7 +142,7 @@ async fn callers_prove_who_they_are_if_they_will() {
 }
 
 #[tokio::test]
-async fn what_is_revoked_ends_and_what_is_renewed_goes_on() {
+async fn revocation_closes_connections_but_renewal_does_not() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let three = authority(&folder, "three");
     let (one, two, three_of_them) = (open(&three, 1), open(&three, 2), open(&three, 3));
@@ -166,7 +166,7 @@ async fn what_is_revoked_ends_and_what_is_renewed_goes_on() {
 }
 
 #[test]
-fn files_are_refused_with_what_is_wrong() {
+fn invalid_tls_file_error_names_the_problem() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let three = authority(&folder, "three");
     let good = issue(&three, node(&three, 1));

@@ -146,7 +146,7 @@ mod tests {
     use ledger::model::Role;
 
     #[test]
-    fn one_login_fills_its_own_room_alone_and_for_a_minute() {
+    fn replay_cache_quota_is_per_caller_and_expires() {
         let mut spent = Spent::default();
         let mut take = |jti: usize, principal, now: u64| {
             let [htm, htu, ath] = Default::default();

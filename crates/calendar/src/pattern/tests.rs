@@ -50,7 +50,7 @@ fn check(pattern: &WeeklyPattern, zone: &str, first: &str, days: u16, expected: 
 }
 
 #[test]
-fn working_days_are_an_agenda_a_week() {
+fn working_days_give_one_agenda_per_week() {
     let fortnight = ["2026-03-02T14:00:00Z 18×5", "2026-03-09T14:00:00Z 18×5"];
     check(&mornings(), "America/Mexico_City", "2026-03-02", 14, &fortnight);
     let from_thursday = ["2026-03-05T14:00:00Z 18×2", "2026-03-09T14:00:00Z 18×1"];
@@ -59,7 +59,7 @@ fn working_days_are_an_agenda_a_week() {
 }
 
 #[test]
-fn a_clock_change_begins_a_new_agenda() {
+fn clock_change_starts_a_new_agenda() {
     let daily = WeeklyPattern { days: Weekdays::ALL, ..mornings() };
     let split = ["2026-03-02T16:00:00Z 18×6", "2026-03-08T15:00:00Z 18×8"];
     check(&daily, "America/Tijuana", "2026-03-02", 14, &split);
@@ -67,7 +67,7 @@ fn a_clock_change_begins_a_new_agenda() {
 }
 
 #[test]
-fn nights_run_over_clock_changes() {
+fn night_shifts_span_clock_changes() {
     let nights = WeeklyPattern {
         days: Weekdays::NONE.with(Weekday::Saturday),
         opening: time("20:00"),
@@ -90,7 +90,7 @@ fn nights_run_over_clock_changes() {
 }
 
 #[test]
-fn bounds_of_a_pattern_are_refused() {
+fn invalid_patterns_are_rejected() {
     #[track_caller]
     fn check(pattern: &WeeklyPattern, first: &str, days: u16, expected: PatternError) {
         let zone = MEXICAN_ZONES[0];
@@ -116,7 +116,7 @@ fn bounds_of_a_pattern_are_refused() {
 }
 
 #[test]
-fn a_day_of_very_short_slots_is_more_than_one_agenda() {
+fn day_of_very_short_slots_is_split_into_agendas() {
     let seconds = WeeklyPattern { step_seconds: 1, length_seconds: 1, ..mornings() };
     let shapes = seconds.agendas(MEXICAN_ZONES[0], date("2026-01-05"), 1).expect("good");
     assert_eq!(shapes.iter().map(AgendaShape::slots).sum::<u32>(), 6 * 3_600);
@@ -126,7 +126,7 @@ fn a_day_of_very_short_slots_is_more_than_one_agenda() {
 
 proptest! {
     #[test]
-    fn slots_begin_when_the_wall_clock_says_and_never_overlap(
+    fn slots_start_at_local_times_and_never_overlap(
         zone in 0..MEXICAN_ZONES.len(),
         first in 0..13_u16 * 365,
         days in 1..60_u16,

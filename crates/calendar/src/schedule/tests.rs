@@ -53,7 +53,7 @@ fn check(schedule: &Schedule, expected: &str) {
 }
 
 #[test]
-fn shifts_are_held_on_their_days_by_the_clock_on_the_wall() {
+fn shifts_occur_on_their_days_in_local_time() {
     check(&hours(DAILY, 2), "03-13 08:00, 03-14 08:00, 03-15 08:00");
     check(&hours(Shift { weekdays: 0x1f, on_holidays: false, ..DAILY }, 3), "03-16 08:00");
     check(&hours(NIGHT, 1), "03-13 23:00, 03-14 00:00, 03-14 01:00, 03-14 03:00, 03-14 23:00");
@@ -70,7 +70,7 @@ fn shifts_are_held_on_their_days_by_the_clock_on_the_wall() {
 }
 
 #[test]
-fn closures_take_slots_away_and_extra_sessions_replace_them() {
+fn closures_remove_slots_and_extra_sessions_replace_them() {
     let (first, last) = (day("2027-03-14"), day("2027-03-15"));
     let closed = |from_minute, until_minute| Schedule {
         closures: vec![Closure {
@@ -90,7 +90,7 @@ fn closures_take_slots_away_and_extra_sessions_replace_them() {
 }
 
 #[test]
-fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
+fn daily_roll_releases_each_slot_once_in_every_zone() {
     let schedule = Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..hours(DAILY, 30) };
     for zone in MEXICAN_ZONES {
         // The year in which daylight saving was abolished, and the next.
@@ -113,7 +113,7 @@ fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
 }
 
 #[test]
-fn a_change_of_the_clocks_is_kept_to_the_second_where_there_are_no_slots() {
+fn clock_change_is_recorded_exactly_even_without_slots() {
     let (zone, none) = (tijuana(), Schedule { horizon_days: 30, ..Schedule::default() });
     let (kept, _) =
         lay_out(&none, zone.into(), moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
@@ -122,7 +122,7 @@ fn a_change_of_the_clocks_is_kept_to_the_second_where_there_are_no_slots() {
 }
 
 #[test]
-fn shifts_overlap_only_where_both_are_held() {
+fn shifts_overlap_only_on_days_when_both_occur() {
     let today = day("2027-03-01");
     assert_eq!(overlap(&[DAILY, NIGHT], today), None);
     let long = Shift { until_minute: 481, ..NIGHT };
@@ -132,7 +132,7 @@ fn shifts_overlap_only_where_both_are_held() {
 }
 
 #[test]
-fn holidays_are_those_of_the_law() {
+fn holidays_match_the_federal_labour_law() {
     let of = |year: i32| {
         let days = day(&format!("{year}-01-01")).0..=day(&format!("{year}-12-31")).0;
         let days = days.map(|day| LocalDate::of(Day(day))).filter(|day| holiday(*day).is_some());
@@ -143,7 +143,7 @@ fn holidays_are_those_of_the_law() {
 }
 
 #[test]
-fn an_absence_takes_its_practitioners_shifts_and_a_holiday_those_that_rest() {
+fn absences_and_holidays_remove_only_affected_shifts() {
     let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
     let of = |number, shift| Shift { practitioner: Added(Some(number)), first, ..shift };
     let night = Shift { slot_minutes: 150, ..NIGHT };

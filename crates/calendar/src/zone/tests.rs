@@ -27,7 +27,7 @@ fn zones_are_found_by_name() {
 }
 
 #[test]
-fn offsets_of_winter_and_summer() {
+fn zones_have_expected_winter_and_summer_offsets() {
     #[track_caller]
     fn check(zone: &str, year: u16, winter: i32, summer: i32) {
         let zone = Zone::parse(zone).expect("a zone");
@@ -62,7 +62,7 @@ fn offsets_of_winter_and_summer() {
 }
 
 #[test]
-fn clock_changes_are_explicit() {
+fn skipped_and_repeated_times_are_errors() {
     #[track_caller]
     fn check(zone: &str, date: &str, time: &str, expected: Result<&str, LocalTimeError>) {
         assert_eq!(moment(zone, date, time), expected.map(utc), "{zone} {date} {time}");
@@ -99,7 +99,7 @@ fn clock_changes_are_explicit() {
 }
 
 #[test]
-fn the_policy_opens_after_a_gap_and_takes_the_first_of_a_fold() {
+fn gap_resolves_to_its_end_and_fold_to_first_occurrence() {
     let zone = Zone::parse("America/Tijuana").expect("a zone");
     let time = |text| LocalTime::parse(text).expect("a time");
     let date = |text| LocalDate::parse(text).expect("a date");
@@ -111,7 +111,7 @@ fn the_policy_opens_after_a_gap_and_takes_the_first_of_a_fold() {
 }
 
 #[test]
-fn only_border_zones_change_and_on_the_dates_of_the_united_states() {
+fn only_border_zones_change_clocks_on_us_dates() {
     // Hour by hour from 2023 to 2035: 113,952 hours in each zone.
     let (first, last) = (utc("2023-01-01T00:00:00Z"), utc("2036-01-01T00:00:00Z"));
     for zone in MEXICAN_ZONES {
@@ -136,7 +136,7 @@ fn only_border_zones_change_and_on_the_dates_of_the_united_states() {
 
 proptest! {
     #[test]
-    fn a_moment_comes_back_from_local_time(
+    fn timestamp_round_trips_through_local_time(
         seconds in 1_640_995_200..2_082_758_400_u64,
         zone in 0..MEXICAN_ZONES.len(),
     ) {
@@ -153,7 +153,7 @@ proptest! {
     }
 
     #[test]
-    fn every_gap_resumes_where_clocks_were_put_forward(
+    fn gap_ends_when_clocks_go_forward(
         days in 0..14_u16 * 365,
         second in 0..86_400_u32,
         zone in 0..MEXICAN_ZONES.len(),

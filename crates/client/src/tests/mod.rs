@@ -22,7 +22,7 @@ fn three() -> std::path::PathBuf {
 }
 
 #[test]
-fn servers_are_named_by_address_or_by_file() {
+fn endpoints_parse_from_addresses_or_file() {
     let named = |setting: &str| endpoints(setting).ok();
     assert_eq!(named("a:1"), Some(vec!["a:1".into()]));
     assert_eq!(named(" a:1 ,, b:2"), Some(vec!["a:1".into(), "b:2".into()]));
@@ -35,7 +35,7 @@ fn servers_are_named_by_address_or_by_file() {
 }
 
 #[test]
-fn the_default_servers_are_those_of_the_cluster_of_three() {
+fn default_endpoints_match_three_node_cluster() {
     let cluster = configuration::read_cluster(&three()).expect("the file in the tree is good");
     let members: Vec<String> =
         cluster.members.iter().map(|member| member.address.to_string()).collect();
@@ -44,7 +44,7 @@ fn the_default_servers_are_those_of_the_cluster_of_three() {
 
 /// This test makes no calls, and connections are only opened by the first call.
 #[tokio::test]
-async fn a_token_is_kept_from_connections_that_others_could_read() {
+async fn token_is_not_sent_over_remote_plaintext() {
     let session = |address: &str| {
         let servers = vec!["127.0.0.1:1".to_owned(), address.to_owned()];
         Session::with(servers, Duration::ZERO, Uuid::now_v7()).expect("the addresses are good")
@@ -74,7 +74,7 @@ fn refusal(code: Code, reason: &str) -> Status {
 }
 
 #[test]
-fn a_refusal_is_told_with_its_reason_its_remedy_and_its_identity() {
+fn rejection_explains_reason_hint_and_request_id() {
     let request = Uuid::now_v7();
     let told = ClientError::Refused { status: Box::new(refusal(Code::Aborted, "TAKEN")), request }
         .explain();
@@ -86,7 +86,7 @@ fn a_refusal_is_told_with_its_reason_its_remedy_and_its_identity() {
 }
 
 #[test]
-fn a_refusal_of_a_version_to_come_is_told_by_its_code() {
+fn unknown_reason_falls_back_to_status_code() {
     let request = Uuid::now_v7();
     let told =
         |status: Status| ClientError::Refused { status: Box::new(status), request }.explain();
@@ -145,7 +145,7 @@ async fn ask_for(purpose: Purpose, servers: &[&Refuser], timeout: Duration) -> (
 }
 
 #[tokio::test]
-async fn another_server_is_asked_under_the_same_identity() {
+async fn failover_keeps_the_request_id() {
     let away = Refuser::new(|| refusal(Code::Unavailable, "NO_QUORUM")).await;
     let full = Refuser::new(|| refusal(Code::Aborted, "TAKEN")).await;
     let (id, error) = ask(&[&away, &full], Duration::from_secs(10)).await;
@@ -155,7 +155,7 @@ async fn another_server_is_asked_under_the_same_identity() {
 }
 
 #[tokio::test]
-async fn what_will_not_change_is_asked_once() {
+async fn final_rejection_is_not_retried() {
     let full = Refuser::new(|| refusal(Code::Aborted, "TAKEN")).await;
     let other = Refuser::new(|| refusal(Code::Aborted, "TAKEN")).await;
     ask(&[&full, &other], Duration::from_secs(10)).await;
@@ -163,7 +163,7 @@ async fn what_will_not_change_is_asked_once() {
 }
 
 #[tokio::test]
-async fn servers_are_asked_again_until_the_deadline() {
+async fn retries_continue_until_the_deadline() {
     let away = Refuser::new(|| refusal(Code::Unavailable, "NO_QUORUM")).await;
     let start = Instant::now();
     let (id, error) = ask(&[&away], Duration::from_millis(400)).await;
@@ -175,7 +175,7 @@ async fn servers_are_asked_again_until_the_deadline() {
 }
 
 #[tokio::test]
-async fn a_server_that_is_not_there_is_told_with_its_address() {
+async fn unreachable_server_is_reported_with_address() {
     let gone = Refuser { address: "127.0.0.1:9".into(), asked: Arc::default() };
     let start = Instant::now();
     let (_, error) = ask(&[&gone], Duration::from_secs(20)).await;
@@ -194,7 +194,7 @@ async fn mute() -> (tokio::net::TcpListener, Refuser) {
 }
 
 #[tokio::test]
-async fn a_server_that_says_nothing_is_left_at_the_deadline() {
+async fn unresponsive_server_times_out_at_deadline() {
     let (_held, mute) = mute().await;
     let (id, error) = ask(&[&mute], Duration::from_millis(200)).await;
     let told = error.explain();
@@ -209,7 +209,7 @@ async fn a_server_that_says_nothing_is_left_at_the_deadline() {
 
 /// The unresponsive server may have applied the request before the quorum was lost.
 #[tokio::test]
-async fn a_lost_majority_is_named_although_the_outcome_is_unknown() {
+async fn lost_quorum_is_reported_with_unknown_outcome() {
     let (_held, mute) = mute().await;
     let away = Refuser::new(|| refusal(Code::Unavailable, "NO_QUORUM")).await;
     let (_, error) = ask(&[&mute, &away], Duration::from_secs(1)).await;
@@ -219,7 +219,7 @@ async fn a_lost_majority_is_named_although_the_outcome_is_unknown() {
 }
 
 #[tokio::test]
-async fn a_server_that_hangs_costs_a_part_of_the_deadline() {
+async fn hung_server_uses_only_part_of_the_deadline() {
     for purpose in [Purpose::Read, Purpose::Change] {
         let (_held, mute) = mute().await;
         let full = Refuser::new(|| refusal(Code::Aborted, "TAKEN")).await;
@@ -232,7 +232,7 @@ async fn a_server_that_hangs_costs_a_part_of_the_deadline() {
 }
 
 #[tokio::test]
-async fn a_change_of_membership_that_is_refused_is_not_insisted_upon() {
+async fn rejected_membership_change_is_not_retried() {
     let refused = || refusal(Code::Unavailable, "MEMBERSHIP_REFUSED");
     let (one, other) = (Refuser::new(refused).await, Refuser::new(refused).await);
     let start = Instant::now();
@@ -242,7 +242,7 @@ async fn a_change_of_membership_that_is_refused_is_not_insisted_upon() {
 }
 
 #[tokio::test]
-async fn what_one_server_may_have_done_is_not_known_when_the_others_are_gone() {
+async fn timeout_then_unreachable_gives_unknown_outcome() {
     let (_held, mute) = mute().await;
     let gone = Refuser { address: "127.0.0.1:9".into(), asked: Arc::default() };
     let (_, error) = ask(&[&mute, &gone], Duration::from_secs(1)).await;

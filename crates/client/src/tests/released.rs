@@ -9,7 +9,7 @@ use std::path::Path;
 use wire::v1::ErrorReason;
 
 #[test]
-fn every_released_reason_ends_with_its_exit_code() {
+fn released_reasons_keep_their_exit_codes() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/commands.txt");
     let reasons = (0..1_000).filter_map(|number| ErrorReason::try_from(number).ok());
     let now: BTreeMap<&str, String> = reasons

@@ -10,12 +10,12 @@ use std::process::Command;
 use std::time::Duration;
 
 #[test]
-fn the_grammar_holds_together() {
+fn cli_definition_is_consistent() {
     translated(Arguments::command()).debug_assert();
 }
 
 #[test]
-fn every_command_and_option_says_what_it_is_for() {
+fn every_command_and_option_has_help() {
     fn walk(command: &clap::Command, path: &str) {
         let path = format!("{path} {}", command.get_name());
         assert!(command.get_about().is_some(), "{path} says nothing");
@@ -30,7 +30,7 @@ fn every_command_and_option_says_what_it_is_for() {
 /// Parses every `cupo` command in the manual's `console` blocks. A shell splits the arguments, with
 /// a function that replaces the binary and prints them.
 #[test]
-fn the_manual_is_written_in_this_grammar() {
+fn commands_in_the_manual_parse() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cupo");
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let (mut count, person) = (0, "3f2c1a5e-7d34-4b0e-9a51-0c2f6f3f9e11");
@@ -66,7 +66,7 @@ fn the_manual_is_written_in_this_grammar() {
 }
 
 #[test]
-fn what_people_write_is_read() {
+fn typical_command_lines_parse() {
     #[track_caller]
     fn check(line: &str) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
@@ -219,7 +219,7 @@ fn what_people_write_is_read() {
 }
 
 #[test]
-fn what_may_be_a_curp_is_not_repeated() {
+fn errors_do_not_echo_a_possible_curp() {
     const CURP: &str = "HEGG560427MVZRRL04";
     for line in [
         "person show --number CURP",
@@ -237,7 +237,7 @@ fn what_may_be_a_curp_is_not_repeated() {
 }
 
 #[test]
-fn what_is_wrong_has_a_reason_in_both_languages() {
+fn usage_errors_have_a_reason_and_both_languages() {
     #[track_caller]
     fn check(line: &str, reason: &str) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
@@ -298,7 +298,7 @@ fn what_is_wrong_has_a_reason_in_both_languages() {
 }
 
 #[test]
-fn a_number_out_of_its_bounds_is_told_them() {
+fn out_of_range_error_states_the_range() {
     #[track_caller]
     fn check(line: &str, what: &str, why: [&str; 2]) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
@@ -326,7 +326,7 @@ fn a_number_out_of_its_bounds_is_told_them() {
 }
 
 #[test]
-fn values_are_read_within_their_bounds() {
+fn value_parsers_enforce_their_ranges() {
     let millis = |text: &str| values::duration(text).ok().map(|length| length.as_millis());
     assert_eq!(millis("500ms"), Some(500));
     assert_eq!(millis("10"), Some(10_000));
@@ -363,7 +363,7 @@ fn values_are_read_within_their_bounds() {
 }
 
 #[test]
-fn what_is_not_said_has_a_default() {
+fn omitted_options_have_defaults() {
     let words = ["cupo", "version"].map(String::from);
     let read = parse(&words).expect("it is well said");
     assert_eq!(read.common.timeout, Duration::from_secs(10));

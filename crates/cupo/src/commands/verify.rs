@@ -124,7 +124,7 @@ mod tests {
     use wire::v1::{Basis, ErrorReason};
 
     #[test]
-    fn a_counter_is_told_in_a_sentence() {
+    fn response_is_formatted_as_a_sentence() {
         #[track_caller]
         fn check(answer: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
             let said = sentence(answer, "IMS", card_shown);

@@ -3,7 +3,7 @@
 use i18n::t;
 
 #[test]
-fn the_help_names_every_exit_code() {
+fn help_lists_every_exit_code() {
     let texts = t!("help-exit-codes-0-done").texts();
     for exit in errors::Exit::ALL {
         let line = format!("\n  {}  ", exit.number());

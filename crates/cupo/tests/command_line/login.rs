@@ -171,7 +171,7 @@ fn mode(file: &Path) -> u32 {
 }
 
 #[test]
-fn somebody_signs_in_by_code_and_stays_signed_in() {
+fn device_code_login_persists_and_is_renewed() {
     let world = World::new();
     let words = format!(
         "--lang en --context ward --cluster {} --at-facility ocimb000011 login --issuer {}",
@@ -256,7 +256,7 @@ fn config_check_loads_every_file_and_contacts_providers() {
 }
 
 #[test]
-fn a_login_goes_to_its_own_cluster_and_no_other() {
+fn token_is_sent_only_to_its_own_cluster() {
     let (world, other) = (World::new(), World::new());
     let given = token(3_600);
     let kept = world.done(&format!("--cluster {} login --token -", world.cluster), &given);
@@ -276,7 +276,7 @@ fn a_login_goes_to_its_own_cluster_and_no_other() {
 }
 
 #[test]
-fn contexts_have_names() {
+fn contexts_can_be_created_switched_and_removed() {
     let world = World::new();
     world.done(&format!("--cluster {} --author desk:17 context use desk", world.cluster), "");
     world.done("--on-behalf-of ims --author operator:1 context use office", "");
@@ -305,7 +305,7 @@ fn contexts_have_names() {
 }
 
 #[test]
-fn an_institution_without_a_provider_issues_tokens() {
+fn built_in_issuer_issues_tokens() {
     let world = World::new();
     let at = |name: &str| world.home.path().join(name).display().to_string();
     let (keys, key_text) =

@@ -36,7 +36,7 @@ fn help(words: &str) -> String {
 }
 
 #[test]
-fn help_is_data_and_speaks_both_languages() {
+fn help_goes_to_stdout_in_both_languages() {
     for words in [
         "--help",
         "place find --help",
@@ -57,7 +57,7 @@ fn help_is_data_and_speaks_both_languages() {
 }
 
 #[test]
-fn help_and_version_are_found_where_people_look() {
+fn help_and_version_aliases_are_equivalent() {
     assert_eq!(help("help place find"), help("place find --help"));
     assert_eq!(help("help"), help("--help"));
     assert_eq!(help("--version"), format!("cupo {}\n", env!("CARGO_PKG_VERSION")));
@@ -65,7 +65,7 @@ fn help_and_version_are_found_where_people_look() {
 }
 
 #[test]
-fn a_curp_is_read_from_stdin_and_never_repeated() {
+fn curp_is_read_from_stdin_and_never_echoed() {
     let ask = |curp: &str| {
         let words = "--lang en --timeout 1s --cluster 127.0.0.1:9 person show --curp -";
         let mut command = cupo();
@@ -84,7 +84,7 @@ fn a_curp_is_read_from_stdin_and_never_repeated() {
 
 /// At a terminal, users end their input with Enter, not with EOF.
 #[test]
-fn a_typed_curp_ends_with_its_line() {
+fn typed_curp_ends_at_the_newline() {
     let mut command = process::Command::new(env!("CARGO_BIN_EXE_cupo"));
     command.args("--timeout 1s --cluster 127.0.0.1:9 person show --curp -".split(' '));
     command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
@@ -98,7 +98,7 @@ fn a_typed_curp_ends_with_its_line() {
 }
 
 #[test]
-fn without_a_command_the_help_is_no_data() {
+fn missing_command_prints_help_to_stderr() {
     let output = cupo().output().expect("the binary runs");
     assert_eq!(output.status.code(), Some(2));
     assert!(output.stdout.is_empty());
@@ -106,7 +106,7 @@ fn without_a_command_the_help_is_no_data() {
 }
 
 #[test]
-fn spanish_unless_somebody_says_otherwise() {
+fn language_defaults_to_spanish() {
     #[track_caller]
     fn check(arguments: &[&str], variables: &[(&str, &str)], expected: &str) {
         let output = cupo()
@@ -128,7 +128,7 @@ fn spanish_unless_somebody_says_otherwise() {
 }
 
 #[test]
-fn an_error_says_what_and_why_and_what_to_do() {
+fn error_shows_summary_cause_and_remedy() {
     let id = "01890a5d-ac96-774b-bcce-b302099a8057";
     let output = cupo()
         .args(["--cluster", "127.0.0.1:9", "--timeout", "200ms", "--request-id", id])
@@ -150,7 +150,7 @@ fn an_error_says_what_and_why_and_what_to_do() {
 }
 
 #[test]
-fn a_configuration_is_shown_with_its_origins() {
+fn config_check_shows_the_origin_of_each_value() {
     let output = cupo()
         .env("CUPO_NODE_STOP_SECONDS", "7")
         .args(["config", "check", "-o", "csv", "--data", "elsewhere", "--config"])
@@ -174,7 +174,7 @@ fn a_configuration_is_shown_with_its_origins() {
 }
 
 #[test]
-fn a_misspelt_variable_is_refused_by_a_node_and_warned_of_elsewhere() {
+fn misspelt_variable_fails_a_node_and_warns_elsewhere() {
     let node = three("node-1.toml").display().to_string();
     for command in ["server run", "config check"] {
         let output = cupo()
@@ -200,7 +200,7 @@ fn a_misspelt_variable_is_refused_by_a_node_and_warned_of_elsewhere() {
 }
 
 #[test]
-fn a_version_names_its_time_zones_in_every_form() {
+fn version_prints_in_every_format() {
     for (format, expected) in [
         ("json", "\"interface\": \"cupo.v1\""),
         ("ndjson", "\"interface\":\"cupo.v1\""),
@@ -214,7 +214,7 @@ fn a_version_names_its_time_zones_in_every_form() {
 }
 
 #[test]
-fn completions_are_written_for_every_shell() {
+fn completions_exist_for_every_shell() {
     for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
         let output = cupo().args(["completions", shell]).output().expect("the binary runs");
         assert!(output.status.success() && text(&output.stdout).contains("cupo"), "{shell}");
@@ -222,7 +222,7 @@ fn completions_are_written_for_every_shell() {
 }
 
 #[test]
-fn who_stops_reading_is_no_error() {
+fn closed_stdout_pipe_is_not_an_error() {
     let mut child = process::Command::new(assert_cmd::cargo::cargo_bin("cupo"))
         .args(["completions", "bash"])
         .stdout(Stdio::piped())

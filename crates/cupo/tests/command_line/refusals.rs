@@ -115,7 +115,7 @@ impl Server {
 }
 
 #[test]
-fn what_is_wrong_with_the_files_is_refused() {
+fn invalid_configuration_is_rejected() {
     let site = Site::new();
     site.cluster("name = \"site\"\ncolour = \"red\"");
     site.refuses(&[], 2, "CONFIGURATION_KEY_UNKNOWN");
@@ -133,13 +133,13 @@ fn what_is_wrong_with_the_files_is_refused() {
 }
 
 #[test]
-fn nothing_but_this_machine_is_listened_to() {
+fn non_loopback_address_is_rejected() {
     let site = Site::new();
     site.refuses(&["--listen", "0.0.0.0:7401"], 8, "NOT_LOOPBACK");
 }
 
 #[test]
-fn data_that_are_not_this_nodes_are_refused() {
+fn data_in_use_or_of_another_node_is_rejected() {
     let site = Site::new();
     let server = site.serve();
     site.refuses(&[], 5, "LOCKED");
@@ -157,14 +157,14 @@ fn data_that_are_not_this_nodes_are_refused() {
 }
 
 #[test]
-fn a_directory_that_cannot_be_used_is_refused() {
+fn unusable_data_directory_is_rejected() {
     let site = Site::new();
     std::fs::write(site.path("data"), "a file").expect("written");
     site.refuses(&[], 1, "DATA_DIRECTORY");
 }
 
 #[test]
-fn damaged_data_are_refused() {
+fn corrupt_data_is_rejected() {
     let site = Site::new();
     assert_eq!(site.serve().stop(), Some(0));
     let identity = Path::new("node").join("identity");
@@ -173,7 +173,7 @@ fn damaged_data_are_refused() {
 }
 
 #[test]
-fn what_is_wrong_with_keys_and_credentials_is_told_in_spanish() {
+fn key_and_credential_errors_are_in_spanish() {
     let folder = tempfile::tempdir().expect("there is room for a folder");
     std::fs::write(folder.path().join("otro"), "{otra cosa").expect("it can be written");
     let run = |words: &str| {
@@ -200,7 +200,7 @@ fn what_is_wrong_with_keys_and_credentials_is_told_in_spanish() {
 }
 
 #[test]
-fn what_is_wrong_with_a_file_of_settings_is_said_in_spanish() {
+fn configuration_errors_are_in_spanish() {
     let site = Site::new();
     let named = format!("callers = {:?}", site.path("callers.toml"));
     let issuer = |more| format!("[[issuer]]\nissuer = 'a'\n{more}");

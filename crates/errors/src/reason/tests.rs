@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 const BOTH: [Language; 2] = [Language::Es, Language::En];
 
 #[test]
-fn numbers_and_names_are_given_once() {
+fn numbers_and_names_are_unique() {
     let numbers: BTreeSet<_> = Reason::all().map(|reason| reason.number).collect();
     let names: BTreeSet<_> = Reason::all().map(|reason| reason.name).collect();
     let all = Reason::all().count();
@@ -17,7 +17,7 @@ fn numbers_and_names_are_given_once() {
 }
 
 #[test]
-fn every_reason_says_what_happened_and_what_to_do() {
+fn every_reason_has_a_description_and_a_hint() {
     for reason in Reason::all() {
         let [es, en] = BOTH.map(|language| reason.told(&Facts::new(), language));
         assert_ne!(es, en);
@@ -44,7 +44,7 @@ fn every_reason_says_what_happened_and_what_to_do() {
 }
 
 #[test]
-fn facts_are_told_in_words() {
+fn metadata_is_substituted_into_messages() {
     let told = |number, facts: &[(&str, &str)], language| {
         let facts = facts.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
         let told = Reason::of(number).told(&facts, language);
@@ -69,7 +69,7 @@ fn facts_are_told_in_words() {
 }
 
 #[test]
-fn a_problem_is_told_in_both_languages() {
+fn problem_is_formatted_in_both_languages() {
     let told = problem("note.long", &[("key", "reason"), ("characters", "300"), ("most", "200")]);
     assert_eq!(told.es, "reason tiene 300 caracteres; caben 200");
     assert_eq!(told.en, "reason has 300 characters; at most 200");

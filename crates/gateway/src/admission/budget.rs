@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_login_is_first_delayed_and_then_rejected() {
+    fn authenticated_caller_is_delayed_then_rejected() {
         let budgets = limited(RateLimits { desk: ONE, ..RateLimits::default() });
         let take = |principal, role, commands| {
             budgets.take(login(principal, role, "IMS"), count(commands)).ok()
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn an_institution_shares_one_limit() {
+    fn callers_of_an_institution_share_one_limit() {
         let budgets = limited(RateLimits { institution: ONE, ..RateLimits::default() });
         let fits = |payer| budgets.take(payer, count(CAPACITY)).is_ok();
         assert!(fits(login(1, Role::Desk, "IMS")));
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn the_public_cannot_use_up_the_limit_of_staff() {
+    fn public_callers_cannot_exhaust_the_staff_limit() {
         let budgets = limited(RateLimits { total: count(2), ..RateLimits::default() });
         let fits = |payer| budgets.take(payer, count(CAPACITY)).is_ok();
         assert!(fits(address(1, false)));

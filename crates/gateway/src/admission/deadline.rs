@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn waiting_in_line_does_not_put_a_deadline_off() {
+    fn queue_time_counts_against_the_default_deadline() {
         let (settings, clock) = (Settings::default(), replica::SystemClock::default());
         let queued = settings.deadline_default - Duration::from_secs(1);
         let waited = Waited { queued, arrival: None };
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_given_deadline_counts_from_arrival() {
+    async fn explicit_deadline_counts_from_arrival() {
         let (settings, clock) = (Settings::default(), replica::SystemClock::default());
         let waited = Waited { queued: Duration::ZERO, arrival: Some(Instant::now()) };
         tokio::time::advance(Duration::from_secs(4)).await;
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn timeouts_are_read_as_grpc_writes_them() {
+    fn grpc_timeout_header_is_parsed() {
         #[track_caller]
         fn check(text: &str, expected: Option<Duration>) {
             assert_eq!(timeout(text), expected, "{text}");

@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_thousand_people_are_served_as_they_came_although_an_app_was_first() {
+    async fn burst_from_one_app_does_not_delay_later_callers() {
         let callers: Vec<u64> = [0; 100].into_iter().chain(1..=1_000).collect();
         let served = rush(250, &callers, 100).await;
         let (app, people) = served.split_at(100);
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn the_line_is_bounded_in_length_and_in_time() {
+    async fn queue_is_bounded_in_length_and_wait_time() {
         let shed = Err(ErrorReason::Overloaded);
         let long = rush(1, &[1, 2, 3, 4, 5, 6], 100).await;
         assert_eq!(long, [Ok(0), Ok(1), Ok(2), Ok(3), Ok(4), shed]);

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn only_trusted_proxies_say_who_calls() {
+    fn forwarding_headers_count_only_from_trusted_proxies() {
         let check = |peer, said: &[(&'static str, &'static str)], expected: &str| {
             let expected = expected.parse().ok();
             assert_eq!(origin(peer, said).address, expected, "{peer} {said:?}");
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_comes_through_a_proxy_is_not_here() {
+    fn proxied_call_is_not_local_when_authenticating() {
         let told = |peer, said: &[_]| [true, false].map(|none| origin(peer, said).is_here(none));
         assert_eq!(told("127.0.0.1", &[]), [true, true]);
         assert_eq!(told("127.0.0.1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);

@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_says_whose_login_it_is_and_who_may() {
+    fn rejection_names_the_caller_and_the_allowed_roles() {
         let desk = Author { principal: 17, role: Role::Desk };
         let right = Right::of("/cupo.v1.CapacityService/ReportCapacity").expect("it is listed");
         let caller = Caller {
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn servers_are_the_operators_also_for_those_who_are_believed() {
+    fn loopback_caller_claiming_a_desk_cannot_remove_nodes() {
         let desk = Author { principal: 1, role: Role::Desk };
         let operator = Author { principal: 1, role: Role::Operator };
         let right = Right::of("/cupo.v1.ClusterService/Remove").expect("it is listed");

@@ -178,7 +178,7 @@ mod tests {
     use tokio::sync::Semaphore;
 
     #[tokio::test]
-    async fn whoever_is_ready_has_a_turn_before_each_burst_of_writes() {
+    async fn connection_yields_once_before_each_write_burst() {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
         let address = listener.local_addr().expect("it listens");
         let (_client, accepted) = tokio::join!(TcpStream::connect(address), listener.accept());

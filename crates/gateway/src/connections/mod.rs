@@ -137,7 +137,7 @@ mod tests {
     const BEGINS: &[u8] = &[0x16];
 
     #[tokio::test]
-    async fn a_greeting_that_stalls_hinders_nobody_and_loses_its_seat() {
+    async fn stalled_handshake_blocks_no_other_and_times_out() {
         let folder = tempfile::tempdir().expect("there is room for a directory");
         let authority = Authority::make(folder.path(), "three").expect("the directory is empty");
         let node = Certified::Node { cluster: "three".to_owned(), node: 1 };

@@ -28,7 +28,7 @@ fn all() -> Vec<Complaint> {
 }
 
 #[test]
-fn details_are_those_of_the_complaint() {
+fn status_details_match_the_error() {
     for complaint in all() {
         let status = complaint.status(Language::Es);
         let details = status.get_error_details();
@@ -49,7 +49,7 @@ fn details_are_those_of_the_complaint() {
 }
 
 #[test]
-fn what_is_told_names_what_is_wrong() {
+fn error_text_names_the_problem() {
     #[track_caller]
     fn check(complaint: impl Into<Complaint>, code: Code, es: &str, en: &str) {
         let complaint = complaint.into();

@@ -42,7 +42,7 @@ mod tests {
     use std::convert::Infallible;
 
     #[tokio::test]
-    async fn a_dropped_body_is_read_to_its_end() {
+    async fn dropped_body_is_read_to_its_end() {
         let (sender, mut read) = tokio::sync::mpsc::unbounded_channel();
         let chunks = stream::iter(0..3).map(move |chunk| {
             sender.send(chunk).expect("the test is waiting");

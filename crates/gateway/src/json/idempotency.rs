@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_keeps_its_request_id_for_a_day() {
+    fn key_keeps_its_request_id_for_a_day() {
         let (mut ledger, key) = (Ledger::default(), Key::new(None, b"order-17"));
         let first = attempt(&mut ledger, &key, START, START);
         assert!(is_uuid_v7(first.as_u128()));
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_committed_claim_wins_whatever_the_clocks_read() {
+    fn first_committed_claim_wins_despite_clock_skew() {
         for clocks in [[START, START + 1], [START + 1, START], [START + 200, START - 200]] {
             let (mut ledger, key) = (Ledger::default(), Key::new(None, b"order-17"));
             let [first, second] = clocks.map(|clock| attempt(&mut ledger, &key, clock, START + 1));

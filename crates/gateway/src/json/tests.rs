@@ -23,7 +23,7 @@ fn again(name: &str, given: &Value) -> Result<Value, String> {
 const PERSON: &str = "3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90";
 
 #[test]
-fn values_are_read_as_proto3_json_has_them_and_written_alike() {
+fn values_round_trip_as_proto3_json() {
     let rows = [
         (
             "GetHeadRequest",
@@ -87,7 +87,7 @@ fn values_are_read_as_proto3_json_has_them_and_written_alike() {
 }
 
 #[test]
-fn what_means_nothing_is_refused_by_name() {
+fn invalid_field_or_value_is_rejected_by_name() {
     let rows = [
         ("BookRequest", json!([]), ": must be an object"),
         ("BookRequest", json!({ "leg": [] }), "leg: must be a field of this request"),
@@ -128,7 +128,7 @@ fn what_means_nothing_is_refused_by_name() {
 }
 
 #[test]
-fn queries_and_paths_reach_fields_within_fields() {
+fn queries_and_paths_set_nested_fields() {
     let mut search = request("SearchPlacesRequest");
     let given = [
         ("need.bed.area", "BED_AREA_GENERAL"),
@@ -166,7 +166,7 @@ fn queries_and_paths_reach_fields_within_fields() {
 }
 
 #[test]
-fn paths_lead_to_their_methods() {
+fn paths_resolve_to_their_methods() {
     let paths = Paths::of(&POOL);
     let find = |verb: Method, path: &str| match paths.find(&verb, path) {
         Ok(found) => format!("{} {:?}", found.binding.rpc.name(), found.values),
@@ -195,7 +195,7 @@ fn paths_lead_to_their_methods() {
 
 /// A request that matches two bindings would reach only the first.
 #[test]
-fn no_path_leads_to_two_methods() {
+fn bindings_are_unambiguous() {
     let Paths(all) = Paths::of(&POOL);
     let shape = |binding: &Binding| {
         let segment = |segment: &Segment| match segment {
@@ -219,7 +219,7 @@ fn no_path_leads_to_two_methods() {
 
 /// Covers every method without client streaming, and checks that all schema references resolve.
 #[test]
-fn the_description_has_every_method() {
+fn openapi_document_lists_every_method() {
     let told: Value = serde_json::from_slice(&description::text()).expect("it is JSON");
     let paths = told["paths"].as_object().expect("there are paths").values();
     let operations = paths.flat_map(|path| path.as_object().expect("a path has verbs").values());
@@ -241,7 +241,7 @@ fn the_description_has_every_method() {
 
 /// Fails on a new bytes field, to force a decision on whether it holds a person id.
 #[test]
-fn of_all_bytes_the_numbers_of_persons_are_uuids() {
+fn only_person_id_bytes_fields_are_uuids() {
     let messages = POOL.all_messages().filter(|message| message.package_name() == "cupo.v1");
     let fields = messages.flat_map(|message| message.fields().collect::<Vec<FieldDescriptor>>());
     let bytes = fields.filter(|field| field.kind() == Kind::Bytes);
@@ -268,7 +268,7 @@ fn of_all_bytes_the_numbers_of_persons_are_uuids() {
 }
 
 #[test]
-fn a_time_without_an_offset_is_rejected_in_bodies_and_queries() {
+fn time_without_offset_is_rejected_in_body_and_query() {
     let read_both = |time: &str| {
         let body = again("SlotWindow", &json!({ "startTime": time })).map(drop);
         let query = read::put_text(&mut request("SlotWindow"), "startTime", time);

@@ -197,7 +197,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hours_are_read_or_refused_by_name() {
+    fn invalid_hours_are_rejected_by_field_name() {
         let given = |weekdays: &[i32], from_minute, until_minute| {
             let weekdays = weekdays.to_vec();
             hours(Some(&v1::Hours { weekdays, from_minute, until_minute }))

@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn a_replacement_has_a_number_of_its_own() {
+    fn replacement_needs_an_unused_id() {
         let all = members(&[1, 2, 3], 4);
         let check = |dead, new| check_replacement(&all, NodeId(dead), &member(new));
         let reused = check(2, 2).expect_err("its number has voted");
@@ -373,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_who_votes_stays() {
+    fn last_voter_cannot_be_removed() {
         let last = check_removal(&members(&[1], 4), NodeId(1)).expect_err("nobody else votes");
         assert_eq!(last.code(), Code::FailedPrecondition);
         assert_eq!(check_removal(&members(&[1], 4), NodeId(4)), Ok(()));

@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_parent_acts_until_the_month_in_which_the_child_comes_of_age() {
+    fn parental_representation_ends_when_the_child_is_18() {
         let today = time::day("", "2027-03-10").expect("a day");
         for (kind, born, given, expected) in [
             (Kind::Parent, Some((2020, 7)), "", Ok("2038-07-01")),

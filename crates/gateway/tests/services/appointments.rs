@@ -19,7 +19,7 @@ macro_rules! asked {
 pub(crate) use asked;
 
 #[tokio::test]
-async fn a_place_that_is_denied_goes_down_the_waiting_list_until_it_is_taken() {
+async fn cancelled_slot_is_offered_down_the_waiting_list() {
     let (world, _) = clinic("America/Mexico_City", 6).await;
     let (mut desk, mut booked) = (world.booking().await, Vec::new());
     for slot in slots(&world).await {
@@ -58,7 +58,7 @@ async fn a_place_that_is_denied_goes_down_the_waiting_list_until_it_is_taken() {
 }
 
 #[tokio::test]
-async fn a_refusal_that_names_a_time_says_by_whose_clocks() {
+async fn rejection_with_a_time_includes_its_time_zone() {
     let (world, _) = clinic("America/Tijuana", 6).await;
     let mut desk = world.booking().await;
     let booked = desk.book(book(&slots(&world).await[0].name)).await.expect("there is room");
@@ -70,7 +70,7 @@ async fn a_refusal_that_names_a_time_says_by_whose_clocks() {
 }
 
 #[tokio::test]
-async fn a_series_keeps_its_hour_when_clocks_change_and_says_what_was_left_out() {
+async fn series_keeps_local_time_across_dst_and_reports_gaps() {
     let (world, _) = clinic("America/Tijuana", 366).await;
     let (mut desk, slots) = (world.booking().await, slots(&world).await);
     desk.book(book(&slots[2 * 28].name)).await.expect("there is room");
@@ -91,7 +91,7 @@ async fn a_series_keeps_its_hour_when_clocks_change_and_says_what_was_left_out()
 }
 
 #[tokio::test]
-async fn citizens_do_all_of_it_for_themselves_and_for_nobody_else() {
+async fn citizen_manages_only_their_own_appointments() {
     let served = Served::new().await;
     let room = || format!("facilities/{HOSPITAL}/services/room");
     // Tokens need the system clock. Today's slots depend on the hour, so these start later.
@@ -152,7 +152,7 @@ async fn citizens_do_all_of_it_for_themselves_and_for_nobody_else() {
 }
 
 #[tokio::test]
-async fn a_morning_that_does_not_suit_is_not_offered_again() {
+async fn next_offer_avoids_a_declined_morning() {
     let (world, _) = clinic("America/Mexico_City", 8).await;
     let mut desk = world.booking().await;
     let join = asked!(JoinWaitingListRequest {

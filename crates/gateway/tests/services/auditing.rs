@@ -61,7 +61,7 @@ async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::S
 }
 
 #[tokio::test]
-async fn a_head_is_signed_and_a_revision_proven() {
+async fn signed_head_and_inclusion_proof_verify() {
     let (world, mut auditor) = ready().await;
     let revision = taken(&world, HOSPITAL, 7).await;
     let told = head(&mut auditor, revision).await;
@@ -80,7 +80,7 @@ async fn a_head_is_signed_and_a_revision_proven() {
 }
 
 #[tokio::test]
-async fn an_export_holds_and_none_goes_abroad() {
+async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
     let (world, mut auditor) = ready().await;
     let revision = taken(&world, HOSPITAL, 7).await;
     head(&mut auditor, revision).await;
@@ -103,7 +103,7 @@ async fn an_export_holds_and_none_goes_abroad() {
 }
 
 #[tokio::test]
-async fn what_happens_is_followed_and_filtered() {
+async fn event_stream_follows_and_filters() {
     let (world, mut auditor) = ready().await;
     let first = taken(&world, HOSPITAL, 7).await;
     taken(&world, OTHER, 8).await;
@@ -133,7 +133,7 @@ async fn what_happens_is_followed_and_filtered() {
 }
 
 #[tokio::test]
-async fn who_saw_a_person_is_told_page_by_page() {
+async fn access_log_of_a_person_is_paginated() {
     let (world, mut auditor) = ready().await;
     let one = taken(&world, HOSPITAL, 7).await;
     taken(&world, HOSPITAL, 8).await;
@@ -154,7 +154,7 @@ async fn who_saw_a_person_is_told_page_by_page() {
 }
 
 #[tokio::test]
-async fn a_node_without_a_key_signs_nothing() {
+async fn node_without_a_key_returns_no_head() {
     let world = World::new(1).await;
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     let refused = auditor.get_head(v1::GetHeadRequest::default()).await.expect_err("no key");

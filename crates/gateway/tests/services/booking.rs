@@ -14,7 +14,7 @@ async fn ready() -> World {
 }
 
 #[tokio::test]
-async fn a_place_is_found_held_confirmed_and_left() {
+async fn bed_is_found_held_confirmed_and_discharged() {
     let world = ready().await;
     let mut desk = world.booking().await;
     let need = v1::Need {
@@ -88,7 +88,7 @@ async fn a_place_is_found_held_confirmed_and_left() {
 }
 
 #[tokio::test]
-async fn the_last_place_is_given_once() {
+async fn last_place_is_granted_only_once() {
     let world = ready().await;
     let mut desk = world.booking().await;
     for _ in 0..2 {
@@ -99,7 +99,7 @@ async fn the_last_place_is_given_once() {
 }
 
 #[tokio::test]
-async fn what_became_of_a_request_can_be_asked() {
+async fn request_outcome_can_be_looked_up() {
     let world = ready().await;
     let mut desk = world.booking().await;
     let asked = book(&ward(HOSPITAL));
@@ -114,7 +114,7 @@ async fn what_became_of_a_request_can_be_asked() {
 }
 
 #[tokio::test]
-async fn a_hold_is_extended_under_a_new_fencing_number_and_given_back() {
+async fn extending_a_hold_changes_its_fencing_token() {
     let world = ready().await;
     let mut desk = world.booking().await;
     let hold = v1::CreateHoldRequest {
@@ -147,7 +147,7 @@ async fn a_hold_is_extended_under_a_new_fencing_number_and_given_back() {
 }
 
 #[tokio::test]
-async fn a_booking_moves_in_one_commit() {
+async fn transfer_moves_a_booking_atomically() {
     const OTHER: &str = "OCIMB000022";
     let world = ready().await;
     world.hospital(OTHER, 1).await;
@@ -169,7 +169,7 @@ async fn a_booking_moves_in_one_commit() {
 }
 
 #[tokio::test]
-async fn a_second_bed_is_taken_on_purpose_and_names_the_first() {
+async fn second_bed_needs_opt_in_and_reports_the_conflict() {
     let world = ready().await;
     world.newest_level().await;
     let mut desk = world.booking().await;
@@ -187,7 +187,7 @@ async fn a_second_bed_is_taken_on_purpose_and_names_the_first() {
 }
 
 #[tokio::test]
-async fn two_in_full_wards_change_places() {
+async fn patients_in_full_wards_can_be_exchanged() {
     const OTHER: &str = "OCIMB000022";
     let world = World::new(1).await;
     world.newest_level().await;
@@ -218,7 +218,7 @@ async fn two_in_full_wards_change_places() {
 }
 
 #[tokio::test]
-async fn who_comes_too_early_is_told_the_hour_by_the_clinics_clocks() {
+async fn early_arrival_error_shows_the_clinics_local_time() {
     let world = World::new(1).await;
     world.newest_level().await;
     let clinic = crate::world::hospital("OCIMB000010", 1);

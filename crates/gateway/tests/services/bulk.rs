@@ -45,7 +45,7 @@ async fn send(
 }
 
 #[tokio::test]
-async fn messages_are_answered_in_order_and_carried_out_once() {
+async fn messages_are_answered_in_order_and_applied_once() {
     let world = ready(100).await;
     let stream = request_id();
     let messages: Vec<_> =
@@ -65,7 +65,7 @@ async fn messages_are_answered_in_order_and_carried_out_once() {
 }
 
 #[tokio::test]
-async fn what_is_wrong_with_one_operation_is_its_own_outcome() {
+async fn invalid_operation_gets_its_own_outcome() {
     let world = ready(10).await;
     let operations = vec![
         book(WARD),
@@ -87,7 +87,7 @@ async fn what_is_wrong_with_one_operation_is_its_own_outcome() {
 }
 
 #[tokio::test]
-async fn what_is_wrong_with_a_message_ends_the_stream() {
+async fn invalid_message_ends_the_stream() {
     let world = ready(1).await;
     let check = async |message, expected: &str| {
         let ended = send(&world, vec![message]).await.expect_err("it cannot be read");

@@ -54,7 +54,7 @@ async fn booked(served: &Served, by: &Asked) -> String {
 }
 
 #[tokio::test]
-async fn a_persons_calendar_is_theirs_until_it_is_replaced_or_they_are_erased() {
+async fn personal_calendar_url_ends_on_replacement_or_erasure() {
     let served = Served::new().await;
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
@@ -79,7 +79,7 @@ async fn a_persons_calendar_is_theirs_until_it_is_replaced_or_they_are_erased() 
 }
 
 #[tokio::test]
-async fn a_clinic_sees_its_week_in_the_name_of_who_subscribed_until_it_ends_that() {
+async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
     let served = Served::new().await;
     let at = |clues| {
         served.signed_in(&Login { facility: Clues::parse(clues).ok(), ..login(4, Role::Facility) })

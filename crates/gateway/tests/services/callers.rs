@@ -170,7 +170,7 @@ async fn is_let_in(asked: &Asked, path: &str) -> bool {
 
 /// A snapshot of the access table, so that each new method's rule gets reviewed.
 #[tokio::test]
-async fn each_role_calls_its_own_methods_and_no_other() {
+async fn each_role_can_call_only_its_own_methods() {
     const CALLERS: [&str; 6] = ["nobody", "desk", "facility", "citizen", "operator", "auditor"];
     let served = Served::new().await;
     let mut table = String::new();
@@ -188,7 +188,7 @@ async fn each_role_calls_its_own_methods_and_no_other() {
 }
 
 #[tokio::test]
-async fn a_facility_speaks_for_itself_and_not_for_the_hospital_next_door() {
+async fn facility_cannot_act_for_another_facility() {
     let served = Served::new().await;
     let mut ward_clerk = CapacityServiceClient::new(served.by("facility"));
     let count = |clues: &str| v1::WardCount {
@@ -240,7 +240,7 @@ async fn a_facility_speaks_for_itself_and_not_for_the_hospital_next_door() {
 }
 
 #[tokio::test]
-async fn the_proven_author_enters_the_log_and_no_other_is_named() {
+async fn authenticated_author_is_recorded_and_cannot_be_spoofed() {
     let served = Served::new().await;
     let mut desk = BookingServiceClient::new(served.by("desk"));
     let booked = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
@@ -267,7 +267,7 @@ async fn the_proven_author_enters_the_log_and_no_other_is_named() {
 }
 
 #[tokio::test]
-async fn who_presents_something_wrong_is_refused_also_where_nothing_is_needed() {
+async fn invalid_credentials_are_rejected_on_public_methods() {
     let served = Served::new().await;
     let caller = async |asked: Asked, token: Option<&str>| {
         let mut request = Request::new(v1::GetCallerRequest {});
@@ -313,7 +313,7 @@ async fn who_presents_something_wrong_is_refused_also_where_nothing_is_needed() 
 }
 
 #[tokio::test]
-async fn a_stream_ends_with_its_login_and_says_so() {
+async fn stream_ends_with_an_error_when_credentials_expire() {
     let served = Served::new().await;
     let mut cluster = ClusterServiceClient::new(served.shown(Some(facility(HOSPITAL)), 2));
     let watch =

@@ -72,7 +72,7 @@ fn sign_in(proof: Proof) -> v1::SignInRequest {
 }
 
 #[tokio::test]
-async fn a_citizen_signs_in_and_permits_only_with_a_verified_account() {
+async fn signed_in_citizen_needs_a_verified_account_to_consent() {
     for (level, refusal) in [("full", None), ("basic", Some("ACCOUNT_UNVERIFIED"))] {
         let served = Served::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
         let mut anybody = AccessServiceClient::new(served.nobody());
@@ -103,7 +103,7 @@ async fn a_citizen_signs_in_and_permits_only_with_a_verified_account() {
 }
 
 #[tokio::test]
-async fn only_staff_sign_somebody_in_by_a_credential_that_holds() {
+async fn counter_sign_in_needs_staff_and_a_valid_credential() {
     let served = Served::new().await;
     let person = by_curp(&curp("XEXA400413MOCXXXA"));
     let desk = login(17, Role::Desk);
@@ -127,7 +127,7 @@ async fn only_staff_sign_somebody_in_by_a_credential_that_holds() {
 }
 
 #[tokio::test]
-async fn a_signed_code_signs_its_holder_in_at_any_counter_and_a_forged_one_does_not() {
+async fn signed_credential_signs_in_and_a_forged_one_does_not() {
     let served = Served::new().await;
     let open_time = Some(crate::permission::later(-60));
     let cohorts = vec![v1::Cohort { born_from: 1900, born_through: 2100, open_time }];

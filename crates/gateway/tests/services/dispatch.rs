@@ -76,7 +76,7 @@ async fn at(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Re
 }
 
 #[tokio::test]
-async fn whoever_asks_is_offered_places_and_told_why_these() {
+async fn referral_gets_an_offer_with_an_explained_decision() {
     let (_world, mut client) = ready(2).await;
     let name = refer(&mut client, v1::Triage::Green).await;
     let offered = at(&mut client, &name, v1::ReferralStage::Offered).await;
@@ -108,7 +108,7 @@ async fn whoever_asks_is_offered_places_and_told_why_these() {
 }
 
 #[tokio::test]
-async fn who_cannot_wait_has_a_bed_at_once_and_who_can_gets_what_is_left() {
+async fn emergency_gets_a_bed_at_once_and_others_wait() {
     let (world, mut client) = ready(1).await;
     let red = refer(&mut client, v1::Triage::Red).await;
     at(&mut client, &red, v1::ReferralStage::Accepted).await;

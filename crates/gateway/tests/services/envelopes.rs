@@ -40,7 +40,7 @@ async fn publish(story: &Story, public: &[u8], author: v1::Author) -> Result<(),
 /// A desk finds the newest key in the catalogue. An envelope sealed to an unpublished key is
 /// rejected, because the facility could not open it.
 #[tokio::test]
-async fn an_envelope_is_sealed_to_a_key_of_the_catalogue() {
+async fn envelope_must_be_sealed_to_a_published_key() {
     let story = story().await;
     let (name, destination) = booked(&story).await;
     story.shows_her_documents().await;
@@ -81,7 +81,7 @@ async fn an_envelope_is_sealed_to_a_key_of_the_catalogue() {
 }
 
 #[tokio::test]
-async fn what_identifies_the_patient_is_opened_by_the_facility_alone() {
+async fn envelope_is_released_only_to_the_facility_with_consent() {
     let story = story().await;
     let ((name, destination), key) = (booked(&story).await, key());
     let note = "Ana, 86 años, abdomen agudo".as_bytes();
@@ -137,7 +137,7 @@ async fn what_identifies_the_patient_is_opened_by_the_facility_alone() {
 
 /// Even while an envelope is being replaced, the one returned is the one journalled.
 #[tokio::test]
-async fn what_is_handed_over_is_what_was_released() {
+async fn returned_envelope_matches_the_journalled_release() {
     let story = story().await;
     let ((name, destination), key) = (booked(&story).await, key().public());
     story.shows_her_documents().await;

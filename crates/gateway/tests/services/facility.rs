@@ -80,7 +80,7 @@ async fn ready() -> World {
 }
 
 #[tokio::test]
-async fn reports_go_up_and_commitments_come_down() {
+async fn stream_accepts_reports_and_delivers_commitments() {
     let world = ready().await;
     let mut facility = Facility::open(&world, None).await;
     let Down::Opened(opened) = facility.hear().await else { panic!("the opening comes first") };
@@ -117,7 +117,7 @@ async fn reports_go_up_and_commitments_come_down() {
 }
 
 #[tokio::test]
-async fn a_cut_stream_resumes_where_it_was() {
+async fn disconnected_stream_resumes_at_its_revision() {
     let world = ready().await;
     world.report(HOSPITAL, 1, 3).await;
     let mut desk = world.booking().await;
@@ -138,7 +138,7 @@ async fn a_cut_stream_resumes_where_it_was() {
 }
 
 #[tokio::test]
-async fn a_facility_speaks_only_of_itself() {
+async fn items_about_another_facility_are_rejected() {
     let world = ready().await;
     let mut facility = Facility::open(&world, None).await;
     let heartbeat = v1::Heartbeat { facility: format!("facilities/{OTHER}"), incarnation: 1 };
@@ -159,7 +159,7 @@ async fn a_facility_speaks_only_of_itself() {
 }
 
 #[tokio::test]
-async fn a_feed_of_many_facilities_gets_no_commitments() {
+async fn multi_facility_stream_gets_no_commitments() {
     let world = ready().await;
     let items = vec![report(HOSPITAL, 1, 3), report(OTHER, 2, 3)];
     let message =
@@ -177,7 +177,7 @@ async fn a_feed_of_many_facilities_gets_no_commitments() {
 }
 
 #[tokio::test]
-async fn an_unknown_facility_is_refused() {
+async fn stream_for_an_unknown_facility_is_rejected() {
     let world = ready().await;
     let message = v1::StreamCapacityRequest {
         facility: "facilities/OCIMB999990".to_owned(),
@@ -191,7 +191,7 @@ async fn an_unknown_facility_is_refused() {
 }
 
 #[tokio::test]
-async fn who_counts_beds_needs_no_numbers() {
+async fn bed_counts_need_no_sequence_numbers() {
     let world = ready().await;
     world.report(HOSPITAL, 7, 2).await;
     let mut desk = world.booking().await;

@@ -13,7 +13,7 @@ fn ask(by: By) -> v1::ListBookingHistoryRequest {
 }
 
 #[tokio::test]
-async fn history_is_found_by_person_by_facility_and_by_booking() {
+async fn history_is_listed_by_person_facility_and_booking() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;

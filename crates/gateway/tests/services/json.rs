@@ -83,7 +83,7 @@ async fn with_beds(settings: Settings) -> World {
 }
 
 #[tokio::test]
-async fn a_place_is_found_and_booked_in_json() {
+async fn place_is_found_and_booked_over_json() {
     let world = with_beds(Settings::default()).await;
     let search = "GET /v1/places:search?need.bed.area=BED_AREA_GENERAL\
                   &need.near.latitude=17.06&need.near.longitude=-96.72";
@@ -109,7 +109,7 @@ async fn a_place_is_found_and_booked_in_json() {
 }
 
 #[tokio::test]
-async fn refusals_say_what_is_wrong_and_what_to_do() {
+async fn errors_have_a_status_reason_and_localized_message() {
     let world = with_beds(Settings::default()).await;
     let rows = [
         ("GET /v1/facilities/OCIMB999999", json!(null), 404, "UNKNOWN_FACILITY"),
@@ -142,7 +142,7 @@ async fn refusals_say_what_is_wrong_and_what_to_do() {
 
 /// JSON shares gRPC's rate limit, and reports the retry delay.
 #[tokio::test]
-async fn json_comes_under_the_same_admission() {
+async fn json_shares_the_grpc_rate_limit() {
     let one = Budget { per_second: NonZeroU32::MIN, burst: NonZeroU32::MIN };
     let settings = Settings { budget_per_caller: one, ..Settings::default() };
     let world = World::unfounded(1, settings).await;
@@ -154,7 +154,7 @@ async fn json_comes_under_the_same_admission() {
 }
 
 #[tokio::test]
-async fn the_server_tells_of_itself_before_it_is_ready() {
+async fn server_endpoints_respond_before_bootstrap() {
     let world = World::unfounded(1, Settings::default()).await;
     for (path, status) in [("/", 200), ("/livez", 200), ("/readyz", 503), ("/openapi.json", 200)] {
         let told = ask(&world, &format!("GET {path}"), &Value::Null).await;
@@ -183,7 +183,7 @@ async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
 }
 
 #[tokio::test]
-async fn a_watch_is_a_stream_of_events_that_resumes() {
+async fn watch_streams_resumable_server_sent_events() {
     let mut world = with_beds(Settings::default()).await;
     let line = "GET /v1/capacities:watch";
     let mut watch = open(&world, line, "", b"").await;
@@ -203,7 +203,7 @@ async fn a_watch_is_a_stream_of_events_that_resumes() {
 }
 
 #[tokio::test]
-async fn pages_call_only_from_sites_that_are_named() {
+async fn cors_allows_only_configured_origins() {
     let site = "https://citas.example.mx";
     let settings = Settings { origins: vec![site.to_owned()], ..Settings::default() };
     let world = World::tuned(1, Settings { dispatch: false, ..settings }).await;
@@ -236,7 +236,7 @@ async fn pages_call_only_from_sites_that_are_named() {
 }
 
 #[tokio::test]
-async fn json_goes_over_http_2_as_well() {
+async fn json_is_served_over_http_2() {
     let world = World::new(1).await;
     let uri = format!("http://{}/v1/institutions", world.nodes[0].address);
     let request = Request::get(uri).body(Body::empty()).expect("it is a request");

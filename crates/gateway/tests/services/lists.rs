@@ -18,7 +18,7 @@ async fn nation(count: usize) -> World {
 }
 
 #[tokio::test]
-async fn an_import_answers_row_by_row_and_can_be_tried() {
+async fn import_reports_each_row_and_supports_dry_runs() {
     let world = World::new(1).await;
     let rows = vec![
         hospital("OCIMB000010", 3),
@@ -61,7 +61,7 @@ async fn an_import_answers_row_by_row_and_can_be_tried() {
 }
 
 #[tokio::test]
-async fn a_list_goes_on_however_many_read_and_whatever_changes() {
+async fn pagination_survives_concurrent_readers_and_changes() {
     let world = nation(25).await;
     let mut catalogue = world.catalogue().await;
     let asked = v1::ListFacilitiesRequest { page_size: 10, ..Default::default() };
@@ -90,7 +90,7 @@ async fn a_list_goes_on_however_many_read_and_whatever_changes() {
 }
 
 #[tokio::test]
-async fn facilities_are_filtered_and_found_by_former_codes() {
+async fn facilities_are_filtered_and_found_by_alias() {
     let world = nation(3).await;
     let mut catalogue = world.catalogue().await;
     let mut count = async |asked: v1::ListFacilitiesRequest| {

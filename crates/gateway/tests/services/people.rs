@@ -76,7 +76,7 @@ fn field(status: &Status) -> String {
 }
 
 #[tokio::test]
-async fn an_identifier_leads_to_one_person_whoever_asks_and_under_whatever_key() {
+async fn identifier_always_resolves_to_the_same_person() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let ana = curp("XEXA400413MOCXXXA");
@@ -102,7 +102,7 @@ async fn an_identifier_leads_to_one_person_whoever_asks_and_under_whatever_key()
 /// During a key rotation, a person moves to the new key, and loses the old token, when they are
 /// registered again or appear in a feed.
 #[tokio::test]
-async fn people_go_from_one_key_to_the_next() {
+async fn key_rotation_migrates_people_to_the_new_key() {
     let old = World::tuned(1, keys(1)).await;
     let edge = async |settings| World::of(serve(old.nodes[0].replica.clone(), settings).await);
     let (both, new) = (edge(keys(2)).await, edge(keys_since(2, 2)).await);
@@ -136,7 +136,7 @@ async fn people_go_from_one_key_to_the_next() {
 
 /// An identifier that was linked to the wrong person is unlinked again.
 #[tokio::test]
-async fn a_wrong_link_is_undone() {
+async fn wrong_link_can_be_undone() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let (ana, eva) = (curp("XEXA400413MOCXXXA"), curp("XEXA400413MOCXXXB"));
@@ -166,7 +166,7 @@ async fn a_wrong_link_is_undone() {
 }
 
 #[tokio::test]
-async fn what_is_no_identifier_is_refused_by_its_part_and_never_repeated() {
+async fn invalid_curp_is_rejected_without_being_echoed() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let good = curp("XEXA400413MOCXXXA");
@@ -187,7 +187,7 @@ async fn what_is_no_identifier_is_refused_by_its_part_and_never_repeated() {
 }
 
 #[tokio::test]
-async fn biometrics_are_refused_by_name() {
+async fn biometric_data_is_rejected_by_field_name() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let mut asked = register(&curp("XEXA400413MOCXXXA"));
@@ -201,7 +201,7 @@ async fn biometrics_are_refused_by_name() {
 }
 
 #[tokio::test]
-async fn without_keys_people_are_named_by_number() {
+async fn without_identity_keys_only_person_ids_work() {
     let world = World::new(1).await;
     let mut people = world.people().await;
     let asked = register(&curp("XEXA400413MOCXXXA"));
@@ -217,7 +217,7 @@ async fn without_keys_people_are_named_by_number() {
 }
 
 #[tokio::test]
-async fn feeds_go_on_where_they_stopped() {
+async fn feed_parts_are_applied_in_sequence() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let feed = |sequence: u64, coverage: v1::Coverage| {
@@ -252,7 +252,7 @@ async fn feeds_go_on_where_they_stopped() {
 /// By identifier, an erased person is indistinguishable from one who was never registered. A lookup
 /// by the old person id reports the erasure.
 #[tokio::test]
-async fn whoever_was_erased_is_nobody_to_a_counter() {
+async fn erased_person_is_unknown_at_a_counter() {
     let world = World::tuned(1, keys(1)).await;
     world.put_institution("IMS").await;
     let mut people = world.people().await;

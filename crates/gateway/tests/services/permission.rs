@@ -218,7 +218,7 @@ pub fn later(seconds: i64) -> Timestamp {
 }
 
 #[tokio::test]
-async fn a_counter_is_told_who_may_be_seen_and_nothing_about_others() {
+async fn verification_discloses_nothing_without_a_legal_basis() {
     let story = story().await;
     let own = story.verify("IMS").await;
     assert!(own.permitted && own.basis.is_none());
@@ -240,7 +240,7 @@ async fn a_counter_is_told_who_may_be_seen_and_nothing_about_others() {
 
 /// With consent, the start date is the day on which it was given.
 #[tokio::test]
-async fn a_counter_is_told_since_when_a_permission_holds() {
+async fn verification_reports_the_start_date_of_a_consent() {
     let story = story().await;
     let today = || {
         let now = u64::try_from(later(0).seconds).expect("it is after 1970");
@@ -264,7 +264,7 @@ async fn a_counter_is_told_since_when_a_permission_holds() {
 /// In a batch, a mistyped CURP and a read that needs an author each get their own error, without
 /// failing the others.
 #[tokio::test]
-async fn one_who_cannot_be_verified_holds_up_nobody() {
+async fn failed_verification_does_not_fail_the_batch() {
     let story = story().await;
     let consent = story.permitted().await;
     assert!(!consent.grants.is_empty());
@@ -296,7 +296,7 @@ async fn one_who_cannot_be_verified_holds_up_nobody() {
 }
 
 #[tokio::test]
-async fn a_place_across_institutions_waits_for_its_person_and_rests_on_their_word() {
+async fn cross_institution_hold_waits_for_consent() {
     let story = story().await;
     let mut desk = story.world.booking().await;
     let refused = desk.create_hold(story.hold()).await.expect_err("nothing permits it");
@@ -329,7 +329,7 @@ async fn a_place_across_institutions_waits_for_its_person_and_rests_on_their_wor
 }
 
 #[tokio::test]
-async fn whoever_withdraws_a_permission_is_obeyed_at_once_and_asked_what_becomes_of_it() {
+async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     let story = story().await;
     let held = story.permitted().await;
     story.confirm(&held).await.expect("she said yes");
@@ -367,7 +367,7 @@ async fn whoever_withdraws_a_permission_is_obeyed_at_once_and_asked_what_becomes
 }
 
 #[tokio::test]
-async fn an_emergency_crosses_institutions_and_is_justified_afterwards() {
+async fn emergency_crosses_institutions_and_needs_justification() {
     let story = story().await;
     let mut desk = story.world.booking().await;
     let yellow = v1::CreateHoldRequest { triage: v1::Triage::Yellow.into(), ..story.hold() };
@@ -420,7 +420,7 @@ async fn an_emergency_crosses_institutions_and_is_justified_afterwards() {
 /// Only an identified reader may see a history, and the read appears in the access log of that
 /// person.
 #[tokio::test]
-async fn whoever_looks_at_what_happened_to_somebody_is_journalled() {
+async fn read_of_a_persons_history_is_journalled() {
     let story = story().await;
     let by = v1::list_booking_history_request::By::Person(story.number.clone());
     let history = |author, institution: &str| v1::ListBookingHistoryRequest {
@@ -460,7 +460,7 @@ async fn whoever_looks_at_what_happened_to_somebody_is_journalled() {
 
 /// An institution is denied immediately, and the person can later see the attempt.
 #[tokio::test]
-async fn a_refused_verification_is_journalled() {
+async fn denied_verification_is_journalled() {
     let story = story().await;
     assert!(!story.verify("IMB").await.permitted);
     let denied = |event: &v1::Event| match &event.happening {

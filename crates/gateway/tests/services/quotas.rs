@@ -27,7 +27,7 @@ async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
 }
 
 #[tokio::test]
-async fn nobody_is_shown_or_offered_what_is_kept_for_others() {
+async fn reserved_slots_are_hidden_from_other_callers() {
     let (world, mut hours) = clinic(ZONE, 366).await;
     hours.request_id = request_id();
     hours.shifts[0].until_minute = 660;
@@ -64,7 +64,7 @@ async fn nobody_is_shown_or_offered_what_is_kept_for_others() {
 }
 
 #[tokio::test]
-async fn the_counter_is_shown_the_session_that_is_under_way() {
+async fn counter_sees_slots_of_the_current_session() {
     let (world, _) = clinic(ZONE, 8).await;
     let now = world.nodes[0].replica.view().moment().seconds();
     let start_time = wire::time::timestamp(ledger::model::Moment::from_seconds(now - 5_400));
@@ -114,7 +114,7 @@ async fn remote() -> (World, v1::PublishScheduleRequest) {
 }
 
 #[tokio::test]
-async fn each_teleconsultation_has_its_own_room_which_is_told_at_its_time_alone() {
+async fn video_link_is_unique_and_revealed_only_on_time() {
     let (world, _) = remote().await;
     let (mut desk, slots) = (world.booking().await, listed(&world, REMOTE).await);
     let room = listed(&world, ROOM).await.remove(0);
@@ -151,7 +151,7 @@ async fn each_teleconsultation_has_its_own_room_which_is_told_at_its_time_alone(
 }
 
 #[tokio::test]
-async fn wrong_links_numbers_and_shares_are_refused_by_name() {
+async fn invalid_contact_or_overbooking_is_rejected_by_field() {
     type Edit = fn(&mut v1::PublishScheduleRequest);
     let (world, hours) = remote().await;
     let wrong: [(&str, Edit); 5] = [

@@ -33,7 +33,7 @@ pub async fn readers(world: &World, count: usize) -> Vec<u64> {
 }
 
 #[tokio::test]
-async fn a_ward_reads_without_a_majority_and_is_journalled_once_when_it_is_back() {
+async fn read_without_quorum_is_journalled_once_after_recovery() {
     let staleness_default = Duration::from_secs(2);
     let world = World::tuned(3, Settings { staleness_default, ..keys(1) }).await;
     world.newest_level().await;

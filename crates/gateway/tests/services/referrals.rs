@@ -210,7 +210,7 @@ async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
 }
 
 #[tokio::test]
-async fn whoever_is_triaged_as_they_are_referred_is_answered_with_a_place() {
+async fn referral_created_with_triage_gets_a_place_at_once() {
     use v1::{ReferralStage as Stage, Triage};
     let (world, mut client) = ready().await;
     let asked = |triage: Triage| v1::CreateReferralRequest {
@@ -236,7 +236,7 @@ async fn whoever_is_triaged_as_they_are_referred_is_answered_with_a_place() {
 }
 
 #[tokio::test]
-async fn a_patient_is_followed_until_they_are_back() {
+async fn referral_is_tracked_through_the_counter_referral() {
     use v1::{ReferralOwner as Owner, ReferralStage as Stage};
     let (world, mut client) = ready().await;
     let made = client.create_referral(create()).await.expect("it is asked for").into_inner();
@@ -393,7 +393,7 @@ async fn told(world: &World, id: u64) {
 }
 
 #[tokio::test]
-async fn whoever_refuses_is_passed_over_and_lists_tell_what_is_where() {
+async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let (world, mut client) = ready().await;
     let made = searching(&mut client).await;
     offer(&world, made.id, made.round, OfferMode::Invited, HOSPITAL).await;
@@ -441,7 +441,7 @@ async fn whoever_refuses_is_passed_over_and_lists_tell_what_is_where() {
 }
 
 #[tokio::test]
-async fn whoever_was_merged_keeps_what_they_sent() {
+async fn merged_facility_keeps_its_outgoing_referrals() {
     let (world, mut client) = ready().await;
     let made = searching(&mut client).await;
     let merged = v1::MergeFacilityRequest {
@@ -459,7 +459,7 @@ async fn whoever_was_merged_keeps_what_they_sent() {
 
 /// A self-referral belongs to the state of the nearest facility.
 #[tokio::test]
-async fn a_state_sees_whom_it_has_to_see_to() {
+async fn referrals_are_filtered_by_state() {
     let (_world, mut client) = ready().await;
     let sent = client.create_referral(create()).await.expect("it is asked for").into_inner().id;
     let alone = v1::CreateReferralRequest { origin: String::new(), ..create() };
@@ -470,7 +470,7 @@ async fn a_state_sees_whom_it_has_to_see_to() {
 }
 
 #[tokio::test]
-async fn a_service_that_takes_what_fits_is_not_asked() {
+async fn automatic_intake_accepts_offers_without_an_answer() {
     let (world, mut client) = ready().await;
     let automatic = v1::Intake { sex: v1::Sex::Female.into(), reserved_beds: 1, automatic: true };
     let set = v1::SetIntakeRequest {
@@ -496,7 +496,7 @@ async fn a_service_that_takes_what_fits_is_not_asked() {
 }
 
 #[tokio::test]
-async fn the_way_begins_at_the_origin_unless_said_and_no_home_is_kept() {
+async fn position_defaults_to_origin_and_homes_are_rounded() {
     let (_world, mut client) = ready().await;
     let asked = |origin: &str, near| v1::CreateReferralRequest {
         origin: origin.into(),
@@ -531,7 +531,7 @@ pub(crate) fn field<T>(answered: Result<T, Status>) -> String {
 }
 
 #[tokio::test]
-async fn what_is_wrong_is_told_by_its_field() {
+async fn invalid_new_referral_is_rejected_by_field() {
     let (_world, mut client) = ready().await;
     let mut check = async |change: fn(&mut v1::CreateReferralRequest), expected: &str| {
         let mut asked = create();
@@ -564,7 +564,7 @@ async fn what_is_wrong_is_told_by_its_field() {
 }
 
 #[tokio::test]
-async fn what_is_wrong_in_a_later_step_is_told_by_its_field() {
+async fn invalid_referral_change_is_rejected_by_field() {
     let (_world, mut client) = ready().await;
     let nothing = v1::TriageReferralRequest { triage: 0, ..triage("referrals/1") };
     assert_eq!(field(client.triage_referral(nothing).await), "triage");
@@ -608,7 +608,7 @@ async fn what_is_wrong_in_a_later_step_is_told_by_its_field() {
 }
 
 #[tokio::test]
-async fn what_is_not_there_is_told_apart_from_what_is_wrong() {
+async fn missing_resource_is_distinct_from_invalid_input() {
     let (_world, mut client) = ready().await;
     let asked = v1::GetReferralRequest { name: "referrals/99".into(), consistency: None };
     let missing = client.get_referral(asked).await.expect_err("there is none");
@@ -633,7 +633,7 @@ async fn what_is_not_there_is_told_apart_from_what_is_wrong() {
 
 /// A ward that accepted has nothing left to do, even if its bed was gone by then.
 #[tokio::test]
-async fn who_said_yes_is_asked_no_more() {
+async fn accepted_offer_is_no_longer_listed() {
     let (world, mut client) = ready().await;
     world.newest_level().await;
     world.report(HOSPITAL, 2, 1).await;
@@ -656,7 +656,7 @@ async fn who_said_yes_is_asked_no_more() {
 }
 
 #[tokio::test]
-async fn an_emergency_gets_its_bed_and_is_told_of_the_one_that_was_booked_before() {
+async fn emergency_referral_reports_a_conflicting_booking() {
     let (world, mut client) = ready().await;
     world.newest_level().await;
     let direct = v1::BookRequest { person: ANA.to_vec().into(), ..book(&ward(HOSPITAL)) };

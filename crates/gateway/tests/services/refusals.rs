@@ -20,7 +20,7 @@ async fn refused(world: &World, asked: v1::BookRequest) -> (String, String) {
 }
 
 #[tokio::test]
-async fn wrong_requests_name_the_field() {
+async fn invalid_request_error_names_the_field() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 1).await;
     let check = async |asked: v1::BookRequest, expected: &str, field: &str| {
@@ -56,7 +56,7 @@ async fn wrong_requests_name_the_field() {
 }
 
 #[tokio::test]
-async fn people_read_their_language_and_programs_the_reason() {
+async fn error_has_a_localized_message_and_a_reason() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 1).await;
     let mut desk = world.booking().await;
@@ -80,7 +80,7 @@ async fn people_read_their_language_and_programs_the_reason() {
 }
 
 #[tokio::test]
-async fn deadlines_are_set_bounded_and_can_be_demanded() {
+async fn deadline_has_a_default_a_maximum_and_can_be_required() {
     let world = World::new(1).await;
     let mut cluster = world.cluster().await;
     let answer = cluster.get_status(v1::GetStatusRequest {}).await.expect("it answers");
@@ -98,7 +98,7 @@ async fn deadlines_are_set_bounded_and_can_be_demanded() {
 }
 
 #[tokio::test]
-async fn budgets_end_with_a_time_to_retry() {
+async fn rate_limit_error_has_a_retry_delay() {
     let few = NonZeroU32::new(3).expect("not zero");
     let budget_per_caller = Budget { per_second: few, burst: few };
     let settings = Settings { budget_per_caller, ..Settings::default() };
@@ -120,7 +120,7 @@ async fn budgets_end_with_a_time_to_retry() {
 }
 
 #[tokio::test]
-async fn without_a_quorum_nothing_is_promised() {
+async fn write_without_a_quorum_is_unavailable() {
     let world = World::unfounded(1, Settings::default()).await;
     let mut desk = world.booking().await;
     let cancel = || v1::CancelBookingRequest {
@@ -144,7 +144,7 @@ async fn without_a_quorum_nothing_is_promised() {
 }
 
 #[tokio::test]
-async fn calls_and_streams_are_bounded_and_health_is_not() {
+async fn calls_and_streams_are_limited_but_health_is_not() {
     let settings = Settings { calls_max: 0, ..Settings::default() };
     let world = World::unfounded(1, settings).await;
     let full = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
@@ -162,7 +162,7 @@ async fn calls_and_streams_are_bounded_and_health_is_not() {
 }
 
 #[tokio::test]
-async fn who_finds_no_seat_is_told_so_and_gets_one_when_somebody_leaves() {
+async fn over_limit_connection_gets_an_error_until_one_closes() {
     let world = World::unfounded(1, Settings { connections_max: 1, ..Settings::default() }).await;
     let ask = async |channel| {
         let mut cluster = v1::cluster_service_client::ClusterServiceClient::new(channel);

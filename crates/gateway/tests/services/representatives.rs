@@ -35,7 +35,7 @@ async fn add(by: Asked, present: Uuid, kind: Kind) -> Result<(), String> {
 }
 
 #[tokio::test]
-async fn a_son_books_for_his_mother_from_when_her_clinic_records_it_until_she_ends_it() {
+async fn helper_can_book_only_while_the_representation_lasts() {
     let served = Served::new().await;
     let (mother, hers) = citizen(&served, 8, MOTHER).await;
     let (son, his) = citizen(&served, 9, SON).await;

@@ -129,7 +129,7 @@ async fn aged() -> (World, u64) {
 }
 
 #[tokio::test]
-async fn what_is_not_kept_is_refused_and_what_is_kept_holds() {
+async fn pruned_revisions_are_rejected_and_the_rest_verify() {
     let (world, kept) = aged().await;
     assert!(kept > 10 && kept < 62, "{kept}");
     let mut auditor = AuditServiceClient::new(world.channel(0).await);

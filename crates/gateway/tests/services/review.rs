@@ -35,7 +35,7 @@ async fn slot(story: &Story) -> String {
 }
 
 #[tokio::test]
-async fn who_will_not_be_answered_for_is_asked_in_time() {
+async fn booking_after_coverage_ends_is_flagged_in_advance() {
     let story = story().await;
     let tomorrow = u64::try_from(later(DAY).seconds).expect("it is after 1970");
     let feed = v1::FeedAffiliationsRequest {

@@ -68,7 +68,7 @@ pub async fn seen(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
 }
 
 #[tokio::test]
-async fn a_patient_sees_who_looked_and_cancels_what_a_desk_booked() {
+async fn patient_sees_reads_and_cancels_a_desks_booking() {
     let (world, ana) = ready().await;
     let number = ana.to_string();
     let person = ana.as_bytes().to_vec().into();
@@ -101,7 +101,7 @@ async fn a_patient_sees_who_looked_and_cancels_what_a_desk_booked() {
 }
 
 #[tokio::test]
-async fn what_names_everybody_is_handed_to_auditors_and_leaves_an_event() {
+async fn export_needs_an_auditor_and_is_journalled() {
     let (world, _) = ready().await;
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     let export = || v1::ExportRequest { jurisdiction: "MX".into(), ..Default::default() };

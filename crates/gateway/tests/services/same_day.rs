@@ -7,7 +7,7 @@ use wire::v1::{self, Specialty};
 const ZONE: &str = "America/Tijuana";
 
 #[tokio::test]
-async fn the_first_day_is_found_on_which_both_fit_in_either_order() {
+async fn same_day_search_finds_the_first_day_on_which_both_fit() {
     let (world, mut hours) = clinic(ZONE, 8).await;
     let mut record = v1::FacilityRecord { time_zone: ZONE.into(), ..hospital("BCIMB000010", 1) };
     let kind = Some(v1::service_kind::Kind::Outpatient(Specialty::Dentistry.into()));

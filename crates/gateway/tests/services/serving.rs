@@ -39,7 +39,7 @@ async fn health_follows_readiness() {
 }
 
 #[tokio::test]
-async fn reflection_shows_the_public_services() {
+async fn reflection_lists_only_public_services() {
     use reflection::server_reflection_request::MessageRequest;
     use reflection::server_reflection_response::MessageResponse;
     let world = World::unfounded(1, Settings::default()).await;
@@ -63,7 +63,7 @@ async fn reflection_shows_the_public_services() {
 }
 
 #[tokio::test]
-async fn only_loopback_is_served() {
+async fn non_loopback_listener_without_tls_is_rejected() {
     let world = World::unfounded(1, Settings::default()).await;
     let replica = world.nodes[0].replica.clone();
     let gateway = Gateway::new(replica, Arc::new(SystemClock::default()), Settings::default());
@@ -73,7 +73,7 @@ async fn only_loopback_is_served() {
 }
 
 #[tokio::test]
-async fn the_cluster_says_how_it_stands_and_verifies_itself() {
+async fn cluster_reports_status_and_verifies_its_data() {
     let world = World::new(1).await;
     world.hospital("OCIMB000010", 2).await;
     world.report("OCIMB000010", 1, 2).await;
@@ -100,7 +100,7 @@ async fn the_cluster_says_how_it_stands_and_verifies_itself() {
 }
 
 #[tokio::test]
-async fn a_checkpoint_is_given_out_whole() {
+async fn snapshot_backup_is_complete() {
     use v1::copy_snapshot_response::Part;
     let world = World::tuned(1, crate::auditing::signing()).await;
     let mut cluster = world.cluster().await;
@@ -135,7 +135,7 @@ async fn a_checkpoint_is_given_out_whole() {
 }
 
 #[tokio::test]
-async fn any_node_takes_a_request() {
+async fn any_node_accepts_and_deduplicates_a_request() {
     let world = World::new(3).await;
     world.hospital("OCIMB000010", 3).await;
     world.report("OCIMB000010", 1, 3).await;

@@ -28,7 +28,7 @@ async fn booked(by: &Asked, request: v1::BookRequest) -> Result<String, String> 
 }
 
 #[tokio::test]
-async fn a_citizen_has_their_share_however_they_ask() {
+async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
     let served = with_beds(100).await;
     let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE)));
     let app = served.signed_in(&login(8, Role::Citizen));
@@ -54,7 +54,7 @@ async fn a_citizen_has_their_share_however_they_ask() {
 }
 
 #[tokio::test]
-async fn what_was_refused_takes_nothing_of_a_share() {
+async fn rejected_booking_uses_no_quota() {
     let served = with_beds(1).await;
     let app = served.signed_in(&login(8, Role::Citizen));
     booked(&app, book(&ward(LARGE))).await.expect("there is one");
@@ -64,7 +64,7 @@ async fn what_was_refused_takes_nothing_of_a_share() {
 }
 
 #[tokio::test]
-async fn a_desk_that_holds_its_share_still_books() {
+async fn desk_at_its_hold_quota_can_still_book() {
     let served = with_beds(1_100).await;
     let asked = served.signed_in(&login(17, Role::Desk));
     let mut desk = BookingServiceClient::new(asked.clone());
@@ -93,7 +93,7 @@ async fn a_desk_that_holds_its_share_still_books() {
 }
 
 #[tokio::test]
-async fn a_desk_goes_beyond_the_room_there_is_and_a_citizen_does_not() {
+async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
     let served = with_beds(1).await;
     let [app, desk] = [Role::Citizen, Role::Desk].map(|role| served.signed_in(&login(8, role)));
     booked(&desk, book(&ward(LARGE))).await.expect("there is one");
@@ -103,7 +103,7 @@ async fn a_desk_goes_beyond_the_room_there_is_and_a_citizen_does_not() {
 }
 
 #[tokio::test]
-async fn only_its_own_clinic_overfills_a_slot() {
+async fn only_the_clinic_itself_may_overbook_a_slot() {
     let served = with_beds(1).await;
     let now = served.world.nodes[0].replica.view().moment();
     let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
@@ -142,7 +142,7 @@ fn with_header<T>(name: &'static str, value: &str, message: T) -> Request<T> {
 }
 
 #[tokio::test]
-async fn over_its_rate_a_login_is_slowed_and_an_anonymous_caller_rejected() {
+async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
     let issuer = Issuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
     let bearer = format!("Bearer {}", issuer.issue(&login(1, Role::Desk)).expect("a token"));

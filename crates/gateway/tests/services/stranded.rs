@@ -9,7 +9,7 @@ const CLINIC: &str = "OCIMB000010";
 const HOUR: i64 = 3_600;
 
 #[tokio::test]
-async fn who_is_booked_in_a_closed_slot_is_named_until_they_have_another() {
+async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
     let world = World::new(1).await;
     world.hospital(CLINIC, 1).await;
     let (mut desk, mut capacity) = (world.booking().await, world.capacity().await);
@@ -90,7 +90,7 @@ async fn who_is_booked_in_a_closed_slot_is_named_until_they_have_another() {
 }
 
 #[tokio::test]
-async fn the_visits_of_a_series_are_sent_to_days_of_their_own() {
+async fn stranded_visits_of_a_patient_get_different_days() {
     let (world, _) = clinic("America/Tijuana", 20).await;
     let (mut desk, mut capacity) = (world.booking().await, world.capacity().await);
     // Two slots a day: the visits are on the first, second and fourth day.

@@ -53,7 +53,7 @@ pub async fn citizen(served: &Served, principal: u64, first: &str) -> (Uuid, Ask
 }
 
 #[tokio::test]
-async fn a_citizen_books_moves_and_cancels_their_own_and_reads_nothing_of_others() {
+async fn citizen_accesses_only_their_own_bookings() {
     let served = Served::new().await;
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
@@ -89,7 +89,7 @@ async fn a_citizen_books_moves_and_cancels_their_own_and_reads_nothing_of_others
 }
 
 #[tokio::test]
-async fn an_institution_looks_at_its_own_people_without_saying_so() {
+async fn staff_read_for_their_own_institution_by_default() {
     let served = Served::new().await;
     let (ana, _) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let desk = Login { institution: InstitutionCode::parse("IMB"), ..login(17, Role::Desk) };
@@ -124,7 +124,7 @@ async fn an_institution_looks_at_its_own_people_without_saying_so() {
 }
 
 #[tokio::test]
-async fn tokens_are_ended_and_others_take_their_place() {
+async fn revoked_token_is_rejected_and_a_new_one_works() {
     let served = Served::new().await;
     let who = async |asked: &Asked| {
         let mut access = AccessServiceClient::new(asked.clone());

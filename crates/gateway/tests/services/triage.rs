@@ -27,7 +27,7 @@ async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Sugg
 }
 
 #[tokio::test]
-async fn a_suggestion_says_why_and_leaves_nothing_behind() {
+async fn suggestion_has_reasons_and_writes_nothing() {
     let (world, mut client) = ready().await;
     let before = world.nodes[0].replica.view().revision();
     let suggestion = suggest(&mut client, found()).await.expect("much speaks");
@@ -43,7 +43,7 @@ async fn a_suggestion_says_why_and_leaves_nothing_behind() {
 }
 
 #[tokio::test]
-async fn findings_raise_a_humans_level_and_nothing_but_other_findings_lowers_it() {
+async fn suggestion_raises_urgency_until_new_findings_replace_it() {
     let (_world, mut client) = ready().await;
     let asked =
         v1::CreateReferralRequest { triage: Green.into(), findings: Some(found()), ..create() };
@@ -82,7 +82,7 @@ async fn findings_raise_a_humans_level_and_nothing_but_other_findings_lowers_it(
 }
 
 #[tokio::test]
-async fn a_suggestion_waits_for_a_human() {
+async fn suggestion_alone_does_not_start_the_search() {
     let (_world, mut client) = ready().await;
     let asked = v1::CreateReferralRequest { findings: Some(found()), ..create() };
     let made = client.create_referral(asked).await.expect("it is asked for").into_inner();
@@ -98,7 +98,7 @@ async fn a_suggestion_waits_for_a_human() {
 }
 
 #[tokio::test]
-async fn what_is_wrong_with_findings_is_told_by_its_field() {
+async fn invalid_findings_are_rejected_by_field() {
     let (_world, mut client) = ready().await;
     let wrong = v1::Findings { oxygen_saturation: Some(101), ..found() };
     let asked = v1::SuggestTriageRequest { findings: Some(wrong.clone()) };

@@ -31,7 +31,7 @@ fn kinds(events: &v1::Events) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn beds_are_watched_from_how_they_stand() {
+async fn capacity_watch_starts_with_the_current_state() {
     let world = ready().await;
     let mut capacity = world.capacity().await;
     let asked =
@@ -56,7 +56,7 @@ async fn beds_are_watched_from_how_they_stand() {
 }
 
 #[tokio::test]
-async fn a_watch_resumes_without_a_gap_and_says_what_it_cannot() {
+async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
     let world = ready().await;
     let mut cluster = world.cluster().await;
     let mut desk = world.booking().await;

@@ -42,7 +42,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn the_examples_of_the_rfc_hold() {
+    fn rfc_examples_round_trip() {
         for (bytes, text) in [("AB", "BB8"), ("Hello!!", "%69 VD92EX0"), ("base-45", "UJCLQE7W581")]
         {
             assert_eq!(encode(bytes.as_bytes()), text);
@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn what_it_never_writes_is_refused() {
+    fn non_canonical_text_is_rejected() {
         for text in ["A", "GGW", ":::", "::", "ab8", "BB8B", "BÑ"] {
             assert_eq!(decode(text), None, "{text}");
         }
@@ -60,12 +60,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn bytes_written_and_read_are_the_same(bytes: Vec<u8>) {
+        fn bytes_round_trip(bytes: Vec<u8>) {
             prop_assert_eq!(decode(&encode(&bytes)), Some(bytes));
         }
 
         #[test]
-        fn a_text_read_and_written_is_the_same(text: String) {
+        fn decodable_text_round_trips(text: String) {
             if let Some(bytes) = decode(&text) {
                 prop_assert_eq!(encode(&bytes), text);
             }

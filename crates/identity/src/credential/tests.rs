@@ -62,7 +62,7 @@ fn signed() -> SignedCredential {
 }
 
 #[test]
-fn for_other_verifiers_it_holds_through_its_last_evening_in_tijuana() {
+fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     let card = Credential { expires: day("2027-01-15"), ..credential() };
     let said = claims(&card.to_claims(Midnight::Mexico)).expect("they are claims");
     // 2027-01-16T00:00:00-08:00.
@@ -74,7 +74,7 @@ fn for_other_verifiers_it_holds_through_its_last_evening_in_tijuana() {
 }
 
 #[test]
-fn a_credential_is_these_bytes() {
+fn credential_encoding_is_stable() {
     let signed = signed();
     assert_eq!(
         hexadecimal(signed.as_bytes()),
@@ -96,7 +96,7 @@ fn a_credential_is_these_bytes() {
 }
 
 #[test]
-fn every_credential_is_short() {
+fn largest_credential_fits_the_size_limit() {
     let most = Credential {
         person: PersonId(NonZeroU128::MAX),
         generation: u16::MAX,
@@ -109,7 +109,7 @@ fn every_credential_is_short() {
 }
 
 #[test]
-fn a_credential_holds_from_its_first_day_through_its_last() {
+fn credential_is_valid_from_first_through_last_day() {
     #[track_caller]
     fn check(when: &str, expected: Result<(), VerifyError>) {
         let found = verifier().verify(&signed(), on(when));
@@ -134,7 +134,7 @@ fn a_credential_holds_from_its_first_day_through_its_last() {
 }
 
 #[test]
-fn each_reason_not_to_hold_has_its_name() {
+fn each_verification_failure_has_its_own_error() {
     let on = on("2026-05-01");
     let id = issuer(1).key_id();
     let verify = |signed: &SignedCredential| verifier().verify(signed, on).map(drop);
@@ -169,7 +169,7 @@ fn each_reason_not_to_hold_has_its_name() {
 }
 
 #[test]
-fn a_list_is_no_credential_and_the_other_way() {
+fn revocation_list_and_credential_are_not_interchangeable() {
     let list = RevocationList::new(1_776_000_000, 1_776_086_400, []).expect("in order");
     let list = SignedCredential::from(list.sign(&issuer(1)));
     let bytes = list.as_bytes().len();
@@ -179,7 +179,7 @@ fn a_list_is_no_credential_and_the_other_way() {
 }
 
 #[test]
-fn a_revoked_generation_is_refused_and_the_next_holds() {
+fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let mut verifier = verifier();
     let at_seconds = on("2026-05-01").at_seconds;
     let revoked = [(credential().person, 1)];
@@ -204,7 +204,7 @@ fn a_revoked_generation_is_refused_and_the_next_holds() {
 }
 
 #[test]
-fn issuing_refuses_days_that_make_no_sense() {
+fn issuing_rejects_invalid_dates() {
     #[track_caller]
     fn check(issued: &str, expires: &str, is_taken: bool) {
         let (issued, expires) = (day(issued), day(expires));
@@ -221,7 +221,7 @@ fn issuing_refuses_days_that_make_no_sense() {
 }
 
 #[test]
-fn signing_keys_are_kept_and_shown_to_nobody() {
+fn signing_key_round_trips_and_is_redacted() {
     let issuer = issuer(7);
     assert!(Issuer::parse(&issuer.to_text()).is_err(), "a key of one byte repeated is not drawn");
     let drawn = Issuer::generate(&Fresh::new(std::array::from_fn(|at| at as u8)));
@@ -234,7 +234,7 @@ fn signing_keys_are_kept_and_shown_to_nobody() {
 }
 
 #[test]
-fn published_keys_are_read_and_checked() {
+fn published_keys_are_parsed_and_validated() {
     let keys = verifier().keys().clone();
     let text = keys.to_text();
     assert_eq!(text, PUBLISHED);
@@ -267,7 +267,7 @@ fn check_flipped(bit: usize) {
 }
 
 #[test]
-fn a_flipped_bit_of_any_byte_is_refused() {
+fn flipped_bit_in_each_byte_is_rejected() {
     for byte in 0..signed().as_bytes().len() {
         check_flipped(byte * 8 + byte % 8);
     }
@@ -276,7 +276,7 @@ fn a_flipped_bit_of_any_byte_is_refused() {
 /// Inputs that break careless CBOR parsers: deep nesting, huge declared lengths, unterminated items
 /// and duplicate keys.
 #[test]
-fn hostile_bytes_are_refused() {
+fn malicious_cbor_is_rejected() {
     let openings = [[0x81; 130], [0xd2; 130], [0x9f; 130], [0xbf; 130], [0xa1; 130], [0x5f; 130]];
     let promises: [&[u8]; 5] = [
         &[0x9b, 255, 255, 255, 255, 255, 255, 255, 255],
@@ -296,7 +296,7 @@ fn hostile_bytes_are_refused() {
 }
 
 #[test]
-fn other_spellings_are_refused() {
+fn non_canonical_encodings_are_rejected() {
     let (verifier, on) = (verifier(), on("2026-05-01"));
     let bytes = signed().as_bytes().to_vec();
     // Without the tag, with trailing data, and with an entry in the unprotected header.
@@ -313,7 +313,7 @@ fn other_spellings_are_refused() {
 
 proptest! {
     #[test]
-    fn any_text_and_bytes_are_taken(
+    fn arbitrary_text_and_bytes_are_rejected_without_panic(
         text: String,
         base in "CUPO1:[0-9A-Z $%*+./:-]{0,180}",
         bytes: Vec<u8>,
@@ -330,7 +330,7 @@ proptest! {
     }
 
     #[test]
-    fn claims_written_and_read_are_the_same(
+    fn claims_round_trip(
         person in 1..u128::MAX,
         generation: u16,
         from in 0..2_900_000_i32,
@@ -345,7 +345,7 @@ proptest! {
     }
 
     #[test]
-    fn any_payload_is_taken(payload: Vec<u8>) {
+    fn arbitrary_payload_is_rejected_without_panic(payload: Vec<u8>) {
         prop_assert_eq!(Credential::from_claims(&payload), None);
     }
 }
@@ -355,7 +355,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_flipped_bit_is_refused(bit in 0..114 * 8_usize) {
+    fn any_flipped_bit_is_rejected(bit in 0..114 * 8_usize) {
         check_flipped(bit);
     }
 }

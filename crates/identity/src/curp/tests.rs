@@ -4,7 +4,7 @@ use super::*;
 use proptest::prelude::*;
 
 #[test]
-fn curps_are_read_and_checked() {
+fn curps_are_parsed_and_validated() {
     #[track_caller]
     fn check(text: &str, expected: Result<&str, CurpError>) {
         let found = Curp::parse(text).map(|curp| curp.birth().to_string());
@@ -38,7 +38,7 @@ fn curps_are_read_and_checked() {
 }
 
 #[test]
-fn every_state_is_known_once() {
+fn state_codes_are_sorted_unique_and_accepted() {
     assert!(STATES.is_sorted_by(|one, next| one < next));
     for state in STATES {
         let state = std::str::from_utf8(state).expect("two letters");
@@ -48,7 +48,7 @@ fn every_state_is_known_once() {
 }
 
 #[test]
-fn it_shows_nothing_of_itself() {
+fn curp_is_redacted_in_output_and_errors() {
     let curp = Curp::parse("AAAA991231HASBBB94").expect("its check digit holds");
     assert_eq!(format!("{curp:?} {curp}"), "Curp(…) …");
     for bad in ["AAAA991231HASBBB95", "AAAA991331HASBBB94", "AAAA991231HXXBBB94"] {
@@ -74,7 +74,7 @@ fn curp() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn one_character_changed_is_refused_or_another(
+    fn changed_character_is_rejected_or_another_curp(
         text in curp(),
         at in 0..CURP_CHARACTERS,
         by in "[A-ZÑ0-9 é]",
@@ -88,12 +88,12 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_taken(text: String) {
+    fn arbitrary_text_does_not_panic(text: String) {
         let _ = Curp::parse(&text);
     }
 
     #[test]
-    fn eighteen_characters_of_any_kind_are_taken(text in "\\PC{18}") {
+    fn arbitrary_18_characters_do_not_panic(text in "\\PC{18}") {
         let _ = Curp::parse(&text);
     }
 }

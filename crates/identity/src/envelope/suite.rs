@@ -104,7 +104,7 @@ mod tests {
 
     /// RFC 9180, A.2.1: base setup, and its first encryption.
     #[test]
-    fn the_vector_of_the_rfc_holds() {
+    fn rfc_9180_test_vector_matches() {
         let key = |text| *key_of(text).expect("32 bytes");
         let receiver_seed = "1ac01f181fdf9f352797655161c58b75c656a6cc2716dcb66372da835542e1df";
         let public = "4310ee97d88cc1f088a5576c77ab0cf5c3ac797f3d95139c6c84b5429c59662a";
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_sealed_to_a_key_of_small_order() {
+    fn sealing_to_a_small_order_key_fails() {
         assert_eq!(wrap(&[0; 32], b"", b"", b"secret", Fresh::new([7; 32])), None);
     }
 }

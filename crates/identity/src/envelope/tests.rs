@@ -39,7 +39,7 @@ fn sealed() -> Envelope {
 }
 
 #[test]
-fn an_envelope_is_these_bytes() {
+fn envelope_encoding_is_stable() {
     let sealed = sealed();
     assert_eq!(
         hexadecimal(&sealed.to_bytes()),
@@ -60,7 +60,7 @@ fn an_envelope_is_these_bytes() {
 }
 
 #[test]
-fn it_does_not_open_elsewhere() {
+fn envelope_does_not_open_for_another_destination_or_key() {
     #[track_caller]
     fn check(destination: &Destination, key: &FacilityKey, expected: OpenError) {
         assert_eq!(open(&sealed(), key, destination).map(drop), Err(expected));
@@ -78,7 +78,7 @@ fn it_does_not_open_elsewhere() {
 }
 
 #[test]
-fn sealing_refuses_what_does_not_fit() {
+fn sealing_rejects_oversized_input_and_a_foreign_key() {
     let seal = |bytes: usize, destination: &Destination| {
         seal(&vec![7; bytes], &key(1).public(), destination, fresh())
     };
@@ -95,7 +95,7 @@ fn sealing_refuses_what_does_not_fit() {
 }
 
 #[test]
-fn without_its_wrapped_key_it_is_shredded() {
+fn content_is_unreadable_without_its_wrapped_key() {
     // Another envelope's key does not open it, even for the same booking.
     let other = std::array::from_fn(|at| at as u8 + 1);
     let other = seal(b"a name", &key(1).public(), &destination(), Fresh::new(other));
@@ -104,7 +104,7 @@ fn without_its_wrapped_key_it_is_shredded() {
 }
 
 #[test]
-fn nothing_of_it_shows_in_the_clear() {
+fn plaintext_and_secrets_are_not_exposed() {
     let bytes = sealed().to_bytes();
     assert!(!bytes.windows(6).any(|window| window == b"a name"));
     let shown = format!("{:?} {:?} {:?}", sealed(), key(1), fresh());
@@ -112,7 +112,7 @@ fn nothing_of_it_shows_in_the_clear() {
 }
 
 #[test]
-fn facility_keys_are_read_and_checked() {
+fn facility_keys_are_parsed_and_validated() {
     let key = key(1);
     let again = FacilityKey::parse(&key.to_text()).expect("it was written so");
     assert_eq!(again.public(), key.public());
@@ -154,7 +154,7 @@ fn check_flipped(bit: usize) {
 }
 
 #[test]
-fn a_flipped_bit_of_any_byte_is_refused() {
+fn flipped_bit_in_each_byte_is_rejected() {
     for byte in 0..SEALED.0.len() {
         check_flipped(byte * 8 + byte % 8);
     }
@@ -162,7 +162,7 @@ fn a_flipped_bit_of_any_byte_is_refused() {
 
 /// Inputs that break careless CBOR parsers: deep nesting and huge declared lengths.
 #[test]
-fn hostile_bytes_are_refused() {
+fn malicious_cbor_is_rejected() {
     for opening in [0x81, 0x9f, 0xa1, 0xbf, 0xc1, 0x5f, 0x5b] {
         for length in [1, 2, 10, ENVELOPE_BYTES_MAX, ENVELOPE_BYTES_MAX + 1] {
             let bytes = vec![opening; length];
@@ -174,7 +174,7 @@ fn hostile_bytes_are_refused() {
 
 proptest! {
     #[test]
-    fn any_bytes_and_text_are_taken(bytes: Vec<u8>, text: String) {
+    fn arbitrary_bytes_and_text_are_rejected_without_panic(bytes: Vec<u8>, text: String) {
         prop_assert!(Envelope::from_bytes(&bytes).is_err());
         prop_assert!(FacilityKey::parse(&text).is_err());
         prop_assert!(FacilityPublicKey::parse(&text).is_err());
@@ -186,7 +186,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_flipped_bit_is_refused(bit in 0..1_000_000_usize) {
+    fn any_flipped_bit_is_rejected(bit in 0..1_000_000_usize) {
         check_flipped(bit);
     }
 }

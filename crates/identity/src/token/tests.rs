@@ -37,7 +37,7 @@ fn identifiers() -> Vec<Identifier> {
 }
 
 #[test]
-fn key_files_are_read_and_checked() {
+fn parse_validates_key_files() {
     #[track_caller]
     fn check(text: &str, expected: Result<&[u8], KeysError>) {
         let found = Keys::parse(text);
@@ -67,7 +67,7 @@ fn key_files_are_read_and_checked() {
 }
 
 #[test]
-fn a_refusal_repeats_no_secret() {
+fn errors_do_not_leak_secrets() {
     let spoilt = [
         file(1, &[(1, ONE)]).replace("secret = ", "secret "),
         file(1, &[(1, ONE), (2, ONE)]),
@@ -84,7 +84,7 @@ fn a_refusal_repeats_no_secret() {
 }
 
 #[test]
-fn tokens_are_those_computed_elsewhere() {
+fn tokens_match_reference_vectors() {
     let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("the file is right");
     let expected = [
         ("7b5c15bcf4d3462e14360a69e518fe37", "58d921fb03a35a16835326e53b681623"),
@@ -104,7 +104,7 @@ fn tokens_are_those_computed_elsewhere() {
 }
 
 #[test]
-fn no_two_identifiers_or_keys_share_a_token() {
+fn tokens_differ_across_identifiers_and_keys() {
     let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("the file is right");
     let identifiers = identifiers();
     let tokens: BTreeSet<_> =
@@ -114,7 +114,7 @@ fn no_two_identifiers_or_keys_share_a_token() {
 
 proptest! {
     #[test]
-    fn any_text_is_taken(text: String) {
+    fn parse_never_panics(text: String) {
         let _ = Keys::parse(&text);
     }
 }

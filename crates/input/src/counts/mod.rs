@@ -415,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn daily_census_is_read_from_two_of_free_occupied_and_total() {
+    fn census_needs_two_of_free_occupied_and_total() {
         let text = "CENSO,,,,\nÁREA,CAMAS CENSABLES,% OCUPADAS,OCUPADAS,DISPONIBLES\n\
                     Urgencias,12,75%,9 camas,3\nTOTAL GENERAL,12,75%,9,3\n";
         let unread = r#"the columns ["% OCUPADAS"] are not read; check their names"#;
@@ -426,7 +426,7 @@ mod tests {
     }
 
     #[test]
-    fn total_alone_is_no_census_and_checks_the_available_beds() {
+    fn total_alone_is_rejected_but_checks_available() {
         let error = read_counts(b"servicio,total,ocpadas\nicu,12,9", None).expect_err("a typo");
         assert!(error.to_string().contains("no column `occupied`"), "{error}");
         let row = |available| {
@@ -438,7 +438,7 @@ mod tests {
     }
 
     #[test]
-    fn informational_columns_of_a_saved_list_cause_no_warning() {
+    fn saved_list_extra_columns_cause_no_warning() {
         let text = "service,free,occupied,bookable,last_counted_time_local\nicu,1,2,1,x";
         assert_eq!(census(text).1, "");
     }
@@ -486,7 +486,7 @@ mod tests {
     }
 
     #[test]
-    fn a_saved_row_that_nobody_changed_is_as_old_as_it_was_and_an_unknown_ward_is_named() {
+    fn saved_row_keeps_its_time_and_unknown_ward_fails() {
         let name = "facilities/OCIMB000011/services/icu".to_owned();
         let counted_time = "2027-01-05T10:45:00Z".parse().ok();
         let beds = Some(BedCount { free: 3, occupied: 7, open: 10, ..Default::default() });
@@ -512,7 +512,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hospital_is_read_as_its_spreadsheet_saves_it() {
+    fn spreadsheet_export_is_parsed() {
         let text = format!(
             "Censo de camas;;;\r\nCLUES;Servicio;Libres;Ocupadas;Disponibles;Contadas\r\n\
              {WARD};icu;3;17.0;2;2027-01-13 8:00\r\n{WARD};er;igual;;;\r\n{WARD};ward;;;;\r\n"
@@ -535,7 +535,7 @@ mod tests {
     }
 
     #[test]
-    fn all_wrong_lines_are_told_at_once() {
+    fn all_invalid_lines_are_reported_together() {
         let rows = [
             ("icu,3,,,", "occupied: is missing"),
             ("icu,three,1,,", "free: must be a number of beds"),

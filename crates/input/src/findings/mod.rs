@@ -132,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sample_says_everything_and_names_every_sign() {
+    fn sample_has_every_field_and_lists_every_sign() {
         let found = read(SAMPLE).expect("the sample is one");
         assert_eq!(found.signs, [v1::Sign::ChestPain as i32]);
         assert_eq!((found.age_months, found.temperature_tenths), (Some(480), Some(384)));
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_finding_is_told_by_its_key() {
+    fn invalid_finding_names_its_key() {
         let check = |text: &str, told: &str| {
             let error = read(text).expect_err("it is wrong").to_string();
             assert!(error.contains(told), "{error}");

@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn dates_that_the_server_would_reject_are_handled_by_line() {
+    fn out_of_range_dates_are_handled_per_line() {
         let read = |from| read_feed(format!("curp,coverage,from\n{CURP},active,{from}").as_bytes());
         assert_eq!(read("05/03/1994").expect("it is in force")[0].from_date, "2000-01-01");
         let error = read("9999-12-31").expect_err("it never starts").to_string();
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn spanish_headings_are_read_and_a_mistyped_one_is_named() {
+    fn spanish_headings_parse_and_typos_are_reported() {
         let text = format!(
             "CURP,Estatus,Fecha de alta,Hasat\n{CURP},Vigente,1 DE MARZO DE 2026,2027-01-01\n"
         );
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_name_somebody_in_one_of_two_ways() {
+    fn lines_identify_person_by_curp_or_number() {
         let text = format!(
             "\u{feff}CURP;número;cobertura;desde;hasta\r\n{CURP};;activa;2026-01-01;\r\n;{NUMBER}; \
              suspended ;2026-01-01 00:00:00;2027-01-01\r\n;;;;\r\n"
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn all_wrong_lines_are_told_by_their_numbers_and_nobody_is_named() {
+    fn invalid_lines_are_reported_without_identifiers() {
         #[track_caller]
         fn check(text: &str, problems: &[&str]) {
             let error = read_feed(text.as_bytes()).expect_err(text);
@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn a_day_with_two_readings_is_read_like_the_others_or_asked_about() {
+    fn ambiguous_date_follows_other_dates_or_fails() {
         let feed = |days: &[&str]| {
             let lines: String = days.iter().map(|day| format!("{CURP},active,{day}\n")).collect();
             let lines = read_feed(format!("curp,coverage,from\n{lines}").as_bytes())?;

@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_known_is_understood_as_it_was_told() {
+    fn reimported_rows_are_detected_as_unchanged() {
         let nation = Nation { seed: 3, facilities: 100 };
         for establishment in nation.establishments() {
             let row = establishment.record;
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_decided_at_the_cluster_is_left_alone_and_told() {
+    fn closed_and_merged_facilities_are_reported() {
         let nation = Nation { seed: 3, facilities: 100 };
         let mut rows = nation.establishments().map(|one| one.record);
         let row = rows.find(|row| !row.services.is_empty()).expect("a place with a service");

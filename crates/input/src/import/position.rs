@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn degrees_are_read_without_rounding() {
+    fn degrees_are_parsed_exactly() {
         #[track_caller]
         fn check(text: &str, expected: Option<i32>) {
             assert_eq!(micro_degrees(text), expected, "{text}");
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn positions_are_put_right_or_refused() {
+    fn positions_are_corrected_or_rejected() {
         #[track_caller]
         fn check(
             [latitude, longitude]: [&str; 2],

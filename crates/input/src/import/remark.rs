@@ -318,7 +318,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_the_cluster_refused_is_explained() {
+    fn cluster_rejection_is_explained() {
         let refusal = |reason, details: &[(&str, &str)]| Refusal {
             column: None,
             problem: Problem::Cluster {

@@ -65,7 +65,7 @@ mod tests {
     use synthetic::Nation;
 
     #[test]
-    fn a_row_arrives_as_it_was_sent() {
+    fn facility_record_round_trips() {
         let nation = Nation { seed: 3, facilities: 500 };
         for establishment in nation.establishments() {
             let read =

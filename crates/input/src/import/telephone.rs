@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_read_however_they_were_written_down() {
+    fn number_formats_are_normalised() {
         #[track_caller]
         fn check(number: &str, extension: &str, expected: Option<&str>, warned: usize) {
             let mut warnings = Vec::new();

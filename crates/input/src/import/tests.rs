@@ -49,7 +49,7 @@ fn findings(catalogue: &Catalogue) -> Vec<Finding> {
 }
 
 #[test]
-fn lines_are_counted_as_spreadsheets_do_however_they_end() {
+fn line_numbers_match_spreadsheet_rows() {
     let rows = [row(&[]), String::new(), row(&[(0, "wrong")]), row(&[(0, "OCIMB0001")])];
     for end in ["\n", "\r\n"] {
         let text = [HEADING.to_owned()]
@@ -69,7 +69,7 @@ fn lines_are_counted_as_spreadsheets_do_however_they_end() {
 }
 
 #[test]
-fn a_quotation_mark_that_nobody_closes_loses_no_row_unsaid() {
+fn unclosed_quote_reports_every_lost_row() {
     let codes = ["OCIMB000011", "OCIMB000022", "OCIMB000033", "OCIMB000044"];
     let mut rows = codes.map(|code| row(&[(0, code)]));
     rows[1] = row(&[(0, codes[1]), (4, "\"El Centro 9")]);
@@ -84,7 +84,7 @@ fn a_quotation_mark_that_nobody_closes_loses_no_row_unsaid() {
 }
 
 #[test]
-fn a_good_row_is_a_facility() {
+fn valid_row_becomes_a_facility() {
     let catalogue = read(&[row(&[(0, "BCIMB000010"), (1, "BCSSA000015"), (2, "02")])]);
     assert_eq!(findings(&catalogue), [Finding::Warned(Warning::PositionFar)]);
     let (line, facility) = &catalogue.facilities[0];
@@ -99,7 +99,7 @@ fn a_good_row_is_a_facility() {
 }
 
 #[test]
-fn what_a_row_is_remarked_upon_for() {
+fn row_problems_give_expected_diagnostics() {
     #[track_caller]
     fn check(changes: &[(usize, &str)], expected: Finding) {
         let clean = [(1, "")];
@@ -166,7 +166,7 @@ fn what_a_row_is_remarked_upon_for() {
 }
 
 #[test]
-fn beds_are_proposed_and_never_vouched_for() {
+fn imported_beds_are_proposed_not_confirmed() {
     #[track_caller]
     fn check([least, most]: [&str; 2], expected: Option<u32>) {
         let changes = [(7, "HOSPITAL GENERAL"), (10, least), (11, most)];
@@ -184,7 +184,7 @@ fn beds_are_proposed_and_never_vouched_for() {
 }
 
 #[test]
-fn codes_that_appear_twice_are_settled() {
+fn duplicate_codes_are_resolved() {
     let rows = [
         row(&[(1, "OCSSA000121")]),
         row(&[(1, "")]),
@@ -209,7 +209,7 @@ fn codes_that_appear_twice_are_settled() {
 }
 
 #[test]
-fn files_come_in_many_forms() {
+fn encodings_and_delimiters_are_detected() {
     #[track_caller]
     fn check(bytes: &[u8], expected: &str) {
         let catalogue = Catalogue::read(bytes, SINCE).expect("readable");
@@ -230,7 +230,7 @@ fn files_come_in_many_forms() {
 }
 
 #[test]
-fn unread_columns_are_named_and_a_formula_error_keeps_the_row() {
+fn unread_columns_warn_and_formula_errors_keep_row() {
     let text = format!("{HEADING},telefono,camas_totales\n{},#N/A,12\n", row(&[]));
     let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("a valid catalogue");
     assert_eq!(catalogue.accepted(), 1);
@@ -238,7 +238,7 @@ fn unread_columns_are_named_and_a_formula_error_keeps_the_row() {
 }
 
 #[test]
-fn files_that_are_no_catalogue_are_refused() {
+fn non_catalogue_files_are_rejected() {
     let none = Catalogue::read(b"nombre,edad\nAna,3\n", SINCE);
     assert!(matches!(none, Err(TableError::ColumnMissing { column: "CLUES", .. })), "{none:?}");
     let none = Catalogue::read(b"clues,latitud\n", SINCE);
@@ -252,7 +252,7 @@ fn files_that_are_no_catalogue_are_refused() {
 
 proptest! {
     #[test]
-    fn no_file_panics(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
+    fn arbitrary_files_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
         let _ = Catalogue::read(&bytes, SINCE);
         let mut rows = HEADING.as_bytes().to_vec();
         rows.push(b'\n');
@@ -261,7 +261,7 @@ proptest! {
     }
 
     #[test]
-    fn no_row_panics(fields in proptest::collection::vec("[-0-9.,A-ZÑ ]{0,12}", 12)) {
+    fn arbitrary_rows_never_panic(fields in proptest::collection::vec("[-0-9.,A-ZÑ ]{0,12}", 12)) {
         let quoted: Vec<String> = fields.iter().map(|field| format!("\"{field}\"")).collect();
         let catalogue = read(&[quoted.join(",")]);
         prop_assert!(catalogue.rows <= 1);
@@ -299,7 +299,7 @@ fn rendered(nation: Nation) -> String {
 }
 
 #[test]
-fn the_synthetic_nation_is_read_back_as_it_is() {
+fn synthetic_country_round_trips() {
     let nation = Nation { seed: 7, facilities: 3_000 };
     let catalogue = Catalogue::read(rendered(nation).as_bytes(), SINCE).expect("good");
     assert_eq!(catalogue.remarks, []);
@@ -316,7 +316,7 @@ fn the_synthetic_nation_is_read_back_as_it_is() {
 /// The repository does not contain the published list.
 #[test]
 #[ignore = "needs the published data"]
-fn the_published_list_is_read() {
+fn published_list_is_imported() {
     let folder = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA names its folder");
     let file = PathBuf::from(folder).join("clues_imss_bienestar.csv.gz");
     let unpacked = std::process::Command::new("zcat").arg(&file).output().expect("zcat");
@@ -338,7 +338,7 @@ fn the_published_list_is_read() {
 }
 
 #[test]
-fn an_address_is_read_whole_or_from_its_parts() {
+fn address_is_read_whole_or_from_parts() {
     let address = |heading: &str, cells: &str| {
         let text = format!("{HEADING},{heading}\n{},{cells}\n", row(&[]));
         let read = Catalogue::read(text.as_bytes(), SINCE).expect("a good heading");

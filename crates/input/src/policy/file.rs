@@ -363,7 +363,7 @@ mod tests {
     use crate::policy::{SHIPPED, shipped};
 
     #[test]
-    fn the_shipped_policy_is_one_and_is_written_as_it_is_read() {
+    fn default_policy_is_valid_and_round_trips() {
         let policy = shipped();
         let known = wire::convert::policy::read(Some(&policy)).expect("the cluster takes it");
         assert_eq!(wire::convert::policy::message(&known), policy, "nothing is lost on the way");
@@ -373,7 +373,7 @@ mod tests {
 
     /// An emergency justifies care, never the disclosure of records.
     #[test]
-    fn no_rule_lets_an_emergency_show_anything() {
+    fn emergency_rule_cannot_permit_disclosure() {
         let mut policy = shipped();
         let rules = &mut policy.rules;
         let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
@@ -386,7 +386,7 @@ mod tests {
 
     /// An anonymous commitment cannot be checked against the patient's affiliation.
     #[test]
-    fn nothing_is_taken_for_nobody_once_services_are_exchanged() {
+    fn anonymous_bookings_end_when_service_exchange_starts() {
         let policy = shipped();
         let begins = policy.rules.iter().filter_map(|rule| rule.from_time.as_ref());
         let exchange = begins.map(|from| from.seconds).min();
@@ -395,7 +395,7 @@ mod tests {
     }
 
     #[test]
-    fn every_year_of_birth_belongs_to_one_cohort_and_the_oldest_come_first() {
+    fn cohorts_cover_all_birth_years_oldest_first() {
         let cohorts = shipped().cohorts;
         let opens = |cohort: &v1::Cohort| cohort.open_time.as_ref().expect("a date").seconds;
         assert_eq!(
@@ -414,7 +414,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_told_with_what_may_be_said() {
+    fn invalid_value_error_names_key_or_accepted_values() {
         #[track_caller]
         fn check(from: &str, to: &str, problem: &str) {
             assert!(SHIPPED.contains(from), "{from}");

@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cell_says_what_people_wrote_into_it() {
+    fn cleaning_removes_export_artefacts() {
         #[track_caller]
         fn check(cell: &str, expected: &str) {
             assert_eq!(said(cell), expected, "{cell:?}");
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_as_short_as_they_can_be() {
+    fn numbers_are_normalised() {
         #[track_caller]
         fn check(cell: &str, expected: &str) {
             assert_eq!(said(cell), expected, "{cell:?}");

@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_are_the_same_in_every_encoding() {
+    fn all_encodings_decode_to_the_same_text() {
         const WRITTEN: &str = "Clínica del Niño “Ávila”,MÚSICA,CAMIÓN,Güémez";
         let utf16 = |big: bool| -> Vec<u8> {
             let order = |unit: u16| if big { unit.to_be_bytes() } else { unit.to_le_bytes() };
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn one_bad_byte_changes_no_other_letter() {
+    fn bad_byte_does_not_affect_other_characters() {
         let mut bytes = "YAJALÓN,ATENCI".as_bytes().to_vec();
         bytes.extend(b"\xc3,NI\xd1O");
         assert_eq!(text(&bytes), "YAJALÓN,ATENCI\u{fffd},NI\u{fffd}O");

@@ -42,7 +42,7 @@ pub(super) fn warnings(bytes: &[u8]) -> String {
 const PLAIN: &str = "Clave,Nombre,Camas\r\n07,Clínica del Niño,12\r\n08,\"Uno, dos\",\r\n";
 
 #[test]
-fn a_table_says_the_same_however_it_was_saved() {
+fn all_export_formats_give_the_same_rows() {
     let expected = ["2 07/Clínica del Niño/12", "3 08/Uno, dos/"];
     check(PLAIN.as_bytes(), &expected);
     check(format!("{PLAIN}Total,,12").as_bytes(), &expected);
@@ -71,7 +71,7 @@ fn a_table_says_the_same_however_it_was_saved() {
 }
 
 #[test]
-fn unread_repeated_and_unnamed_columns_are_named() {
+fn unused_repeated_and_unnamed_columns_are_reported() {
     assert_eq!(warnings(PLAIN.as_bytes()), "");
     assert_eq!(warnings(b"clave,nombre,,\n1,Uno,,\n"), "");
     let text = b"clave,% camas,nombre,Nombre,,piso\x1b\n1,50,Uno,Otro,x,2\n";
@@ -103,14 +103,14 @@ fn totals_are_skipped_but_a_code_named_total_is_not() {
 }
 
 #[test]
-fn formula_error_fails_its_line_only_in_a_column_that_is_read() {
+fn formula_error_in_unused_column_is_ignored() {
     let error = "2 camas has the formula error #¡REF!; fix the formula or type the value";
     let text = "clave,nombre,camas,otra\n1,Uno,#¡REF!,\n2,Dos,3,#N/A\n";
     check(text.as_bytes(), &[error, "3 2/Dos/3"]);
 }
 
 #[test]
-fn lines_have_the_numbers_that_a_spreadsheet_shows() {
+fn line_numbers_match_the_spreadsheet() {
     let text = format!("Unidades de la región\r\n\r\nal 1 de enero,,\r\n{PLAIN}");
     check(text.as_bytes(), &["5 07/Clínica del Niño/12", "6 08/Uno, dos/"]);
     for end in ["\n", "\r\n", "\r"] {
@@ -120,7 +120,7 @@ fn lines_have_the_numbers_that_a_spreadsheet_shows() {
 }
 
 #[test]
-fn what_cannot_be_read_for_certain_is_told() {
+fn malformed_lines_are_reported() {
     let text = "clave,nombre,camas\n1,Uno\n2,Dos,tres,4\n3,Ñandú,\n4,Camar\u{f3}n,5\n";
     let mut bytes = text.replace('\u{f3}', "!").into_bytes();
     let at = bytes.iter().position(|byte| *byte == b'!').expect("it is there");
@@ -140,7 +140,7 @@ fn what_cannot_be_read_for_certain_is_told() {
 }
 
 #[test]
-fn what_is_no_such_table_is_refused_as_a_whole() {
+fn file_without_the_table_is_rejected() {
     let missing = told(b"Unidades\nclave;camas\n1;2\n").expect_err("nothing has a name");
     assert_eq!(missing.to_string(), "there is no column `nombre`; the heading has: clave, camas");
     assert!(matches!(told(b" \r\n"), Err(TableError::Empty)));
@@ -150,7 +150,7 @@ fn what_is_no_such_table_is_refused_as_a_whole() {
 }
 
 #[test]
-fn an_endless_line_is_refused_at_once() {
+fn unbounded_line_is_rejected_early() {
     let (begin, endless) = (&b"clave,nombre\n1,"[..], io::repeat(b'x'));
     let error = load(begin.chain(endless)).expect_err("it is endless");
     assert!(matches!(error, TableError::LineTooLong { line: 2, .. }), "{error}");
@@ -159,7 +159,7 @@ fn an_endless_line_is_refused_at_once() {
 }
 
 #[test]
-fn an_endless_cell_is_a_quotation_mark_that_nobody_closed() {
+fn oversized_cell_is_reported_as_unclosed_quote() {
     let text = format!("clave,nombre\n1,\"{}", "Uno dos\n".repeat(LINE_BYTES_MAX / 8));
     check(text.as_bytes(), &["2 on line 2 a quotation mark is opened and not closed; remove it"]);
     let above = format!("\"{}", "Uno dos\n".repeat(LINE_BYTES_MAX / 8 + 1));
@@ -167,7 +167,7 @@ fn an_endless_cell_is_a_quotation_mark_that_nobody_closed() {
 }
 
 #[test]
-fn a_damaged_line_names_its_column() {
+fn corrupt_cell_error_names_its_column() {
     let mut found = None;
     let bytes = b"clave,nombre\n\xc3\x91,Ni\xf1o\n";
     let _warnings = read::<Told>(bytes, |_, row| found = row.err()).expect("a table");

@@ -170,7 +170,7 @@ mod tests {
     use crate::values;
 
     #[test]
-    fn words_are_understood_as_people_write_them() {
+    fn labels_and_synonyms_are_accepted() {
         #[track_caller]
         fn check(read: fn(&str) -> Result<i32, ValueError>, published: &str, written: &[&str]) {
             let number = read(published).expect("it is published");
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_several_is_refused_with_all_of_them() {
+    fn ambiguous_text_is_rejected_with_all_matches() {
         let told = values::specialty("cirugía").expect_err("there are seven").texts();
         assert!(told.es.contains("cirugía general o ") && told.en.contains("plastic surgery"));
         for text in ["", "purpura", "unspecified", "o", "sin decir"] {

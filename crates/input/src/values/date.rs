@@ -184,7 +184,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_day_is_said_from_today_on() {
+    fn relative_dates_count_from_today() {
         // A Tuesday.
         let today = LocalDate::parse("2027-01-05").expect("a day");
         let said = |text| said_from(text, today).map_or(String::new(), |day| day.to_string());
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_day_has_the_readings_that_people_may_mean() {
+    fn date_formats_give_expected_readings() {
         #[track_caller]
         fn check(text: &str, expected: [&str; 2]) {
             let found = readings(text).map(|day| day.map_or(String::new(), |day| day.to_string()));

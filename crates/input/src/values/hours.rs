@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn days_and_hours_are_read_as_people_write_them() {
+    fn weekdays_and_day_parts_are_parsed() {
         for text in ["jueves", "Jueves", "thursday", "THURSDAY"] {
             assert_eq!(weekday(text), Ok(4), "{text}");
         }

@@ -143,7 +143,7 @@ mod tests {
     use wire::v1::Specialty;
 
     #[test]
-    fn a_need_is_understood_as_clerks_say_it() {
+    fn parses_free_text_needs() {
         let bed = |area: BedArea, age: AgeGroup, isolation, ventilator| {
             Kind::Bed(BedNeed { area: area.into(), age_group: age.into(), isolation, ventilator })
         };
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn no_word_is_passed_over() {
+    fn unknown_or_contradictory_word_is_rejected() {
         let long = "cama ".repeat(25);
         for (text, told) in [
             ("", "di un tipo de cama"),

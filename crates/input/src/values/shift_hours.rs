@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hours_are_read_with_their_units() {
+    fn parses_times_with_units_and_suffixes() {
         for text in ["14", "14:00", "2:00 p.m.", "2 PM", "14:00:00", "1899-12-31 14:00:00"] {
             assert_eq!(minute(text), Ok(840), "{text}");
         }

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_state_is_known_however_it_is_written() {
+    fn parses_names_codes_and_abbreviations() {
         #[track_caller]
         fn check(written: &[&str], letters: &str) {
             for text in written {
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_several_is_asked_about() {
+    fn ambiguous_state_error_lists_candidates() {
         #[track_caller]
         fn check(text: &str, expected: &[&str]) {
             let told = number(text).expect_err(text).texts().es;

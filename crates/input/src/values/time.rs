@@ -220,7 +220,7 @@ mod tests {
     const TIJUANA: Near = Near { latitude: 32.5, longitude: -117.0 };
 
     #[test]
-    fn a_time_is_what_the_clocks_of_a_place_show() {
+    fn local_time_resolves_in_the_zone_of_the_position() {
         #[track_caller]
         fn check(text: &str, near: Near, expected: &str) {
             let found = time(text).and_then(|time| time.near(Some(near)));
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn an_hour_alone_is_when_clocks_last_showed_it() {
+    fn bare_time_of_day_is_its_latest_occurrence() {
         let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a moment");
         let day = |text| last(clock(text).expect("an hour"), Zone::CAPITAL, now).to_string();
         assert_eq!(
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn a_day_alone_is_meant_whole() {
+    fn bare_date_covers_the_whole_day() {
         let told = |time: Result<Time, ValueError>, place| {
             time.and_then(|time| time.near(place)).map(rfc3339::format)
         };
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_with_two_readings_is_refused_with_both() {
+    fn ambiguous_time_error_lists_both_readings() {
         #[track_caller]
         fn check(said: Result<Moment, ValueError>, expected: [&str; 2]) {
             let told = said.expect_err("it has two readings").texts().es;

@@ -326,7 +326,7 @@ mod tests {
     proptest! {
         /// It matches a map under any sequence of operations, and clones never see later writes.
         #[test]
-        fn a_persistent_array_behaves_like_a_map(steps in steps()) {
+        fn persistent_array_behaves_like_a_map(steps in steps()) {
             let mut array = PersistentArray::<u32>::default();
             let mut map = BTreeMap::new();
             let mut clones = Vec::new();

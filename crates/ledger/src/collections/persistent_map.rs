@@ -313,7 +313,7 @@ mod tests {
         /// It matches an ordered map under any sequence of operations, and clones never see later
         /// writes.
         #[test]
-        fn a_persistent_map_behaves_like_a_map(steps in steps()) {
+        fn persistent_map_behaves_like_a_map(steps in steps()) {
             let mut persistent = PersistentMap::<u32>::default();
             let mut map = BTreeMap::new();
             let mut clones = Vec::new();

@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stamps_are_the_same_everywhere() {
+    fn record_hashes_are_stable() {
         // Changing this value changes every digest, and therefore the storage format.
         assert_eq!(stamp(1, &(7_u64, 3_u8)), 0xb9ea_ac22_932f_de6e);
         assert_ne!(stamp(1, &7_u64), stamp(2, &7_u64));
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn close_records_have_distant_stamps() {
+    fn one_bit_change_flips_many_hash_bits() {
         for bit in 0..64 {
             let difference = stamp(0, &0_u64) ^ stamp(0, &(1_u64 << bit));
             assert!((12..=52).contains(&difference.count_ones()), "bit {bit}: {difference:x}");

@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_day_begins_when_the_capital_says_so() {
+    fn day_starts_at_midnight_in_mexico_city() {
         // 2026-04-13T06:00:00Z is midnight in Mexico City.
         let midnight = Moment::from_seconds(1_776_060_000);
         assert_eq!(Day::of(midnight), Day(9_599));

@@ -6,7 +6,7 @@ use crate::model::{Clues, FacilityId, Moment};
 use crate::{Event, Happening};
 
 #[test]
-fn institutions_are_registered_once_and_renamed() {
+fn registering_an_institution_is_idempotent() {
     check(
         "
         1 o1 institution ISS => ok
@@ -16,7 +16,7 @@ fn institutions_are_registered_once_and_renamed() {
 }
 
 #[test]
-fn facilities_are_registered_and_brought_up_to_date() {
+fn facilities_are_registered_and_updated() {
     let script = check(
         "
         1 o1 facility PLIMB000015 => facility 3
@@ -40,7 +40,7 @@ fn facilities_are_registered_and_brought_up_to_date() {
 }
 
 #[test]
-fn what_was_said_of_more_beds_than_there_are_offers_fewer() {
+fn beds_reported_beyond_capacity_are_not_offered() {
     check(
         "
         1 f1 report OCIMB000011/er #1 total=6 free=2 through=0 => proposed 6
@@ -55,7 +55,7 @@ fn what_was_said_of_more_beds_than_there_are_offers_fewer() {
 }
 
 #[test]
-fn an_old_code_leads_to_the_new_one() {
+fn former_code_resolves_to_the_facility() {
     let script = check(
         "
         # The same building under its former code, which it had before …
@@ -73,7 +73,7 @@ fn an_old_code_leads_to_the_new_one() {
 }
 
 #[test]
-fn a_catalogue_that_still_lists_a_code_that_was_given_up_changes_nothing() {
+fn import_of_a_retired_code_changes_nothing() {
     let script = check(
         "
         1 o1 merge OCIMS000015 OCIMB000011 => facility 0
@@ -88,7 +88,7 @@ fn a_catalogue_that_still_lists_a_code_that_was_given_up_changes_nothing() {
 }
 
 #[test]
-fn a_code_is_a_former_one_from_the_earliest_day_that_was_said() {
+fn alias_keeps_its_earliest_date() {
     let script = check(
         "
         1 o1 facility OCIMB000052 also=OCSSA000052 since=30 => facility 3
@@ -109,7 +109,7 @@ fn a_code_is_a_former_one_from_the_earliest_day_that_was_said() {
 }
 
 #[test]
-fn duplicates_are_merged_when_nothing_is_committed() {
+fn merge_requires_no_live_commitments() {
     let script = check(
         "
         1 d1 hold OCIMS000015/icu => granted 0 at 0
@@ -127,7 +127,7 @@ fn duplicates_are_merged_when_nothing_is_committed() {
 }
 
 #[test]
-fn nothing_is_closed_over_a_commitment() {
+fn closing_requires_no_live_commitments() {
     check(
         "
         1 d1 hold OCIMB000011/icu for=60 => granted 0 at 0
@@ -152,7 +152,7 @@ fn nothing_is_closed_over_a_commitment() {
 }
 
 #[test]
-fn what_an_operator_closed_is_opened_by_an_operator_and_by_no_catalogue() {
+fn closed_service_is_reopened_by_operator_not_import() {
     let script = check(
         "
         1 o1 close-service OCIMB000011/icu => ok
@@ -179,7 +179,7 @@ fn what_an_operator_closed_is_opened_by_an_operator_and_by_no_catalogue() {
 }
 
 #[test]
-fn a_facility_closed_by_mistake_is_opened_again_with_its_services() {
+fn reopening_a_facility_reopens_its_services() {
     let script = check(
         "
         1 o1 close-facility OCIMB000011 => ok

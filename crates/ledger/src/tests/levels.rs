@@ -8,7 +8,7 @@ use crate::{Act, Command, Happening, Ledger, Outcome, Refusal};
 use alloc::vec::Vec;
 
 #[test]
-fn a_level_is_raised_once_and_never_goes_back() {
+fn level_is_raised_once_and_never_lowered() {
     let script = check(
         "
         0 - level 2 => RoleMissing
@@ -30,7 +30,7 @@ fn a_level_is_raised_once_and_never_goes_back() {
 
 /// A node of the first release must compute the same digests while the first level is in force.
 #[test]
-fn the_first_level_leaves_no_trace_in_the_digest() {
+fn first_level_does_not_affect_the_digest() {
     let (mut first, mut second) = (Ledger::new(7), Ledger::new(7));
     first.pretend_level(FeatureLevel::FIRST);
     assert_eq!(first.digest(), second.digest());
@@ -39,7 +39,7 @@ fn the_first_level_leaves_no_trace_in_the_digest() {
 }
 
 #[test]
-fn what_came_later_waits_for_its_level() {
+fn operation_is_rejected_until_its_level_is_enabled() {
     let mut ledger = Ledger::new(7);
     ledger.pretend_level(FeatureLevel(0));
     let mut ask = |act| {
@@ -56,7 +56,7 @@ fn what_came_later_waits_for_its_level() {
 
 /// Stopping is safer than applying older rules than the other nodes.
 #[test]
-fn a_level_that_is_not_known_stops_the_node() {
+fn unsupported_level_stops_the_node() {
     let stopped = std::panic::catch_unwind(|| check("0 o1 level 9999 => ok"));
     let said = stopped.err().and_then(|said| said.downcast_ref::<&str>().copied());
     assert_eq!(said, Some("this program knows the level that is raised"));

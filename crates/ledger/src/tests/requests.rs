@@ -3,7 +3,7 @@
 use super::check;
 
 #[test]
-fn a_retry_has_the_first_outcome() {
+fn retry_gets_the_first_outcome() {
     let script = check(
         "
         10 d1 hold OCIMS000015/icu for=60 id=10.1 => granted 0 at 0
@@ -22,7 +22,7 @@ fn a_retry_has_the_first_outcome() {
 }
 
 #[test]
-fn requests_age() {
+fn old_future_and_malformed_ids_are_rejected() {
     check(
         "
         86400 d1 hold OCIMS000015/icu id=0.1 => StaleFacility
@@ -37,7 +37,7 @@ fn requests_age() {
 }
 
 #[test]
-fn a_command_is_never_carried_out_for_nobody() {
+fn command_past_its_deadline_is_never_applied() {
     check(
         "
         10 d1 hold OCIMS000015/icu by=9 id=9.1 => TooLate
@@ -50,7 +50,7 @@ fn a_command_is_never_carried_out_for_nobody() {
 }
 
 #[test]
-fn a_stream_is_remembered_by_sequence() {
+fn stream_is_deduplicated_by_sequence_number() {
     check(
         "
         10 d1 hold OCIMS000015/icu stream=5/1 => granted 0 at 0
@@ -69,7 +69,7 @@ fn a_stream_is_remembered_by_sequence() {
 }
 
 #[test]
-fn a_sequence_that_cannot_be_real_is_refused() {
+fn out_of_range_sequence_number_is_rejected() {
     check(
         "
         10 d1 hold OCIMS000015/icu stream=5/18446744073709551615 => RequestMalformed
@@ -82,7 +82,7 @@ fn a_sequence_that_cannot_be_real_is_refused() {
 }
 
 #[test]
-fn a_window_slides_over_a_stream() {
+fn stream_window_evicts_old_outcomes() {
     use crate::model::{Moment, RequestId};
     use crate::{Act, Command, Ledger, Outcome, Refusal, limits};
     let stream = u128::from(1_000_000_u64) << 80 | 0x7 << 76 | 0b10 << 62;
@@ -109,7 +109,7 @@ fn a_window_slides_over_a_stream() {
 }
 
 #[test]
-fn the_idlest_stream_makes_room_and_never_repeats_itself() {
+fn evicted_idle_stream_is_never_applied_twice() {
     use crate::limits::{REQUEST_AHEAD_SECONDS, STREAMS_MAX};
     use crate::model::{Moment, RequestId};
     use crate::{Act, Command, Ledger, Refusal};

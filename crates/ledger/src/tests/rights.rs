@@ -25,7 +25,7 @@ fn law(table: &str) -> Script {
 /// IDs are sequential and guessable, so a caller who owns no affected commitment must name the
 /// person.
 #[test]
-fn a_bare_number_does_not_speak_for_somebody() {
+fn id_alone_does_not_authorise_a_patients_decision() {
     law("
         0 d1 hold 0-0 person=1 ask=yes for=600 => granted 0 at 0
         1 d2 answer 0 no via=counter witness=2 => OtherPerson
@@ -50,7 +50,7 @@ fn a_bare_number_does_not_speak_for_somebody() {
 }
 
 #[test]
-fn nobody_but_they_and_the_register_has_somebody_erased() {
+fn only_the_person_or_an_operator_can_erase() {
     law("
         0 d1 erase 1 => RoleMissing
         0 f1 erase 1 named=1 => RoleMissing
@@ -64,7 +64,7 @@ fn nobody_but_they_and_the_register_has_somebody_erased() {
 
 /// A patient can move and cancel what a desk booked, and the desk stays its author.
 #[test]
-fn a_patient_moves_and_cancels_what_a_desk_booked() {
+fn patient_moves_and_cancels_a_desk_booking() {
     let script = law("
         0 c9 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0
@@ -83,7 +83,7 @@ fn a_patient_moves_and_cancels_what_a_desk_booked() {
 
 /// A mistyped ID must not mix up two patients' records.
 #[test]
-fn whoever_names_a_person_asks_about_nobody_else() {
+fn named_person_must_match_the_record() {
     law("
         0 c9 grant 1 => consent 0
         0 c9 grant 1 named=2 => OtherPerson
@@ -99,7 +99,7 @@ fn whoever_names_a_person_asks_about_nobody_else() {
 
 /// A facility user who names their facility can act only on its patients.
 #[test]
-fn a_facility_receives_its_own_patients() {
+fn facility_admits_only_its_own_patients() {
     let script = law("
         0 d1 book OCIMS000015/icu person=1 => granted 0 at 0
         1 f5 arrive 0 office=OCIMB000011 => NotYours
@@ -113,7 +113,7 @@ fn a_facility_receives_its_own_patients() {
 
 /// A read is journalled whether or not the caller is identified.
 #[test]
-fn what_was_told_is_remembered() {
+fn recorded_read_is_journalled() {
     let script = law("
         0 d1 tell 9 => UnknownPerson
         0 - tell 1 => ok
@@ -129,7 +129,7 @@ fn what_was_told_is_remembered() {
 }
 
 #[test]
-fn what_names_everybody_is_handed_to_who_answers_for_it() {
+fn bulk_export_requires_a_permitted_role() {
     let script = law("
         0 - export journal => RoleMissing
         0 d1 export journal => RoleMissing
@@ -146,7 +146,7 @@ fn what_names_everybody_is_handed_to_who_answers_for_it() {
 
 /// Older binaries keep their behaviour until the level is raised.
 #[test]
-fn lower_levels_ask_for_less_and_take_nothing_new() {
+fn lower_levels_skip_new_checks_and_operations() {
     check(
         "
         0 o1 level 2 => ok
@@ -169,7 +169,7 @@ fn lower_levels_ask_for_less_and_take_nothing_new() {
 /// The receiving doctor needs the transfer note. An emergency opens only its own booking's
 /// envelope.
 #[test]
-fn an_emergency_opens_the_note_of_its_own_booking() {
+fn emergency_opens_only_its_own_envelope() {
     law("
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
         0 d1 attach 0 => ok
@@ -185,7 +185,7 @@ fn an_emergency_opens_the_note_of_its_own_booking() {
 /// Arriving for an undecided booking gets a rejection that names the pending decision and its
 /// deadline.
 #[test]
-fn whoever_is_turned_away_hears_what_can_be_done() {
+fn undecided_booking_is_rejected_as_awaiting_decision() {
     let mut script = law("
         0 c9 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0

@@ -50,7 +50,7 @@ fn within(seconds: u64) -> Instant {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_nodes_agree_through_sockets() {
+async fn three_nodes_reach_consensus_over_sockets() {
     let mut nodes = Vec::new();
     for number in 1..=3 {
         nodes.push(node(number).await);
@@ -73,7 +73,7 @@ async fn three_nodes_agree_through_sockets() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn strangers_are_refused_before_anything_happens() {
+async fn mismatched_peer_is_rejected_before_dispatch() {
     let (replica, member) = node(1).await;
     let call = |passport: Passport, to: u64, call: PeerCall| {
         let to = Member { id: NodeId(to), address: member.address.clone() };
@@ -98,7 +98,7 @@ async fn strangers_are_refused_before_anything_happens() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn under_tls_a_node_is_the_one_that_its_certificate_names() {
+async fn tls_peer_must_match_its_certificate() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let authority = Authority::make(folder.path(), "three").expect("the directory is empty");
     let tls = |node| {
@@ -131,7 +131,7 @@ async fn under_tls_a_node_is_the_one_that_its_certificate_names() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_peer_that_moved_is_found_where_the_settings_say() {
+async fn moved_peer_is_reached_at_its_configured_address() {
     let (_replica, there) = node(2).await;
     let known = Member { address: String::from("127.0.0.1:9"), ..there.clone() };
     let client = PeerClient::new(passport(1), 1, [(there.id, there.address)].into());
@@ -147,7 +147,7 @@ async fn a_peer_that_moved_is_found_where_the_settings_say() {
 }
 
 #[tokio::test]
-async fn a_peer_that_is_gone_or_mute_is_given_up_in_time() {
+async fn call_to_a_down_or_silent_peer_fails_by_its_deadline() {
     let client = PeerClient::new(passport(1), 1, BTreeMap::new());
     let gone = Member { id: NodeId(2), address: "127.0.0.1:8".into() };
     let answer = client.call(&gone, PeerCall::Vote, Bytes::new(), within(5)).await;

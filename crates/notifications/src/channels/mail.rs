@@ -191,7 +191,7 @@ mod tests {
 
     /// The addresses are only parsed; no connection is made.
     #[test]
-    fn mail_is_plain_only_on_this_machine_and_without_a_password() {
+    fn plaintext_mail_needs_localhost_and_no_password() {
         for (address, login, expected) in [
             ("smtp://localhost", None, Some((25, Security::Plain))),
             ("smtp://[::1]:587", Some("ana:a:b\n"), Some((587, Security::StartTls))),
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn failures_are_classified_and_repeat_the_servers_text() {
+    fn failures_are_classified_and_include_the_server_reply() {
         for (command, reply, expected) in [
             ("RCPT", "550 5.1.1 no such user", "rejected"),
             ("DATA", "554 content rejected", "rejected"),

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_torn_line_spoils_no_other() {
+    fn partial_line_does_not_corrupt_later_lines() {
         let file = tempfile::NamedTempFile::new().expect("a temporary file");
         std::fs::write(&file, "{\"id").expect("it is ours");
         for line in ["1", "2"] {

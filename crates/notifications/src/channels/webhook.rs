@@ -132,7 +132,7 @@ mod tests {
     const SECRET: &str = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYX";
 
     #[test]
-    fn a_signature_is_the_one_that_openssl_computes() {
+    fn signature_matches_openssl() {
         let webhook = Webhook::new(HERE, SECRET).expect("both are good");
         let expected = "v1,1mER3A3A4JXdrJxZgEKlyDHhJ+iY5QDYCRJBbwPPTHg=";
         assert_eq!(webhook.signature("7-48", 1_800_000_000, "{}"), expected);
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn what_others_could_read_or_guess_is_refused() {
+    fn insecure_url_or_weak_secret_is_rejected() {
         for (address, secret, expected) in [
             ("http://sms.example/", SECRET, "https://"),
             ("https://sms example/", SECRET, "https://"),

@@ -98,7 +98,7 @@ fn change_undone_between_rounds_sends_nothing() {
 }
 
 #[test]
-fn remote_visit_and_each_change_of_modality_are_announced() {
+fn remote_visit_and_modality_changes_are_announced() {
     let mut test = Test::new(40);
     test.fake.book(1, &[(Specialist, 0)]);
     test.round();
@@ -127,7 +127,7 @@ fn teleconsultation_is_one_visit_at_the_specialists_time() {
 }
 
 #[test]
-fn both_sides_outboxes_use_the_same_ids() {
+fn outboxes_of_both_participants_use_the_same_ids() {
     let mut test = Test::new(40);
     let both = |test: &Test| {
         for (at, [facility, ..]) in FACILITIES.into_iter().enumerate() {
@@ -174,7 +174,7 @@ fn offer_that_replaces_a_booking_is_announced_last() {
 }
 
 #[test]
-fn cancelled_series_and_its_undoing_are_announced_for_each_visit() {
+fn series_cancellation_and_undo_are_sent_per_visit() {
     let mut test = Test::new(400);
     let ids = [0, 4].map(|index| test.fake.book(1, &[(Clinic, index)])[0]);
     test.fake.set_status(&ids, Status::Cancelled);
@@ -196,7 +196,7 @@ fn adjacent_slots_are_one_visit_even_if_booked_separately() {
 }
 
 #[test]
-fn cancelling_the_first_of_two_slots_announces_the_later_start() {
+fn cancelling_first_slot_announces_the_later_start() {
     let mut test = Test::new(40);
     test.fake.book(1, &[(Clinic, 0), (Clinic, 1)]);
     assert_eq!(test.round(), ["1-48"]);
@@ -206,7 +206,7 @@ fn cancelling_the_first_of_two_slots_announces_the_later_start() {
 }
 
 #[test]
-fn two_slot_visit_is_moved_and_cancelled_with_one_message_each() {
+fn two_slot_visit_gets_one_message_per_change() {
     let mut test = Test::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0), (Clinic, 1)]);
     let ids = test.fake.transfer(&ids, &[(OtherClinic, 4), (OtherClinic, 5)], true);
@@ -217,7 +217,7 @@ fn two_slot_visit_is_moved_and_cancelled_with_one_message_each() {
 }
 
 #[test]
-fn citizens_own_change_is_announced_only_to_correct_a_message() {
+fn patients_own_change_only_corrects_a_sent_message() {
     let mut test = Test::new(100);
     test.fake.by_citizen = true;
     let ids = test.fake.book(1, &[(Clinic, 1)]);
@@ -229,7 +229,7 @@ fn citizens_own_change_is_announced_only_to_correct_a_message() {
 }
 
 #[test]
-fn move_out_of_the_outboxs_facility_is_announced_by_both() {
+fn move_between_facilities_is_announced_by_both() {
     let mut test = Test::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.transfer(&ids, &[(OtherClinic, 0)], false);
@@ -241,7 +241,7 @@ fn move_out_of_the_outboxs_facility_is_announced_by_both() {
 }
 
 #[test]
-fn move_to_a_time_that_has_passed_withdraws_the_later_one() {
+fn move_to_a_past_time_withdraws_the_later_time() {
     let mut test = Test::new(1);
     let ids = test.fake.book(1, &[(Clinic, 8)]);
     test.fake.transfer(&ids, &[(Clinic, 0)], false);
@@ -276,7 +276,7 @@ fn offer_is_announced_again_after_its_slot_reopens() {
 }
 
 #[test]
-fn withdrawn_offer_is_announced_unless_the_patient_declined_it() {
+fn withdrawn_offer_is_announced_unless_declined() {
     for (by_citizen, expected) in [(false, &["1-closed-2"][..]), (true, &[])] {
         let mut test = Test::new(400);
         let id = test.fake.offer(1, (Clinic, 0));
@@ -298,7 +298,7 @@ fn death_sends_no_cancellation() {
 }
 
 #[test]
-fn news_waits_for_the_end_of_the_quiet_hours() {
+fn change_notice_waits_for_quiet_hours_to_end() {
     let mut test = Test::new(106);
     test.quiet = Quiet::parse("21:00-8:00").expect("valid hours");
     let ids = test.fake.book(1, &[(Clinic, 0)]);
@@ -319,7 +319,7 @@ fn closure_delivered_before_a_crash_is_withdrawn() {
 }
 
 #[test]
-fn lost_outbox_withdraws_a_closure_that_may_have_been_sent() {
+fn lost_outbox_retracts_a_possibly_sent_closure() {
     let mut test = Test::new(400);
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.set_closed((Clinic, 0), true);
@@ -330,7 +330,7 @@ fn lost_outbox_withdraws_a_closure_that_may_have_been_sent() {
 }
 
 #[test]
-fn rejected_message_is_not_retried_but_the_next_reminder_is_sent() {
+fn rejected_message_is_not_retried_but_next_is_sent() {
     let mut test = Test::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.book(2, &[(Clinic, 1)]);
@@ -345,7 +345,7 @@ fn rejected_message_is_not_retried_but_the_next_reminder_is_sent() {
 }
 
 #[test]
-fn deferred_message_backs_off_and_delays_no_other_patient() {
+fn deferred_message_does_not_delay_other_patients() {
     let mut test = Test::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
     test.fail(vec![Undelivered::Deferred { detail: String::new(), misconfigured: false }; 3]);
@@ -364,7 +364,7 @@ fn retry_after_pauses_the_channel() {
 }
 
 #[test]
-fn news_that_waits_for_the_channel_keeps_its_id() {
+fn delayed_change_notice_keeps_its_id() {
     let mut test = Test::new(400);
     (1..=2).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
     test.fake.set_closed((Clinic, 0), true);
@@ -382,7 +382,7 @@ fn many_deferrals_stop_the_round() {
 }
 
 #[test]
-fn bad_password_keeps_every_message_until_the_secret_changes() {
+fn bad_password_holds_messages_until_secret_changes() {
     let mut test = Test::new(40);
     (1..=3).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
     test.fail(vec![unavailable(true, None); 2]);
@@ -396,7 +396,7 @@ fn bad_password_keeps_every_message_until_the_secret_changes() {
 }
 
 #[test]
-fn released_outbox_resends_nothing_and_keeps_pending_news() {
+fn legacy_outbox_resends_nothing_and_keeps_pending() {
     let mut test = Test::new(40);
     let slots = [(1, 0), (1, 1), (2, 2), (3, 3)];
     slots.into_iter().for_each(|(person, at)| drop(test.fake.book(person, &[(Clinic, at)])));

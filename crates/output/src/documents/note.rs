@@ -289,14 +289,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sample_is_a_note_and_fits_an_envelope() {
+    fn sample_is_valid_and_fits_an_envelope() {
         let note = Note::parse(&sample()).expect("the sample is one");
         assert_eq!((note.says("patient_age"), note.says("studies")), ("EJEMPLO: 54 años", ""));
         assert!(sample().len() < Note::BYTES_MAX);
     }
 
     #[test]
-    fn what_is_wrong_is_told_by_its_field_and_not_repeated() {
+    fn errors_name_the_field_without_quoting_it() {
         let with = |key: &str, value: &str| {
             let mut table: toml::Table = sample().parse().expect("the sample is TOML");
             table.insert(key.to_owned(), value.into());

@@ -236,7 +236,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_keep_within_their_width_and_lose_nothing() {
+    fn wrapping_fits_the_width_and_loses_no_text() {
         let texts =
             ["", "uno", "uno dos  tres", "a\nb\n\nc", &"ñandú ".repeat(400), &"W".repeat(900)];
         for text in texts {

@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_says_what_there_is_and_nothing_of_it_is_markup() {
+    fn page_shows_counts_and_escapes_markup() {
         let list = Regional {
             states: vec!["OC".to_owned()],
             read: "2026-11-23 04:06".to_owned(),

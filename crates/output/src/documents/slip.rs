@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_teleconsultation_names_its_specialty_and_whether_to_go_anywhere() {
+    fn teleconsultation_shows_specialty_and_instructions() {
         let specialty = v1::Specialty::Dermatology.into();
         let kind = Some(v1::service_kind::Kind::Teleconsultation(specialty));
         let kind = Some(v1::ServiceKind { kind });
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn the_hour_is_that_of_the_place() {
+    fn time_is_local_to_the_facility() {
         let time = "2027-01-16T02:30:00Z".parse().expect("a time");
         assert_eq!(when(&time, "America/Tijuana").expect("a zone"), "15/01/2027 a las 18:30");
     }

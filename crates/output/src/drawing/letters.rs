@@ -153,7 +153,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn widths_are_those_of_the_font() {
+    fn text_width_matches_font_metrics() {
         assert_eq!(text_width_um("", 3_000, false), 0);
         // M, i and a space: 833 + 222 + 278.
         assert_eq!(text_width_um("Mi ", 1_000, false), 1_333);
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn what_can_be_printed_has_a_byte() {
+    fn printable_characters_have_an_encoding() {
         for (character, byte) in
             [(' ', 32), ('~', 126), ('ñ', 0xf1), ('°', 0xb0), ('—', 151), ('₂', b'2'), ('⁹', b'9')]
         {

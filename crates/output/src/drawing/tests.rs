@@ -26,7 +26,7 @@ fn scanned(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
 }
 
 #[test]
-fn a_picture_of_pixels_is_scanned() {
+fn png_qr_code_can_be_scanned() {
     let signed = signed(1);
     let picture = Picture::of(&signed).expect("an issuer signed it");
     let file = picture.png(4).expect("four pixels a module");
@@ -40,7 +40,7 @@ fn a_picture_of_pixels_is_scanned() {
 }
 
 #[test]
-fn a_card_is_scanned_and_has_its_size() {
+fn card_has_id1_size_and_can_be_scanned() {
     let signed = signed(3);
     let drawing = card(&signed).expect("an issuer signed it");
     assert_eq!((drawing.width_um(), drawing.height_um()), (85_600, 53_980));
@@ -65,7 +65,7 @@ fn a_card_is_scanned_and_has_its_size() {
 }
 
 #[test]
-fn text_and_code_do_not_meet() {
+fn card_text_does_not_overlap_qr_code() {
     let drawing = card(&signed(u16::MAX)).expect("an issuer signed it");
     let fills = drawing.shapes().iter().filter_map(|shape| match shape {
         Shape::Fill { x, .. } => Some(*x),
@@ -81,7 +81,7 @@ fn text_and_code_do_not_meet() {
 }
 
 #[test]
-fn a_sheet_is_a_page_of_letter_paper() {
+fn sheet_is_letter_sized() {
     let cards: Vec<_> = (1..=8).map(signed).collect();
     let drawing = sheet(&cards).expect("eight fit");
     let cuts = drawing.shapes().iter().filter(|shape| matches!(shape, Shape::Cut { .. }));
@@ -103,7 +103,7 @@ fn a_sheet_is_a_page_of_letter_paper() {
 }
 
 #[test]
-fn what_is_no_credential_is_not_drawn() {
+fn invalid_credential_or_scale_is_rejected() {
     let none = SignedCredential::from(vec![7; 20]);
     assert_eq!(card(&none), Err(PictureError::Malformed { bytes: 20 }));
     let long = SignedCredential::from(vec![7; 5_000]);

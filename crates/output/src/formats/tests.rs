@@ -49,13 +49,13 @@ fn printed(format: Format, language: Language) -> String {
 }
 
 #[test]
-fn a_table_speaks_both_languages() {
+fn table_is_translated() {
     insta::assert_snapshot!(printed(Format::Table, Language::Es));
     insta::assert_snapshot!(printed(Format::Table, Language::En));
 }
 
 #[test]
-fn forms_for_programs_do_not_depend_on_the_language() {
+fn machine_formats_are_language_independent() {
     for format in [Format::Json, Format::Ndjson, Format::Csv] {
         assert_eq!(printed(format, Language::Es), printed(format, Language::En));
     }
@@ -65,7 +65,7 @@ fn forms_for_programs_do_not_depend_on_the_language() {
 }
 
 #[test]
-fn one_thing_is_read_downwards() {
+fn single_record_is_printed_vertically() {
     let mut out = Vec::new();
     let row = rows().remove(0);
     Printer::new(&mut out, Format::Table, Language::Es)
@@ -75,7 +75,7 @@ fn one_thing_is_read_downwards() {
 }
 
 #[test]
-fn a_table_that_is_wider_than_the_terminal_is_read_downwards() {
+fn table_wider_than_terminal_is_printed_vertically() {
     let told = |width| {
         let mut out = Vec::new();
         let rows = [pair("A", Cell::Whole(1)), pair("B", Cell::Whole(2))];
@@ -88,7 +88,7 @@ fn a_table_that_is_wider_than_the_terminal_is_read_downwards() {
 }
 
 #[test]
-fn lines_come_one_by_one() {
+fn streamed_rows_are_printed_one_per_line() {
     for (format, expected) in [
         (Format::Json, "{\"name\":\"A\",\"other\":null}\n"),
         (Format::Ndjson, "{\"name\":\"A\",\"other\":null}\n"),
@@ -104,7 +104,7 @@ fn lines_come_one_by_one() {
 }
 
 #[test]
-fn what_people_wrote_is_no_formula_in_csv_alone() {
+fn formulas_are_escaped_only_in_csv() {
     let row = pair("=1+1", Cell::Decimal { value: -99.13, places: 2 });
     for (format, expected) in [
         (Format::Csv, "'=1+1,-99.13\n"),

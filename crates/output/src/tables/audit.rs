@@ -105,7 +105,7 @@ mod tests {
 
     /// The row shows the author, institution, purpose and legal basis.
     #[test]
-    fn a_person_sees_who_looked_and_why() {
+    fn access_row_shows_author_purpose_and_basis() {
         let shown = |institution_code: &str, basis| v1::Event {
             author: Some(v1::Author { principal: 5, role: v1::Role::Desk.into() }),
             happening: Some(Happening::Person(v1::PersonChange {

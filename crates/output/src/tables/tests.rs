@@ -8,7 +8,7 @@ use prost_types::Timestamp;
 use wire::v1;
 
 #[test]
-fn no_two_columns_of_a_table_have_one_key() {
+fn column_keys_are_unique() {
     #[track_caller]
     fn check(columns: &[Column]) {
         let mut keys: Vec<_> = columns.iter().map(|column| column.key).collect();
@@ -35,7 +35,7 @@ fn no_two_columns_of_a_table_have_one_key() {
 
 /// In `cupo facility get -o json` and `csv`, each number appears under its own key.
 #[test]
-fn the_beds_of_a_service_are_told_by_their_names() {
+fn bed_counts_appear_under_their_keys() {
     let ward = v1::Service {
         name: "facilities/OCIMB000123/services/general".into(),
         intake: Some(v1::Intake { sex: 0, reserved_beds: 4, automatic: true }),
@@ -65,7 +65,7 @@ fn the_beds_of_a_service_are_told_by_their_names() {
 }
 
 #[test]
-fn what_a_place_costs_is_told_in_minutes_wherever_it_is_told() {
+fn costs_are_shown_in_minutes() {
     let cost = v1::Cost { total_seconds: 90, ..v1::Cost::default() };
     let found = v1::Candidate { cost: Some(cost), ..v1::Candidate::default() };
     let decided = v1::DecisionRow { total_seconds: 90, ..v1::DecisionRow::default() };
@@ -78,7 +78,7 @@ fn what_a_place_costs_is_told_in_minutes_wherever_it_is_told() {
 const EVENING: Timestamp = Timestamp { seconds: 1_809_671_400, nanos: 0 };
 
 #[test]
-fn times_stand_in_the_facilitys_own_zone() {
+fn times_use_the_facility_time_zone() {
     #[track_caller]
     fn check(cell: &Cell, stamp: &str, people: &str) {
         assert_eq!(cell.json(), stamp);
@@ -95,7 +95,7 @@ fn times_stand_in_the_facilitys_own_zone() {
 }
 
 #[test]
-fn what_a_facility_has_is_told_by_its_clocks_in_every_table() {
+fn every_table_shows_facility_local_time() {
     #[track_caller]
     fn check(row: &[Cell]) {
         let times = row.iter().filter(|cell| matches!(cell, Cell::Time { .. }));
@@ -143,7 +143,7 @@ fn what_a_facility_has_is_told_by_its_clocks_in_every_table() {
 }
 
 #[test]
-fn a_kind_is_told_in_words() {
+fn service_kind_has_labels() {
     let bed = v1::BedType {
         area: v1::BedArea::Intensive.into(),
         age_group: v1::AgeGroup::Paediatric.into(),
@@ -163,7 +163,7 @@ fn a_kind_is_told_in_words() {
 }
 
 #[test]
-fn a_need_is_told_in_the_words_of_a_service() {
+fn need_uses_service_labels() {
     let bed = v1::BedNeed {
         area: v1::BedArea::Intensive.into(),
         ventilator: true,
@@ -176,7 +176,7 @@ fn a_need_is_told_in_the_words_of_a_service() {
 }
 
 #[test]
-fn an_unknown_number_is_shown_as_one() {
+fn unknown_enum_value_is_shown_as_number() {
     assert_eq!(words::commitment_status(999), Cell::Text("999?".into()));
     let known = words::commitment_status(v1::CommitmentStatus::NoShow.into());
     let names = i18n::t!("word-commitment-status-no-show");
@@ -184,7 +184,7 @@ fn an_unknown_number_is_shown_as_one() {
 }
 
 #[test]
-fn a_server_that_does_not_answer_keeps_its_row() {
+fn unresponsive_server_keeps_its_row() {
     let heard = Texts { es: "nadie escucha ahí".to_owned(), en: "nobody listens".to_owned() };
     let known = v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true };
     let silent = Standing::Silent { member: Some(&known), heard };
@@ -194,7 +194,7 @@ fn a_server_that_does_not_answer_keeps_its_row() {
 }
 
 #[test]
-fn a_node_that_was_taken_out_is_told_so() {
+fn removed_node_is_reported_as_removed() {
     let status = v1::GetStatusResponse { node_id: 3, revision: 7, ..Default::default() };
     let row = member("h:3", &Standing::Stranger { status: &status }, Language::En);
     assert_eq!(row[0].field(), "3");
@@ -203,7 +203,7 @@ fn a_node_that_was_taken_out_is_told_so() {
 }
 
 #[test]
-fn a_triage_rule_that_is_not_known_is_told_by_its_number() {
+fn unknown_triage_rule_is_shown_by_number() {
     let rule = v1::TriageRule { number: 7, spanish: "sí".into(), ..Default::default() };
     let spoken = v1::Suggestion { rules: vec![7, 9], reasons: vec![rule], ..Default::default() };
     let rows = triage_rules(Some(&spoken), Language::Es);

@@ -165,7 +165,7 @@ mod tests {
     use std::num::NonZeroU128;
 
     #[test]
-    fn keys_sort_as_their_numbers_do() {
+    fn keys_sort_in_numeric_order() {
         #[track_caller]
         fn check(keys: &[Vec<u8>]) {
             assert!(keys.is_sorted(), "{keys:x?}");
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_lead_to_their_commitment() {
+    fn keys_end_with_their_commitment_id() {
         let id = CommitmentId(0x0102_0304_0506_0708);
         let who = PersonId(NonZeroU128::MAX);
         assert_eq!(commitment(&person(who, Revision(3), id)), Some(id));

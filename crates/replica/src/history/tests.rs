@@ -225,7 +225,7 @@ fn someone(world: &World) -> PersonId {
 }
 
 #[test]
-fn a_person_is_found_newest_first_with_all_that_happened() {
+fn person_query_returns_bookings_newest_first() {
     let world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
@@ -246,7 +246,7 @@ fn a_person_is_found_newest_first_with_all_that_happened() {
 }
 
 #[test]
-fn a_facility_is_read_between_two_moments() {
+fn facility_query_returns_bookings_in_a_time_range() {
     let world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
@@ -279,7 +279,7 @@ fn a_facility_is_read_between_two_moments() {
 }
 
 #[test]
-fn a_commitment_is_read_event_by_event() {
+fn commitment_query_pages_through_its_events() {
     let world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
@@ -300,7 +300,7 @@ fn a_commitment_is_read_event_by_event() {
 }
 
 #[test]
-fn a_page_token_pins_its_revision_and_its_query() {
+fn page_token_pins_its_revision_and_query() {
     let mut world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
@@ -338,7 +338,7 @@ fn a_page_token_pins_its_revision_and_its_query() {
 }
 
 #[test]
-fn steps_are_bounded_and_say_how_far_behind_they_are() {
+fn steps_are_bounded_and_report_their_lag() {
     let world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     assert!(matches!(
@@ -366,7 +366,7 @@ fn steps_are_bounded_and_say_how_far_behind_they_are() {
 }
 
 #[test]
-fn a_rebuilt_index_equals_the_one_that_followed_all_along() {
+fn rebuilt_index_equals_incrementally_built_one() {
     let mut world = World::new();
     let (history, mut follower) = open(MemoryRoom);
     for _ in 0..5 {
@@ -454,7 +454,7 @@ impl Index for Narrow {
 }
 
 #[test]
-fn a_full_disk_holds_the_history_up_only_while_it_is_full() {
+fn indexing_resumes_after_a_full_disk() {
     let mut world = World::new();
     let room = Narrow::default();
     let (history, mut follower) = open(room.clone());
@@ -473,7 +473,7 @@ fn a_full_disk_holds_the_history_up_only_while_it_is_full() {
 }
 
 #[test]
-fn an_index_that_is_not_the_journals_is_filled_again() {
+fn index_with_a_mismatched_mark_is_rebuilt() {
     let world = World::busy();
     let (expected, mut first) = open(MemoryRoom);
     catch_up(&mut first, &world.reader());
@@ -493,7 +493,7 @@ fn an_index_that_is_not_the_journals_is_filled_again() {
 }
 
 #[test]
-fn an_index_in_which_a_reader_meets_damage_is_filled_again() {
+fn index_is_rebuilt_after_a_reader_finds_corruption() {
     let world = World::busy();
     let first = world.reader().read_from(1).next().expect("there are events");
     let first = first.expect("it is whole");
@@ -511,7 +511,7 @@ fn an_index_in_which_a_reader_meets_damage_is_filled_again() {
 }
 
 #[test]
-fn an_index_ahead_of_a_rewound_journal_waits_for_it() {
+fn index_ahead_of_a_rewound_journal_waits_for_it() {
     let mut world = World::busy();
     let ahead = world.reader();
     let heads: Vec<_> = ahead.read_from(1).map(|batch| batch.expect("it is whole")).collect();
@@ -530,7 +530,7 @@ fn an_index_ahead_of_a_rewound_journal_waits_for_it() {
 }
 
 #[test]
-fn a_directory_that_is_lost_or_damaged_is_filled_again() {
+fn lost_or_corrupt_index_directory_is_rebuilt() {
     let world = World::busy();
     let (expected, mut first) = open(MemoryRoom);
     catch_up(&mut first, &world.reader());
@@ -563,7 +563,7 @@ fn a_directory_that_is_lost_or_damaged_is_filled_again() {
 }
 
 #[test]
-fn events_that_cannot_be_read_stop_the_history_and_say_where() {
+fn undecodable_events_stop_indexing_with_their_revision() {
     let mut world = World::new();
     let last = world.journal.end().revision;
     world.journal.append(last + 1, last + 2, b"\x08\x02").expect("memory has room");

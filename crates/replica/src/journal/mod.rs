@@ -173,7 +173,7 @@ mod tests {
     use ledger::model::{Added, CommitmentId, Moment, Revision};
 
     #[test]
-    fn much_that_happens_at_once_is_parted_between_revisions() {
+    fn large_entry_is_split_between_revisions() {
         let event = |(revision, at): (u64, u64)| Event {
             revision: Revision(revision),
             moment: Moment::from_seconds(1),

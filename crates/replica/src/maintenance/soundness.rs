@@ -97,7 +97,7 @@ mod tests {
 
     /// A backup either restores the state or is reported as corrupt.
     #[test]
-    fn a_state_is_built_from_a_copy_of_it() {
+    fn backup_check_restores_state_and_detects_corruption() {
         let disk = MemoryDisk::new(1);
         let mut copy = Checkpoints::open(Arc::new(disk.clone()), "copy").unwrap();
         assert_eq!(Soundness::of_checkpoints(&copy.reader()), None);
@@ -120,7 +120,7 @@ mod tests {
 
     /// A flipped bit is detected in either store, and its file is named.
     #[test]
-    fn what_is_not_what_was_written_is_named() {
+    fn corruption_is_reported_with_its_file() {
         for file in ["checkpoints/00000001.pack", "journal/00000001.seg"] {
             let disk = MemoryDisk::new(1);
             let shared: Arc<dyn Disk> = Arc::new(disk.clone());

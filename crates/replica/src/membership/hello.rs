@@ -142,7 +142,7 @@ mod tests {
     use audit::Jurisdiction;
 
     #[test]
-    fn a_stranger_is_told_apart() {
+    fn handshake_rejects_mismatched_nodes() {
         let pact = Pact { cluster: 1, fingerprint: [2; 32] };
         let member = Member { id: NodeId(4), address: String::from("here") };
         let rows = [

@@ -56,7 +56,7 @@ mod tests {
     use crate::raft::level_check::{check, waited_for};
 
     #[test]
-    fn a_level_is_common_once_the_last_member_knows_it() {
+    fn common_level_requires_support_from_every_member() {
         let rows: [(&[Result<u16, &str>], &str); 5] = [
             (&[Ok(2), Ok(2), Ok(2)], "2"),
             (&[Ok(1)], "1"),
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn what_came_later_waits_and_an_older_program_stops_there() {
+    fn newer_command_waits_and_older_version_rejects_it() {
         let raise = raise(FeatureLevel(2), None);
         let commands = [Command::natural(Act::Tick), raise];
         assert_eq!(waited_for(&commands, FeatureLevel::FIRST), None);

@@ -409,7 +409,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_cross_the_network_unchanged() {
+    fn errors_round_trip_through_the_wire_format() {
         use MembershipError as Error;
         let id = NodeId(4);
         let reason = String::from("so");
@@ -438,7 +438,7 @@ mod tests {
     }
 
     #[test]
-    fn impossible_members_are_refused() {
+    fn invalid_member_lists_are_rejected() {
         let member = |id, address: &str| Member { id: NodeId(id), address: address.to_owned() };
         let long = "x".repeat(ADDRESS_BYTES_MAX + 1);
         let rows = [

@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_clock_moves_nobody() {
+    fn single_wrong_clock_does_not_move_quorum_time() {
         let year = 31_536_000;
         // (own time, peers' times, expected quorum time, whether the own clock is skewed)
         let rows: [(u64, &[u64], Option<u64>, bool); 8] = [
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_heard_moves_on_and_grows_old() {
+    fn samples_advance_and_expire() {
         let clock = ManualClock::at(1_000);
         let clocks = Clocks::new(NodeId(1), clock.clone());
         clocks.heard(NodeId(2), Moment::from_seconds(1_000));
@@ -182,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn a_late_word_does_not_set_a_clock_back_but_one_set_back_is_believed_soon() {
+    fn delayed_sample_is_ignored_but_clock_reset_is_accepted() {
         let clock = ManualClock::at(1_000);
         let clocks = Clocks::new(NodeId(1), clock.clone());
         let voters = [NodeId(1), NodeId(2), NodeId(3)];

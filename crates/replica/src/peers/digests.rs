@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_minority_is_found() {
+    fn comparison_identifies_the_minority() {
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
         // This node (1) has digest 7. Each row gives the digests of nodes 2 and 3.
         let rows = [
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn one_digest_is_noted_per_interval() {
+    fn one_digest_is_recorded_per_interval() {
         let digests = Digests::default();
         for revision in [10, 255, 257, 300, 511, 513, 2_000] {
             digests.ended(Revision(revision), || Digest(revision));

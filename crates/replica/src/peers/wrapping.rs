@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_own_cluster_is_heard() {
+    fn header_of_another_cluster_or_format_is_rejected() {
         let pact = Pact { cluster: 7, fingerprint: [1; 32] };
         let wrapped = wrap(&pact, NodeId(3), 5, &String::from("hello"));
         let (heading, body) = unwrap(&pact, wrapped.clone()).unwrap();

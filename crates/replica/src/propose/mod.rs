@@ -343,7 +343,7 @@ mod tests {
     use crate::raft::submission::{Submission, Waitroom};
 
     #[tokio::test]
-    async fn what_nobody_waits_for_any_more_is_sent_no_further() {
+    async fn expired_submission_is_not_sent_again() {
         let waitroom = Arc::new(Waitroom::default());
         let now = Instant::now();
         let make = |until| {

@@ -57,7 +57,7 @@ mod tests {
     }
 
     #[test]
-    fn stamps_follow_the_clock_within_bounds() {
+    fn timestamps_follow_the_clock_within_limits() {
         let year = 31_536_000;
         let ahead = CLOCK_AHEAD_MAX.as_secs();
         // (last timestamp in the log, own time, peers' time, expected first timestamp)
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_that_jumps_while_leading_is_held_back() {
+    fn clock_jump_while_leading_is_limited() {
         let (clock, clocks, mut stamper) = begin(0, 1_000, 1_000);
         stamper.stamp(&clocks, &VOTERS);
         clock.set(9_000_000);
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_stamped_before_clocks_are_known() {
+    fn timestamping_waits_for_a_quorum_of_clocks() {
         let clocks = Clocks::new(NodeId(1), ManualClock::at(1_000));
         assert!(Stamper::begin(Moment::ZERO, &clocks, &VOTERS).is_none());
     }

@@ -253,7 +253,7 @@ mod tests {
 
     /// Checkpoints that newer ones replace are deleted, whichever node wrote them.
     #[test]
-    fn old_checkpoints_leave() {
+    fn old_checkpoints_are_deleted() {
         let disk = MemoryDisk::new(1);
         let mut worker = worker(&disk);
         let mut nation = Nation::new(8);
@@ -272,7 +272,7 @@ mod tests {
     /// A previous leader may start sending its checkpoint while another one is being restored. The
     /// journal matches the restored one, so that one must become the newest.
     #[test]
-    fn a_sender_in_between_does_not_change_which_is_finished() {
+    fn interleaved_offer_does_not_change_which_is_installed() {
         let mut nation = Nation::new(8);
         let senders = [1, 2].map(|number| {
             nation.book(50);

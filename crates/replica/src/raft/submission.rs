@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_full_waitroom_refuses_and_has_room_again() {
+    fn full_queue_rejects_until_capacity_is_released() {
         let waitroom = Arc::new(Waitroom::default());
         let most = waitroom.enter(QUEUE_COMMANDS_MAX, 1).unwrap();
         assert!(waitroom.enter(1, 1).is_err());
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_caller_that_goes_knows_whether_anything_left() {
+    async fn abandon_succeeds_only_if_nothing_was_sent() {
         let waitroom = Arc::new(Waitroom::default());
         let make = || {
             let room = waitroom.enter(1, 1).unwrap();

@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_group_is_found_at_its_place_and_comes_back_when_another_took_it() {
+    async fn group_is_resolved_by_position_or_requeued() {
         let (waiting, mut back) = Waiting::new();
         let ticket = waiting.ticket(group());
         waiting.placed(ticket, &place(1, 5));
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_was_cut_off_here_may_be_carried_out_by_others() {
+    async fn truncated_group_without_ids_has_unknown_outcome() {
         let (waiting, mut back) = Waiting::new();
         let room = Arc::new(Waitroom::default()).enter(1, 1).unwrap();
         let commands = vec![Bytes::from_static(b"x")];

@@ -74,7 +74,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn later_restore_begins_above_all_numbers_of_an_earlier_one(
+        fn later_restore_starts_above_an_earlier_one(
             sources in [0..2_usize, 0..2_usize],
             wait_seconds in 0..1_000_000_u64,
             apart_micros in prop_oneof![1..1_000_000_u64, 1..1_000_000_000_000_u64],
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn backup_of_a_restored_cluster_is_continued_whatever_the_clock() {
+    fn second_restore_continues_numbers_regardless_of_clock() {
         let [mut ledger, _] = backups();
         let future = ledger.moment().plus_seconds(100 * 365 * 86_400);
         let first = begin(&mut ledger, 2, future);
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_restores_use_other_agenda_numbers() {
+    fn repeated_restores_use_different_agenda_numbers() {
         let [backup, _] = backups();
         let at = |incarnation, seconds| {
             restore(&backup, incarnation, backup.moment().plus_seconds(seconds)).1

@@ -209,7 +209,7 @@ mod tests {
     use std::sync::atomic::{AtomicU64, Ordering};
 
     #[tokio::test(start_paused = true)]
-    async fn a_razed_house_takes_with_it_what_its_tasks_have_started() {
+    async fn aborting_a_task_group_aborts_nested_tasks() {
         let house = House::new(1);
         let steps = Arc::new(AtomicU64::new(0));
         let counted = steps.clone();
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_same_seed_gives_the_same_chance() {
+    async fn same_seed_gives_the_same_random_numbers() {
         let draw = |seed| async move {
             let drawn = House::new(seed).spawn(async { Runtime::thread_rng().r#gen::<u64>() });
             drawn.await.unwrap_or_default()

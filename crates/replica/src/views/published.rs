@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn a_view_is_as_fresh_as_the_confirmation_it_has_caught_up_with() {
+    async fn view_age_is_that_of_the_last_applied_confirmation() {
         let bounds = RingBounds::default();
         let published = Published::new(Ledger::new(1), Last::default(), bounds);
         let start = Instant::now();

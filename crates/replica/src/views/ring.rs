@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn readers_find_what_follows_or_learn_that_it_is_gone() {
+    fn lookup_returns_next_entry_or_reports_eviction() {
         let ring = Ring::new(RingBounds { events: 2, bytes: 100 }, Revision(10));
         let text = |revision| match ring.after(Revision(revision)) {
             Found::Next(next) => format!("next {}", next.through),

@@ -7,7 +7,7 @@ use replica::{ProposeError, Role};
 use std::time::Duration;
 
 #[tokio::test(start_paused = true)]
-async fn any_node_takes_commands() {
+async fn any_node_accepts_commands() {
     let mut world = World::new(3).await;
     for id in [1, 2, 3, 1, 2, 3] {
         let applied = world.put(id).await;
@@ -19,7 +19,7 @@ async fn any_node_takes_commands() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_same_request_has_one_outcome() {
+async fn repeated_request_returns_the_same_outcome() {
     let mut world = World::new(3).await;
     let command = world.command();
     let mut seen = Vec::new();
@@ -30,7 +30,7 @@ async fn the_same_request_has_one_outcome() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn calls_keep_their_order_and_get_their_own_outcomes() {
+async fn concurrent_calls_keep_their_order_and_outcomes() {
     let mut world = World::new(3).await;
     let leader = world.leader().await;
     let follower = world.follower().await;
@@ -52,7 +52,7 @@ async fn calls_keep_their_order_and_get_their_own_outcomes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn impossible_calls_are_refused_at_once() {
+async fn empty_or_oversized_call_is_rejected() {
     let mut world = World::new(1).await;
     let node = world.node(1);
     let many = (0..8_193).map(|number| command(RequestId::Natural, number)).collect();
@@ -65,7 +65,7 @@ async fn impossible_calls_are_refused_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_a_quorum_nothing_is_acknowledged_and_all_heals() {
+async fn writes_fail_without_quorum_and_resume_with_it() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
@@ -93,7 +93,7 @@ async fn without_a_quorum_nothing_is_acknowledged_and_all_heals() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn commands_wait_through_an_election() {
+async fn proposal_waits_through_an_election() {
     let mut world = World::new(3).await;
     let follower = world.follower().await;
     let leader = world.leader().await;
@@ -107,7 +107,7 @@ async fn commands_wait_through_an_election() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_planned_stop_of_the_leader_refuses_nothing() {
+async fn graceful_leader_stop_fails_no_proposal() {
     let mut world = World::new(3).await;
     let leader = world.leader().await;
     let follower = world.follower().await;
@@ -136,7 +136,7 @@ async fn a_planned_stop_of_the_leader_refuses_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stopping_node_says_so() {
+async fn stopped_node_rejects_proposals() {
     let mut world = World::new(1).await;
     world.put(1).await;
     let node = world.node(1);
@@ -149,7 +149,7 @@ async fn a_stopping_node_says_so() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_clock_that_is_far_off_does_not_lead_and_moves_nobody() {
+async fn node_with_skewed_clock_steps_down_without_moving_time() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;

@@ -44,7 +44,7 @@ fn content(disk: &MemoryDisk) -> BTreeMap<String, Vec<u8>> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nodes_are_upgraded_in_turn_and_back_until_the_level_is_raised() {
+async fn rolling_upgrade_is_reversible_until_level_is_raised() {
     let mut world = old_cluster().await;
     world.put(1).await;
     become_program(&mut world, 1, NEW).await;
@@ -80,7 +80,7 @@ async fn nodes_are_upgraded_in_turn_and_back_until_the_level_is_raised() {
 
 /// Covers a level recorded in the log and one recorded in a checkpoint.
 #[tokio::test(start_paused = true)]
-async fn an_older_program_refuses_newer_data_and_leaves_them_as_they_are() {
+async fn older_binary_rejects_newer_data_without_changing_it() {
     let mut world = World::new(3).await;
     world.put(1).await;
     assert_eq!(raise(&world.node(1)).await, Ok(NEW));
@@ -108,7 +108,7 @@ async fn an_older_program_refuses_newer_data_and_leaves_them_as_they_are() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_does_not_know_the_level_is_not_let_in() {
+async fn node_below_the_feature_level_cannot_join() {
     let mut world = World::new(3).await;
     raise(&world.node(1)).await.unwrap();
     let mut old = world.settings(4);

@@ -5,7 +5,7 @@ use ledger::model::Revision;
 use replica::{Fatal, Member, MembershipError, NodeId, Pact, ProposeError, Role, Settings};
 
 #[tokio::test(start_paused = true)]
-async fn a_node_joins_after_the_log_was_purged() {
+async fn node_joins_after_the_log_was_purged() {
     let mut world = World::new(3).await;
     for _ in 0..40 {
         world.put(1).await;
@@ -28,7 +28,7 @@ async fn a_node_joins_after_the_log_was_purged() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_dead_node_is_replaced() {
+async fn dead_node_is_replaced() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let dead = world.follower().await;
@@ -45,7 +45,7 @@ async fn a_dead_node_is_replaced() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn strangers_are_not_let_in() {
+async fn incompatible_nodes_cannot_join() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
@@ -74,7 +74,7 @@ async fn strangers_are_not_let_in() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_voter_that_lost_its_disk_needs_a_new_id() {
+async fn voter_that_lost_its_disk_needs_a_new_id() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let lost = world.follower().await;
@@ -104,7 +104,7 @@ async fn a_voter_that_lost_its_disk_needs_a_new_id() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_voter_that_lost_its_disk_elects_nobody() {
+async fn voter_that_lost_its_disk_does_not_vote() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
@@ -127,7 +127,7 @@ async fn a_voter_that_lost_its_disk_elects_nobody() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_member_with_its_data_may_have_a_new_address() {
+async fn member_with_its_data_can_change_address() {
     let mut world = World::new(3).await;
     world.put(1).await;
     for id in 1..=3 {
@@ -149,7 +149,7 @@ async fn a_member_with_its_data_may_have_a_new_address() {
 
 /// The node has lost entries that it acknowledged. The leader detects this and carries on.
 #[tokio::test(start_paused = true)]
-async fn a_disk_that_went_back_to_an_older_copy_is_found_out() {
+async fn disk_rolled_back_to_a_backup_is_detected() {
     let mut world = World::new(3).await;
     world.put(1).await;
     world.converge().await;
@@ -179,7 +179,7 @@ async fn a_disk_that_went_back_to_an_older_copy_is_found_out() {
 
 /// Such a disk lists no members, so its node has no peer to query.
 #[tokio::test(start_paused = true)]
-async fn a_disk_that_went_back_to_before_its_node_joined_is_found_out() {
+async fn disk_rolled_back_to_before_joining_is_detected() {
     let mut world = World::new(3).await;
     world.start(4).await;
     let copy = world.disks[&4].fork(9);
@@ -199,7 +199,7 @@ async fn a_disk_that_went_back_to_before_its_node_joined_is_found_out() {
 
 /// A node with an intact disk never reports a rollback, however often it restarts.
 #[tokio::test(start_paused = true)]
-async fn a_node_that_starts_again_goes_on() {
+async fn restart_is_not_mistaken_for_a_rollback() {
     let mut world = World::new(3).await;
     for _ in 0..3 {
         for id in 1..=3 {
@@ -215,7 +215,7 @@ async fn a_node_that_starts_again_goes_on() {
 
 /// With different keys, one CURP would map to two people.
 #[tokio::test(start_paused = true)]
-async fn a_node_with_other_identity_keys_is_not_let_in_and_does_not_return() {
+async fn node_with_other_identity_keys_cannot_join_or_rejoin() {
     let mut world = World::tuned(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
     world.put(1).await;
     let mut other = world.settings(4);
@@ -239,7 +239,7 @@ async fn a_node_with_other_identity_keys_is_not_let_in_and_does_not_return() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_node_with_other_identity_keys_stops_also_where_it_starts_first() {
+async fn node_with_other_identity_keys_stops_even_if_started_first() {
     let mut world = World::tuned(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
     world.put(1).await;
     for node in 1..=3 {
@@ -265,7 +265,7 @@ async fn the_node_with_other_identity_keys_stops_also_where_it_starts_first() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_without_a_cluster_takes_nothing() {
+async fn uninitialized_node_rejects_proposals() {
     let mut world = World::new(3).await;
     let alone = world.start(4).await;
     let command = world.command();

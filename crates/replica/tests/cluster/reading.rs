@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 #[tokio::test(start_paused = true)]
-async fn linearizable_reads_miss_nothing_on_any_node() {
+async fn linearizable_read_sees_all_writes_on_any_node() {
     let mut world = World::new(3).await;
     for round in 0..20 {
         let written = world.put(1 + round % 3).await.revision;
@@ -20,7 +20,7 @@ async fn linearizable_reads_miss_nothing_on_any_node() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_writer_reads_its_own_write_anywhere() {
+async fn read_your_writes_holds_on_any_node() {
     let mut world = World::new(3).await;
     let written = world.put(1).await.revision;
     for id in 1..=3 {
@@ -34,7 +34,7 @@ async fn a_writer_reads_its_own_write_anywhere() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_is_cut_off_reads_only_what_is_fresh_enough() {
+async fn partitioned_node_serves_only_stale_reads_within_max_age() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
@@ -55,7 +55,7 @@ async fn a_node_that_is_cut_off_reads_only_what_is_fresh_enough() {
 
 /// This lets readiness checks redirect clients promptly.
 #[tokio::test(start_paused = true)]
-async fn a_leader_that_is_left_alone_soon_knows_of_no_leader() {
+async fn isolated_leader_soon_reports_no_leader() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
@@ -66,7 +66,7 @@ async fn a_leader_that_is_left_alone_soon_knows_of_no_leader() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn watchers_are_told_everything_once_and_resume() {
+async fn watch_delivers_each_event_once_and_resumes() {
     let mut world = World::new(3).await;
     let node = world.node(2);
     let mut watch = node.watch(Revision(0)).unwrap();
@@ -89,7 +89,7 @@ async fn watchers_are_told_everything_once_and_resume() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_left_the_ring_comes_from_the_journal() {
+async fn events_evicted_from_the_ring_come_from_the_journal() {
     let mut world = World::tuned(1, |settings| settings.ring.events = 4).await;
     // More entries than one journal read returns.
     let last = RECALLED_ENTRIES as u64 + 40;
@@ -107,7 +107,7 @@ async fn what_left_the_ring_comes_from_the_journal() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_slow_watcher_is_cut_where_it_may_resume() {
+async fn slow_watcher_is_disconnected_with_a_resume_revision() {
     let mut world = World::tuned(1, |settings| settings.ring.events = 4).await;
     let mut watch = world.node(1).watch(Revision(0)).unwrap();
     world.put(1).await;
@@ -123,7 +123,7 @@ async fn a_slow_watcher_is_cut_where_it_may_resume() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_watch_inside_a_group_is_told_the_rest_of_it() {
+async fn watch_starting_inside_an_entry_gets_the_rest_of_it() {
     let mut world = World::new(1).await;
     let commands = (0..5).map(|_| world.command()).collect();
     propose(&world.node(1), commands).await.unwrap();
@@ -134,7 +134,7 @@ async fn a_watch_inside_a_group_is_told_the_rest_of_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_clock_that_is_far_off_misleads_nobody() {
+async fn skewed_clock_is_corrected_by_peers() {
     let mut world = World::new(3).await;
     world.put(1).await;
     for hours in [6, -6] {

@@ -109,7 +109,7 @@ async fn goes_on(mut world: World, recovery: Recovery, seen: Revision) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_disk_becomes_the_cluster_with_all_it_has() {
+async fn one_surviving_disk_restores_all_its_data() {
     let (world, _) = lost().await;
     let recovery = recover(vec![node("node-2", &world.disks[&2])], &cluster_of).unwrap();
     let found = recovery.found_in().clone();
@@ -119,7 +119,7 @@ async fn one_disk_becomes_the_cluster_with_all_it_has() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_copy_alone_brings_back_what_it_has() {
+async fn backup_alone_restores_its_own_revision() {
     let (world, copies) = lost().await;
     let recovery = recover(vec![copy(&copies)], &cluster_of).unwrap();
     let found = recovery.found_in().clone();
@@ -131,7 +131,7 @@ async fn a_copy_alone_brings_back_what_it_has() {
 /// Surviving data newer than the backup is replayed onto it: from a log if possible, otherwise from
 /// a journal.
 #[tokio::test(start_paused = true)]
-async fn what_continues_a_copy_is_put_on_top_of_it() {
+async fn surviving_log_or_journal_is_replayed_onto_a_backup() {
     let (world, copies) = lost().await;
     let disk = &world.disks[&3];
     let remove = |disk: &MemoryDisk, directory: &str| {
@@ -160,7 +160,7 @@ async fn what_continues_a_copy_is_put_on_top_of_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_to_be_relied_upon_is_refused_and_stays_as_it_is() {
+async fn unusable_sources_are_rejected_and_none_is_modified() {
     let (world, copies) = lost().await;
     let other = recover(vec![copy(&copies)], &|_| 3).err();
     assert_eq!(other, Some(RecoveryError::OtherCluster { name: String::from("copies") }));

@@ -95,7 +95,7 @@ fn segments(world: &World, id: u64) -> Vec<String> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_older_than_policy_says_leaves_every_node_and_nobody_misses_it() {
+async fn expired_journal_is_pruned_on_every_node() {
     let mut world = World::tuned(3, small).await;
     let away = world.follower().await;
     world.put(away).await;

@@ -61,7 +61,7 @@ async fn start(
 }
 
 #[tokio::test(start_paused = true)]
-async fn panic_in_the_pulse_task_stops_the_node() {
+async fn panic_in_the_gossip_task_stops_the_node() {
     let mut world = World::new(3).await;
     world.put(1).await;
     world.stop(1).await;

@@ -5,7 +5,7 @@ use ledger::model::Revision;
 use replica::{Consistency, Fatal, PeerCall, ProposeError};
 
 #[tokio::test(start_paused = true)]
-async fn what_was_acknowledged_survives_a_power_cut_of_all() {
+async fn acknowledged_writes_survive_a_cluster_wide_power_cut() {
     let mut world = World::new(3).await;
     for round in 0..5 {
         let mut acknowledged = Revision(0);
@@ -30,7 +30,7 @@ async fn what_was_acknowledged_survives_a_power_cut_of_all() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_restart_begins_with_the_checkpoint_and_the_journal_goes_on() {
+async fn restart_loads_the_checkpoint_and_continues_the_journal() {
     let mut world = World::new(1).await;
     for _ in 0..30 {
         world.put(1).await;
@@ -58,7 +58,7 @@ async fn a_restart_begins_with_the_checkpoint_and_the_journal_goes_on() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_is_far_behind_gets_a_checkpoint_and_the_journal() {
+async fn lagging_node_receives_a_checkpoint_and_the_journal() {
     let mut world = World::new(3).await;
     let behind = world.follower().await;
     world.put(1).await;
@@ -91,7 +91,7 @@ async fn a_node_that_is_far_behind_gets_a_checkpoint_and_the_journal() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn checkpoints_come_by_themselves_and_the_log_is_purged() {
+async fn automatic_checkpoints_purge_the_log() {
     let mut world = World::tuned(1, |settings| settings.checkpoint.log_entries = 20).await;
     for _ in 0..200 {
         world.put(1).await;
@@ -105,7 +105,7 @@ async fn checkpoints_come_by_themselves_and_the_log_is_purged() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_disk_that_fails_a_sync_ends_the_node() {
+async fn failed_sync_is_fatal() {
     let mut world = World::new(1).await;
     world.put(1).await;
     world.disks[&1].fail_sync_after(0);
@@ -117,7 +117,7 @@ async fn a_disk_that_fails_a_sync_ends_the_node() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_full_disk_is_a_clear_refusal() {
+async fn full_disk_rejects_proposals_until_space_is_freed() {
     let mut world = World::tuned(1, |settings| settings.free_bytes_min = 1 << 20).await;
     world.put(1).await;
     let used = world.disks[&1].used_bytes();
@@ -133,7 +133,7 @@ async fn a_full_disk_is_a_clear_refusal() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_leader_without_room_leaves_it_to_those_that_have_some() {
+async fn leader_with_a_full_disk_transfers_leadership() {
     let mut world = World::tuned(3, |settings| settings.free_bytes_min = 1 << 20).await;
     let first = world.leader().await;
     world.put(first).await;
@@ -166,7 +166,7 @@ async fn a_leader_without_room_leaves_it_to_those_that_have_some() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_whose_state_differs_from_the_majoritys_is_told_to_end() {
+async fn node_that_diverges_from_the_majority_stops() {
     // A different incarnation simulates any cause of divergence.
     let differ = |settings: &mut replica::Settings| {
         settings.incarnation = if settings.node.0 == 3 { 2 } else { 1 };
@@ -186,7 +186,7 @@ async fn a_node_whose_state_differs_from_the_majoritys_is_told_to_end() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_a_majority_nothing_more_is_taken() {
+async fn divergence_without_a_majority_rejects_proposals() {
     let differ = |settings: &mut replica::Settings| settings.incarnation = settings.node.0;
     let mut world = World::tuned(3, differ).await;
     for _ in 0..20 {

@@ -194,7 +194,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn everything_is_found_once_and_nearest_first(
+        fn every_item_is_found_once_nearest_first(
             things in proptest::collection::vec(point(), 0..200),
             from in point(),
         ) {

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn distances_are_those_of_the_globe() {
+    fn distances_match_known_great_circle_distances() {
         #[track_caller]
         fn check(from: (i32, i32), to: (i32, i32), expected: u32, tolerance: u32) {
             let at = |(latitude_e6, longitude_e6)| point(Position { latitude_e6, longitude_e6 });

@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_way_is_driven_at_three_speeds() {
+    fn estimate_uses_three_speeds() {
         #[track_caller]
         fn check(metres: u32, municipality: u16, hour: u64, expected: u32) {
             let routing = Routing::usual();
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_measured_way_stands_for_a_reckoned_one_and_nobody_flies() {
+    fn measured_time_replaces_estimate_above_lower_bound() {
         let routing = Routing::usual();
         let ways: MeasuredWays = [((9_001, 15_058), 2_000)].into_iter().collect();
         let from = |town| Roads::new(&routing, Some((&ways, town)), None, at(18));
@@ -171,14 +171,14 @@ mod tests {
     }
 
     #[test]
-    fn darkness_follows_the_sun() {
+    fn night_follows_solar_time() {
         let night: Vec<u64> = (0..24).filter(|hour| is_night(MEXICO_CITY, at(*hour))).collect();
         assert_eq!(night, (3..=12).collect::<Vec<_>>(), "20:23 to 5:23 by the sun");
     }
 
     proptest! {
         #[test]
-        fn the_least_way_is_least_and_grows(
+        fn minimum_travel_time_is_a_monotonic_lower_bound(
             metres in 0_u32..4_000_000,
             more in 0_u32..100_000,
             municipality in 1_001_u16..32_999,

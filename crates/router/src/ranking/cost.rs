@@ -103,7 +103,7 @@ mod tests {
     };
 
     #[test]
-    fn every_part_is_what_its_weight_says() {
+    fn each_component_follows_its_weight() {
         let cost = Cost::of(&FACTS, &Routing::usual(), false);
         let expected = Cost {
             way: 1_410,
@@ -120,13 +120,13 @@ mod tests {
     }
 
     #[test]
-    fn in_an_emergency_only_the_way_counts() {
+    fn emergency_cost_is_only_travel_time() {
         let cost = Cost::of(&FACTS, &Routing::usual(), true);
         assert_eq!(cost, Cost { way: 1_410, ..Cost::default() });
     }
 
     #[test]
-    fn absurd_numbers_are_only_large() {
+    fn extreme_inputs_saturate() {
         let facts = Facts {
             way_seconds: u32::MAX,
             wait_seconds: u32::MAX,

@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_manifest_reads_back_and_every_flipped_bit_is_found() {
+    fn manifest_round_trips_and_detects_every_bit_flip() {
         let bytes = manifest().encode();
         assert_eq!(Manifest::decode(&bytes), Ok(manifest()));
         for bit in 0..bytes.len() * 8 {

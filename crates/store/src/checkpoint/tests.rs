@@ -42,7 +42,7 @@ fn files(disk: &MemoryDisk, suffix: &str) -> usize {
 }
 
 #[test]
-fn unchanged_chunks_are_referenced_and_not_written_again() {
+fn unchanged_chunks_are_not_rewritten() {
     let disk = MemoryDisk::new(1);
     let mut checkpoints = open(&disk).expect("an empty disk opens");
     assert!(checkpoints.reader().latest().is_none());
@@ -58,7 +58,7 @@ fn unchanged_chunks_are_referenced_and_not_written_again() {
 }
 
 #[test]
-fn an_unfinished_checkpoint_leaves_nothing_behind() {
+fn unfinished_checkpoint_leaves_no_files() {
     let disk = MemoryDisk::new(1);
     let mut checkpoints = open(&disk).expect("an empty disk opens");
     write(&mut checkpoints, &[1]).expect("there is room");
@@ -72,7 +72,7 @@ fn an_unfinished_checkpoint_leaves_nothing_behind() {
 }
 
 #[test]
-fn collecting_keeps_two_checkpoints_and_rewrites_sparse_packs() {
+fn gc_keeps_two_checkpoints_and_rewrites_sparse_packs() {
     let disk = MemoryDisk::new(1);
     let mut checkpoints = open(&disk).expect("an empty disk opens");
     write(&mut checkpoints, &[1, 2, 3, 4, 5]).expect("there is room");
@@ -100,7 +100,7 @@ fn received(source: &Checkpoints, target: &mut Checkpoints, missing: &[Hash]) {
 }
 
 #[test]
-fn an_install_fetches_only_what_is_missing_and_resumes() {
+fn install_fetches_only_missing_chunks_and_resumes() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let wanted = write(&mut source, &[1, 2, 3, 4]).expect("there is room");
     let disk = MemoryDisk::new(2);
@@ -123,7 +123,7 @@ fn an_install_fetches_only_what_is_missing_and_resumes() {
 }
 
 #[test]
-fn an_install_resumes_after_a_crash_with_what_survived() {
+fn install_resumes_after_a_crash() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let numbers: Vec<u64> = (0..200).collect();
     let wanted = write(&mut source, &numbers).expect("there is room");
@@ -149,7 +149,7 @@ fn an_install_resumes_after_a_crash_with_what_survived() {
 }
 
 #[test]
-fn of_an_unfinished_pack_only_whole_chunks_are_kept() {
+fn unfinished_pack_keeps_only_intact_chunks() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let wanted = write(&mut source, &[1, 2, 3]).expect("there is room");
     // (offset to corrupt, chunks missing afterwards). The header has 24 bytes, and each chunk is
@@ -176,7 +176,7 @@ fn of_an_unfinished_pack_only_whole_chunks_are_kept() {
 /// After a failed sync, the OS marks the pages clean but still serves them. Chunks that a restarted
 /// process salvages from an unfinished pack must survive the next power cut.
 #[test]
-fn what_a_failed_sync_left_of_a_pack_survives_the_next_power_cut_or_is_fetched_again() {
+fn salvage_after_failed_sync_is_durable_or_refetched() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let wanted = write(&mut source, &[1, 2, 3]).expect("there is room");
     for (seed, full) in (0..50).map(|seed| (seed, seed % 2 == 1)) {
@@ -200,7 +200,7 @@ fn what_a_failed_sync_left_of_a_pack_survives_the_next_power_cut_or_is_fetched_a
 }
 
 #[test]
-fn what_a_peer_sends_is_checked() {
+fn data_from_a_peer_is_verified() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let wanted = write(&mut source, &[1, 2]).expect("there is room");
     let mut target = open(&MemoryDisk::new(2)).expect("an empty disk opens");
@@ -222,7 +222,7 @@ fn what_a_peer_sends_is_checked() {
 }
 
 #[test]
-fn damage_is_found() {
+fn corruption_is_detected() {
     // (name, file, offset, whether opening detects it rather than verification)
     let rows = [
         ("manifest", "checkpoint/00000001.manifest", 30, true),
@@ -248,7 +248,7 @@ fn damage_is_found() {
 }
 
 #[test]
-fn a_full_disk_refuses_a_checkpoint_and_keeps_the_former() {
+fn full_disk_rejects_checkpoint_and_keeps_previous() {
     for spare in [0, 100, 700, 760] {
         let disk = MemoryDisk::new(1);
         let mut checkpoints = open(&disk).expect("an empty disk opens");
@@ -265,7 +265,7 @@ fn a_full_disk_refuses_a_checkpoint_and_keeps_the_former() {
 }
 
 #[test]
-fn a_failed_sync_ends_all_writing() {
+fn failed_sync_stops_all_writes() {
     for successes in 0..4 {
         let disk = MemoryDisk::new(1);
         let mut checkpoints = open(&disk).expect("an empty disk opens");
@@ -282,7 +282,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(60))]
 
     #[test]
-    fn the_newest_two_checkpoints_are_whole_after_any_history(
+    fn latest_checkpoint_is_intact_after_any_history(
         history in prop::collection::vec(
             (prop::collection::vec(0_u64..12, 0..8), any::<bool>(), any::<bool>()), 1..12),
     ) {

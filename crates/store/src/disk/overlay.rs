@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_below_stays_as_it_is() {
+    fn lower_disk_is_never_modified() {
         let below = MemoryDisk::new(1);
         below.create_directory("a").unwrap();
         for (name, content) in [("a/one", "first"), ("a/two", "second"), ("a/three", "third")] {

@@ -21,7 +21,7 @@ fn write(disk: &dyn Disk, file: &str, bytes: &[u8]) {
 }
 
 #[test]
-fn every_house_keeps_files_alike() {
+fn all_disks_handle_files_identically() {
     every_house(|disk| {
         disk.create_directory("a/b").expect("writable");
         disk.create_directory("a/b").expect("twice is once");
@@ -62,7 +62,7 @@ fn every_house_keeps_files_alike() {
 }
 
 #[test]
-fn every_house_names_what_is_missing() {
+fn all_disks_report_missing_files() {
     every_house(|disk| {
         let mut buffer = [0; 1];
         let refusals = [
@@ -81,14 +81,14 @@ fn every_house_names_what_is_missing() {
 }
 
 #[test]
-fn a_file_above_its_bound_is_not_read_whole() {
+fn oversized_file_is_not_read() {
     let disk = MemoryDisk::new(1);
     write(&disk, "file", &[7; 10]);
     assert!(matches!(read_whole(&disk, "file", 9), Err(StoreError::TooLarge { .. })));
 }
 
 #[test]
-fn a_power_cut_keeps_what_was_synced_and_some_of_the_rest() {
+fn power_cut_keeps_synced_and_some_unsynced_data() {
     let (mut shorter, mut whole, mut unnamed) = (0, 0, 0);
     for seed in 0..100 {
         let disk = MemoryDisk::new(seed);
@@ -112,7 +112,7 @@ fn a_power_cut_keeps_what_was_synced_and_some_of_the_rest() {
 }
 
 #[test]
-fn a_power_cut_keeps_pieces_of_what_was_written_over_durable_bytes() {
+fn power_cut_tears_unsynced_overwrites() {
     let (mut none, mut some, mut all) = (0, 0, 0);
     for seed in 0..100 {
         let recorder = RecordingDisk::new(Arc::new(MemoryDisk::new(0)));
@@ -135,7 +135,7 @@ fn a_power_cut_keeps_pieces_of_what_was_written_over_durable_bytes() {
 }
 
 #[test]
-fn what_a_failed_sync_covered_never_becomes_durable() {
+fn data_of_a_failed_sync_never_becomes_durable() {
     for seed in 0..20 {
         let disk = MemoryDisk::new(seed);
         disk.sync_directory("").expect("no fault is set");
@@ -154,7 +154,7 @@ fn what_a_failed_sync_covered_never_becomes_durable() {
 }
 
 #[test]
-fn faults_are_refused_by_their_name() {
+fn injected_faults_return_matching_errors() {
     let disk = MemoryDisk::new(1);
     write(&disk, "file", &[1; 10]);
     disk.set_capacity(Some(15));
@@ -175,7 +175,7 @@ fn faults_are_refused_by_their_name() {
 }
 
 #[test]
-fn the_hook_hears_of_every_write_and_sync() {
+fn hook_is_called_for_every_write_and_sync() {
     let heard = Arc::new(Mutex::new(Vec::new()));
     let disk = MemoryDisk::new(1);
     let ear = heard.clone();
@@ -189,7 +189,7 @@ fn the_hook_hears_of_every_write_and_sync() {
 }
 
 #[test]
-fn a_refused_atomic_write_keeps_the_former_file() {
+fn failed_atomic_write_keeps_the_previous_file() {
     let disk = MemoryDisk::new(1);
     write_atomically(&disk, "", "name", b"former").expect("memory has room");
     disk.set_capacity(Some(disk.used_bytes() + 3));
@@ -202,7 +202,7 @@ fn a_refused_atomic_write_keeps_the_former_file() {
 
 proptest! {
     #[test]
-    fn an_image_shows_exactly_what_was_synced_by_the_cut(
+    fn crash_image_contains_all_data_synced_before_the_cut(
         sizes in prop::collection::vec(1_usize..2_000, 1..12),
         cut in 0_usize..40,
         seed in any::<u64>(),

@@ -12,7 +12,7 @@ fn identity() -> Identity {
 }
 
 #[test]
-fn a_claim_is_written_once_and_compared_ever_after() {
+fn identity_is_written_once_and_then_checked() {
     let disk = MemoryDisk::new(1);
     disk.create_directory("data").expect("memory");
     assert!(read_identity(&disk, "data").expect("sound").is_none());
@@ -33,7 +33,7 @@ fn a_claim_is_written_once_and_compared_ever_after() {
 }
 
 #[test]
-fn data_go_on_under_other_settings_and_stay_whose_they_are() {
+fn adopting_a_fingerprint_keeps_cluster_and_node() {
     let disk = MemoryDisk::new(1);
     disk.create_directory("data").expect("memory");
     let changed = Identity { incarnation: 78, fingerprint: [1; 32], ..identity() };
@@ -52,7 +52,7 @@ fn data_go_on_under_other_settings_and_stay_whose_they_are() {
 }
 
 #[test]
-fn the_file_is_golden_and_every_flipped_bit_is_found() {
+fn file_matches_golden_and_detects_every_bit_flip() {
     let golden = "cupo identity\nformat 1\ncluster 000000000000000000000000000000c0\nnode 3\n\
                   incarnation 0000000000000000000000000000004d\nfingerprint ";
     let bytes = encode(&identity());
@@ -66,7 +66,7 @@ fn the_file_is_golden_and_every_flipped_bit_is_found() {
 }
 
 #[test]
-fn another_format_is_named() {
+fn unsupported_format_is_reported() {
     let disk = MemoryDisk::new(1);
     disk.create_directory("data").expect("memory");
     let body = "cupo identity\nformat 2\n";
@@ -78,7 +78,7 @@ fn another_format_is_named() {
 }
 
 #[test]
-fn two_locks_never_hold_one_directory() {
+fn directory_lock_is_exclusive() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let first = DirectoryLock::acquire(directory.path()).expect("free");
     let second = DirectoryLock::acquire(directory.path());

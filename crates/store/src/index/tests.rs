@@ -55,7 +55,7 @@ fn ranges_are_ordered_prefixed_and_resumable() {
 }
 
 #[test]
-fn a_refused_batch_changes_nothing() {
+fn rejected_batch_changes_nothing() {
     both(|index| {
         index.apply_batch(&[put(b"a", b"1")], mark(5)).expect("in order");
         let rows = [
@@ -90,7 +90,7 @@ fn filled(path: &Path) {
 }
 
 #[test]
-fn an_index_is_used_again_only_when_it_agrees_with_the_journal() {
+fn index_reopens_only_if_its_mark_matches_the_journal() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
     filled(&path);
@@ -106,7 +106,7 @@ fn an_index_is_used_again_only_when_it_agrees_with_the_journal() {
 }
 
 #[test]
-fn a_database_that_is_being_closed_is_waited_for() {
+fn open_waits_for_a_closing_database() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
     filled(&path);
@@ -120,7 +120,7 @@ fn a_database_that_is_being_closed_is_waited_for() {
 }
 
 #[test]
-fn a_damaged_index_is_unusable_and_can_be_reset() {
+fn corrupt_index_is_unusable_and_can_be_reset() {
     type Damage = fn(&Path);
     let rows: [(&str, Damage); 4] = [
         ("emptied", |path| {

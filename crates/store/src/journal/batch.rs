@@ -90,7 +90,7 @@ mod tests {
     use super::{BATCH, GENESIS, chain, decode_batch, encode_prefix};
 
     #[test]
-    fn the_chain_depends_on_everything_and_is_golden() {
+    fn chain_hash_matches_golden_and_covers_all_inputs() {
         let golden = chain(&GENESIS, 1, 2, b"payload");
         let shown: String = golden.iter().map(|byte| format!("{byte:02x}")).collect();
         assert_eq!(shown, "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5");
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn impossible_batches_are_named() {
+    fn invalid_batches_are_rejected_with_a_reason() {
         let rows = [
             (BATCH, encode_prefix(1, 1, &GENESIS).to_vec(), None),
             (2, encode_prefix(1, 1, &GENESIS).to_vec(), Some("unknown kind")),

@@ -87,7 +87,7 @@ mod tests {
 
     /// The segments after the last gap are read, and those before it are ignored.
     #[test]
-    fn what_is_left_behind_the_last_gap_is_opened() {
+    fn salvage_opens_segments_after_the_last_gap() {
         let segment = |number: u64| format!("journal/{number:08}.seg");
         type Row = (&'static [u64], &'static [u64], Option<(u64, u64)>);
         let rows: [Row; 6] = [

@@ -32,7 +32,7 @@ fn read(journal: &Journal, revision: u64) -> Vec<Batch> {
 }
 
 #[test]
-fn batches_read_back_from_any_revision_with_their_chain() {
+fn batches_read_back_from_any_revision() {
     let disk = filled(20);
     let journal = open(&disk).expect("sound");
     assert!(journal.reader().sealed().len() >= 2);
@@ -52,7 +52,7 @@ fn batches_read_back_from_any_revision_with_their_chain() {
 }
 
 #[test]
-fn readers_see_only_what_is_durable() {
+fn readers_see_only_durable_batches() {
     let disk = MemoryDisk::new(1);
     let mut journal = open(&disk).expect("an empty disk opens");
     journal.append(1, 1, b"one").expect("in order");
@@ -62,7 +62,7 @@ fn readers_see_only_what_is_durable() {
 }
 
 #[test]
-fn out_of_order_batches_are_refused() {
+fn out_of_order_batches_are_rejected() {
     let disk = filled(3);
     let mut journal = open(&disk).expect("sound");
     let end = journal.end();
@@ -74,7 +74,7 @@ fn out_of_order_batches_are_refused() {
 }
 
 #[test]
-fn rewinding_reaches_any_batch_and_the_same_batches_give_the_same_head() {
+fn truncating_and_reappending_gives_the_same_head() {
     for kept in 0..20_u64 {
         let disk = filled(20);
         let mut journal = open(&disk).expect("sound");
@@ -98,7 +98,7 @@ fn rewinding_reaches_any_batch_and_the_same_batches_give_the_same_head() {
 }
 
 #[test]
-fn a_rewind_into_a_batch_is_refused() {
+fn truncating_inside_a_batch_is_rejected() {
     let disk = filled(10);
     let mut journal = open(&disk).expect("sound");
     for revision in [1, 7, 19] {
@@ -109,7 +109,7 @@ fn a_rewind_into_a_batch_is_refused() {
 }
 
 #[test]
-fn verifying_finds_what_opening_does_not_read() {
+fn verify_detects_corruption_in_sealed_segments() {
     let first = HEADER_BYTES as u64;
     let in_second_batch = first + (RECORD_HEADER_BYTES as u64 + 48 + 40) + 30;
     let rows = [
@@ -130,7 +130,7 @@ fn verifying_finds_what_opening_does_not_read() {
 }
 
 #[test]
-fn a_lost_beginning_is_damage() {
+fn missing_first_segment_is_corruption() {
     let disk = filled(20);
     disk.remove("journal/00000001.seg").expect("it is there");
     assert!(matches!(open(&disk).err(), Some(StoreError::Damaged { .. })));
@@ -140,7 +140,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn flipped_bytes_never_panic_and_never_pass_unseen(
+    fn flipped_bytes_are_detected_without_panic(
         segment in 1_u64..4,
         offset in 0_u64..700,
         mask in 1_u8..=255,
@@ -162,7 +162,7 @@ proptest! {
 }
 
 #[test]
-fn readers_that_read_on_find_their_place_and_never_a_stale_one() {
+fn cached_read_positions_are_never_stale() {
     let mut journal = open(&filled(40)).expect("it opens");
     let reader = journal.reader();
     let firsts = |from: u64, count: usize| -> Vec<u64> {
@@ -190,7 +190,7 @@ fn remove(journal: &mut Journal, count: usize) -> Result<(), StoreError> {
 
 /// After pruning, the rest of the journal can still be read, verified, truncated and appended to.
 #[test]
-fn the_oldest_segments_leave_and_the_rest_stands() {
+fn pruning_oldest_segments_keeps_the_rest_usable() {
     for count in 1..=3 {
         let disk = filled(40);
         let mut journal = open(&disk).expect("sound");
@@ -230,7 +230,7 @@ fn the_oldest_segments_leave_and_the_rest_stands() {
 }
 
 #[test]
-fn only_whole_segments_leave_and_never_the_one_that_grows() {
+fn only_whole_sealed_segments_can_be_pruned() {
     let mut journal = open(&filled(40)).expect("sound");
     let sealed = journal.reader().sealed();
     for revision in [0, 1, sealed[0].last - 2, sealed[1].last + 2, journal.end().revision, 900] {
@@ -243,7 +243,7 @@ fn only_whole_segments_leave_and_never_the_one_that_grows() {
 }
 
 #[test]
-fn a_beginning_that_went_unsaid_or_was_changed_is_damage() {
+fn missing_or_altered_start_record_is_corruption() {
     let sealed = |disk: &MemoryDisk| {
         remove(&mut open(disk).expect("sound"), 2).expect("they are complete");
     };
@@ -265,7 +265,7 @@ fn a_beginning_that_went_unsaid_or_was_changed_is_damage() {
 
 /// A node that was down for longer than its peers retain their journals restarts at their start.
 #[test]
-fn a_journal_that_others_left_behind_begins_anew() {
+fn lagging_journal_resets_to_a_peers_start() {
     let mut source = open(&filled(60)).expect("sound");
     remove(&mut source, 4).expect("they are complete");
     for already in [0, 1, 12] {

@@ -42,7 +42,7 @@ mod tests {
     use super::{Kind, split_index};
 
     #[test]
-    fn kinds_keep_their_numbers() {
+    fn record_kind_numbers_are_stable() {
         let rows = [
             (1, Some(Kind::Entry)),
             (2, Some(Kind::Truncate)),
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_short_payload_has_no_index() {
+    fn short_payload_has_no_index() {
         assert_eq!(split_index(&[1; 7]), None);
         assert_eq!(split_index(&[1, 0, 0, 0, 0, 0, 0, 0, 9]), Some((1, &[9][..])));
     }

@@ -34,7 +34,7 @@ fn bounds(state: &LogState) -> (Option<u64>, Option<u64>, Option<u64>) {
 }
 
 #[test]
-fn entries_are_read_from_memory_and_from_disk_alike() {
+fn entries_read_the_same_from_cache_and_disk() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 0..40);
@@ -59,7 +59,7 @@ fn entries_are_read_from_memory_and_from_disk_alike() {
 }
 
 #[test]
-fn out_of_order_calls_are_refused_and_change_nothing() {
+fn out_of_order_calls_are_rejected_without_effect() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 3..9);
@@ -81,7 +81,7 @@ fn out_of_order_calls_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn votes_and_marks_outlive_the_segment_they_were_written_in() {
+fn vote_and_marks_survive_deletion_of_their_segment() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     log.save_vote(b"vote").expect("there is room");
@@ -101,7 +101,7 @@ fn votes_and_marks_outlive_the_segment_they_were_written_in() {
 }
 
 #[test]
-fn a_segment_has_the_vote_and_marks_even_if_the_power_goes_right_after_a_roll() {
+fn vote_survives_power_cut_right_after_a_roll() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     log.save_vote(b"vote").expect("there is room");
@@ -118,7 +118,7 @@ fn a_segment_has_the_vote_and_marks_even_if_the_power_goes_right_after_a_roll() 
 }
 
 #[test]
-fn nothing_is_removed_before_its_purge_mark_is_durable() {
+fn no_segment_is_deleted_before_purge_mark_is_durable() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 1..60);
@@ -130,7 +130,7 @@ fn nothing_is_removed_before_its_purge_mark_is_durable() {
 }
 
 #[test]
-fn purging_beyond_the_end_empties_the_log_and_sets_its_next_index() {
+fn purge_past_the_end_empties_log_and_sets_next_index() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 1..10);
@@ -143,7 +143,7 @@ fn purging_beyond_the_end_empties_the_log_and_sets_its_next_index() {
 }
 
 #[test]
-fn a_log_cut_off_wholly_keeps_its_segments_until_a_purge_mark_accounts_for_them() {
+fn truncated_log_keeps_segments_until_purged() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 0..30);
@@ -158,7 +158,7 @@ fn a_log_cut_off_wholly_keeps_its_segments_until_a_purge_mark_accounts_for_them(
 }
 
 #[test]
-fn a_lost_head_is_damage() {
+fn missing_first_segment_is_corruption() {
     for purged in [None, Some(3)] {
         let disk = MemoryDisk::new(1);
         let mut log = open(&disk);
@@ -176,7 +176,7 @@ fn a_lost_head_is_damage() {
 /// After a failed sync, the OS marks the pages clean but still serves them. A restarted process
 /// reads and acknowledges that data, so it must survive a power cut.
 #[test]
-fn what_a_failed_sync_left_readable_survives_the_next_power_cut() {
+fn data_readable_after_failed_sync_survives_power_cut() {
     for seed in 0..50 {
         let disk = MemoryDisk::new(seed);
         let mut log = open(&disk);
@@ -195,7 +195,7 @@ fn what_a_failed_sync_left_readable_survives_the_next_power_cut() {
 }
 
 #[test]
-fn a_failed_sync_stops_the_log_and_its_readers() {
+fn failed_sync_stops_the_log_and_its_readers() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 1..3);
@@ -217,7 +217,7 @@ fn a_failed_sync_stops_the_log_and_its_readers() {
 }
 
 #[test]
-fn a_full_disk_refuses_and_recovers() {
+fn full_disk_rejects_writes_and_log_recovers() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 1..5);
@@ -327,7 +327,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(150))]
 
     #[test]
-    fn a_log_equals_its_model_after_any_calls(calls in calls(), tail in 0_u64..600) {
+    fn log_matches_model_after_any_calls(calls in calls(), tail in 0_u64..600) {
         let disk = MemoryDisk::new(1);
         let mut log = open_with(&disk, tail).expect("an empty disk opens");
         let mut model = Model::default();

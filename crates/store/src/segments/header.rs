@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn a_header_reads_back_and_knows_its_place() {
+    fn header_round_trips_and_checks_stream_and_number() {
         let bytes = header().encode("log");
         let rows = [
             ("log", 3, bytes.len(), Ok(())),
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn every_flipped_bit_is_found() {
+    fn every_bit_flip_is_detected() {
         for position in 0..HEADER_BYTES * 8 {
             let mut bytes = header().encode("log");
             bytes[position / 8] ^= 1 << (position % 8);

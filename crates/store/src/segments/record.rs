@@ -102,7 +102,7 @@ mod tests {
     use super::RecordHeader;
 
     #[test]
-    fn a_record_header_is_valid_only_in_its_own_place() {
+    fn record_header_is_valid_only_at_its_own_position() {
         let header = RecordHeader { length: 5, synced: 112, payload_crc: 9, kind: 1 };
         let bytes = header.encode(2, 300);
         assert_eq!(RecordHeader::decode(&bytes, 2, 300), Some(header));

@@ -47,7 +47,7 @@ fn filled() -> MemoryDisk {
 }
 
 #[test]
-fn records_come_back_in_order_over_several_segments() {
+fn records_replay_in_order_across_segments() {
     let disk = filled();
     let (segments, seen) = open(&disk).expect("a sound stream opens");
     let expected: Seen = (0..10_u8).map(|number| (1, vec![number; 50])).collect();
@@ -64,7 +64,7 @@ enum Found {
 }
 
 #[test]
-fn a_turned_bit_is_damage_unless_it_may_be_a_torn_end() {
+fn bit_flip_is_corruption_unless_in_the_last_group() {
     let record = (RECORD_HEADER_BYTES + 50) as u64;
     let first = HEADER_BYTES as u64;
     let (one, two) = ("log/00000001.seg", "log/00000002.seg");
@@ -95,7 +95,7 @@ fn a_turned_bit_is_damage_unless_it_may_be_a_torn_end() {
 }
 
 #[test]
-fn a_missing_segment_is_damage() {
+fn missing_segment_is_corruption() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     segments.roll(0, [0; 64], &[]).expect("there is room");
@@ -105,7 +105,7 @@ fn a_missing_segment_is_damage() {
 }
 
 #[test]
-fn a_full_disk_refuses_and_goes_on_once_there_is_room() {
+fn full_disk_rejects_sync_until_space_is_freed() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, 30, 66] {
@@ -123,7 +123,7 @@ fn a_full_disk_refuses_and_goes_on_once_there_is_room() {
 }
 
 #[test]
-fn a_full_disk_stops_a_roll_halfway_and_nothing_is_lost() {
+fn roll_on_full_disk_fails_without_data_loss() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, HEADER_BYTES as u64 - 1] {
@@ -139,7 +139,7 @@ fn a_full_disk_stops_a_roll_halfway_and_nothing_is_lost() {
 }
 
 #[test]
-fn a_failed_sync_ends_all_work() {
+fn failed_sync_stops_all_work() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     push(&mut segments, &[9; 50]).expect("memory has room");
@@ -151,14 +151,14 @@ fn a_failed_sync_ends_all_work() {
 }
 
 #[test]
-fn a_read_only_disk_is_named() {
+fn read_only_disk_is_reported() {
     let disk = MemoryDisk::new(1);
     disk.set_read_only(true);
     assert!(matches!(open(&disk).err(), Some(StoreError::ReadOnly { .. })));
 }
 
 #[test]
-fn cutting_reaches_back_into_a_complete_segment() {
+fn truncate_can_reopen_a_sealed_segment() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     let offset = HEADER_BYTES as u64 + 2 * (RECORD_HEADER_BYTES as u64 + 50);

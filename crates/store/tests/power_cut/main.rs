@@ -372,27 +372,27 @@ impl Subject for CheckpointSubject {
 }
 
 #[test]
-fn a_log_of_appends_loses_nothing() {
+fn append_only_log_loses_no_synced_entry() {
     expect_no_loss::<AppendSubject>();
 }
 
 #[test]
-fn a_log_under_all_its_calls_keeps_its_word() {
+fn log_keeps_synced_state_under_all_operations() {
     expect_no_loss::<LogSubject>();
 }
 
 #[test]
-fn a_journal_loses_nothing() {
+fn journal_loses_no_synced_batch() {
     expect_no_loss::<JournalSubject>();
 }
 
 #[test]
-fn checkpoints_lose_nothing() {
+fn checkpoints_lose_no_finished_checkpoint() {
     expect_no_loss::<CheckpointSubject>();
 }
 
 #[test]
-fn a_disk_whose_syncs_do_nothing_is_seen_to_lose() {
+fn data_loss_is_detected_when_syncs_are_fake() {
     expect_loss::<AppendSubject>();
     expect_loss::<LogSubject>();
     expect_loss::<JournalSubject>();
@@ -401,7 +401,7 @@ fn a_disk_whose_syncs_do_nothing_is_seen_to_lose() {
 
 /// A control that uses none of this crate's structures: append, sync and count bytes.
 #[test]
-fn plain_appends_lose_nothing_on_an_honest_disk_and_much_on_a_lying_one() {
+fn plain_appends_are_lost_only_when_syncs_are_fake() {
     let lost = |lie: bool| {
         let cut = |seed: u64| {
             let mut random = Random(seed);

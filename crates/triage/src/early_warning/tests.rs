@@ -18,7 +18,7 @@ fn with(measure: Measure, value: i16) -> Findings {
 }
 
 #[test]
-fn measures_have_the_points_of_the_chart() {
+fn measures_score_as_in_the_chart() {
     use Measure::{HeartRate, OxygenSaturation, RespiratoryRate, Systolic, TemperatureTenths};
     // Each value is the last of its band or the first of the next.
     let chart: [(Measure, &[(i16, u8)]); 5] = [
@@ -99,7 +99,7 @@ fn measures_have_the_points_of_the_chart() {
 }
 
 #[test]
-fn the_second_scale_of_saturation_is_for_those_whose_aim_is_lower() {
+fn hypercapnia_uses_saturation_scale_two() {
     type Column<'a> = (Option<bool>, &'a [(i16, u8)]);
     let chart: [Column<'_>; 3] = [
         (
@@ -137,7 +137,7 @@ fn the_second_scale_of_saturation_is_for_those_whose_aim_is_lower() {
 }
 
 #[test]
-fn what_is_answered_counts_and_what_is_missing_does_not() {
+fn missing_parameters_score_no_points() {
     let answered = |oxygen, consciousness| {
         let (supplemental_oxygen, consciousness) = (oxygen, consciousness);
         Score::of(&Findings { supplemental_oxygen, consciousness, ..Findings::default() })

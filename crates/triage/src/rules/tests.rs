@@ -218,14 +218,14 @@ const ETAT: &[Row] = &[
 ];
 
 #[test]
-fn obstetric_triage_cell_by_cell() {
+fn rules_match_obstetric_triage_chart() {
     let woman = Findings { pregnancy: Some(Pregnancy::Pregnant), ..Findings::default() };
     let without_cell = check(OBSTETRIC, &woman, Source::ObstetricTriage);
     assert_eq!(without_cell, ["cord or limb prolapse", "birth imminent"]);
 }
 
 #[test]
-fn etat_cell_by_cell() {
+fn rules_match_etat_chart() {
     let child = Findings { age_months: Some(30), ..Findings::default() };
     let without_cell = check(ETAT, &child, Source::ChildhoodTriage);
     assert_eq!(without_cell, ["child with a saturation below 90 %"]);

@@ -46,7 +46,7 @@ fn level(findings: &Findings) -> Option<Triage> {
 }
 
 #[test]
-fn levels_follow_from_what_was_found() {
+fn findings_give_the_expected_level() {
     let tenths =
         |from: Findings, temperature| Findings { temperature_tenths: Some(temperature), ..from };
     let breaths = |from: Findings, rate| Findings { respiratory_rate: Some(rate), ..from };
@@ -155,7 +155,7 @@ fn levels_follow_from_what_was_found() {
 }
 
 #[test]
-fn every_sign_speaks_by_itself() {
+fn each_sign_triggers_exactly_its_own_rule() {
     for sign in Sign::ALL {
         let findings = Findings { signs: vec![*sign], ..Findings::default() };
         let suggestion = suggest(&findings).expect("a sign is worth a rule");
@@ -166,7 +166,7 @@ fn every_sign_speaks_by_itself() {
 }
 
 #[test]
-fn reasons_are_all_rules_that_spoke_and_only_of_this_version() {
+fn reasons_list_matching_rules_of_compatible_versions() {
     let findings = Findings {
         heart_rate: Some(131),
         pain: Some(9),
@@ -187,7 +187,7 @@ fn reasons_are_all_rules_that_spoke_and_only_of_this_version() {
 }
 
 #[test]
-fn a_changed_table_has_another_version() {
+fn table_change_requires_a_new_version() {
     let mut table = format!("{RULES:?}{BANDS:?}{SATURATION:?}");
     // The fingerprint covers what a rule says, not the id of its message.
     for rule in &RULES[..] {
@@ -236,13 +236,13 @@ prop_compose! {
 
 proptest! {
     #[test]
-    fn the_level_is_the_most_urgent_of_its_reasons(found in findings()) {
+    fn level_is_the_most_urgent_of_its_reasons(found in findings()) {
         let levels = suggest(&found).map(|one| reasons(one).map(|(_, rule)| rule.level).min());
         prop_assert_eq!(levels.flatten(), level(&found));
     }
 
     #[test]
-    fn one_more_sign_never_makes_it_less_urgent(
+    fn adding_a_sign_never_lowers_urgency(
         found in findings(),
         sign in prop::sample::select(Sign::ALL),
     ) {

@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_stays_text_and_no_letter_is_cut() {
+    fn text_is_escaped_and_folded_on_char_boundaries() {
         assert_eq!(escaped("a,b;c\\\r\nEND:VEVENT"), "a\\,b\\;c\\\\  END:VEVENT");
         let line = format!("LOCATION:{}", "ñ".repeat(100));
         assert!(folded(&line).split("\r\n").all(|part| part.len() <= LINE_BYTES_MAX));

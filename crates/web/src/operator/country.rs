@@ -46,7 +46,7 @@ mod tests {
     use wire::v1::{self, Freshness};
 
     #[test]
-    fn beds_of_a_silent_ward_are_not_free() {
+    fn beds_of_a_ward_without_reports_are_not_free() {
         let ward = |clues: &str, area, freshness: Freshness| {
             let bed = v1::BedType { area, ..Default::default() };
             v1::Capacity {

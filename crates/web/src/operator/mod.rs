@@ -246,7 +246,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_state_has_one_tile_and_a_short_name() {
+    fn every_state_has_one_tile_and_an_abbreviation() {
         for state in &STATES {
             assert_eq!(MAP.join(" ").matches(state.letters).count(), 1, "{}", state.name);
         }

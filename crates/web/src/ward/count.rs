@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_arrived_since_the_last_count_takes_a_free_bed() {
+    fn arrival_since_last_count_takes_a_free_bed() {
         let beds = v1::BedCount { free: 3, occupied: 2, open: 5, ..Default::default() };
         let ward = v1::Capacity { accounted_through: 2, exceptions: vec![1], ..ward(beds, 3) };
         let one = |number, status: CommitmentStatus| v1::Commitment {
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn every_move_makes_a_sound_report_that_reads_back_the_same() {
+    fn every_move_gives_a_valid_report_that_round_trips() {
         let (free, occupied, dirty, open, blocked, surge, closed) = (5, 2, 1, 4, 1, 2, 1);
         let beds = v1::BedCount {
             free,

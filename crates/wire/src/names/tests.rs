@@ -47,7 +47,7 @@ fn slot(index: u16) -> Place {
 }
 
 #[test]
-fn places_are_read_as_they_are_written() {
+fn place_names_round_trip() {
     let view = ledger();
     for place in [Place::Bed(ServiceId(0)), Place::Bed(ServiceId(1)), slot(0), slot(9)] {
         let name = names::place_name(&view, place);
@@ -59,7 +59,7 @@ fn places_are_read_as_they_are_written() {
 }
 
 #[test]
-fn wrong_places_say_what_is_wrong() {
+fn invalid_place_names_give_specific_errors() {
     let view = ledger();
     let unknown = |name: &str, refusal| InputError::unknown("name", name, refusal);
     let check = |name: &str, expected: InputError| {
@@ -91,7 +91,7 @@ fn wrong_places_say_what_is_wrong() {
 }
 
 #[test]
-fn commitments_are_read_by_either_name() {
+fn commitment_parses_hold_and_booking_names() {
     let check = |name: &str, expected: Option<u64>| {
         assert_eq!(names::commitment("name", name).ok(), expected.map(CommitmentId), "{name}");
     };
@@ -105,7 +105,7 @@ fn commitments_are_read_by_either_name() {
 }
 
 #[test]
-fn an_echoed_name_is_short_and_harmless() {
+fn echoed_name_is_truncated_and_sanitized() {
     let long = format!("facilities/{}\n\u{1b}[31m", "é".repeat(100));
     let InputError::Unknown { name, .. } =
         InputError::unknown("name", &long, Refusal::UnknownFacility)
@@ -117,7 +117,7 @@ fn an_echoed_name_is_short_and_harmless() {
 
 proptest! {
     #[test]
-    fn any_text_is_a_name_or_an_error(text in ".{0,60}", prefix in 0_usize..5) {
+    fn arbitrary_names_never_panic(text in ".{0,60}", prefix in 0_usize..5) {
         let view = ledger();
         let prefixes = ["", "facilities/", "facilities/OCIMB000010/services/",
             "facilities/OCIMB000010/slots/", "holds/"];
@@ -131,7 +131,7 @@ proptest! {
     }
 
     #[test]
-    fn numbers_of_places_are_read_back(number: u64) {
+    fn place_numbers_round_trip(number: u64) {
         match place::from_number("number", number) {
             Ok(place) => prop_assert_eq!(place::number(place), number),
             Err(_) => prop_assert!(number > u64::from(u32::MAX) << 1),
@@ -139,7 +139,7 @@ proptest! {
     }
 
     #[test]
-    fn every_place_has_a_number(service: u32, agenda: u32, index: u16) {
+    fn places_round_trip_through_numbers(service: u32, agenda: u32, index: u16) {
         let slot = Place::Slot(SlotId { agenda: AgendaId(agenda), index });
         for place in [Place::Bed(ServiceId(service)), slot] {
             prop_assert_eq!(place::from_number("number", place::number(place)), Ok(place));

@@ -73,7 +73,7 @@ macro_rules! every {
 ledger::refusals!(every);
 
 #[test]
-fn refusals_reasons_and_rows_are_one_to_one() {
+fn rejections_reasons_and_entries_map_one_to_one() {
     let published = |numbers: std::ops::Range<i32>| -> BTreeSet<i32> {
         numbers.filter(|number| ErrorReason::try_from(*number).is_ok()).collect()
     };
@@ -91,7 +91,7 @@ fn refusals_reasons_and_rows_are_one_to_one() {
 
 /// Numbers, names, status codes and exit statuses of released reasons must not change.
 #[test]
-fn what_was_released_stays() {
+fn released_reasons_are_unchanged() {
     let rows = Reason::all()
         .map(|row| format!("{} {} {:?} {}", row.number, row.name, row.code, row.exit as u8));
     insta::assert_snapshot!(rows.collect::<Vec<_>>().join("\n"));
@@ -99,7 +99,7 @@ fn what_was_released_stays() {
 
 /// The metadata documented for each reason is present.
 #[test]
-fn metadata_is_what_the_description_says() {
+fn metadata_matches_documented_keys() {
     let with: Vec<_> = refusals()
         .iter()
         .map(|refusal| (reason::name(of(refusal)), reason::metadata(refusal)))
@@ -109,7 +109,7 @@ fn metadata_is_what_the_description_says() {
 }
 
 #[test]
-fn texts_name_nothing_that_is_not_told() {
+fn message_placeholders_exist_in_metadata() {
     for refusal in refusals() {
         let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));
         for language in [Language::Es, Language::En] {
@@ -122,7 +122,7 @@ fn texts_name_nothing_that_is_not_told() {
 }
 
 #[test]
-fn every_bound_has_its_words() {
+fn every_limit_has_a_description() {
     for bound in &Bound::ALL {
         let refusal = Refusal::OutOfBounds { bound: *bound };
         let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));

@@ -159,12 +159,12 @@ fn convert(view: &View, seed: u64) -> usize {
 
 proptest! {
     #[test]
-    fn any_message_is_taken_or_refused_with_its_field(seed: u64) {
+    fn random_message_converts_or_names_invalid_field(seed: u64) {
         convert(&ledger(), seed);
     }
 
     #[test]
-    fn any_bytes_are_no_message_or_one(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+    fn arbitrary_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
         if let Ok(message) = v1::StreamBookingsRequest::decode(bytes.as_slice()) {
             for operation in &message.operations {
                 judge(bulk::act(operation));
@@ -176,14 +176,14 @@ proptest! {
     }
 
     #[test]
-    fn times_are_read_back(micros in 1_u64..253_402_300_799_999_999) {
+    fn timestamps_round_trip(micros in 1_u64..253_402_300_799_999_999) {
         let moment = Moment::from_micros(micros);
         let given = time::timestamp(moment).expect("neither the first nor the last");
         prop_assert_eq!(time::moment("time", &given), Ok(moment));
     }
 
     #[test]
-    fn shapes_and_kinds_are_read_back(seed: u64) {
+    fn shapes_and_kinds_round_trip(seed: u64) {
         let given: v1::AgendaShape = random(seed);
         let shape: Result<AgendaShape, _> = agenda::shape("shape", Some(&given));
         if let Ok(shape) = shape {
@@ -201,14 +201,14 @@ proptest! {
 
 /// Guards against a vacuous property test in which every message is rejected.
 #[test]
-fn many_random_messages_are_taken() {
+fn many_random_messages_are_accepted() {
     let view = ledger();
     let taken: usize = (0..2_000).map(|seed| convert(&view, seed)).sum();
     assert!(taken > 2_000, "only {taken} of 44,000");
 }
 
 #[test]
-fn rows_of_a_batch_have_ids_of_their_own() {
+fn batch_rows_get_distinct_request_ids() {
     let batch = request::uuid("request_id", "0197a1b2-c3d4-7fff-bfff-ffffffffffff");
     let batch = batch.expect("a UUID");
     let rows: std::collections::BTreeSet<u128> =

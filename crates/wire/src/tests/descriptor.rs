@@ -49,7 +49,7 @@ fn is_of_cluster(method: &MethodDescriptor) -> bool {
 }
 
 #[test]
-fn every_changing_request_is_identified_and_says_who_asks() {
+fn mutating_requests_have_request_id_and_author() {
     let changing: Vec<_> = methods()
         .into_iter()
         .filter(|m| !is_read(m) && !is_pure(m) && !is_stream(m) && !is_of_cluster(m))
@@ -70,7 +70,7 @@ fn every_changing_request_is_identified_and_says_who_asks() {
 
 /// The path allows calls without gRPC. Only client-streaming methods require gRPC.
 #[test]
-fn every_method_has_a_path() {
+fn every_method_has_an_http_path() {
     let http = pool().get_extension_by_name("google.api.http").expect("it is declared");
     for method in methods() {
         let has_path = method.options().has_extension(&http);
@@ -79,7 +79,7 @@ fn every_method_has_a_path() {
 }
 
 #[test]
-fn every_list_has_pages() {
+fn every_list_method_is_paginated() {
     let lists: Vec<_> = methods().into_iter().filter(|m| m.name().starts_with("List")).collect();
     assert_eq!(lists.len(), 15);
     for list in lists {
@@ -97,7 +97,7 @@ fn every_list_has_pages() {
 }
 
 #[test]
-fn every_read_names_its_revision() {
+fn every_read_response_has_a_revision() {
     let reads: Vec<_> = methods().into_iter().filter(|m| is_read(m) && !is_pure(m)).collect();
     assert_eq!(reads.len(), 40);
     for read in reads {
@@ -107,7 +107,7 @@ fn every_read_names_its_revision() {
 }
 
 #[test]
-fn names_are_as_the_style_has_them() {
+fn names_follow_the_style_guide() {
     for one in enums() {
         let prefix = upper_snake(one.name());
         for value in one.values() {
@@ -145,7 +145,7 @@ fn upper_snake(name: &str) -> String {
 /// identifier into a token, and checks and discards a year of birth. A facility's telephone number
 /// is not personal data.
 #[test]
-fn nothing_is_named_after_an_identity() {
+fn no_field_is_named_after_personal_data() {
     const ALLOWED: [&str; 7] = [
         "cupo.v1.PersonReference.curp",
         "cupo.v1.ChangeCredentialRequest.birth_year",
@@ -166,7 +166,7 @@ fn nothing_is_named_after_an_identity() {
 }
 
 #[test]
-fn everything_has_a_comment() {
+fn every_declaration_has_a_comment() {
     let set = FileDescriptorSet::decode(FILE_DESCRIPTOR_SET).expect("the build wrote it");
     let mut commented = 0;
     for file in set.file.iter().filter(|file| file.package() == PACKAGE) {

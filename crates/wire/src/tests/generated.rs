@@ -108,7 +108,7 @@ fn commented(set: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn generated_code_is_what_the_messages_say() {
+fn generated_code_is_up_to_date() {
     let kept = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/generated");
     if std::env::var_os("CUPO_GENERATE").is_some() {
         return generate(&kept);

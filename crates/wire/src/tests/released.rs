@@ -18,7 +18,7 @@ const PACKAGE: &str = "cupo.v1";
 const RELEASED: &[u8] = include_bytes!("released.bin");
 
 #[test]
-fn what_was_released_is_still_there() {
+fn released_api_is_unchanged() {
     let today = set(FILE_DESCRIPTOR_SET);
     if std::env::var_os("CUPO_RELEASE").is_some() {
         return release(today);
@@ -142,7 +142,7 @@ fn signature(method: &MethodDescriptorProto) -> String {
 
 /// Tests the checker itself: each of these breaking changes must be reported.
 #[test]
-fn every_breaking_change_is_found() {
+fn every_breaking_change_is_detected() {
     type Change = fn(&mut FileDescriptorSet);
     let changes: [(Change, &str); 16] = [
         (|set| set.file.retain(|file| !file.name().ends_with("/place.proto")), "Place is gone"),
@@ -175,7 +175,7 @@ fn every_breaking_change_is_found() {
 }
 
 #[test]
-fn additions_pass() {
+fn additions_are_not_breaking() {
     let before = set(RELEASED);
     let mut more = before.clone();
     let added = FieldDescriptorProto { number: Some(99), ..message(&mut more).field[0].clone() };

@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_needed_beside_those_who_stay_arrives() {
+    fn arrivals_make_up_the_next_days_occupancy() {
         // Arrivals equal discharges: a tenth of fifty each day.
         assert_eq!(of(&[50; 4], 100, 10), [5, 5, 5, 5]);
         // Ten more on the second day, then none until discharges have caught up with the drop.
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn at_a_full_hospital_as_many_arrive_as_before_it_was() {
+    fn full_hospital_keeps_its_earlier_arrival_rate() {
         // Twenty a day until it is full; after that its own data would give only ten.
         let filling = [40, 54, 68, 80, 92, 100, 100, 100];
         let arriving = of(&filling, 100, 10);

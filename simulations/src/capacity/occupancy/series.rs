@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_percentages_and_gaps_are_short() {
+    fn values_are_clamped_and_short_gaps_filled() {
         let mut series = Series::of(40);
         series.put(2, -400);
         series.put(3, 567);
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn who_said_too_little_is_not_told() {
+    fn hospital_with_too_few_reports_is_excluded() {
         let mut series = Series::of(100);
         (0..29).for_each(|day| series.put(day, 10));
         assert!(!series.is_told());

@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_is_known_again_comes_twice() {
+    fn only_idempotent_commands_may_be_duplicated() {
         let cancel = Command::natural(Act::Cancel(Cancel { commitment: CommitmentId(1) }));
         let unique = Command { request: RequestId::Unique(7 << 76 | 2 << 62), ..cancel.clone() };
         let report = Command::natural(Act::Report(Report {

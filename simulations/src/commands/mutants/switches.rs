@@ -119,7 +119,7 @@ mod tests {
     use std::path::Path;
 
     #[test]
-    fn every_bug_still_finds_its_place_in_the_source() {
+    fn every_mutant_still_applies_to_the_source() {
         let bugs = planted().unwrap();
         assert!(bugs.len() >= 18, "only {} bugs", bugs.len());
         let files = with_all(&bugs).unwrap();
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn a_function_has_a_body_for_each_bug() {
+    fn function_gets_one_body_per_mutant() {
         let edit = |before: &str, after: &str, always| {
             let [file, before, after] = ["", before, after].map(str::to_owned);
             Edit { file, before, after, always }

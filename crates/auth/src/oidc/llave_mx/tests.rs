@@ -56,7 +56,7 @@ fn sign_in(
 }
 
 #[test]
-fn a_code_becomes_an_account() {
+fn code_is_exchanged_for_an_account() {
     let (account, asked) = sign_in(
         &[
             (200, r#"{"accessToken":"abc","expiresIn":900}"#),
@@ -76,7 +76,7 @@ fn a_code_becomes_an_account() {
 }
 
 #[test]
-fn whoever_does_not_sign_in_learns_why() {
+fn failed_sign_in_reports_its_reason() {
     type Answers = &'static [(u16, &'static str)];
     const TOKEN: (u16, &str) = (200, r#"{"accessToken":"abc"}"#);
     let cases: [(Answers, NotSignedIn); 7] = [
@@ -96,7 +96,7 @@ fn whoever_does_not_sign_in_learns_why() {
 }
 
 #[test]
-fn an_account_is_verified_only_where_it_says_so() {
+fn account_is_verified_only_if_the_response_marks_it() {
     for (said, expected) in [(r#""basic""#, false), ("true", true), ("null", false)] {
         let body: &'static str = format!(r#"{{"idUsuario":1,"curp":"C","level":{said}}}"#).leak();
         let answers: &'static [(u16, &'static str)] =

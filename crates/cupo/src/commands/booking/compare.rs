@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn unread_columns_are_named_unless_cupo_printed_them() {
+    fn unused_columns_warn_unless_cupo_printed_them() {
         for text in [
             "name,overdue,stauts\nbookings/1,false,booked\n",
             "\u{feff}[{\"name\":\"bookings/1\",\"overdue\":false,\"stauts\":\"booked\"}]",
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_is_read_in_each_form_that_is_printed() {
+    fn reads_every_output_format() {
         let expected = [
             Listed {
                 number: Some(12),
@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_list_is_said_by_record_and_field() {
+    fn invalid_list_error_names_record_and_field() {
         let rows = [
             ("place\nhere\n", "no column `name`"),
             ("name,id\n,\nbed,\n", "\"bed\" is no booking"),

@@ -159,7 +159,7 @@ mod tests {
     use wire::v1::{CommitmentChange, CommitmentStatus, Event};
 
     #[test]
-    fn a_history_comes_to_one_booking() {
+    fn history_replays_into_a_booking() {
         let at = |seconds| Some(prost_types::Timestamp { seconds, nanos: 0 });
         let event =
             |seconds, kind: Kind, status: CommitmentStatus, name: &str, place: &str| Event {

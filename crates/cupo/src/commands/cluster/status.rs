@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn every_member_has_a_row_and_strangers_follow() {
+    fn lists_members_then_non_members() {
         #[track_caller]
         fn check(answers: Vec<Answer>, expected: &[&str]) {
             let members = membership(&answers);

@@ -214,7 +214,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_repeat_says_that_it_was_there() {
+    fn repeated_import_reports_unchanged_rows() {
         let mut catalogue = Catalogue { rows: 5, ..Catalogue::default() };
         let nation = synthetic::Nation { seed: 1, facilities: 40 };
         let some = nation.establishments().take(3).zip(2..);

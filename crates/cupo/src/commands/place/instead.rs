@@ -84,7 +84,7 @@ mod tests {
     use wire::v1::{BedType, Service, ServiceKind};
 
     #[test]
-    fn the_best_three_that_were_not_asked_for_are_named() {
+    fn suggests_best_three_not_already_requested() {
         let found = |place: &str, distance_metres| Candidate {
             place: place.to_owned(),
             distance_metres,
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_says_what_it_is_for_or_nothing_is_looked_for() {
+    fn need_is_derived_only_from_unambiguous_place() {
         let service = |name: &str, kind| Service {
             name: name.to_owned(),
             kind: Some(ServiceKind { kind: Some(kind) }),

@@ -269,7 +269,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn distances_are_those_of_the_globe() {
+    fn computes_great_circle_distances() {
         let (mexico, oaxaca, tijuana) = ((19.43, -99.13), (17.06, -96.72), (32.51, -117.04));
         assert_eq!(kilometres(mexico, mexico), 0);
         assert_eq!(kilometres(mexico, oaxaca), 366);
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_takes_the_place_of_the_former_as_a_whole() {
+    fn write_replaces_the_previous_list_atomically() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let file = directory.path().join("list.html");
         for page in ["a longer one", "short"] {

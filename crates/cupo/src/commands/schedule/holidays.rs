@@ -199,7 +199,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_day_without_slots_has_its_reason() {
+    fn day_without_slots_is_explained() {
         let day = |day: u8| format!("2027-03-{day:02}");
         let closed = |first, last_date| v1::ScheduleException {
             first_date: day(first),

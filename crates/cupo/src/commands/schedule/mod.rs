@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hours_are_those_of_the_clinic() {
+    fn window_is_in_the_facilitys_local_time() {
         let hours = |from: Option<&str>, to: Option<&str>| Hours {
             clues: values::clues("BCSSA000015").expect("a code"),
             service: "consulta".to_owned(),

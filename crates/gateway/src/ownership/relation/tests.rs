@@ -181,7 +181,7 @@ fn told(view: &View, touched: &[Touched]) -> String {
 }
 
 #[test]
-fn everybody_may_touch_what_is_theirs_and_nothing_else() {
+fn each_role_can_access_only_its_own_resources() {
     let view = picture();
     let booking = |id| {
         let known = view.commitment(CommitmentId(id)).expect("it was granted");
@@ -219,7 +219,7 @@ fn everybody_may_touch_what_is_theirs_and_nothing_else() {
 }
 
 #[test]
-fn acts_touch_what_they_name() {
+fn operations_are_checked_against_their_resources() {
     let view = picture();
     let check = |act: Act, expected: &str| {
         let touched = touched::by(&view, &act).expect("it is there");
@@ -235,7 +235,7 @@ fn acts_touch_what_they_name() {
 }
 
 #[test]
-fn whoever_is_with_staff_is_named_and_nobody_speaks_for_another() {
+fn identity_headers_must_agree_with_credentials() {
     let view = picture();
     let read = |proof: Caller, said: &[(&'static str, &'static str)]| {
         let mut request = Request::new(());
@@ -283,7 +283,7 @@ fn naming_a_person_of_another_institution_gives_no_access() {
 }
 
 #[test]
-fn an_institution_does_not_speak_for_the_hospitals_of_another() {
+fn token_cannot_claim_a_facility_of_another_institution() {
     let holds =
         |of| login(5, Role::Desk, Some(FACILITIES[1]), Some(of), None).holds(&picture(), NOW);
     assert_eq!(holds("IMS"), Ok(()));
@@ -291,7 +291,7 @@ fn an_institution_does_not_speak_for_the_hospitals_of_another() {
 }
 
 #[test]
-fn an_unverified_account_has_only_what_it_booked() {
+fn unverified_account_accesses_only_its_own_bookings() {
     let view = picture();
     let ana = login(8, Role::Citizen, None, None, Some(1));
     let caller = Caller { verified: false, ..*ana.proof.caller().expect("she has a login") };

@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tokens_are_read_back() {
+    fn hexadecimal_tokens_are_decoded() {
         let bytes = [0, 1, 0xab, 0xff];
         assert_eq!(from_hexadecimal("0001abff").as_deref(), Some(&bytes[..]));
         for wrong in ["0", "xy", "é1"] {

@@ -78,7 +78,7 @@ pub async fn soon<T>(mut found: impl AsyncFnMut() -> Option<T>) -> T {
 }
 
 #[tokio::test]
-async fn eight_is_eight_all_year_in_tijuana_and_a_repeated_request_changes_nothing() {
+async fn slots_keep_local_time_all_year_and_retry_is_idempotent() {
     let (world, asked) = clinic("America/Tijuana", 366).await;
     let before = slots(&world).await;
     let hours = before.iter().map(|slot| hour(&slot.time_zone, slot.start_time));
@@ -93,7 +93,7 @@ async fn eight_is_eight_all_year_in_tijuana_and_a_repeated_request_changes_nothi
 }
 
 #[tokio::test]
-async fn a_closure_names_who_is_booked_and_needs_the_clinics_word() {
+async fn closure_lists_bookings_and_needs_strand_to_proceed() {
     let (world, hours) = clinic("America/Mexico_City", 10).await;
     let first = slots(&world).await.remove(0).name;
     world.booking().await.book(book(&first)).await.expect("there is room");
@@ -123,7 +123,7 @@ async fn a_closure_names_who_is_booked_and_needs_the_clinics_word() {
 }
 
 #[tokio::test]
-async fn a_booking_whose_week_is_gone_is_told_no_hour_without_its_zone() {
+async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
     let (world, mut hours) = clinic("America/Tijuana", 30).await;
     let (last, mut desk) = (slots(&world).await.pop().expect("a slot"), world.booking().await);
     // A released hold: a cancelled booking would keep its week, because it can be restored.
@@ -148,7 +148,7 @@ async fn a_booking_whose_week_is_gone_is_told_no_hour_without_its_zone() {
 }
 
 #[tokio::test]
-async fn after_a_change_of_zone_every_appointment_is_told_by_both_clocks() {
+async fn zone_change_reports_old_and_new_appointment_times() {
     let (world, _) = clinic("America/Mexico_City", 10).await;
     for slot in &slots(&world).await[..2] {
         world.booking().await.book(book(&slot.name)).await.expect("there is room");
@@ -178,7 +178,7 @@ async fn after_a_change_of_zone_every_appointment_is_told_by_both_clocks() {
 }
 
 #[tokio::test]
-async fn the_leader_opens_the_days_that_are_due() {
+async fn leader_opens_days_that_are_due() {
     let (world, _) = clinic("America/Mexico_City", 10).await;
     let (before, replica) = (slots(&world).await.len(), &world.nodes[0].replica);
     // Simulate a cluster that was down for weeks.
@@ -208,7 +208,7 @@ async fn the_leader_opens_the_days_that_are_due() {
 }
 
 #[tokio::test]
-async fn an_institutions_holiday_and_a_practitioners_absence_take_their_slots() {
+async fn holiday_and_practitioner_absence_remove_slots() {
     let (world, mut hours) = clinic("America/Mexico_City", 20).await;
     hours.shifts[0] = v1::Shift { practitioner: 7, on_holidays: false, ..hours.shifts[0].clone() };
     hours.request_id = request_id();

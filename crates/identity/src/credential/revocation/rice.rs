@@ -120,7 +120,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn the_code_is_what_it_was() {
+    fn encoding_matches_golden_bytes() {
         #[track_caller]
         fn check(numbers: &[u64], code: &[u8]) {
             assert_eq!(encode(numbers), code, "{numbers:?}");
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn other_spellings_are_refused() {
+    fn non_canonical_encodings_are_rejected() {
         assert_eq!(decode(0, &[0]), None);
         assert_eq!(decode(1, &[0; 7]), None);
         assert_eq!(decode(1, &[0; 9]), None);
@@ -146,7 +146,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn numbers_written_and_read_are_the_same(
+        fn random_numbers_round_trip(
             numbers in proptest::collection::btree_set(any::<u64>(), 0..300),
         ) {
             let numbers: Vec<u64> = numbers.into_iter().collect();
@@ -154,7 +154,7 @@ mod tests {
         }
 
         #[test]
-        fn numbers_close_together_are_the_same(
+        fn clustered_numbers_round_trip(
             numbers in proptest::collection::btree_set(0..500_u64, 0..300),
             above: bool,
         ) {
@@ -165,7 +165,7 @@ mod tests {
         }
 
         #[test]
-        fn bytes_that_are_read_are_written_the_same(count in 0..40_usize, bytes: Vec<u8>) {
+        fn decoded_bytes_re_encode_identically(count in 0..40_usize, bytes: Vec<u8>) {
             if let Some(numbers) = decode(count, &bytes) {
                 prop_assert_eq!(encode(&numbers), bytes);
             }

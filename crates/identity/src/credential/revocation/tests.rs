@@ -32,7 +32,7 @@ fn list(count: u128) -> RevocationList {
 }
 
 #[test]
-fn a_list_is_these_bytes() {
+fn signed_list_matches_golden_bytes() {
     let signed = list(3).sign(&issuer(1));
     assert_eq!(
         hexadecimal(&signed),
@@ -48,7 +48,7 @@ fn a_list_is_these_bytes() {
 }
 
 #[test]
-fn a_list_tells_what_is_in_it() {
+fn list_contains_only_revoked_generations() {
     let list = list(1_000);
     assert_eq!(list.count(), 1_000);
     for number in 1..=1_000 {
@@ -61,7 +61,7 @@ fn a_list_tells_what_is_in_it() {
 }
 
 #[test]
-fn an_entry_costs_what_hashes_must() {
+fn list_size_is_near_the_theoretical_minimum() {
     #[track_caller]
     fn check(count: u128, bytes_max: usize) {
         let signed = list(count).sign(&issuer(1));
@@ -77,7 +77,7 @@ fn an_entry_costs_what_hashes_must() {
 }
 
 #[test]
-fn making_a_list_refuses_what_cannot_be() {
+fn new_rejects_bad_times_and_too_many_entries() {
     let moments = |issued_at_seconds, next_update_seconds| {
         let found = RevocationList::new(issued_at_seconds, next_update_seconds, []);
         let expected = ListError::Moments { issued_at_seconds, next_update_seconds };
@@ -95,7 +95,7 @@ fn making_a_list_refuses_what_cannot_be() {
 }
 
 #[test]
-fn each_reason_not_to_take_a_list_has_its_name() {
+fn invalid_lists_fail_with_specific_errors() {
     #[track_caller]
     fn check(bytes: &[u8], expected: ListError) {
         assert_eq!(RevocationList::read(bytes, &keys()), Err(expected));
@@ -136,7 +136,7 @@ fn check_flipped(bit: usize) {
 }
 
 #[test]
-fn a_flipped_bit_of_any_byte_is_refused() {
+fn bit_flip_in_each_byte_is_rejected() {
     for byte in 0..list(5).sign(&issuer(1)).len() {
         check_flipped(byte * 8 + byte % 8);
     }
@@ -144,7 +144,7 @@ fn a_flipped_bit_of_any_byte_is_refused() {
 
 proptest! {
     #[test]
-    fn any_bytes_are_taken(bytes: Vec<u8>) {
+    fn arbitrary_bytes_are_rejected_without_panic(bytes: Vec<u8>) {
         prop_assert!(RevocationList::read(&bytes, &keys()).is_err());
         prop_assert_eq!(RevocationList::from_claims(&bytes), None);
     }
@@ -155,7 +155,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn any_flipped_bit_is_refused(bit in 0..1_000_000_usize) {
+    fn random_bit_flip_is_rejected(bit in 0..1_000_000_usize) {
         check_flipped(bit);
     }
 }

@@ -105,7 +105,7 @@ pub(crate) fn xlsx(rows: &[&[Value<'_>]], merges: &[&str]) -> Vec<u8> {
 const HEADING: [Value<'_>; 3] = [Value::Text("clave"), Value::Text("nombre"), Value::Text("camas")];
 
 #[test]
-fn first_visible_sheet_is_read_and_the_others_are_named() {
+fn reads_first_visible_sheet_and_warns_of_others() {
     let table = |name| rows_xml(&[&HEADING, &["1", name].map(Value::Text)]);
     for (state, expected, warning) in [
         ("hidden", "2 1/Nueva/", r#""Unidades"; not ["Portada"]"#),
@@ -124,7 +124,7 @@ fn first_visible_sheet_is_read_and_the_others_are_named() {
 }
 
 #[test]
-fn merged_cell_counts_in_each_of_its_rows() {
+fn merged_cell_applies_to_each_of_its_rows() {
     let rows = [
         ["clave", "Unidad", "", "notas"],
         ["", "nombre", "camas", ""],
@@ -166,7 +166,7 @@ fn declared_size_past_the_limit_is_rejected_before_decompression() {
 }
 
 #[test]
-fn the_sheet_that_has_the_columns_is_read() {
+fn reads_the_sheet_with_the_required_columns() {
     let text =
         |at: &str, text: &str| format!("<c r=\"{at}\" t=\"inlineStr\"><is><t>{text}</t></is></c>");
     let heading = [text("A3", "CLAVE"), text("B3", "Nombre\nde la unidad"), text("C3", "Camas")];

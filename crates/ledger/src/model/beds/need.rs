@@ -120,7 +120,7 @@ mod tests {
     use crate::model::BedType;
 
     #[test]
-    fn a_bed_suits_who_needs_no_more_than_it_has() {
+    fn bed_suits_need_only_if_it_meets_all_requirements() {
         use AgeGroup::{Adult, Any, Paediatric};
         use BedArea::{Burns, Intensive, Newborn};
         let bed_in = |area, age, isolation, ventilator| {

@@ -110,7 +110,7 @@ mod tests {
     use alloc::string::ToString;
 
     #[test]
-    fn codes_are_read_and_checked() {
+    fn parse_validates_format_and_check_digit() {
         #[track_caller]
         fn check(text: &str, expected: Result<bool, CluesError>) {
             assert_eq!(Clues::parse(text).map(|c| c.check_digit_holds()), expected, "{text}");
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_names_its_state_and_institution() {
+    fn code_exposes_state_and_institution() {
         let code = Clues::parse("ocimb001234").expect("five letters and six digits");
         assert_eq!((code.state(), code.institution()), ("OC", "IMB"));
         assert_eq!(code.to_string(), "OCIMB001234");

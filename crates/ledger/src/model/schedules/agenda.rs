@@ -292,7 +292,7 @@ mod tests {
     };
 
     #[test]
-    fn overlaps_are_seen_across_rows() {
+    fn overlaps_are_detected_across_rows() {
         #[track_caller]
         fn check(start: u64, columns: u16, rows: u16, expected: bool) {
             let other =
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn slots_are_found_by_index_and_by_moment() {
+    fn slots_are_found_by_index_and_by_time() {
         #[track_caller]
         fn check(seconds: u64, expected: u32) {
             assert_eq!(MORNING.first_from(Moment::from_seconds(seconds)), expected);

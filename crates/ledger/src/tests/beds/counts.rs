@@ -3,7 +3,7 @@
 use crate::tests::check;
 
 #[test]
-fn a_count_is_as_old_as_whoever_counted_says() {
+fn report_age_follows_its_count_time() {
     check(
         "
         1 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1 => UpgradeUnfinished
@@ -31,7 +31,7 @@ fn a_count_is_as_old_as_whoever_counted_says() {
 }
 
 #[test]
-fn nothing_was_counted_tomorrow_or_before_the_last_count() {
+fn future_or_outdated_count_time_is_rejected() {
     let script = check(
         "
         0 o1 level 3 => ok
@@ -50,7 +50,7 @@ fn nothing_was_counted_tomorrow_or_before_the_last_count() {
 }
 
 #[test]
-fn who_counts_beds_counts_those_who_have_come() {
+fn manual_count_includes_only_arrived_patients() {
     check(
         "
         0 o1 level 3 => ok
@@ -78,7 +78,7 @@ fn who_counts_beds_counts_those_who_have_come() {
 }
 
 #[test]
-fn all_as_before_keeps_what_was_given_back_since() {
+fn unchanged_count_keeps_acknowledged_beds() {
     check(
         "
         0 o1 level 3 => ok

@@ -11,7 +11,7 @@ fn beds(script: &Script, place: &str, available: u32, overcommitted: u32) {
 }
 
 #[test]
-fn a_bed_the_ward_has_not_seen_taken_is_not_given_twice() {
+fn unreported_commitment_is_subtracted() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -28,7 +28,7 @@ fn a_bed_the_ward_has_not_seen_taken_is_not_given_twice() {
 }
 
 #[test]
-fn a_bed_the_ward_counts_as_taken_is_not_subtracted_again() {
+fn reported_commitment_is_not_subtracted_twice() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -41,7 +41,7 @@ fn a_bed_the_ward_counts_as_taken_is_not_subtracted_again() {
 }
 
 #[test]
-fn a_ward_may_have_counted_an_arrival_and_not_yet_an_earlier_hold() {
+fn report_can_exclude_an_earlier_commitment() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -54,7 +54,7 @@ fn a_ward_may_have_counted_an_arrival_and_not_yet_an_earlier_hold() {
 }
 
 #[test]
-fn a_report_is_held_against_what_was_said_of_arrivals() {
+fn report_is_compared_with_recorded_arrivals() {
     let contradicted = |table: &str| {
         let script = check(table);
         let (_, service) =
@@ -88,7 +88,7 @@ fn a_report_is_held_against_what_was_said_of_arrivals() {
 }
 
 #[test]
-fn the_end_of_a_commitment_never_adds_to_a_reported_number() {
+fn ending_a_commitment_never_raises_a_reported_count() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -114,7 +114,7 @@ fn the_end_of_a_commitment_never_adds_to_a_reported_number() {
 }
 
 #[test]
-fn an_acknowledgement_adds_nothing_once_a_newer_report_is_in() {
+fn acknowledgement_after_a_newer_report_is_rejected() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -129,7 +129,7 @@ fn an_acknowledgement_adds_nothing_once_a_newer_report_is_in() {
 }
 
 #[test]
-fn a_report_below_the_commitments_is_the_truth() {
+fn report_below_the_commitments_is_accepted() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -145,7 +145,7 @@ fn a_report_below_the_commitments_is_the_truth() {
 }
 
 #[test]
-fn reports_that_are_late_contradictory_or_of_elsewhere_change_nothing() {
+fn stale_or_invalid_reports_change_nothing() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu => granted 0 at 0
@@ -174,7 +174,7 @@ fn reports_that_are_late_contradictory_or_of_elsewhere_change_nothing() {
 }
 
 #[test]
-fn capacity_is_believed_once_an_operator_confirms_it() {
+fn beds_are_granted_only_after_capacity_is_confirmed() {
     let script = check(
         "
         1 f1 report OCIMB000011/er #1 total=6 free=3 through=0 => proposed 6
@@ -204,7 +204,7 @@ fn capacity_is_believed_once_an_operator_confirms_it() {
 }
 
 #[test]
-fn a_ward_that_opens_beds_of_its_own_is_held_to_what_it_says_now() {
+fn beds_beyond_confirmed_capacity_are_not_offered() {
     let script = check(
         "
         1 d1 book OCIMB000011/icu => granted 0 at 0
@@ -228,7 +228,7 @@ fn a_ward_that_opens_beds_of_its_own_is_held_to_what_it_says_now() {
 }
 
 #[test]
-fn fewer_beds_offer_fewer_places_and_no_older_word_comes_back() {
+fn lower_capacity_offers_less_and_keeps_the_watermark() {
     let script = check(
         "
         1 d1 book OCIMB000011/icu => granted 0 at 0
@@ -250,7 +250,7 @@ fn fewer_beds_offer_fewer_places_and_no_older_word_comes_back() {
 }
 
 #[test]
-fn a_silent_ward_drops_out_and_a_heartbeat_is_news() {
+fn silent_ward_is_excluded_until_a_heartbeat() {
     check(
         "
         7200 d1 hold OCIMB000011/icu => granted 0 at 0

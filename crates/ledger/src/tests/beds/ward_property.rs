@@ -344,7 +344,7 @@ proptest! {
 
     /// A bed is never granted twice, and leaks at most until the next report.
     #[test]
-    fn a_bed_is_never_given_twice(steps in proptest::collection::vec(step(true), 1..120)) {
+    fn bed_is_never_granted_twice(steps in proptest::collection::vec(step(true), 1..120)) {
         let mut story = Story::new();
         steps.into_iter().for_each(|step| story.step(step));
         story.settle();

@@ -5,7 +5,7 @@ use crate::model::{CommitmentId, Moment, ReferralId, Stage, Status};
 use crate::tests::check;
 
 #[test]
-fn a_slot_is_theirs_again_until_it_is_given_away() {
+fn slot_booking_is_restored_unless_given_away() {
     let script = check(
         "
         0 d1 book 0-0 => granted 0 at 0
@@ -54,7 +54,7 @@ fn a_slot_is_theirs_again_until_it_is_given_away() {
 }
 
 #[test]
-fn a_bed_is_theirs_again_as_its_ward_counts() {
+fn bed_booking_is_restored_according_to_ward_reports() {
     let script = check(
         "
         0 o1 level 3 => ok
@@ -108,7 +108,7 @@ fn follow(table: &str, stages: [Stage; 2]) {
 }
 
 #[test]
-fn what_followed_is_undone() {
+fn correction_undoes_referral_side_effects() {
     use Stage::{Accepted, Arrived, Searching};
     let elsewhere = Stage::Closed(crate::model::CloseReason::TakenElsewhere);
     follow("4 f2 arrive 0 => ok", [Arrived, elsewhere]);
@@ -120,7 +120,7 @@ fn what_followed_is_undone() {
 }
 
 #[test]
-fn who_has_another_place_keeps_that() {
+fn correction_is_rejected_after_another_acceptance() {
     follow(
         "
         4 f2 noshow 0 => ok
@@ -143,7 +143,7 @@ fn who_has_another_place_keeps_that() {
 }
 
 #[test]
-fn what_never_happened_is_not_corrected() {
+fn correcting_an_unrecorded_status_is_rejected() {
     check(
         "
         0 o1 level 4 => ok

@@ -14,7 +14,7 @@ const WAITS: &str = "
 ";
 
 #[test]
-fn an_emergency_ends_what_is_kept_for_less() {
+fn emergency_releases_a_less_urgent_hold() {
     let script = check(&format!(
         "{WAITS}
         2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
@@ -31,7 +31,7 @@ fn an_emergency_ends_what_is_kept_for_less() {
 }
 
 #[test]
-fn an_emergency_ends_what_is_booked_for_less() {
+fn emergency_ends_a_less_urgent_booking() {
     let script = check(&format!(
         "{WAITS}
         2 f1 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -46,7 +46,7 @@ fn an_emergency_ends_what_is_booked_for_less() {
 }
 
 #[test]
-fn an_emergency_whose_patient_never_came_keeps_nobody_from_the_next() {
+fn overdue_emergency_does_not_block_the_next() {
     let script = check(
         "
         0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1

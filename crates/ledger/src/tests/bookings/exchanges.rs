@@ -21,7 +21,7 @@ const FULL: &str = "
 ";
 
 #[test]
-fn two_in_full_wards_change_places_in_one_act() {
+fn patients_in_full_wards_exchange_beds_atomically() {
     let script = check(&alloc::format!(
         "{FULL}
         4 d1 exchange 0 1 => ok
@@ -47,7 +47,7 @@ fn two_in_full_wards_change_places_in_one_act() {
 }
 
 #[test]
-fn neither_moves_where_one_may_not() {
+fn exchange_is_rejected_if_either_patient_cannot_move() {
     check(&alloc::format!(
         "{FULL}
         4 d2 exchange 0 1 => NotYours
@@ -66,7 +66,7 @@ fn neither_moves_where_one_may_not() {
 }
 
 #[test]
-fn who_has_not_come_changes_with_nobody() {
+fn exchange_requires_both_patients_to_have_arrived() {
     check(
         "
         0 o1 level 3 => ok

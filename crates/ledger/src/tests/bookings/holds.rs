@@ -7,7 +7,7 @@ use crate::{Act, Command, Outcome, Refusal};
 use alloc::vec::Vec;
 
 #[test]
-fn nobody_keeps_two_places_of_a_kind_from_others() {
+fn second_hold_of_the_same_kind_is_rejected() {
     let script = check(
         "
         0 d1 hold OCIMB000011/icu person=1 => granted 0 at 0
@@ -33,7 +33,7 @@ fn nobody_keeps_two_places_of_a_kind_from_others() {
 }
 
 #[test]
-fn the_refusal_names_the_oldest_hold() {
+fn rejection_names_the_oldest_hold() {
     let mut script = check(
         "
         0 o1 policy consent:all:all unaffiliated=IMB => policy 1
@@ -67,7 +67,7 @@ fn the_refusal_names_the_oldest_hold() {
 }
 
 #[test]
-fn one_command_keeps_one_bed_of_a_kind_and_as_many_slots_as_belong_together() {
+fn one_hold_takes_one_bed_per_kind_but_several_slots() {
     check(
         "
         0 d1 hold OCIMB000011/icu + OCIMS000015/icu person=1 => HoldsAnother
@@ -84,7 +84,7 @@ fn one_command_keeps_one_bed_of_a_kind_and_as_many_slots_as_belong_together() {
 }
 
 #[test]
-fn what_a_referral_keeps_and_what_a_desk_holds_stand_beside_each_other() {
+fn referral_hold_and_desk_hold_can_coexist() {
     check(
         "
         0 o1 policy consent:all:all unaffiliated=IMB => policy 1
@@ -99,7 +99,7 @@ fn what_a_referral_keeps_and_what_a_desk_holds_stand_beside_each_other() {
 }
 
 #[test]
-fn nobody_is_booked_by_accident_where_they_cannot_be() {
+fn accidental_double_booking_is_rejected() {
     let script = check(
         "
         0 o1 level 4 => ok
@@ -136,7 +136,7 @@ fn nobody_is_booked_by_accident_where_they_cannot_be() {
 }
 
 #[test]
-fn the_levels_before_book_what_is_asked() {
+fn earlier_feature_levels_allow_double_booking() {
     check(
         "
         0 o1 level 3 => ok

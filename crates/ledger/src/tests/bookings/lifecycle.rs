@@ -5,7 +5,7 @@ use crate::model::{CommitmentId, Ending, Status};
 use crate::tests::check;
 
 #[test]
-fn a_place_is_given_once() {
+fn place_is_granted_only_once() {
     check(
         "
         1 d1 hold OCIMS000015/icu => granted 0 at 0
@@ -19,7 +19,7 @@ fn a_place_is_given_once() {
 }
 
 #[test]
-fn the_first_candidate_with_room_is_taken() {
+fn first_available_candidate_is_granted() {
     check(
         "
         1 d1 hold OCIMS000015/icu | OCIMB000011/icu => granted 0 at 0
@@ -43,7 +43,7 @@ fn the_first_candidate_with_room_is_taken() {
 }
 
 #[test]
-fn several_places_are_taken_together_or_not_at_all() {
+fn items_are_granted_atomically() {
     let script = check(
         "
         1 d1 hold OCIMB000011/icu + OCIMS000015/icu + 0-0 => granted 0 at 0,0,0
@@ -65,7 +65,7 @@ fn several_places_are_taken_together_or_not_at_all() {
 }
 
 #[test]
-fn a_hold_ends_exactly_once() {
+fn hold_ends_exactly_once() {
     let script = check(
         "
         0 d1 hold OCIMB000011/icu for=60 => granted 0 at 0
@@ -101,7 +101,7 @@ fn a_hold_ends_exactly_once() {
 }
 
 #[test]
-fn a_hold_is_kept_longer_under_a_new_fencing_number() {
+fn extension_issues_a_new_fencing_token() {
     let script = check(
         "
         0 d1 hold OCIMB000011/icu + 0-0 for=60 => granted 0 at 0,0
@@ -123,7 +123,7 @@ fn a_hold_is_kept_longer_under_a_new_fencing_number() {
 }
 
 #[test]
-fn a_bed_is_assigned_reached_and_left() {
+fn bed_booking_goes_through_arrival_and_discharge() {
     check(
         "
         0 d1 book OCIMB000011/icu arrival=100 => granted 0 at 0
@@ -141,7 +141,7 @@ fn a_bed_is_assigned_reached_and_left() {
 }
 
 #[test]
-fn what_became_of_a_patient_may_be_said_again() {
+fn status_updates_are_idempotent() {
     let script = check(
         "
         0 d1 book OCIMB000011/icu => granted 0 at 0
@@ -172,7 +172,7 @@ fn what_became_of_a_patient_may_be_said_again() {
 }
 
 #[test]
-fn a_bed_whose_patient_does_not_come_is_overdue_and_still_counted() {
+fn overdue_bed_booking_still_uses_capacity() {
     let script = check(
         "
         0 d1 book OCIMS000015/icu arrival=100 => granted 0 at 0
@@ -188,7 +188,7 @@ fn a_bed_whose_patient_does_not_come_is_overdue_and_still_counted() {
 }
 
 #[test]
-fn policy_ends_what_was_overdue_for_long() {
+fn policy_ends_long_overdue_bookings() {
     let script = check(
         "
         0 d1 book OCIMS000015/icu arrival=100 => granted 0 at 0
@@ -208,7 +208,7 @@ fn policy_ends_what_was_overdue_for_long() {
 }
 
 #[test]
-fn policy_ends_what_was_overdue_before_it() {
+fn new_policy_ends_bookings_that_were_already_overdue() {
     let script = check(
         "
         0 d1 book OCIMS000015/icu arrival=100 => granted 0 at 0
@@ -230,7 +230,7 @@ fn policy_ends_what_was_overdue_before_it() {
 }
 
 #[test]
-fn a_booking_moves_to_another_place_in_one_commit() {
+fn transfer_moves_a_booking_atomically() {
     let script = check(
         "
         0 d1 book OCIMS000015/icu => granted 0 at 0
@@ -250,7 +250,7 @@ fn a_booking_moves_to_another_place_in_one_commit() {
 }
 
 #[test]
-fn what_was_booked_together_is_not_parted_by_a_move() {
+fn transfer_does_not_split_a_group() {
     check(
         "
         0 d1 book OCIMS000015/icu + 0-0 => granted 0 at 0,0
@@ -271,7 +271,7 @@ fn what_was_booked_together_is_not_parted_by_a_move() {
 }
 
 #[test]
-fn declared_overcapacity_has_an_author_and_a_reason() {
+fn overcapacity_needs_an_author_and_a_reason() {
     let script = check(
         "
         0 d1 book OCIMS000015/icu => granted 0 at 0
@@ -294,7 +294,7 @@ fn declared_overcapacity_has_an_author_and_a_reason() {
 }
 
 #[test]
-fn a_facility_may_dispute_what_is_committed() {
+fn facility_can_dispute_a_commitment() {
     let script = check(
         "
         0 d1 book OCIMS000015/icu => granted 0 at 0
@@ -314,7 +314,7 @@ fn a_facility_may_dispute_what_is_committed() {
 }
 
 #[test]
-fn a_thousand_deadlines_stall_nothing() {
+fn mass_expiry_is_spread_over_several_entries() {
     use crate::model::{AgendaId, AgendaShape, Moment, Place, SlotId};
     use crate::operations::{Hold, Leg, PublishAgenda, Terms};
     use crate::tests::script::brief;

@@ -32,7 +32,7 @@ fn statuses<const N: usize>(script: &Script, ids: [u64; N]) -> [Option<Status>; 
 const RELEASED: Option<Status> = Some(Status::Ended(Ending::Released));
 
 #[test]
-fn who_lies_in_a_bed_is_looked_for_no_longer() {
+fn arrival_in_a_bed_ends_other_bed_searches() {
     use Stage::{Closed, Offered, Searching};
     let elsewhere = Closed(crate::model::CloseReason::TakenElsewhere);
     let script = check(&format!("0 o1 level 2 => ok\n{SOUGHT}\n4 f2 arrive 2 => ok"));
@@ -45,7 +45,7 @@ fn who_lies_in_a_bed_is_looked_for_no_longer() {
 }
 
 #[test]
-fn who_is_moved_by_another_way_is_looked_for_no_longer() {
+fn direct_transfer_closes_the_matching_referral() {
     let script = check(
         "
         0 o1 level 2 => ok
@@ -63,7 +63,7 @@ fn who_is_moved_by_another_way_is_looked_for_no_longer() {
 
 /// Arriving in one bed cancels the bed booked elsewhere. The arrival's own referral continues.
 #[test]
-fn a_bed_elsewhere_is_given_back() {
+fn arrival_cancels_a_bed_booked_elsewhere() {
     let script = check(
         "
         0 o1 level 2 => ok
@@ -84,7 +84,7 @@ fn a_bed_elsewhere_is_given_back() {
 }
 
 #[test]
-fn nothing_is_sought_for_the_dead() {
+fn death_closes_referrals_and_releases_holds() {
     let script = check(&format!(
         "0 o1 level 2 => ok\n{SOUGHT}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2"
     ));
@@ -94,7 +94,7 @@ fn nothing_is_sought_for_the_dead() {
 }
 
 #[test]
-fn nothing_is_taken_for_the_dead() {
+fn booking_for_a_dead_person_is_rejected() {
     let script = check(&format!(
         "0 o1 level 4 => ok\n{SOUGHT}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2
         5 d1 book 0-1 person=1 => PersonDied

@@ -5,7 +5,7 @@ use crate::tests::schedules::practitioners::check;
 use crate::tests::schedules::publishing::free;
 
 #[test]
-fn cancelling_a_series_ends_this_and_the_following_visits() {
+fn cancelling_a_series_ends_this_and_following_visits() {
     let script = check(
         "
         1 f3 hours CARD 10 34 58 82 106 until=200 => ok

@@ -21,7 +21,7 @@ fn place(script: &Script, id: u64) -> (u32, u16) {
 }
 
 #[test]
-fn all_sides_move_or_none() {
+fn participants_move_atomically() {
     let script = check(
         7,
         "
@@ -41,7 +41,7 @@ fn all_sides_move_or_none() {
 }
 
 #[test]
-fn a_room_of_whole_hours_follows_a_half_hour_from_level_eight_on() {
+fn participant_moves_into_longer_slot_from_level_eight() {
     let table = |level, then| {
         format!(
             "
@@ -58,7 +58,7 @@ fn a_room_of_whole_hours_follows_a_half_hour_from_level_eight_on() {
 }
 
 #[test]
-fn another_room_at_the_same_time_leaves_the_specialist_where_they_are() {
+fn changing_rooms_keeps_the_specialists_slot() {
     let script = crate::tests::check(
         "
         0 o1 level 7 => ok
@@ -74,13 +74,13 @@ fn another_room_at_the_same_time_leaves_the_specialist_where_they_are() {
 }
 
 #[test]
-fn visits_at_other_times_do_not_move_and_nothing_does_at_the_level_before() {
+fn group_move_needs_same_time_and_level_seven() {
     check(7, "1 d1 book 1-0 + 0-1 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether");
     check(6, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether");
 }
 
 #[test]
-fn a_closed_room_strands_a_video_call_and_not_one_by_telephone() {
+fn blocked_room_strands_video_but_not_telephone() {
     let stranded = |script: &Script| [0, 1].map(|id| script.ledger.is_stranded(CommitmentId(id)));
     let mut script = check(7, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 f3 block 0 0 1 => ok");
     assert_eq!(stranded(&script), [true; 2]);
@@ -91,7 +91,7 @@ fn a_closed_room_strands_a_video_call_and_not_one_by_telephone() {
 }
 
 #[test]
-fn a_slot_that_is_given_up_goes_down_the_list_before_anybody_can_book_it() {
+fn freed_slot_goes_to_the_waiting_list_first() {
     let table = |cancelled: &str| {
         format!(
             "
@@ -118,7 +118,7 @@ fn a_slot_that_is_given_up_goes_down_the_list_before_anybody_can_book_it() {
 }
 
 #[test]
-fn a_death_frees_the_places_ahead_from_level_seven_on() {
+fn death_cancels_future_bookings_from_level_seven() {
     for (level, then) in [(6, "Taken"), (7, "granted 1 at 0")] {
         let table = format!(
             "

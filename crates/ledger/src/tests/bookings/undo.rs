@@ -97,7 +97,7 @@ fn series_is_restored_as_far_as_its_places_are_free() {
 }
 
 #[test]
-fn correction_survives_hours_that_remove_its_slot() {
+fn correction_survives_a_schedule_that_removes_its_slot() {
     let script = check(
         "
         1 f3 hours CARD 1 2 => ok

@@ -22,7 +22,7 @@ fn law(table: &str) -> Script {
 
 /// The patient must be able to see who booked across institutions on their consent.
 #[test]
-fn nobody_in_particular_crosses_institutions() {
+fn anonymous_cross_institution_booking_is_rejected() {
     law("
         0 c1 grant 1 => consent 0
         0 - hold 0-0 person=1 => RoleMissing
@@ -36,7 +36,7 @@ fn nobody_in_particular_crosses_institutions() {
 
 /// A disclosure without a legal basis is journalled, even for an anonymous caller.
 #[test]
-fn a_refused_look_is_remembered() {
+fn denied_disclosure_is_journalled() {
     let script = law("
         0 - look 9 IMB => UnknownPerson
         0 - look 1 => RoleMissing
@@ -58,7 +58,7 @@ fn a_refused_look_is_remembered() {
 }
 
 #[test]
-fn a_permission_is_given_by_its_person_or_before_a_witness() {
+fn consent_needs_own_credential_or_a_witness() {
     law("
         0 - grant 1 => RoleMissing
         0 d1 grant 1 => RoleMissing
@@ -79,7 +79,7 @@ fn a_permission_is_given_by_its_person_or_before_a_witness() {
 }
 
 #[test]
-fn a_permission_is_for_a_purpose_a_place_and_a_time() {
+fn consent_is_limited_by_purpose_institution_and_time() {
     let script = law("
         0 d1 hold 0-0 person=1 => NeedsPermission
         0 c1 grant 1 for=tele+documents => consent 0
@@ -110,7 +110,7 @@ fn a_permission_is_for_a_purpose_a_place_and_a_time() {
 }
 
 #[test]
-fn a_withdrawal_binds_at_its_revision() {
+fn revocation_takes_effect_at_its_revision() {
     law("
         0 c1 grant 1 => consent 0
         0 d1 hold 0-0 person=1 for=600 => granted 0 at 0
@@ -146,7 +146,7 @@ fn a_withdrawal_binds_at_its_revision() {
 }
 
 #[test]
-fn who_says_nothing_is_asked_and_then_policy_decides() {
+fn undecided_booking_falls_back_to_policy_default() {
     let undecided = "
         0 c1 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0
@@ -184,7 +184,7 @@ fn who_says_nothing_is_asked_and_then_policy_decides() {
 }
 
 #[test]
-fn a_permission_lasts_as_long_as_a_bed_waits() {
+fn consent_must_outlast_the_arrival_deadline() {
     law("
         # Four hours, where nothing else is said.
         0 c1 grant 1 until=14400 => consent 0
@@ -202,7 +202,7 @@ fn a_permission_lasts_as_long_as_a_bed_waits() {
 }
 
 #[test]
-fn a_place_is_kept_while_its_person_is_asked() {
+fn place_is_held_while_consent_is_requested() {
     let asked = "
         0 d1 book 0-0 person=1 ask=yes => NeedsPermission
         0 d1 hold 0-0 + 0-1 person=1 ask=yes for=600 => granted 0 at 0,0
@@ -288,7 +288,7 @@ fn a_place_is_kept_while_its_person_is_asked() {
 /// A revocation handles all dependents in one command, so no transfer, confirmation or revocation
 /// may exceed their limit.
 #[test]
-fn only_so_much_rests_on_one_permission() {
+fn dependents_of_one_consent_are_limited() {
     let mut table = String::from(
         "0 f3 publish OCIMB000023/card start=90000 step=3600 cols=4 cap=200 => agenda 1
          0 c1 grant 1 until=200000 => consent 0
@@ -320,7 +320,7 @@ fn only_so_much_rests_on_one_permission() {
 /// Only requests that still have a hold count towards the limit. The test reaches the limit by
 /// merging several people into one.
 #[test]
-fn questions_that_nobody_waits_for_make_room() {
+fn consent_requests_without_holds_are_evicted() {
     let mut table = String::from(
         "0 f3 publish OCIMB000023/card start=90000 step=3600 cols=1 cap=200 => agenda 1
          0 f3 publish OCIMB000023/tele start=90000 step=3600 => agenda 2

@@ -13,7 +13,7 @@ const LAW: &str = "
 
 /// An appointment more than a day away needs consent, whatever its triage level.
 #[test]
-fn an_emergency_is_no_appointment_for_another_day() {
+fn emergency_basis_does_not_cover_later_appointments() {
     let table = "
         0 f3 publish OCIMB000023/card start=86400 step=3600 cols=2 cap=1 => agenda 1
         0 d1 book 1-1 person=1 triage=red => NeedsPermission
@@ -26,7 +26,7 @@ fn an_emergency_is_no_appointment_for_another_day() {
 }
 
 #[test]
-fn an_emergency_is_somebodys_word_and_is_justified_afterwards() {
+fn emergency_needs_an_author_and_a_later_justification() {
     let script = check(
         &[
             LAW,
@@ -68,7 +68,7 @@ fn an_emergency_is_somebodys_word_and_is_justified_afterwards() {
 /// Commitments that depend on an emergency declared in error lose their basis, as after a revoked
 /// consent.
 #[test]
-fn an_emergency_that_was_none_carries_nothing() {
+fn emergency_declared_in_error_is_no_legal_basis() {
     let mistaken = "
         0 o1 policy emergency:hold+book+receive:booking consent:all:all replaces=1 => policy 2
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
@@ -119,7 +119,7 @@ fn an_emergency_that_was_none_carries_nothing() {
 
 /// The booking is listed for its patient, whichever of their IDs it was made with.
 #[test]
-fn who_is_asked_finds_what_they_are_asked_about() {
+fn undecided_booking_is_listed_after_a_merge() {
     let table = "
         0 - register 2 registered => person 2
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
@@ -134,7 +134,7 @@ fn who_is_asked_finds_what_they_are_asked_about() {
 }
 
 #[test]
-fn one_line_of_policy_turns_emergencies_off() {
+fn policy_can_disable_the_emergency_basis() {
     check(
         &[
             LAW,
@@ -158,7 +158,7 @@ fn one_line_of_policy_turns_emergencies_off() {
 }
 
 #[test]
-fn who_is_discharged_goes_back_by_another_right() {
+fn return_after_an_emergency_needs_another_basis() {
     let table = "
         1 d1 refer icu person=1 triage=red from=OCIMB000023 => referral 0 Searching round 0
         2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0

@@ -37,7 +37,7 @@ fn lone_statement_permits_one_booking_and_no_records() {
 }
 
 #[test]
-fn statement_covers_all_holds_of_the_question_that_it_answers() {
+fn statement_covers_all_holds_of_its_consent_request() {
     run("
         0 d1 hold 0-0+0-1 person=1 ask=1 => granted 0 at 0,0
         0 d1 answer 0 yes until=100000 STATEMENT => consent 0
@@ -55,7 +55,7 @@ fn statement_covers_a_series() {
 }
 
 #[test]
-fn own_act_or_countersignature_opens_records() {
+fn own_credential_or_countersignature_permits_disclosure() {
     for grant in
         ["c1 grant 1 evidence=account", "d1 grant 1 via=counter witness=1 evidence=credential"]
     {

@@ -12,7 +12,7 @@ const LAW: &str = "
 ";
 
 #[test]
-fn an_order_counts_once_two_officers_vouch_for_it() {
+fn order_takes_effect_when_countersigned() {
     let entered = "
         0 d1 order 1 at=IMB => RoleMissing
         0 - order 1 at=IMB => RoleMissing
@@ -55,7 +55,7 @@ fn an_order_counts_once_two_officers_vouch_for_it() {
 }
 
 #[test]
-fn an_order_that_runs_out_unsigned_never_counts() {
+fn expired_order_cannot_be_countersigned() {
     check(
         &[
             LAW,
@@ -74,7 +74,7 @@ fn an_order_that_runs_out_unsigned_never_counts() {
 /// The court and case number could identify an erased person, so even an expired order can be ended
 /// once to redact them.
 #[test]
-fn an_order_about_somebody_erased_can_be_ended_when_it_has_run_out() {
+fn expired_order_of_erased_person_can_be_redacted() {
     let table = "
         0 o1 order 1 until=10 => order 0
         0 o1 order 1 until=20 => order 1
@@ -92,7 +92,7 @@ fn an_order_about_somebody_erased_can_be_ended_when_it_has_run_out() {
 /// Every decision scans the person's orders, so their number is limited, including ended orders and
 /// after merges.
 #[test]
-fn only_so_many_orders_are_about_one_person() {
+fn orders_per_person_are_limited() {
     let mut table = String::from(LAW);
     for number in 0..256 {
         table += &format!("1 o1 order 1 => order {number}\n");

@@ -345,7 +345,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
 
     #[test]
-    fn what_is_done_is_lawful_and_what_is_lawful_is_done(turns in prop::collection::vec(turn(), 1..60)) {
+    fn ledger_permits_exactly_what_the_model_permits(turns in prop::collection::vec(turn(), 1..60)) {
         let mut story = Story::new();
         for turn in turns {
             story.carry_out(turn);

@@ -3,7 +3,7 @@
 use crate::tests::check;
 
 #[test]
-fn a_policy_replaces_the_one_its_author_had_in_mind() {
+fn policy_update_is_validated_and_version_checked() {
     check(
         "
         0 d1 policy consent:all:all => RoleMissing
@@ -48,7 +48,7 @@ fn a_policy_replaces_the_one_its_author_had_in_mind() {
 }
 
 #[test]
-fn what_begins_on_a_date_is_lawful_when_the_date_has_come() {
+fn rule_takes_effect_on_its_date() {
     check(
         "
         0 o1 policy consent:hold:booking consent:book+receive:booking:100:200 => policy 1
@@ -66,7 +66,7 @@ fn what_begins_on_a_date_is_lawful_when_the_date_has_come() {
 }
 
 #[test]
-fn a_policy_binds_what_is_under_way() {
+fn new_policy_applies_to_existing_holds() {
     check(
         "
         # Without a policy nothing is judged.

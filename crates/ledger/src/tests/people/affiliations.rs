@@ -5,7 +5,7 @@ use crate::tests::check;
 use alloc::format;
 
 #[test]
-fn a_feed_is_taken_in_order_and_once() {
+fn feed_batches_apply_in_order_exactly_once() {
     check(
         "
         0 - register 1 registered link=1 => person 1
@@ -27,7 +27,7 @@ fn a_feed_is_taken_in_order_and_once() {
 }
 
 #[test]
-fn ones_own_institution_asks_for_nothing() {
+fn own_institution_needs_no_consent() {
     check(
         "
         0 o1 policy consent:all:all unaffiliated=IMB => policy 1
@@ -61,7 +61,7 @@ fn ones_own_institution_asks_for_nothing() {
 /// An appointment after the patient's coverage ends awaits their decision, as it does after a
 /// revoked consent.
 #[test]
-fn an_appointment_beyond_an_affiliation_waits_for_its_persons_word() {
+fn appointment_after_coverage_ends_awaits_decision() {
     let booked = "
         0 o1 policy consent:all:all decide=600 => policy 1
         0 - register 1 registered => person 1
@@ -102,7 +102,7 @@ fn an_appointment_beyond_an_affiliation_waits_for_its_persons_word() {
 }
 
 #[test]
-fn an_appointment_beyond_an_affiliation_rests_on_what_permits_it() {
+fn appointment_after_coverage_ends_moves_to_consent() {
     check(
         "
         0 o1 policy consent:all:all => policy 1

@@ -11,7 +11,7 @@ const LAW: &str = "
 ";
 
 #[test]
-fn a_credential_goes_from_one_state_to_the_next() {
+fn credential_follows_its_state_transitions() {
     check(
         &[
             LAW,
@@ -46,7 +46,7 @@ fn a_credential_goes_from_one_state_to_the_next() {
 /// A newborn becomes registered on getting a national identifier, whether it is linked first or
 /// merged later.
 #[test]
-fn whoever_gets_a_national_identifier_is_registered_by_it() {
+fn national_identifier_upgrades_a_temporary_record() {
     let script = check(
         &[
             LAW,
@@ -75,7 +75,7 @@ fn voided(table: &str, expected: &[u16]) {
 }
 
 #[test]
-fn the_list_names_what_is_void_before_its_time() {
+fn revocation_list_has_credentials_invalidated_early() {
     voided("10 o1 credential 1 issue born=1940 => ok", &[]);
     let issued = "10 o1 credential 1 issue born=1940 => ok\n";
     let cases: [(&str, &[u16]); 7] = [

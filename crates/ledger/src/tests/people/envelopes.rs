@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 /// Erasure immediately destroys the envelopes of the person and their merged duplicates, and no
 /// others. No new envelope can be attached.
 #[test]
-fn who_is_erased_leaves_no_envelope() {
+fn erasure_destroys_the_persons_envelopes() {
     let script = check(
         "
         0 o1 policy consent:all:all => policy 1
@@ -44,7 +44,7 @@ fn who_is_erased_leaves_no_envelope() {
 /// The envelope is destroyed even though its facility can no longer be determined, because the
 /// agenda was withdrawn first.
 #[test]
-fn an_envelope_goes_even_when_its_agenda_has() {
+fn envelope_is_destroyed_after_agenda_withdrawal() {
     let script = check(
         "
         0 - register 1 registered => person 1
@@ -62,7 +62,7 @@ fn an_envelope_goes_even_when_its_agenda_has() {
 /// Without a policy, nothing permits disclosure to another institution, and an unregistered person
 /// belongs to none.
 #[test]
-fn without_a_policy_an_envelope_goes_to_its_persons_institution_alone() {
+fn without_policy_only_own_institution_gets_envelopes() {
     check(
         "
         0 - register 1 registered => person 1
@@ -83,7 +83,7 @@ fn without_a_policy_an_envelope_goes_to_its_persons_institution_alone() {
 }
 
 #[test]
-fn an_envelope_follows_a_booking_and_a_permission() {
+fn envelope_needs_a_booking_and_a_legal_basis() {
     let script = check(
         "
         0 d1 hold 0-0 => granted 0 at 0
@@ -132,7 +132,7 @@ fn an_envelope_follows_a_booking_and_a_permission() {
 
 /// An ended booking can outlive its agenda. Its envelope is still destroyed on eviction.
 #[test]
-fn an_envelope_outlives_its_agenda_and_is_destroyed_in_its_turn() {
+fn envelope_outliving_its_agenda_is_destroyed() {
     let booked = "
         0 o1 policy consent:all:all => policy 1
         0 - register 1 registered => person 1
@@ -161,7 +161,7 @@ fn an_envelope_outlives_its_agenda_and_is_destroyed_in_its_turn() {
 /// An envelope that the facility could not decrypt is rejected. Older keys stay valid until there
 /// are too many.
 #[test]
-fn an_envelope_is_sealed_to_a_key_that_its_facility_published() {
+fn envelope_must_use_a_published_key() {
     let keys = |numbers: core::ops::RangeInclusive<u8>| {
         numbers.map(|key| format!("{key} f3 key 2 {key} => ok\n")).collect::<String>()
     };

@@ -14,7 +14,7 @@ fn ended(ledger: &Ledger, role: Role, principal: u64) -> Option<u64> {
 }
 
 #[test]
-fn everybody_ends_their_own_tokens_and_an_operator_anybodys() {
+fn callers_revoke_own_tokens_and_operators_any() {
     let script = check(
         "
         0 d1 end-logins d1 => UpgradeUnfinished
@@ -39,7 +39,7 @@ fn everybody_ends_their_own_tokens_and_an_operator_anybodys() {
 }
 
 #[test]
-fn it_is_forgotten_when_no_such_token_can_be_about() {
+fn revocation_is_evicted_after_max_token_lifetime() {
     let later = LOGIN_SECONDS + 10;
     let script = check(&format!(
         "
@@ -58,7 +58,7 @@ fn it_is_forgotten_when_no_such_token_can_be_about() {
 }
 
 #[test]
-fn a_ledger_without_ended_tokens_has_the_digest_that_it_had() {
+fn empty_revocation_table_does_not_affect_the_digest() {
     let (mut one, mut other) = (Ledger::new(7), Ledger::new(7));
     one.state_mut().logins.insert(Author { principal: 1, role: Role::Desk }, Moment::ZERO);
     assert_ne!(one.digest(), other.digest());

@@ -8,7 +8,7 @@ use alloc::string::String;
 use core::num::NonZeroU128;
 
 #[test]
-fn a_link_leads_to_one_person() {
+fn token_resolves_to_one_person() {
     check(
         "
         0 - register 1 registered link=1 => person 1
@@ -27,7 +27,7 @@ fn a_link_leads_to_one_person() {
 }
 
 #[test]
-fn links_and_numbers_that_begin_alike_are_kept_apart() {
+fn tokens_and_ids_with_a_common_prefix_stay_distinct() {
     check(
         "
         0 - register 1 registered link=1.1 => person 1
@@ -46,7 +46,7 @@ fn links_and_numbers_that_begin_alike_are_kept_apart() {
 /// A token linked to the wrong person can be unlinked and then linked correctly. A token of a
 /// rotated key is removed in the same way.
 #[test]
-fn a_wrong_link_is_taken_away() {
+fn wrong_link_can_be_removed() {
     let script = check(
         "
         0 - register 1 registered link=1 => person 1
@@ -71,7 +71,7 @@ fn a_wrong_link_is_taken_away() {
 }
 
 #[test]
-fn two_people_become_one() {
+fn merged_records_resolve_to_one_person() {
     check(
         "
         0 - register 1 registered link=1 => person 1
@@ -98,7 +98,7 @@ fn two_people_become_one() {
 }
 
 #[test]
-fn a_merge_keeps_affiliations_permissions_and_what_rests_on_them() {
+fn merge_keeps_affiliations_consents_and_bookings() {
     check(
         "
         0 o1 policy consent:all:all asking:hold:all => policy 1
@@ -126,7 +126,7 @@ fn a_merge_keeps_affiliations_permissions_and_what_rests_on_them() {
 /// Records created after a merge use the surviving ID, whichever ID was given, so the person sees
 /// all of them.
 #[test]
-fn what_comes_after_a_merge_is_filed_under_who_they_are() {
+fn records_after_a_merge_use_the_surviving_id() {
     let script = check(
         "
         0 o1 policy consent:all:all => policy 1
@@ -154,7 +154,7 @@ fn what_comes_after_a_merge_is_filed_under_who_they_are() {
 /// Every duplicate points directly to the surviving record, so lookup cost does not depend on the
 /// order of merges.
 #[test]
-fn nobody_is_more_than_a_step_from_who_they_are() {
+fn merge_chains_are_flattened_to_one_hop() {
     let mut table = String::from("0 - register 1 unidentified => person 1\n");
     for last in 2..=33 {
         table += &format!("0 - register {last} unidentified => person {last}\n");

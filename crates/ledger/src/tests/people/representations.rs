@@ -23,7 +23,7 @@ fn check(table: &str) -> Script {
 }
 
 #[test]
-fn a_parent_permits_and_books_while_they_represent() {
+fn parent_consents_and_books_while_representing() {
     let script = check(
         "
         0 c3 grant 1 until=600000 named=1 agent=3 => NotRepresented
@@ -39,7 +39,7 @@ fn a_parent_permits_and_books_while_they_represent() {
 }
 
 #[test]
-fn a_helper_books_and_the_person_permits() {
+fn helper_manages_bookings_but_cannot_consent() {
     check(
         "
         0 d1 represent 3 1 helper 10 => person 1
@@ -53,7 +53,7 @@ fn a_helper_books_and_the_person_permits() {
 }
 
 #[test]
-fn staff_record_it_and_either_of_the_two_ends_it() {
+fn staff_add_a_representation_and_either_party_ends_it() {
     check(
         "
         0 c3 represent 3 1 parent 10 named=3 => RoleMissing
@@ -70,7 +70,7 @@ fn staff_record_it_and_either_of_the_two_ends_it() {
 }
 
 #[test]
-fn it_follows_a_newborn_to_their_curp_and_ends_with_death_or_erasure() {
+fn representation_survives_merge_but_not_death_or_erasure() {
     let script = check(
         "
         0 - register 4 newborn => person 4
@@ -86,7 +86,7 @@ fn it_follows_a_newborn_to_their_curp_and_ends_with_death_or_erasure() {
 }
 
 #[test]
-fn days_and_numbers_are_bounded() {
+fn representation_duration_and_count_are_limited() {
     let person = |n| format!("0 - register {n} registered => person {n}\n");
     let child = |n| format!("{}0 d1 represent 2 {n} parent 10 => person {n}\n", person(n));
     let children: String = (10..25).map(child).collect();
@@ -106,7 +106,7 @@ fn days_and_numbers_are_bounded() {
 }
 
 #[test]
-fn a_desk_of_their_institution_changes_what_a_colleague_booked_while_they_are_there() {
+fn own_desk_changes_booking_when_patient_is_present() {
     check(
         "
         0 d1 book OCIMS000015/icu person=1 => granted 0 at 0

@@ -32,7 +32,7 @@ fn says(script: &mut Script, rows: &[(&str, &str)]) {
 }
 
 #[test]
-fn numbers_go_on_behind_a_gap() {
+fn ids_continue_after_a_gap() {
     let mut script = restored();
     let last = script.ledger.restorations()[0].last;
     says(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
@@ -51,7 +51,7 @@ fn numbers_go_on_behind_a_gap() {
 }
 
 #[test]
-fn requests_of_the_former_incarnation_are_answered_or_refused() {
+fn old_requests_get_cached_outcome_or_are_rejected() {
     let mut script = restored();
     says(
         &mut script,
@@ -69,7 +69,7 @@ fn requests_of_the_former_incarnation_are_answered_or_refused() {
 }
 
 #[test]
-fn a_ward_counts_anew_before_its_beds_are_given() {
+fn ward_must_report_again_before_beds_are_granted() {
     let mut script = restored();
     says(
         &mut script,

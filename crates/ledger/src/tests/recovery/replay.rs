@@ -36,7 +36,7 @@ pub fn check_redone(copy: &Ledger, events: &[Event], truth: &Ledger) {
 }
 
 #[test]
-fn what_a_journal_does_not_describe_is_named() {
+fn replay_reports_events_that_it_cannot_apply() {
     let script = check(
         "
         1 o1 facility OCIMS000099 icu:beds=2! => facility 3

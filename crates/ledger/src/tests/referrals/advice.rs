@@ -6,7 +6,7 @@ use crate::{Event, Happening, Referred};
 use alloc::vec::Vec;
 
 #[test]
-fn who_asks_is_answered_with_a_place() {
+fn request_with_initial_offering_returns_a_place() {
     let script = check(
         "
         2 d1 refer icu OCIMS000015/icu triage=green advice=offer \
@@ -24,7 +24,7 @@ fn who_asks_is_answered_with_a_place() {
 }
 
 #[test]
-fn what_cannot_be_had_any_more_is_searched_for_anew() {
+fn unavailable_initial_offering_leaves_referral_searching() {
     check(
         "
         2 d1 hold OCIMS000015/icu => granted 0 at 0
@@ -40,7 +40,7 @@ fn what_cannot_be_had_any_more_is_searched_for_anew() {
 }
 
 #[test]
-fn a_retry_may_have_found_something_else() {
+fn retry_with_different_offering_is_the_same_request() {
     check(
         "
         2 d1 refer icu OCIMS000015/icu triage=green advice=offer id=2.1 \

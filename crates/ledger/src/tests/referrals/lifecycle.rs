@@ -38,7 +38,7 @@ pub fn steps(script: &Script, id: u64) -> String {
 }
 
 #[test]
-fn somebody_is_followed_until_they_are_back() {
+fn referral_runs_from_request_to_return() {
     let script = told(
         "
         2 - offer 0 OCIMS000015/icu | OCIMB000011/icu rows=2 => referral 0 Offered round 1 by 0
@@ -65,7 +65,7 @@ fn somebody_is_followed_until_they_are_back() {
 }
 
 #[test]
-fn who_may_ask_and_for_what() {
+fn request_checks_role_need_person_and_limits() {
     check(
         "
         1 - refer icu => RoleMissing
@@ -111,7 +111,7 @@ fn who_may_ask_and_for_what() {
 }
 
 #[test]
-fn there_is_a_most_of_referrals() {
+fn total_number_of_referrals_is_limited() {
     #[track_caller]
     fn check(count: u64, expected: &Outcome) {
         let mut ledger = Ledger::new(0);
@@ -145,7 +145,7 @@ fn there_is_a_most_of_referrals() {
 }
 
 #[test]
-fn where_somebody_is_known_is_kept_and_is_the_origin_unless_it_is_said() {
+fn known_at_defaults_to_the_origin() {
     let script = check(
         "
         1 d1 refer icu from=OCIMB000023 triage=green => referral 0 Searching round 0
@@ -159,7 +159,7 @@ fn where_somebody_is_known_is_kept_and_is_the_origin_unless_it_is_said() {
 }
 
 #[test]
-fn a_level_is_a_humans_and_a_rule_set_may_raise_it() {
+fn triage_needs_a_person_and_rules_can_only_raise_it() {
     let script = check(
         "
         1 c1 refer icu suggested=orange => referral 0 Requested round 0
@@ -184,7 +184,7 @@ fn a_level_is_a_humans_and_a_rule_set_may_raise_it() {
 }
 
 #[test]
-fn the_next_shift_at_the_same_desk_takes_over() {
+fn colleague_at_the_origin_can_close_a_referral() {
     let mut script = told(
         "
         2 o1 level 4 => ok
@@ -199,7 +199,7 @@ fn the_next_shift_at_the_same_desk_takes_over() {
 }
 
 #[test]
-fn who_may_end_it_and_what_is_given_back() {
+fn closing_checks_the_caller_and_releases_the_place() {
     let script = told(
         "
         2 c9 exit 0 withdrawn => NotYours
@@ -224,7 +224,7 @@ fn who_may_end_it_and_what_is_given_back() {
 }
 
 #[test]
-fn whoever_has_arrived_stays_where_they_are() {
+fn after_arrival_only_death_closes_a_referral() {
     let script = told(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
@@ -244,7 +244,7 @@ fn whoever_has_arrived_stays_where_they_are() {
 }
 
 #[test]
-fn a_way_is_gone_step_by_step() {
+fn transport_stages_advance_in_order() {
     let script = told(
         "
         2 d1 advance 0 arranged expected=50 => WrongStage
@@ -280,7 +280,7 @@ fn a_way_is_gone_step_by_step() {
 }
 
 #[test]
-fn whoever_is_on_the_way_never_loses_time_by_saying_so() {
+fn departure_never_shortens_the_arrival_deadline() {
     let script = check(
         "
         0 o1 policy overdue=60 => policy 1
@@ -304,7 +304,7 @@ fn whoever_is_on_the_way_never_loses_time_by_saying_so() {
 }
 
 #[test]
-fn a_place_that_is_lost_is_searched_for_again() {
+fn search_resumes_after_the_place_is_lost() {
     let script = told(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
@@ -330,7 +330,7 @@ fn a_place_that_is_lost_is_searched_for_again() {
 }
 
 #[test]
-fn whoever_did_not_come_is_not_sent_for_again() {
+fn no_show_closes_the_referral() {
     let script = told(
         "
         2 - offer 0 OCIMS000015/icu arrival=60 => referral 0 Offered round 1 by 0
@@ -346,7 +346,7 @@ fn whoever_did_not_come_is_not_sent_for_again() {
 
 /// A no-show reported before the arrival deadline only takes the bed back.
 #[test]
-fn nobody_is_absent_while_their_bed_waits_for_them() {
+fn early_no_show_reopens_the_referral() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMB000011 => referral 0 Searching round 0
@@ -370,7 +370,7 @@ fn nobody_is_absent_while_their_bed_waits_for_them() {
 }
 
 #[test]
-fn a_visit_that_nobody_reported_on_is_not_searched_for_again() {
+fn unreported_visit_does_not_restart_the_search() {
     let script = check(
         "
         1 d1 refer card triage=green from=OCIMS000015 => referral 0 Searching round 0
@@ -394,7 +394,7 @@ fn a_visit_that_nobody_reported_on_is_not_searched_for_again() {
 }
 
 #[test]
-fn whose_visit_is_over_is_returned_or_it_is_said_why_not() {
+fn discharge_requires_a_return_visit_or_a_reason() {
     let script = told(
         "
         2 d1 return 0 0-0 => WrongStage
@@ -435,7 +435,7 @@ fn whose_visit_is_over_is_returned_or_it_is_said_why_not() {
 }
 
 #[test]
-fn whoever_is_moved_is_the_new_facilitys() {
+fn transfer_makes_the_new_facility_the_acceptor() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
@@ -456,7 +456,7 @@ fn whoever_is_moved_is_the_new_facilitys() {
 }
 
 #[test]
-fn whoever_misses_their_visit_at_the_origin_is_not_returned() {
+fn missed_return_visit_closes_as_unreturned() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
@@ -473,7 +473,7 @@ fn whoever_misses_their_visit_at_the_origin_is_not_returned() {
 
 /// The visit's outcome is never reported, but no timeout may change the close reason.
 #[test]
-fn whoever_came_to_their_visit_at_the_origin_is_returned() {
+fn arrival_at_the_origin_closes_as_returned() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
@@ -498,7 +498,7 @@ fn whoever_came_to_their_visit_at_the_origin_is_returned() {
 }
 
 #[test]
-fn every_clock_runs_out() {
+fn every_stage_times_out() {
     let script = check(
         "
         0 o1 policy within=0/10/20/30/40 triages=60 returns=100 expires=1000 => policy 1
@@ -564,7 +564,7 @@ fn every_clock_runs_out() {
 }
 
 #[test]
-fn nobody_is_returned_to_where_they_are() {
+fn no_return_is_owed_within_the_same_facility() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMS000015 => referral 0 Searching round 0
@@ -578,7 +578,7 @@ fn nobody_is_returned_to_where_they_are() {
 }
 
 #[test]
-fn open_loops_are_listed_by_age() {
+fn referrals_at_a_stage_are_listed_by_age() {
     let script = check(
         "
         1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
@@ -599,7 +599,7 @@ fn open_loops_are_listed_by_age() {
 }
 
 #[test]
-fn the_origins_institution_has_its_own_times() {
+fn origin_institution_sets_the_time_limits() {
     let script = check(
         "
         0 o1 policy within=0/10/20/30/40 at=IMS own=0/1/2/3/24 => policy 1
@@ -615,7 +615,7 @@ fn the_origins_institution_has_its_own_times() {
 }
 
 #[test]
-fn a_merge_and_an_erasure_take_referrals_along() {
+fn referrals_follow_a_merge_and_close_on_erasure() {
     let script = check(
         "
         0 - register 1 registered => person 1
@@ -635,7 +635,7 @@ fn a_merge_and_an_erasure_take_referrals_along() {
 }
 
 #[test]
-fn a_service_says_whom_it_takes_in() {
+fn set_intake_is_validated_and_idempotent() {
     let script = check(
         "
         1 d1 intake OCIMB000011/icu reserved=1 => RoleMissing
@@ -655,7 +655,7 @@ fn a_service_says_whom_it_takes_in() {
 }
 
 #[test]
-fn the_last_places_are_the_institutions_own() {
+fn last_beds_are_reserved_for_own_affiliates() {
     check(
         "
         0 o1 policy consent:all:all order:all:all emergency:all:all unaffiliated=IMS => policy 1
@@ -677,7 +677,7 @@ fn the_last_places_are_the_institutions_own() {
 }
 
 #[test]
-fn a_broken_word_is_remembered() {
+fn declining_despite_free_beds_lowers_reliability() {
     let script = told(
         "
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
@@ -705,7 +705,7 @@ fn a_broken_word_is_remembered() {
 }
 
 #[test]
-fn a_way_to_an_appointment_is_arranged_for_its_day() {
+fn transport_can_be_arranged_for_the_appointment_day() {
     check(
         "
         0 f3 publish OCIMB000023/card start=1728000 step=3600 cols=2 cap=1 => agenda 1

@@ -19,7 +19,7 @@ fn answers(script: &Script, id: u64) -> Vec<OfferAnswer> {
 }
 
 #[test]
-fn a_proposal_is_judged_before_anything_is_taken() {
+fn proposal_is_validated_before_any_place_is_taken() {
     told(
         "
         2 c1 offer 9 0-9 for=4 => RoleMissing
@@ -50,7 +50,7 @@ fn a_proposal_is_judged_before_anything_is_taken() {
 }
 
 #[test]
-fn a_facility_may_take_somebody_beyond_its_beds_and_says_why() {
+fn facility_can_accept_over_capacity_with_a_reason() {
     let script = told(
         "
         2 - invite 0 OCIMS000015/icu => referral 0 Offered round 1
@@ -68,7 +68,7 @@ fn a_facility_may_take_somebody_beyond_its_beds_and_says_why() {
 
 /// While an invitation is open, a ward's last bed is not given to a lower-priority request.
 #[test]
-fn nobody_overtakes_who_was_invited() {
+fn open_invitation_reserves_the_last_bed() {
     check(
         "
         0 o1 level 2 => ok
@@ -95,7 +95,7 @@ fn nobody_overtakes_who_was_invited() {
 }
 
 #[test]
-fn the_last_place_of_a_slot_is_thought_over_too() {
+fn open_invitation_reserves_the_last_slot_place() {
     check(
         "
         0 o1 level 2 => ok
@@ -112,7 +112,7 @@ fn the_last_place_of_a_slot_is_thought_over_too() {
 
 /// A ward whose acceptance fails because the bed was taken does not count as unresponsive.
 #[test]
-fn a_yes_that_comes_to_nothing_costs_no_trust() {
+fn failed_acceptance_does_not_lower_reliability() {
     for (level, answer, broken) in [(1, OfferAnswer::Unanswered, 1), (2, OfferAnswer::Ended, 0)] {
         let script = check(&format!(
             "
@@ -133,7 +133,7 @@ fn a_yes_that_comes_to_nothing_costs_no_trust() {
 }
 
 #[test]
-fn one_is_asked_at_a_time_and_the_place_is_kept() {
+fn held_offers_go_to_one_facility_at_a_time() {
     let script = told(
         "
         2 d9 book OCIMS000015/icu => granted 0 at 0
@@ -170,7 +170,7 @@ fn one_is_asked_at_a_time_and_the_place_is_kept() {
 }
 
 #[test]
-fn the_first_to_accept_gives_its_place_and_the_others_are_told() {
+fn first_accepted_invitation_ends_the_others() {
     let script = told(
         "
         2 - invite 0 OCIMS000015/icu | OCIMB000011/icu | 0-0 arrival=9 => referral 0 Offered round 1
@@ -196,7 +196,7 @@ fn the_first_to_accept_gives_its_place_and_the_others_are_told() {
 }
 
 #[test]
-fn who_is_in_danger_is_taken_in_and_the_facility_is_told() {
+fn emergency_is_booked_and_facility_is_notified() {
     let script = check(
         "
         0 o1 policy consent:all:all emergency:all:all unaffiliated=IMS => policy 1
@@ -228,7 +228,7 @@ fn who_is_in_danger_is_taken_in_and_the_facility_is_told() {
 }
 
 #[test]
-fn a_service_that_takes_whatever_fits_accepts_at_once() {
+fn automatic_service_accepts_immediately() {
     let script = told(
         "
         1 f2 intake OCIMS000015/icu automatic => ok
@@ -254,7 +254,7 @@ const ASKING: &str = "
 ";
 
 #[test]
-fn a_facility_accepts_and_its_person_is_asked() {
+fn accepted_offer_is_booked_when_consent_arrives() {
     let script = check(&format!(
         "{ASKING}
         2 - offer 0 OCIMB000011/icu for=3000 => referral 0 Offered round 1 by 0
@@ -272,7 +272,7 @@ fn a_facility_accepts_and_its_person_is_asked() {
 }
 
 #[test]
-fn what_a_facility_agreed_to_it_may_book_or_take_back() {
+fn facility_can_confirm_or_decline_an_agreed_offer() {
     let script = check(&format!(
         "{ASKING}
         2 - offer 0 OCIMB000011/icu for=3000 => referral 0 Offered round 1 by 0
@@ -291,7 +291,7 @@ fn what_a_facility_agreed_to_it_may_book_or_take_back() {
 }
 
 #[test]
-fn a_person_who_says_no_or_nothing_breaks_nobodys_word() {
+fn declined_or_missing_consent_does_not_penalise_ward() {
     for (answer, ended) in [("4 c1 answer 0 no => kept 0 released 1 undecided 0", 4), ("", 102)] {
         let script = check(&format!(
             "{ASKING}
@@ -325,7 +325,7 @@ const SHORT: &str = "
 ";
 
 #[test]
-fn who_may_still_permit_it_is_asked_whatever_ends_too_early() {
+fn consent_is_requested_when_existing_one_is_too_short() {
     for (offered, by) in [("offer 0 0-0 for=3000", " by 0"), ("invite 0 0-0", "")] {
         check(&format!(
             "
@@ -341,7 +341,7 @@ fn who_may_still_permit_it_is_asked_whatever_ends_too_early() {
 }
 
 #[test]
-fn a_service_that_would_take_anybody_and_cannot_is_not_asked_again_at_once() {
+fn failed_automatic_acceptance_skips_the_service() {
     check(
         "
         0 o1 policy consent:all:all unaffiliated=IMS => policy 1
@@ -359,7 +359,7 @@ fn a_service_that_would_take_anybody_and_cannot_is_not_asked_again_at_once() {
 /// Each invitation names the legal basis for accepting it. A place without one is left out, and the
 /// attempt is journalled.
 #[test]
-fn every_invitation_names_its_right() {
+fn every_invitation_names_its_legal_basis() {
     let script = check(
         "
         0 o1 policy consent:all:all asking:hold:all:0:50 => policy 1
@@ -402,7 +402,7 @@ fn every_invitation_names_its_right() {
 }
 
 #[test]
-fn where_nothing_permits_it_somebody_tried() {
+fn offer_without_a_legal_basis_is_denied() {
     check(
         "
         0 o1 policy consent:all:all unaffiliated=IMS => policy 1
@@ -423,7 +423,7 @@ fn where_nothing_permits_it_somebody_tried() {
 }
 
 #[test]
-fn offers_that_are_over_make_room() {
+fn finished_offers_are_evicted_at_the_limit() {
     let mut lines = String::new();
     for round in 0..40_u32 {
         let (asked, refused) = (2 * round, 2 * round + 1);
@@ -442,7 +442,7 @@ fn offers_that_are_over_make_room() {
 }
 
 #[test]
-fn a_ward_is_sent_only_so_many_beyond_its_beds() {
+fn overcapacity_patients_per_ward_are_limited() {
     check(
         "
         0 o1 policy beyond=full beds=1 => policy 1

@@ -14,7 +14,7 @@ fn queue(script: &Script, service: &str) -> Vec<u64> {
 }
 
 #[test]
-fn who_is_next_is_known_and_by_how_many_one_is_preceded() {
+fn queue_order_and_positions_follow_priority() {
     let script = told(
         "
         2 d1 refer icu triage=red => referral 2 Searching round 0
@@ -40,7 +40,7 @@ fn who_is_next_is_known_and_by_how_many_one_is_preceded() {
 }
 
 #[test]
-fn who_can_wait_is_overtaken_for_two_weeks_and_never_goes_before_somebody_in_danger() {
+fn overtaking_is_limited_and_emergencies_go_first() {
     let script = told(
         "
         1 d1 refer tele triage=blue => referral 2 Searching round 0
@@ -69,7 +69,7 @@ proptest! {
     /// and emergencies before all others. A non-emergency is never overtaken by another one made
     /// two weeks later.
     #[test]
-    fn nobody_starves(arrivals in proptest::collection::vec((0_u64..200_000, 0_usize..5), 2..12)) {
+    fn no_referral_starves(arrivals in proptest::collection::vec((0_u64..200_000, 0_usize..5), 2..12)) {
         let (mut now, mut lines) = (0, String::new());
         for (at, (wait, level)) in arrivals.iter().enumerate() {
             now += wait;

@@ -217,7 +217,7 @@ proptest! {
 
     /// All invariants are checked after every step; this test also checks the final state.
     #[test]
-    fn every_referral_ends_and_nobody_is_placed_twice(deeds in deeds()) {
+    fn every_referral_ends_and_none_is_accepted_twice(deeds in deeds()) {
         let mut story = Story::new();
         let half = deeds.len() / 2;
         for (at, deed) in deeds.into_iter().enumerate() {
@@ -234,7 +234,7 @@ proptest! {
 
 /// Checks the coverage of the generated scenarios.
 #[test]
-fn the_stories_reach_every_stage() {
+fn scenarios_reach_every_stage() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();

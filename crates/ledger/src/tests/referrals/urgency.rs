@@ -16,7 +16,7 @@ fn status(script: &Script, id: u64) -> Option<Status> {
 }
 
 #[test]
-fn whoever_can_wait_a_little_less_is_answered_as_soon_as_others_like_them() {
+fn higher_urgency_shortens_open_offers() {
     let script = told(
         "
         2 - offer 1 OCIMS000015/icu for=3600 => referral 1 Offered round 1 by 0
@@ -31,7 +31,7 @@ fn whoever_can_wait_a_little_less_is_answered_as_soon_as_others_like_them() {
 }
 
 #[test]
-fn nobody_in_danger_loses_the_place_that_is_kept_for_them() {
+fn new_emergency_books_the_held_place() {
     let script = told(
         "
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
@@ -58,7 +58,7 @@ fn nobody_in_danger_loses_the_place_that_is_kept_for_them() {
 }
 
 #[test]
-fn a_nearer_place_replaces_the_one_that_was_kept_in_one_commit() {
+fn nearer_place_replaces_the_held_one_atomically() {
     let script = told(
         "
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
@@ -84,7 +84,7 @@ const ASKED: &str = "
 ";
 
 #[test]
-fn an_emergency_is_the_word_of_who_says_that_it_is_one() {
+fn caller_who_declares_the_emergency_must_justify_it() {
     for (offered, declared) in [
         // Consent was pending, but an emergency does not need it.
         (
@@ -117,7 +117,7 @@ fn an_emergency_is_the_word_of_who_says_that_it_is_one() {
 }
 
 #[test]
-fn a_desk_sees_to_whom_no_facility_refers() {
+fn any_desk_manages_a_self_referral() {
     let script = check(&format!(
         "{ASKED}
         2 d3 triage 0 triage=red => referral 0 Searching round 2
@@ -137,7 +137,7 @@ fn a_desk_sees_to_whom_no_facility_refers() {
 }
 
 #[test]
-fn who_did_not_answer_may_be_the_nearest_in_an_emergency() {
+fn emergency_retries_services_that_did_not_answer() {
     told(
         "
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
@@ -154,7 +154,7 @@ fn who_did_not_answer_may_be_the_nearest_in_an_emergency() {
 }
 
 #[test]
-fn who_gets_worse_on_the_way_is_referred_once_more_and_goes_to_the_nearest() {
+fn emergency_in_transit_replaces_the_earlier_referral() {
     let script = check(
         "
         0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
@@ -177,7 +177,7 @@ fn who_gets_worse_on_the_way_is_referred_once_more_and_goes_to_the_nearest() {
 }
 
 #[test]
-fn whose_time_is_over_is_listed_by_how_much_they_press() {
+fn worklist_is_ordered_by_urgency() {
     let script = told(
         "
         1 d1 refer icu => referral 2 Requested round 0
@@ -197,7 +197,7 @@ fn whose_time_is_over_is_listed_by_how_much_they_press() {
 }
 
 #[test]
-fn who_was_mistaken_about_an_arrival_says_it_again() {
+fn repeated_departure_corrects_the_arrival_estimate() {
     let script = told(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0

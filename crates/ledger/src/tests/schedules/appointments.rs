@@ -7,7 +7,7 @@ use crate::tests::script::BEGINNING;
 use alloc::format;
 
 #[test]
-fn a_patient_confirms_their_own_appointment_unless_the_door_is_closed() {
+fn patient_confirms_attendance_unless_slot_is_blocked() {
     let script = check(
         "
         1 d1 book 0-0 person=1 => granted 0 at 0
@@ -26,7 +26,7 @@ fn a_patient_confirms_their_own_appointment_unless_the_door_is_closed() {
 }
 
 #[test]
-fn an_offer_is_held_for_an_hour_made_once_and_ends_the_wait_when_it_is_taken() {
+fn waiting_offer_lasts_an_hour_and_is_made_once() {
     check(
         "
         1 f3 hours CARD 2 10 11 => ok
@@ -52,7 +52,7 @@ fn an_offer_is_held_for_an_hour_made_once_and_ends_the_wait_when_it_is_taken() {
 }
 
 #[test]
-fn a_list_and_its_offers_are_bounded() {
+fn waiting_list_and_offers_are_limited() {
     let mut script = check("1 f3 hours CARD 10 11 12 13 14 15 => ok");
     for person in 1..=WAITERS_MAX + 1 {
         let expected = if person > WAITERS_MAX { "OutOfBounds Waiters" } else { "ok" };
@@ -72,7 +72,7 @@ fn a_list_and_its_offers_are_bounded() {
 }
 
 #[test]
-fn another_institution_needs_permission_to_wait_for_and_for_a_series() {
+fn cross_institution_waiting_and_series_need_consent() {
     check(
         "
         0 o1 policy consent:all:all => policy 1
@@ -89,7 +89,7 @@ fn another_institution_needs_permission_to_wait_for_and_for_a_series() {
 }
 
 #[test]
-fn a_series_is_whole_unless_less_will_do_and_its_visits_end_alone() {
+fn series_is_atomic_unless_best_effort() {
     let script = check(
         "
         1 d1 book 0-1 => granted 0 at 0
@@ -104,7 +104,7 @@ fn a_series_is_whole_unless_less_will_do_and_its_visits_end_alone() {
 }
 
 #[test]
-fn whoever_takes_an_offer_that_was_closed_keeps_their_turn() {
+fn confirming_a_blocked_offer_keeps_the_waiting_entry() {
     check(
         "
         1 f3 hours CARD 2 10 11 => ok

@@ -37,7 +37,7 @@ pub fn free(script: &Script) -> Vec<(u64, u8)> {
 }
 
 #[test]
-fn hours_have_a_level_a_version_and_bounds() {
+fn schedule_checks_level_version_and_limits() {
     crate::tests::check("1 f3 hours OCIMB000023/card 1 => UpgradeUnfinished");
     check(
         "
@@ -55,7 +55,7 @@ fn hours_have_a_level_a_version_and_bounds() {
 }
 
 #[test]
-fn nobody_loses_a_slot_unless_the_clinic_says_so_and_only_hours_give_it_back() {
+fn stranding_needs_opt_in_and_only_schedule_restores_slots() {
     let script = check(
         "
         1 d1 book 0-1 => granted 0 at 0
@@ -74,7 +74,7 @@ fn nobody_loses_a_slot_unless_the_clinic_says_so_and_only_hours_give_it_back() {
 }
 
 #[test]
-fn more_room_counts_who_is_booked_and_what_was_closed_stays_closed() {
+fn capacity_increase_keeps_bookings_and_blocks() {
     let script = check(
         "
         1 d1 book 0-0 => granted 0 at 0
@@ -87,7 +87,7 @@ fn more_room_counts_who_is_booked_and_what_was_closed_stays_closed() {
 }
 
 #[test]
-fn the_horizon_never_goes_back_from_level_eight_on() {
+fn horizon_cannot_move_back_from_level_eight() {
     for (level, then) in [(7, "ok"), (8, "OutOfBounds Schedule")] {
         for back in ["1 f3 hours CARD 2 until=3", "3600 - roll CARD 2 until=3"] {
             check(&format!("0 o1 level {level} => ok\n1 f3 hours CARD 2 => ok\n{back} => {then}"));
@@ -96,7 +96,7 @@ fn the_horizon_never_goes_back_from_level_eight_on() {
 }
 
 #[test]
-fn the_horizon_moves_once_at_its_time_and_around_what_is_there() {
+fn horizon_advances_once_on_time_around_existing_slots() {
     let script = check(
         "
         1 f3 hours CARD 2 until=3 => ok
@@ -109,7 +109,7 @@ fn the_horizon_moves_once_at_its_time_and_around_what_is_there() {
 }
 
 #[test]
-fn the_hour_of_somebody_who_has_arrived_is_not_cut_anew() {
+fn slot_of_an_arrived_patient_is_not_replaced() {
     let script = check(
         "
         1 d1 book 0-0 => granted 0 at 0

@@ -13,7 +13,7 @@ pub fn check(table: &str) -> Script {
 }
 
 #[test]
-fn the_level_before_knows_none_of_it() {
+fn earlier_level_has_no_quota_features() {
     publishing::check(
         "
         1 f3 hours CARD 1 quotas=10000 => UpgradeUnfinished
@@ -27,7 +27,7 @@ fn the_level_before_knows_none_of_it() {
 }
 
 #[test]
-fn each_quota_admits_its_own_and_the_counter_gets_what_is_left_when_it_opens() {
+fn quotas_restrict_bookings_until_the_counter_opens() {
     check(
         "
         1 f3 hours CARD 10 11 12 13 14 15 cap=3 quotas=11111 => ok
@@ -49,7 +49,7 @@ fn each_quota_admits_its_own_and_the_counter_gets_what_is_left_when_it_opens() {
 }
 
 #[test]
-fn the_counter_books_until_the_session_ends_but_no_place_that_was_used() {
+fn counter_books_unused_places_until_session_ends() {
     check(
         "
         7300 d1 book 0-0 => SlotBegun
@@ -66,7 +66,7 @@ fn the_counter_books_until_the_session_ends_but_no_place_that_was_used() {
 }
 
 #[test]
-fn no_shows_allow_extra_places_up_to_what_was_declared_and_each_says_so() {
+fn no_shows_allow_overbooking_up_to_declared_limit() {
     let hours = |most| format!("3700 f3 hours CARD 10 11 12 13 cap=5 quotas=00000 overbook={most}");
     let missed: alloc::string::String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
@@ -84,7 +84,7 @@ fn no_shows_allow_extra_places_up_to_what_was_declared_and_each_says_so() {
 }
 
 #[test]
-fn the_figures_follow_recent_visits() {
+fn overbooking_rate_follows_recent_visits() {
     let mut came = Attendance { fulfilled: 0, no_shows: 900 };
     assert_eq!(came.overbooking(u8::MAX), 20);
     (0..3_000).for_each(|_| came.count(Ending::Fulfilled, 1));
@@ -92,7 +92,7 @@ fn the_figures_follow_recent_visits() {
 }
 
 #[test]
-fn two_appointments_change_hours_both_or_neither() {
+fn two_appointments_are_exchanged_atomically() {
     let script = check(
         "
         0 o1 policy consent:all:all => policy 1
@@ -118,7 +118,7 @@ fn two_appointments_change_hours_both_or_neither() {
 }
 
 #[test]
-fn a_teleconsultation_falls_back_from_any_side_and_to_a_visit_only_with_permission() {
+fn modality_change_to_in_person_needs_consent() {
     let script = check(
         "
         0 o1 policy consent:all:all => policy 1
@@ -142,7 +142,7 @@ fn a_teleconsultation_falls_back_from_any_side_and_to_a_visit_only_with_permissi
 }
 
 #[test]
-fn what_was_closed_stays_closed_when_hours_leave_and_return_unless_it_was_opened() {
+fn blocked_slot_stays_blocked_across_schedule_changes() {
     let script = check(
         "
         1 f3 block 0 0 2 => ok
@@ -157,7 +157,7 @@ fn what_was_closed_stays_closed_when_hours_leave_and_return_unless_it_was_opened
 }
 
 #[test]
-fn who_withdraws_their_permission_is_taken_off_the_waiting_list() {
+fn revoked_consent_makes_waiting_entry_removable() {
     check(
         "
         0 o1 policy consent:all:all => policy 1
@@ -173,7 +173,7 @@ fn who_withdraws_their_permission_is_taken_off_the_waiting_list() {
 }
 
 #[test]
-fn a_teleconsultation_that_moves_is_held_as_before() {
+fn moved_teleconsultation_keeps_its_modality() {
     let script = check(
         "
         0 f3 publish OCIMB000023/tele start=3600 step=3600 cols=3 cap=1 => agenda 1

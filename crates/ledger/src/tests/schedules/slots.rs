@@ -5,7 +5,7 @@ use crate::tests::check;
 use alloc::format;
 
 #[test]
-fn agendas_have_bounds_and_do_not_overlap() {
+fn agendas_are_validated_and_cannot_overlap() {
     check(
         "
         1 f3 publish OCIMB000023/tele start=100 step=600 cols=0 => OutOfBounds Slots
@@ -36,7 +36,7 @@ fn agendas_have_bounds_and_do_not_overlap() {
 }
 
 #[test]
-fn a_slot_has_room_until_it_begins() {
+fn slot_is_bookable_until_it_starts() {
     check(
         "
         0 f3 publish OCIMB000023/tele start=100 cap=2 => agenda 1
@@ -54,7 +54,7 @@ fn a_slot_has_room_until_it_begins() {
 /// Searches rely on this bound. If it is too late they miss a free slot; if too early they scan
 /// every full clinic.
 #[test]
-fn the_first_slot_with_room_is_known() {
+fn earliest_opening_tracks_the_first_free_slot() {
     #[track_caller]
     fn check_opens(story: &str, expected: Option<u16>) {
         let published = "0 f3 publish OCIMB000023/tele start=1000 step=600 cols=3 => agenda 1\n";
@@ -76,7 +76,7 @@ fn the_first_slot_with_room_is_known() {
 }
 
 #[test]
-fn blocked_slots_keep_what_is_committed() {
+fn blocking_slots_keeps_existing_commitments() {
     check(
         "
         0 d1 book 0-1 => granted 0 at 0
@@ -101,7 +101,7 @@ fn blocked_slots_keep_what_is_committed() {
 
 /// A mistyped ID must not end next month's appointment.
 #[test]
-fn nobody_is_there_before_the_day() {
+fn arrival_long_before_the_appointment_is_rejected() {
     let script = check(
         "
         0 f3 publish OCIMB000023/tele start=2592000 cols=2 => agenda 1
@@ -124,7 +124,7 @@ fn nobody_is_there_before_the_day() {
 }
 
 #[test]
-fn nobody_has_two_places_of_one_slot() {
+fn second_place_in_the_same_slot_is_rejected() {
     check(
         "
         0 f3 publish OCIMB000023/tele start=7200 cols=2 cap=5 => agenda 1
@@ -154,7 +154,7 @@ fn nobody_has_two_places_of_one_slot() {
 }
 
 #[test]
-fn a_visit_takes_place_or_not() {
+fn visit_ends_as_fulfilled_no_show_or_unreported() {
     let script = check(
         "
         0 c1 book 0-0 => granted 0 at 0

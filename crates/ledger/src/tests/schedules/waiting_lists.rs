@@ -112,7 +112,7 @@ fn offer_of_a_closed_slot_is_withdrawn_and_does_not_count() {
 }
 
 #[test]
-fn third_visit_on_one_day_must_be_asked_for() {
+fn third_visit_on_one_day_must_be_requested_explicitly() {
     check(
         "
         1 f3 hours CARD 1 2 3 4 5 17 => ok

@@ -21,7 +21,7 @@ fn shapes(script: &Script) -> Vec<(u32, u16, u16)> {
 }
 
 #[test]
-fn the_same_shift_of_all_weeks_is_one_agenda_that_grows_until_a_week_is_missing() {
+fn weekly_agenda_grows_until_a_week_is_missing() {
     let script = check(
         "
         1 f3 hours CARD 24 25 96 192 193 until=200 => ok
@@ -37,7 +37,7 @@ fn the_same_shift_of_all_weeks_is_one_agenda_that_grows_until_a_week_is_missing(
 }
 
 #[test]
-fn a_week_is_forgotten_three_days_after_its_end_and_the_others_stay() {
+fn week_is_evicted_three_days_after_it_ends() {
     let until = |last: &str| {
         check(&format!(
             "
@@ -55,7 +55,7 @@ fn a_week_is_forgotten_three_days_after_its_end_and_the_others_stay() {
 }
 
 #[test]
-fn other_hours_cut_the_weeks_that_nobody_needs_and_may_bring_them_back() {
+fn schedule_change_trims_and_restores_unused_weeks() {
     let changed = "
         1 f3 hours CARD 24 192 360 528 until=600 => ok
         2 d1 book 1-1 => granted 0 at 0
@@ -75,7 +75,7 @@ fn other_hours_cut_the_weeks_that_nobody_needs_and_may_bring_them_back() {
 }
 
 #[test]
-fn a_time_that_was_closed_stays_closed_in_a_new_row() {
+fn blocked_time_stays_blocked_in_a_new_row() {
     let script = check(
         "
         1 f3 hours CARD 24 193 until=600 => ok
@@ -87,7 +87,7 @@ fn a_time_that_was_closed_stays_closed_in_a_new_row() {
 }
 
 #[test]
-fn quotas_of_equal_weeks_are_kept_once_and_new_ones_leave_the_old_weeks_alone() {
+fn equal_weeks_share_quotas_and_old_weeks_keep_theirs() {
     let script = check(
         "
         1 f3 hours CARD 24 25 192 193 until=200 quotas=10000 => ok
@@ -103,7 +103,7 @@ fn quotas_of_equal_weeks_are_kept_once_and_new_ones_leave_the_old_weeks_alone() 
 }
 
 #[test]
-fn a_week_keeps_the_overbooking_it_opened_with_and_taken_extra_places_never_move() {
+fn week_keeps_its_overbooking_and_taken_extra_places() {
     // Twelve no-shows allow 12 % overbooking.
     let missed: String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
@@ -124,7 +124,7 @@ fn a_week_keeps_the_overbooking_it_opened_with_and_taken_extra_places_never_move
 }
 
 #[test]
-fn agendas_from_before_the_level_stay_as_they_are() {
+fn agendas_from_earlier_levels_are_unchanged() {
     let script = super::publishing::check(
         "
         1 f3 hours CARD 24 25 192 193 until=200 => ok

@@ -105,7 +105,7 @@ fn nothing_overlaps_or_leaves_the_page() {
 }
 
 #[test]
-fn all_that_is_said_is_on_it() {
+fn form_contains_all_given_data() {
     let sheet = full(110);
     let drawn = pages(&sheet);
     assert!(drawn.len() >= 3, "a long note takes more pages: {}", drawn.len());
@@ -134,7 +134,7 @@ fn all_that_is_said_is_on_it() {
 }
 
 #[test]
-fn without_a_note_the_clinical_part_is_left_for_a_hand() {
+fn missing_note_leaves_space_for_handwriting() {
     let sheet = Transfer { note: None, ..full(1) };
     let drawn = pages(&sheet);
     let said = texts(&drawn);

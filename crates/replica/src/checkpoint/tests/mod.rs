@@ -45,7 +45,7 @@ fn nation() -> Nation {
 }
 
 #[test]
-fn a_restored_ledger_is_the_same_and_goes_on_the_same_way() {
+fn restored_ledger_is_equal_and_behaves_identically() {
     let mut nation = nation();
     let written_once = written(&nation.ledger);
     let mut back = restored(&written_once).expect("what was written fits together");
@@ -69,7 +69,7 @@ fn a_restored_ledger_is_the_same_and_goes_on_the_same_way() {
 }
 
 #[test]
-fn an_empty_ledger_has_numbers_and_no_chunk() {
+fn empty_ledger_has_metadata_but_no_chunks() {
     let ledger = Ledger::new(9);
     let written = written(&ledger);
     assert!(written.chunks.is_empty());
@@ -77,7 +77,7 @@ fn an_empty_ledger_has_numbers_and_no_chunk() {
 }
 
 #[test]
-fn every_table_is_there_under_names_that_are_told_apart() {
+fn every_table_is_written_with_unique_chunk_names() {
     let chunks = written(&nation().ledger).chunks;
     let tables: BTreeSet<&str> =
         chunks.iter().filter_map(|(name, _)| name.split('-').next()).collect();
@@ -99,7 +99,7 @@ fn every_table_is_there_under_names_that_are_told_apart() {
 }
 
 #[test]
-fn what_did_not_change_has_the_same_bytes() {
+fn unchanged_regions_produce_identical_chunks() {
     let mut nation = nation();
     let before: BTreeSet<_> = written(&nation.ledger).chunks.into_iter().collect();
     let newest = nation.ledger.meta().next_commitment;
@@ -122,7 +122,7 @@ fn what_did_not_change_has_the_same_bytes() {
 }
 
 #[test]
-fn the_first_error_of_the_taker_stops_the_writing() {
+fn writing_stops_at_the_first_error() {
     let mut taken = 0;
     let result = write(&nation().ledger, |_, _| {
         taken += 1;
@@ -132,7 +132,7 @@ fn the_first_error_of_the_taker_stops_the_writing() {
 }
 
 #[test]
-fn what_does_not_fit_together_is_refused() {
+fn inconsistent_checkpoint_is_rejected() {
     #[track_caller]
     fn check(change: impl Fn(&mut Written), expected: &str) {
         let mut changed = written(&nation().ledger);

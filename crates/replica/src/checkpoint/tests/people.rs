@@ -114,7 +114,7 @@ fn nation() -> Nation {
 }
 
 #[test]
-fn people_and_what_permits_what_come_back() {
+fn people_and_legal_bases_are_restored() {
     let mut nation = nation();
     assert_eq!(nation.ledger.violation(), None);
     let first = written(&nation.ledger);

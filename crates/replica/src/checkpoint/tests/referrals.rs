@@ -166,7 +166,7 @@ fn nation() -> Nation {
 }
 
 #[test]
-fn referrals_of_every_stage_come_back() {
+fn referrals_of_every_stage_are_restored() {
     let mut nation = nation();
     for (number, stage) in (0..).zip(STAGES) {
         assert_eq!(referral(&nation, number).stage, stage, "referral {number}");

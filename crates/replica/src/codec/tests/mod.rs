@@ -83,7 +83,7 @@ fn numbers(text: &str) -> BTreeSet<String> {
 /// After changing the tables, regenerate the schema with `CUPO_GENERATE=1 cargo test -p replica
 /// codec`. This fails if it would remove or change a published declaration.
 #[test]
-fn published_messages_are_what_the_tables_say() {
+fn stored_proto_matches_the_codec_tables() {
     let mut types = Types::new();
     known::publish(&mut types);
     let (text, kept) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
@@ -139,7 +139,7 @@ fn booking() -> Command {
 }
 
 #[test]
-fn bytes_are_read_and_written_as_they_always_were() {
+fn golden_bytes_round_trip_unchanged() {
     for (snapshot, text) in goldens::read_again() {
         insta::assert_snapshot!(snapshot, text);
     }
@@ -157,7 +157,7 @@ fn in_entry(command: Vec<u8>) -> Bytes {
 
 /// Covers the types with a custom encoding.
 #[test]
-fn words_have_these_bytes() {
+fn custom_encodings_have_expected_bytes() {
     #[track_caller]
     fn check<V: super::value::Value + Debug + PartialEq>(word: V, expected: &[u8]) {
         let mut bytes = Vec::new();
@@ -177,7 +177,7 @@ fn words_have_these_bytes() {
 }
 
 #[test]
-fn what_is_newer_says_so() {
+fn data_from_a_newer_version_is_reported() {
     #[track_caller]
     fn check<T: Debug>(result: Result<T, DecodeError>, expected: &str) {
         let text = match result {
@@ -216,7 +216,7 @@ fn what_is_newer_says_so() {
 }
 
 #[test]
-fn what_is_damaged_says_where() {
+fn decode_errors_name_the_corrupt_field() {
     #[track_caller]
     fn check(bytes: &[u8], expected: &str) {
         let error = decode_entry(bytes).expect_err("it is damaged");
@@ -247,7 +247,7 @@ fn what_is_damaged_says_where() {
 }
 
 #[test]
-fn fields_of_later_versions_are_passed_over_and_kept_in_the_log() {
+fn unknown_fields_are_skipped_but_kept_in_the_log() {
     let command = booking();
     let newer = with(encode_command(&command).to_vec(), 300, b"later");
     let entry = in_entry(newer.clone());
@@ -261,7 +261,7 @@ const FIRST_ACTS: [RangeInclusive<u32>; 9] =
     [1..=1, 10..=22, 30..=32, 40..=50, 60..=66, 70..=78, 80..=80, 90..=93, 100..=106];
 
 #[test]
-fn a_later_act_names_its_level() {
+fn later_operations_declare_a_feature_level() {
     for nth in 0..4_000 {
         let act = Act::draw_fields(&mut Draw::nth(nth));
         let mut out = Vec::new();
@@ -280,7 +280,7 @@ fn any_of<T: Debug>(draw: fn(&mut Draw) -> T) -> impl Strategy<Value = T> {
 
 proptest! {
     #[test]
-    fn entries_come_back_and_are_published(
+    fn entries_round_trip_and_match_the_schema(
         moment in any_of(Moment::draw),
         commands in vec(any_of(Command::draw), 1..4),
     ) {
@@ -293,21 +293,21 @@ proptest! {
     }
 
     #[test]
-    fn answers_come_back_and_are_published(applied in vec(any_of(Applied::draw), 0..4)) {
+    fn responses_round_trip_and_match_the_schema(applied in vec(any_of(Applied::draw), 0..4)) {
         let bytes = encode_applied(&applied);
         published("Answers", &bytes);
         prop_assert_eq!(decode_applied(&bytes), Ok(applied));
     }
 
     #[test]
-    fn events_come_back_and_are_published(events in vec(any_of(Event::draw_fields), 0..4)) {
+    fn events_round_trip_and_match_the_schema(events in vec(any_of(Event::draw_fields), 0..4)) {
         let bytes = encode_events(&events);
         published("Events", &bytes);
         prop_assert_eq!(decode_events(&bytes), Ok(events));
     }
 
     #[test]
-    fn records_come_back_and_are_published(
+    fn records_round_trip_and_match_the_schema(
         record in any_of(Record::draw_fields),
         meta in any_of(Meta::draw),
     ) {
@@ -320,7 +320,7 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_are_read_or_refused(bytes in vec(any::<u8>(), 0..200)) {
+    fn arbitrary_bytes_never_panic(bytes in vec(any::<u8>(), 0..200)) {
         let _ = decode_entry(&bytes);
         let _ = decode_applied(&bytes);
         let _ = decode_events(&bytes);
@@ -331,7 +331,7 @@ proptest! {
     /// Nearly valid bytes reach deeper into the decoder. Any value that decodes must also
     /// round-trip.
     #[test]
-    fn a_changed_byte_is_read_or_refused(
+    fn mutated_bytes_round_trip_or_are_rejected(
         command in any_of(Command::draw),
         event in any_of(Event::draw_fields),
         record in any_of(Record::draw_fields),
@@ -362,7 +362,7 @@ proptest! {
 }
 
 #[test]
-fn formats_are_written_first() {
+fn format_version_is_the_first_field() {
     assert_eq!(FORMAT, 1);
     for bytes in [
         encode_entry(Moment::ZERO, &[Command::natural(Act::Tick)]).to_vec(),

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use store::index::Change;
 
 #[test]
-fn all_that_names_a_person_is_told_newest_first() {
+fn person_events_are_returned_newest_first() {
     let world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
@@ -36,7 +36,7 @@ fn all_that_names_a_person_is_told_newest_first() {
 }
 
 #[test]
-fn a_merge_is_told_of_both() {
+fn merge_event_is_listed_for_both_people() {
     let mut world = World::busy();
     let [duplicate, into] = world.merge();
     let (history, mut follower) = open(MemoryRoom);
@@ -66,7 +66,7 @@ fn a_merge_is_told_of_both() {
 }
 
 #[test]
-fn a_referrals_story_is_told_oldest_first_and_is_nobody_elses() {
+fn referral_events_are_its_own_and_oldest_first() {
     let mut world = World::busy();
     let ids = world.refer();
     let (history, mut follower) = open(MemoryRoom);
@@ -90,7 +90,7 @@ fn a_referrals_story_is_told_oldest_first_and_is_nobody_elses() {
 }
 
 #[test]
-fn trails_are_told_newest_first_and_filled_in_where_an_index_has_none() {
+fn trails_are_newest_first_and_backfilled_if_missing() {
     let mut world = World::busy();
     world.refer();
     let (history, mut follower) = open(MemoryRoom);

@@ -73,7 +73,7 @@ fn retire(follower: &mut Follower, world: &World, kept: &Retention) -> Option<(u
 }
 
 #[test]
-fn what_is_left_is_the_history_of_what_is_left() {
+fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
     let mut world = World::busy();
     for _ in 0..20 {
         world.book(60);
@@ -133,7 +133,7 @@ fn what_is_left_is_the_history_of_what_is_left() {
 }
 
 #[test]
-fn nothing_leaves_before_its_time() {
+fn segments_are_not_pruned_before_they_expire() {
     let mut world = World::busy();
     for _ in 0..20 {
         world.book(60);
@@ -164,7 +164,7 @@ fn nothing_leaves_before_its_time() {
 /// An index that was discarded, or still holds pruned segments, restarts at the journal's start. If
 /// the journal's note is missing, an up-to-date index is left as it is.
 #[test]
-fn an_index_that_knows_too_much_or_nothing_begins_anew() {
+fn stale_or_empty_index_restarts_at_the_journal_start() {
     let mut world = World::busy();
     for _ in 0..20 {
         world.book(60);

@@ -28,7 +28,7 @@ pub(crate) fn expected(world: &World) -> Vec<Standing> {
 }
 
 #[test]
-fn every_batch_is_a_leaf_and_every_leaf_is_proven() {
+fn every_batch_has_a_leaf_with_valid_proofs() {
     let mut world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
@@ -62,7 +62,7 @@ fn every_batch_is_a_leaf_and_every_leaf_is_proven() {
 }
 
 #[test]
-fn an_index_made_anew_has_the_same_tree() {
+fn rebuilt_index_has_the_same_tree() {
     let world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());

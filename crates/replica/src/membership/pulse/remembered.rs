@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_held_is_remembered_as_long_as_the_data_are_the_same() {
+    fn held_entries_are_remembered_while_store_is_the_same() {
         let life = |store, started, held, before| {
             let earlier = if before > 5 { 1 } else { 0 };
             Life { store, started, held, before, earlier }

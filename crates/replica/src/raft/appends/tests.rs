@@ -76,7 +76,7 @@ fn appends(peer: &Arc<Slow>) -> Appends {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_openraft_gives_up_arrives_once_and_it_hears_so_at_once() {
+async fn timed_out_append_is_not_resent() {
     let peer = Arc::new(Slow::default());
     peer.takes.lock().unwrap().push(Duration::from_millis(250));
     let mut appends = appends(&peer);
@@ -95,7 +95,7 @@ async fn what_openraft_gives_up_arrives_once_and_it_hears_so_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_late_conflict_is_heard() {
+async fn late_conflict_is_reported() {
     let takes = Mutex::new(vec![Duration::from_millis(150)]);
     let peer = Arc::new(Slow { takes, conflicts: true, came: Mutex::default() });
     let mut appends = appends(&peer);
@@ -107,7 +107,7 @@ async fn a_late_conflict_is_heard() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_lost_on_the_way_is_sent_again_whole() {
+async fn lost_append_is_resent_in_full() {
     let peer = Arc::new(Slow::default());
     peer.takes.lock().unwrap().push(Duration::from_secs(60));
     let mut appends = appends(&peer);
@@ -124,7 +124,7 @@ async fn what_was_lost_on_the_way_is_sent_again_whole() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_committed_goes_with_the_next_entries_or_soon_by_itself() {
+async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
     let peer = Arc::new(Slow::default());
     let mut appends = appends(&peer);
     let committed = |index| AppendEntriesRequest {
@@ -149,7 +149,7 @@ async fn what_is_committed_goes_with_the_next_entries_or_soon_by_itself() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_sent_early_is_answered_for_and_not_sent_again() {
+async fn early_append_is_not_resent() {
     let peer = Arc::new(Slow::default());
     let mut appends = appends(&peer);
     let came = || peer.came.lock().unwrap().clone();
@@ -173,7 +173,7 @@ async fn what_was_sent_early_is_answered_for_and_not_sent_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_sent_early_and_was_lost_is_sent_again_when_openraft_asks() {
+async fn lost_early_append_is_resent_on_request() {
     let peer = Arc::new(Slow::default());
     let mut appends = appends(&peer);
     appends.send(request(1..=1)).await.expect("an answer");

@@ -52,7 +52,7 @@ fn entries(indices: std::ops::RangeInclusive<u64>) -> Vec<Entry> {
 }
 
 #[tokio::test]
-async fn g1_a_leader_that_starts_again_was_never_elected_and_others_were() {
+async fn g1_own_vote_is_uncommitted_after_restart() {
     let rows = [
         (Vote::new_committed(5, NODE), Vote::new(5, NODE)),
         (Vote::new(5, NODE), Vote::new(5, NODE)),
@@ -68,7 +68,7 @@ async fn g1_a_leader_that_starts_again_was_never_elected_and_others_were() {
 }
 
 #[tokio::test]
-async fn what_was_stamped_in_a_former_leadership_is_never_written() {
+async fn entry_timestamped_in_an_earlier_term_is_rejected() {
     let disk = MemoryDisk::new(1);
     let mut bench = open(&disk);
     for (term, taken) in [(1, true), (0, false)] {
@@ -80,7 +80,7 @@ async fn what_was_stamped_in_a_former_leadership_is_never_written() {
 }
 
 #[tokio::test]
-async fn g1_the_committed_mark_is_synced_with_the_next_entries() {
+async fn g1_committed_mark_is_synced_with_the_next_entries() {
     let disk = MemoryDisk::new(1);
     let mut bench = open(&disk);
     bench.store.blocking_append(entries(1..=3)).await.unwrap();
@@ -91,7 +91,7 @@ async fn g1_the_committed_mark_is_synced_with_the_next_entries() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn g2_a_purge_waits_for_the_checkpoint_that_covers_it_and_is_remembered() {
+async fn g2_purge_waits_for_a_checkpoint_and_is_durable() {
     let disk = MemoryDisk::new(1);
     let mut bench = open(&disk);
     bench.store.blocking_append(entries(1..=40)).await.unwrap();
@@ -107,7 +107,7 @@ async fn g2_a_purge_waits_for_the_checkpoint_that_covers_it_and_is_remembered() 
 }
 
 #[tokio::test]
-async fn g3_a_range_whose_head_is_gone_is_read_as_nothing() {
+async fn g3_range_with_purged_start_reads_as_empty() {
     let disk = MemoryDisk::new(1);
     let mut bench = open(&disk);
     bench.store.blocking_append(entries(1..=40)).await.unwrap();
@@ -124,7 +124,7 @@ async fn g3_a_range_whose_head_is_gone_is_read_as_nothing() {
 }
 
 #[tokio::test]
-async fn entries_and_truncations_come_back_as_they_were() {
+async fn entries_and_truncations_survive_a_restart() {
     let disk = MemoryDisk::new(1);
     let mut bench = open(&disk);
     bench.store.blocking_append(entries(1..=9)).await.unwrap();
@@ -139,7 +139,7 @@ async fn entries_and_truncations_come_back_as_they_were() {
 }
 
 #[tokio::test]
-async fn after_a_failed_sync_nothing_is_taken_any_more() {
+async fn failed_sync_rejects_all_later_requests() {
     let disk = MemoryDisk::new(1);
     let log = Log::open(Arc::new(disk.clone()), "log", &LogOptions::default()).unwrap();
     let told = Arc::new(std::sync::Mutex::new(0));

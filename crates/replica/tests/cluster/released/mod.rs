@@ -55,7 +55,7 @@ impl Network for Nobody {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn data_of_every_released_format_lead_to_the_state_they_had() {
+async fn every_released_format_replays_to_its_recorded_state() {
     for format in 1..=FORMAT {
         replay(unpack(&format!("format-{format}")).path()).await;
     }
@@ -64,7 +64,7 @@ async fn data_of_every_released_format_lead_to_the_state_they_had() {
 /// The digests were computed by release 01c256d. They must never change: a node rejects a
 /// checkpoint whose digest differs from the one that it computes.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_level_8_data_set_has_every_record_type_and_keeps_its_digest() {
+async fn level_8_data_set_is_complete_and_keeps_its_digest() {
     let set = unpack("level-8");
     let ledger = replay(set.path()).await;
     assert_eq!(ledger.level(), FeatureLevel(8));

@@ -29,7 +29,7 @@ fn remedies_of(world: &World, query: &Query) -> Remedies {
 }
 
 #[test]
-fn without_permission_there_is_only_the_own_institution_and_it_is_said_what_permission_would_do() {
+fn other_institution_needs_consent_and_is_suggested() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let person = world.person();
@@ -53,7 +53,7 @@ fn without_permission_there_is_only_the_own_institution_and_it_is_said_what_perm
 }
 
 #[test]
-fn who_finds_nothing_is_told_what_there_is_with_less() {
+fn empty_result_suggests_beds_with_fewer_features() {
     let mut world = World::new();
     let ward = world.beds(1, 1);
     let told = |world: &World, [isolation, ventilator]: [bool; 2]| {
@@ -75,7 +75,7 @@ fn who_finds_nothing_is_told_what_there_is_with_less() {
 }
 
 #[test]
-fn an_emergency_goes_to_the_nearest_whatever_the_institution_or_the_load() {
+fn emergency_gets_nearest_regardless_of_institution_or_load() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let person = world.person();
@@ -93,7 +93,7 @@ fn an_emergency_goes_to_the_nearest_whatever_the_institution_or_the_load() {
 }
 
 #[test]
-fn a_permission_that_ends_before_the_visit_is_none() {
+fn consent_that_expires_before_the_visit_does_not_count() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let person = world.person();
@@ -107,7 +107,7 @@ fn a_permission_that_ends_before_the_visit_is_none() {
 }
 
 #[test]
-fn no_visit_is_found_for_a_day_on_which_nobody_answers_for_its_patient() {
+fn visit_after_coverage_ends_needs_consent() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let person = world.person();
@@ -124,7 +124,7 @@ fn no_visit_is_found_for_a_day_on_which_nobody_answers_for_its_patient() {
 }
 
 #[test]
-fn a_permission_lasts_until_who_has_far_to_go_is_there() {
+fn consent_must_last_until_the_patient_arrives() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let person = world.person();
@@ -137,7 +137,7 @@ fn a_permission_lasts_until_who_has_far_to_go_is_there() {
 }
 
 #[test]
-fn what_would_change_the_answer_is_said() {
+fn relaxations_suggest_farther_and_later_places() {
     let mut world = World::new();
     let far = world.beds(30, 1);
     let near = Query { radius_metres: 10_000, ..bed_need() };
@@ -156,7 +156,7 @@ fn what_would_change_the_answer_is_said() {
 }
 
 #[test]
-fn the_one_free_bed_is_found_at_the_other_end_of_the_country() {
+fn only_free_bed_is_found_across_the_country() {
     let mut world = World::new();
     for kilometres in 1..200 {
         world.beds(kilometres, 0);
@@ -176,7 +176,7 @@ fn the_one_free_bed_is_found_at_the_other_end_of_the_country() {
 }
 
 #[test]
-fn an_empty_ledger_has_no_places() {
+fn empty_ledger_has_no_candidates() {
     let world = World { ledger: Ledger::new(1), now: START };
     assert_eq!(world.rank(&bed_need()).candidates, []);
 }

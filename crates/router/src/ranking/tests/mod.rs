@@ -21,7 +21,7 @@ fn services(ranking: &Ranking) -> Vec<ServiceId> {
 }
 
 #[test]
-fn near_goes_first_and_an_old_report_costs_some_of_the_way() {
+fn nearest_ranks_first_and_stale_report_adds_cost() {
     let mut world = World::new();
     let aged = world.beds(1, 2);
     world.now = START.plus_seconds(31 * MINUTE);
@@ -36,7 +36,7 @@ fn near_goes_first_and_an_old_report_costs_some_of_the_way() {
 }
 
 #[test]
-fn isolation_is_left_to_who_needs_it() {
+fn isolation_beds_rank_last_unless_needed() {
     let mut world = World::new();
     let isolation = ServiceKind::Bed(BedType { isolation: true, ..WARD });
     let isolated = world.facility(1, isolation, "IMB");
@@ -49,7 +49,7 @@ fn isolation_is_left_to_who_needs_it() {
 }
 
 #[test]
-fn the_limit_and_the_radius_end_the_search() {
+fn limit_and_radius_bound_the_search() {
     let mut world = World::new();
     let places: Vec<_> = (1..=5).map(|kilometres| world.beds(kilometres, 1)).collect();
     let ranking = world.rank(&Query { limit: 2, ..bed_need() });
@@ -65,7 +65,7 @@ fn the_limit_and_the_radius_end_the_search() {
 }
 
 #[test]
-fn what_is_left_out_is_counted_by_reason() {
+fn exclusions_are_counted_by_reason() {
     #[track_caller]
     fn check(prepare: impl FnOnce(&mut World), query: &Query, expected: Exclusion) {
         let mut world = World::new();
@@ -130,7 +130,7 @@ fn slot_need(from_seconds: u64, to_seconds: u64) -> Query {
 }
 
 #[test]
-fn the_first_slot_with_room_in_the_window_is_offered() {
+fn first_free_slot_in_window_is_offered() {
     let mut world = World::new();
     let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
     world.facility(1, ServiceKind::Teleconsultation(Specialty(8)), "IMB");
@@ -155,7 +155,7 @@ fn the_first_slot_with_room_in_the_window_is_offered() {
 }
 
 #[test]
-fn who_is_seen_at_a_distance_has_no_way_that_could_be_too_long() {
+fn teleconsultation_ignores_travel_time_limit() {
     let mut world = World::new();
     let service = world.facility(500, ServiceKind::Teleconsultation(Specialty(8)), "IMB");
     world.agenda(service, 1);

@@ -90,7 +90,7 @@ impl Country {
 }
 
 #[test]
-fn the_first_of_a_whole_nation_are_the_best_there_are() {
+fn ranking_matches_exhaustive_scan_in_synthetic_country() {
     let mut country = Country::new(FACILITIES);
     let ways = Arc::new(country.ways());
     let reckoned = Atlas::draw(&country.world.ledger);

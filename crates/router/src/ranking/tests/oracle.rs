@@ -67,7 +67,7 @@ proptest! {
     /// Uses wards anywhere on the globe with varying numbers of free beds and report times, with
     /// and without measured travel times between their municipalities.
     #[test]
-    fn the_first_are_the_best_there_are(
+    fn ranking_matches_exhaustive_scan(
         places in proptest::collection::vec(
             (-17_000_i32..17_000, -8_000_i32..8_000, 0_u32..11, 0_u64..150), 1..60),
         full in 0_u32..11,

@@ -49,7 +49,7 @@ fn check(
 }
 
 #[test]
-fn load_moves_patients_to_the_emptier_ward() {
+fn load_weight_favours_the_emptier_ward() {
     check(
         |world, near| {
             world.now = world.now.plus_seconds(1);
@@ -61,14 +61,14 @@ fn load_moves_patients_to_the_emptier_ward() {
 }
 
 #[test]
-fn where_somebody_is_known_they_go_before() {
+fn newcomer_weight_favours_the_known_facility() {
     let known_at = Some(ledger::model::FacilityId(1));
     let query = Query { known_at, ..bed_need() };
     check(|_, _| {}, |weights| weights.newcomer_seconds = 3_600, &query);
 }
 
 #[test]
-fn a_report_that_misses_who_is_there_counts_less() {
+fn divergence_weight_penalises_inconsistent_reports() {
     check(
         |world, near| {
             world.book(Place::Bed(near));
@@ -82,7 +82,7 @@ fn a_report_that_misses_who_is_there_counts_less() {
 }
 
 #[test]
-fn an_old_word_counts_less() {
+fn age_weight_penalises_old_reports() {
     check(
         |world, near| {
             world.now = world.now.plus_seconds(1_800);

@@ -28,7 +28,7 @@ impl World {
 }
 
 #[test]
-fn nobody_in_danger_is_refused_nor_driven_past_able_hospitals() {
+fn emergency_is_placed_in_nearest_suitable_ward() {
     // All wards but one are full. `expected` is the number of candidates and whether they are over
     // capacity.
     #[track_caller]
@@ -60,7 +60,7 @@ fn nobody_in_danger_is_refused_nor_driven_past_able_hospitals() {
 }
 
 #[test]
-fn after_a_disaster_the_wards_share_who_comes_beyond_their_beds() {
+fn overcapacity_patients_are_spread_across_wards() {
     let mut world = World::new();
     world.crowding(3_600);
     let wards = [1, 2, 3].map(|kilometres| world.beds(kilometres, 0));
@@ -78,7 +78,7 @@ fn after_a_disaster_the_wards_share_who_comes_beyond_their_beds() {
 }
 
 #[test]
-fn who_refers_has_no_place() {
+fn referring_facility_is_excluded_from_overcapacity() {
     let mut world = World::new();
     world.crowding(3_600);
     let (own, other) = (world.beds(0, 0), world.beds(20, 0));
@@ -87,7 +87,7 @@ fn who_refers_has_no_place() {
 }
 
 #[test]
-fn a_free_bed_a_little_farther_on_goes_before_a_full_ward() {
+fn slightly_farther_free_bed_is_preferred_to_full_ward() {
     let mut world = World::new();
     world.crowding(3_600);
     let (full, free) = (world.beds(150, 0), world.beds(151, 1));
@@ -96,7 +96,7 @@ fn a_free_bed_a_little_farther_on_goes_before_a_full_ward() {
 }
 
 #[test]
-fn whoever_comes_too_late_for_the_near_bed_is_not_driven_for_hours() {
+fn distant_bed_is_not_a_fallback_for_a_near_one() {
     let mut world = World::new();
     world.crowding(3_600);
     let (near, far) = (world.beds(2, 1), world.beds(400, 5));
@@ -109,7 +109,7 @@ fn whoever_comes_too_late_for_the_near_bed_is_not_driven_for_hours() {
 }
 
 #[test]
-fn whoever_was_sent_away_is_sent_again_before_nobody_is_asked() {
+fn only_ward_is_offered_again_after_it_cancels() {
     let mut world = World::new();
     world.crowding(3_600);
     let full = world.beds(3, 0);
@@ -127,7 +127,7 @@ fn whoever_was_sent_away_is_sent_again_before_nobody_is_asked() {
 }
 
 #[test]
-fn a_policy_that_lets_full_wards_be_told_holds_for_who_waits_already() {
+fn new_overcapacity_policy_applies_to_waiting_referrals() {
     let mut world = World::new();
     world.policy(Routing::usual());
     world.beds(3, 0);

@@ -80,7 +80,7 @@ impl World {
 }
 
 #[test]
-fn how_places_are_offered_follows_urgency() {
+fn offer_mode_depends_on_triage_level() {
     #[track_caller]
     fn check(triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
         check_under(true, triage, mode, places, stage);
@@ -112,7 +112,7 @@ fn how_places_are_offered_follows_urgency() {
 
 /// While an invitation is pending, lower-priority patients are sent elsewhere.
 #[test]
-fn nobody_is_sent_to_a_bed_that_somebody_before_them_is_invited_to() {
+fn bed_with_higher_priority_invitation_is_not_offered() {
     let mut world = World::new();
     world.done(Act::RaiseLevel(RaiseLevel { to: Feature::PlaceProtection.level() }));
     world.beds(1, 1);
@@ -126,7 +126,7 @@ fn nobody_is_sent_to_a_bed_that_somebody_before_them_is_invited_to() {
 }
 
 #[test]
-fn what_is_advised_is_what_would_be_proposed_a_moment_later() {
+fn advice_equals_the_plan_made_right_afterwards() {
     #[track_caller]
     fn check(triage: Option<Triage>) {
         let mut world = World::new();
@@ -160,7 +160,7 @@ fn what_is_advised_is_what_would_be_proposed_a_moment_later() {
 }
 
 #[test]
-fn a_cascade_goes_on_after_a_refusal_and_asks_again_before_nobody_is_asked() {
+fn declined_offer_moves_to_next_ward_then_retries_all() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let (near, far) = (world.beds(1, 1), world.beds(2, 1));
@@ -193,7 +193,7 @@ fn a_cascade_goes_on_after_a_refusal_and_asks_again_before_nobody_is_asked() {
 /// No consent is requested for that institution's next facility either. The patient's own
 /// institution remains, at any distance.
 #[test]
-fn who_did_not_permit_it_is_not_asked_about_that_institution_again() {
+fn institution_is_skipped_after_consent_is_not_given() {
     #[track_caller]
     fn check(answer: Option<Answer>) {
         let mut world = World::new();
@@ -234,7 +234,7 @@ fn who_did_not_permit_it_is_not_asked_about_that_institution_again() {
 }
 
 #[test]
-fn whoever_was_refused_at_once_is_asked_for_again_though_it_is_said_again_that_there_is_nobody() {
+fn declining_ward_is_offered_again_after_a_delay() {
     #[track_caller]
     fn check(triage: Triage) {
         let mut world = World::new();
@@ -266,7 +266,7 @@ fn whoever_was_refused_at_once_is_asked_for_again_though_it_is_said_again_that_t
 }
 
 #[test]
-fn a_worker_that_repeats_itself_is_not_heard_twice() {
+fn duplicate_offers_from_a_worker_are_rejected() {
     let mut world = World::new();
     world.beds(1, 2);
     let id = world.refer(Triage::Green);
@@ -278,7 +278,7 @@ fn a_worker_that_repeats_itself_is_not_heard_twice() {
 }
 
 #[test]
-fn a_bed_far_away_waits_as_long_as_the_way_takes() {
+fn arrival_deadline_covers_travel_time_to_distant_bed() {
     #[track_caller]
     fn check(kilometres: i32, expected: impl FnOnce(u32) -> u32) {
         let mut world = World::new();
@@ -293,7 +293,7 @@ fn a_bed_far_away_waits_as_long_as_the_way_takes() {
 }
 
 #[test]
-fn where_somebody_is_known_weighs_in_the_search_but_not_in_an_emergency() {
+fn known_facility_is_preferred_except_in_an_emergency() {
     #[track_caller]
     fn check(triage: Triage, first: usize) {
         let mut world = World::new();
@@ -314,7 +314,7 @@ fn where_somebody_is_known_weighs_in_the_search_but_not_in_an_emergency() {
 }
 
 #[test]
-fn a_level_is_needed_before_anybody_is_asked() {
+fn referral_without_triage_gets_no_offers() {
     let mut world = World::new();
     world.beds(1, 2);
     let need = need(bed(AgeGroup::Any, false, false));
@@ -336,7 +336,7 @@ fn a_level_is_needed_before_anybody_is_asked() {
 }
 
 #[test]
-fn a_decision_is_recomputed_to_the_same_costs_and_a_changed_one_is_found() {
+fn recompute_matches_costs_and_detects_tampering() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let far = world.facility(30, ServiceKind::Bed(WARD), "SSA");
@@ -363,7 +363,7 @@ fn a_decision_is_recomputed_to_the_same_costs_and_a_changed_one_is_found() {
 }
 
 #[test]
-fn the_waiting_are_told_once_and_found_when_there_is_room() {
+fn waiting_referral_is_placed_when_a_bed_becomes_free() {
     let mut world = World::new();
     world.policy(Routing::usual());
     let service = world.beds(1, 0);
@@ -378,7 +378,7 @@ fn the_waiting_are_told_once_and_found_when_there_is_room() {
 }
 
 #[test]
-fn whoever_is_in_danger_goes_to_a_nearer_place_than_the_one_that_is_kept_for_them() {
+fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
     // The arguments are the distance of the held bed, the distances of beds that are now free, the
     // new triage level, and how many of those beds qualify.
     #[track_caller]
@@ -408,7 +408,7 @@ fn whoever_is_in_danger_goes_to_a_nearer_place_than_the_one_that_is_kept_for_the
 }
 
 #[test]
-fn who_is_referred_once_more_in_danger_is_not_sent_farther() {
+fn second_emergency_referral_is_not_sent_farther() {
     #[track_caller]
     fn check(booked: i32, free: i32, found: bool) {
         let mut world = World::new();

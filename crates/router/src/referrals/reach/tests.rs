@@ -32,7 +32,7 @@ fn hours(world: &World, id: ReferralId) -> Option<u32> {
 }
 
 #[test]
-fn who_can_wait_is_searched_for_near_first_and_farther_as_time_goes_by() {
+fn non_urgent_search_starts_near_and_widens_over_time() {
     let mut world = world(REACH, 300);
     let id = world.refer(Triage::Green);
     for within in [1, 2, 4] {
@@ -48,7 +48,7 @@ fn who_can_wait_is_searched_for_near_first_and_farther_as_time_goes_by() {
 }
 
 #[test]
-fn a_level_that_does_not_stay_is_widened_at_once() {
+fn level_without_a_wait_widens_immediately() {
     let mut world = world(REACH, 300);
     let id = world.refer(Triage::Blue);
     assert_eq!(world.proceed(id).candidates.len(), 1);
@@ -56,7 +56,7 @@ fn a_level_that_does_not_stay_is_widened_at_once() {
 }
 
 #[test]
-fn an_emergency_is_searched_for_in_the_whole_nation_whatever_the_policy_says() {
+fn emergency_search_ignores_the_radius() {
     for triage in [Triage::Red, Triage::Orange] {
         let mut world = world(REACH, 300);
         let id = world.refer(triage);
@@ -66,7 +66,7 @@ fn an_emergency_is_searched_for_in_the_whole_nation_whatever_the_policy_says() {
 }
 
 #[test]
-fn where_everybody_near_has_refused_it_is_searched_farther_away_at_once() {
+fn search_widens_immediately_when_all_nearby_decline() {
     let mut world = world(REACH, 60);
     let near = world.beds(10, 1);
     let id = world.refer(Triage::Green);
@@ -79,7 +79,7 @@ fn where_everybody_near_has_refused_it_is_searched_farther_away_at_once() {
 }
 
 #[test]
-fn whose_time_has_run_out_is_searched_for_everywhere() {
+fn overdue_referral_is_searched_nationwide() {
     let stay = ByTriage([90 * 86_400; 5]);
     let mut world = world(Reach { stay, ..REACH }, 300);
     let id = world.refer(Triage::Green);
@@ -92,7 +92,7 @@ fn whose_time_has_run_out_is_searched_for_everywhere() {
 }
 
 #[test]
-fn who_finds_nobody_with_room_in_the_whole_nation_is_told_so() {
+fn no_free_bed_anywhere_is_recorded_as_nationwide_result() {
     let mut world = World::new();
     world.reaching(REACH);
     world.beds(20, 0);

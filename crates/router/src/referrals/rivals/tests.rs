@@ -39,14 +39,14 @@ fn check(waiting: &[RequestReferral], expected: bool) {
 }
 
 #[test]
-fn whoever_waits_longer_for_the_same_place_is_next() {
+fn earlier_referral_for_the_same_place_has_priority() {
     check(&[], true);
     check(&[asked(Triage::Green, 0, Sex::Any)], false);
     check(&[asked(Triage::Red, 0, Sex::Any)], false);
 }
 
 #[test]
-fn who_could_not_take_it_or_comes_later_is_nobodys_rival() {
+fn lower_priority_or_distant_referral_does_not_compete() {
     check(&[asked(Triage::Blue, 0, Sex::Any)], true);
     // The bed is outside this non-urgent referral's current radius.
     check(&[asked(Triage::Green, 900, Sex::Any)], true);

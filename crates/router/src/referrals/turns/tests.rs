@@ -40,7 +40,7 @@ fn whose(proposals: &[MakeOffers]) -> Vec<u64> {
 }
 
 #[test]
-fn who_has_waited_longest_with_the_head_start_of_the_more_urgent_comes_first() {
+fn queue_orders_by_wait_with_head_start_for_urgency() {
     let mut world = World::new();
     world.beds(1, 5);
     for triage in [Triage::Blue, Triage::Green, Triage::Yellow, Triage::Green] {
@@ -51,7 +51,7 @@ fn who_has_waited_longest_with_the_head_start_of_the_more_urgent_comes_first() {
 }
 
 #[test]
-fn nobody_is_thought_of_twice_for_nothing_and_nobody_is_forgotten() {
+fn referral_is_replanned_only_when_due() {
     let mut world = World::new();
     let ward = world.beds(1, 5);
     let (one, mut turns) = (world.requested(Triage::Green), Turns::default());
@@ -79,7 +79,7 @@ fn nobody_is_thought_of_twice_for_nothing_and_nobody_is_forgotten() {
 }
 
 #[test]
-fn a_place_that_is_given_up_is_offered_at_once_to_who_is_next() {
+fn freed_place_is_offered_immediately_to_next_in_queue() {
     let mut world = World::new();
     let clinic = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
     world.agenda(clinic, 2);
@@ -110,7 +110,7 @@ fn a_place_that_is_given_up_is_offered_at_once_to_who_is_next() {
 }
 
 #[test]
-fn a_long_queue_for_something_else_hides_nobody() {
+fn long_queue_of_another_class_starves_no_referral() {
     let mut world = World::new();
     world.beds(1, 1);
     let (earliest, latest) = (world.now, Moment::MAX);

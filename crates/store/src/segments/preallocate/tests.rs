@@ -43,7 +43,7 @@ fn filled(count: u8) -> (MemoryDisk, Segments) {
 }
 
 #[test]
-fn zeros_are_laid_in_steps_up_to_the_size_of_a_segment() {
+fn preallocation_grows_in_steps_up_to_segment_size() {
     let end = |count: u8| HEADER_BYTES as u64 + u64::from(count) * RECORD;
     // (records, the file's size)
     let rows = [
@@ -64,7 +64,7 @@ fn zeros_are_laid_in_steps_up_to_the_size_of_a_segment() {
 }
 
 #[test]
-fn no_zeros_are_laid_behind_writes_that_would_soon_use_them_up() {
+fn large_writes_are_not_followed_by_preallocation() {
     let (disk, mut segments) = filled(0);
     (1..=3).for_each(|number| push(&mut segments, number));
     segments.sync().expect("there is room");
@@ -72,7 +72,7 @@ fn no_zeros_are_laid_behind_writes_that_would_soon_use_them_up() {
 }
 
 #[test]
-fn a_complete_segment_has_its_records_alone() {
+fn sealed_segment_has_no_preallocated_zeros() {
     let (disk, mut segments) = filled(3);
     assert!(disk.size(FILE).expect("it is there") > segments.written());
     let written = segments.written();
@@ -83,7 +83,7 @@ fn a_complete_segment_has_its_records_alone() {
 }
 
 #[test]
-fn a_disk_without_room_for_zeros_still_takes_the_records() {
+fn records_are_written_when_preallocation_does_not_fit() {
     for spare in [0, 1, 362] {
         let (disk, mut segments) = filled(0);
         disk.set_capacity(Some(disk.used_bytes() + 2 * RECORD + spare));
@@ -102,7 +102,7 @@ fn a_disk_without_room_for_zeros_still_takes_the_records() {
 }
 
 #[test]
-fn what_stands_before_the_zeros_is_told_apart() {
+fn torn_tail_and_corruption_are_distinguished() {
     let third = HEADER_BYTES as u64 + 2 * RECORD;
     // (name, offset to corrupt, records found, bytes of the torn write)
     let rows = [
@@ -134,7 +134,7 @@ proptest! {
 
     /// Cuts power at any point, across several preallocations and segments.
     #[test]
-    fn no_cut_loses_a_synced_record_or_finds_another(
+    fn power_cut_never_loses_or_invents_a_record(
         groups in prop::collection::vec(1_u8..5, 1..60),
         cut in 0.0..1.0,
         seed in any::<u64>(),

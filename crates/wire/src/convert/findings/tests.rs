@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn published_signs_are_those_of_the_rules() {
+fn proto_signs_match_rule_signs() {
     for number in 1..=u8::MAX {
         let published = v1::Sign::try_from(i32::from(number)).ok();
         let published = published.map(|sign| sign.as_str_name().replace('_', "").to_lowercase());
@@ -14,7 +14,7 @@ fn published_signs_are_those_of_the_rules() {
 }
 
 #[test]
-fn numbers_within_their_bounds_are_read_and_others_are_told_by_their_field() {
+fn out_of_range_numbers_name_their_field() {
     type Set = fn(&mut v1::Findings, u32);
     let fields: [(&str, Measure, Set); 8] = [
         ("age_months", Measure::AgeMonths, |found, value| found.age_months = Some(value)),
@@ -54,7 +54,7 @@ fn numbers_within_their_bounds_are_read_and_others_are_told_by_their_field() {
 }
 
 #[test]
-fn answers_that_are_not_published_are_told_by_their_field() {
+fn undefined_enum_values_name_their_field() {
     let nothing = v1::Findings::default;
     let wrong = [
         ("consciousness", v1::Findings { consciousness: 6, ..nothing() }),
@@ -73,7 +73,7 @@ fn answers_that_are_not_published_are_told_by_their_field() {
 }
 
 #[test]
-fn every_answer_is_read_as_itself() {
+fn enum_values_keep_their_numbers() {
     for number in 1..=5 {
         let found = read(&v1::Findings { consciousness: number, ..Default::default() });
         let read = found.expect("it is published").consciousness;

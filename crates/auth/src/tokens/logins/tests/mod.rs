@@ -46,7 +46,7 @@ fn certificate(thumbprint: [u8; 32]) -> Certificate {
 }
 
 #[tokio::test]
-async fn a_token_says_who_holds_it() {
+async fn valid_token_yields_its_caller() {
     let rsa = Signer::rsa();
     let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
     let claims = clerk();
@@ -65,7 +65,7 @@ async fn a_token_says_who_holds_it() {
 }
 
 #[tokio::test]
-async fn every_way_to_sign_is_known() {
+async fn every_supported_algorithm_is_verified() {
     for (algorithm, signer) in [
         ("RS256", Signer::rsa()),
         ("PS256", Signer::rsa()),
@@ -88,7 +88,7 @@ async fn every_way_to_sign_is_known() {
 
 /// Each case changes one part of a valid token.
 #[tokio::test]
-async fn a_bad_token_is_refused_for_its_reason() {
+async fn invalid_token_is_rejected_with_its_reason() {
     use Unproven::*;
     let (rsa, foreign) = (Signer::rsa(), Signer::ed25519(2));
     let keys = [rsa.published("1"), Signer::ed25519(1).published("2")];
@@ -154,7 +154,7 @@ async fn a_bad_token_is_refused_for_its_reason() {
 }
 
 #[tokio::test]
-async fn a_public_key_is_no_secret() {
+async fn hmac_token_keyed_with_the_public_key_is_rejected() {
     let rsa = Signer::rsa();
     let published = rsa.published("1");
     let (logins, _folder) = logins(STAFF, std::slice::from_ref(&published));
@@ -166,7 +166,7 @@ async fn a_public_key_is_no_secret() {
 }
 
 #[tokio::test]
-async fn access_tokens_without_a_type_are_told_from_others() {
+async fn untyped_access_token_is_recognized_by_its_claims() {
     let rsa = Signer::rsa();
     let untyped = STAFF.replace("institution", "untyped = true\ninstitution");
     let (logins, _folder) = logins(&untyped, &[rsa.published("1")]);
@@ -194,7 +194,7 @@ async fn access_tokens_without_a_type_are_told_from_others() {
 }
 
 #[tokio::test]
-async fn a_bound_token_needs_its_certificate_each_time() {
+async fn certificate_bound_token_always_needs_its_certificate() {
     let rsa = Signer::rsa();
     let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
     let mut claims = clerk();
@@ -209,7 +209,7 @@ async fn a_bound_token_needs_its_certificate_each_time() {
 }
 
 #[tokio::test]
-async fn own_tokens_number_people() {
+async fn built_in_tokens_round_trip_and_survive_key_rotation() {
     let issuer = Issuer::generate("three").expect("there is randomness");
     let own = "[[issuer]]\nissuer = 'cupo://three'\nkeys = 'KEYS'\n";
     let published: Value = serde_json::from_str(&issuer.published()).expect("it is JSON");
@@ -242,7 +242,7 @@ async fn own_tokens_number_people() {
 }
 
 #[test]
-fn a_wrong_file_is_refused_with_what_is_wrong() {
+fn invalid_callers_file_error_names_the_problem() {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let file = folder.path().join("callers.toml");
     for (text, told) in [
@@ -260,7 +260,7 @@ fn a_wrong_file_is_refused_with_what_is_wrong() {
 }
 
 #[tokio::test]
-async fn a_token_that_is_bound_to_a_key_needs_a_new_proof_for_each_request() {
+async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
     use Unproven::{BadProof, OtherKey, OtherRequest, Replayed, StaleProof};
     let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
     let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);

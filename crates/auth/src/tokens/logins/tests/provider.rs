@@ -79,7 +79,7 @@ fn callers(issuer: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_issuer_changes_its_keys_and_is_not_asked_for_each_unknown_one() {
+async fn rotated_keys_are_fetched_and_refreshes_are_throttled() {
     let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
     let world = World::new(&old).await;
     assert_eq!(world.check(&old, "1").await, Ok(()), "its keys are found and awaited");
@@ -96,7 +96,7 @@ async fn an_issuer_changes_its_keys_and_is_not_asked_for_each_unknown_one() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_slow_issuer_stops_nobody_whose_key_is_known() {
+async fn slow_issuer_does_not_delay_tokens_with_cached_keys() {
     let (known, other) = (Signer::ed25519(1), Signer::ed25519(2));
     let world = World::new(&known).await;
     assert_eq!(world.check(&known, "1").await, Ok(()));
@@ -112,7 +112,7 @@ async fn a_slow_issuer_stops_nobody_whose_key_is_known() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_an_issuer_should_not_answer_changes_nothing() {
+async fn invalid_key_response_keeps_the_cached_keys() {
     let (known, other) = (Signer::ed25519(1), Signer::ed25519(2));
     let long = json!({ "keys": [other.published("2")], "x": "x".repeat(ANSWER_BYTES_MAX) });
     for nonsense in
@@ -128,7 +128,7 @@ async fn what_an_issuer_should_not_answer_changes_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_changed_file_is_read_and_a_wrong_one_is_not_taken() {
+async fn callers_file_is_reloaded_unless_invalid() {
     let signer = Signer::ed25519(1);
     let world = World::new(&signer).await;
     assert_eq!(world.check(&signer, "1").await, Ok(()));
@@ -149,7 +149,7 @@ async fn a_changed_file_is_read_and_a_wrong_one_is_not_taken() {
 }
 
 #[tokio::test]
-async fn a_key_that_is_given_up_ends_what_it_signed() {
+async fn removing_a_key_invalidates_its_tokens() {
     let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let (file, keys) = (folder.path().join("callers.toml"), folder.path().join("keys.json"));
