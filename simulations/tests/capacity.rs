@@ -26,30 +26,30 @@ fn options() -> model::Options {
 }
 
 fn small() -> Scenario {
-    model::scenario(&options()).expect("sound options")
+    model::scenario(&options()).expect("valid options")
 }
 
 /// Returns an empty directory for a test.
 fn directory(name: &str) -> PathBuf {
     let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     drop(fs::remove_dir_all(&directory));
-    fs::create_dir_all(&directory).expect("a directory of our own");
+    fs::create_dir_all(&directory).expect("the directory can be created");
     directory
 }
 
 fn files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
-    let entries = fs::read_dir(directory).expect("it was written");
-    let entries = entries.map(|entry| entry.expect("it was written").path());
+    let entries = fs::read_dir(directory).expect("the report directory is readable");
+    let entries = entries.map(|entry| entry.expect("the entry is readable").path());
     let name = |path: &Path| path.file_name().expect("a file").to_string_lossy().into_owned();
-    entries.map(|path| (name(&path), fs::read(&path).expect("it was written"))).collect()
+    entries.map(|path| (name(&path), fs::read(&path).expect("the file is readable"))).collect()
 }
 
 #[test]
 fn equal_scenarios_give_equal_reports() {
     let written = ["one", "other"].map(|name| {
         let few = model::Options { facilities: 60, ..options() };
-        let (to, scenario) = (directory(name), model::scenario(&few).expect("sound options"));
-        report::write(&to, &scenario, &compare(&scenario, |_| {})).expect("there is room");
+        let (to, scenario) = (directory(name), model::scenario(&few).expect("valid options"));
+        report::write(&to, &scenario, &compare(&scenario, |_| {})).expect("the report is written");
         files(&to)
     });
     assert_eq!(written[0], written[1]);
@@ -86,7 +86,7 @@ fn counts_match_the_journal() {
             _ => {}
         }
     });
-    assert_eq!(last.violation(), None, "the ledger keeps its promises");
+    assert_eq!(last.violation(), None, "a ledger invariant is violated");
     let tally = tally.finished();
     let lived = Lived { exchange, tally, ended };
     let mut sum = Counts::default();
@@ -130,7 +130,11 @@ fn surges_add_demand_and_closed_facilities_admit_none() {
     let beds = |one: &synthetic::Establishment| {
         one.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
     };
-    let largest = usual.establishments.iter().max_by_key(|one| beds(one)).expect("there are some");
+    let largest = usual
+        .establishments
+        .iter()
+        .max_by_key(|one| beds(one))
+        .expect("the scenario has facilities");
     let clues = largest.record.clues;
     let surge = Surge { state: oaxaca, permille: 5_000, first: 0, last: 0 };
     let drilled = model::scenario(&model::Options {
@@ -138,7 +142,7 @@ fn surges_add_demand_and_closed_facilities_admit_none() {
         closures: vec![(clues.to_string(), 0)],
         ..options()
     });
-    let drilled = drilled.expect("sound options");
+    let drilled = drilled.expect("valid options");
     let told: Vec<_> = drilled.assumptions.iter().map(|told| told.value.as_str()).collect();
     assert!(told.contains(&"5000 ‰ of what is usual in Oaxaca, from day 1 to day 1"), "{told:?}");
     assert!(told.contains(&format!("{clues}, on day 1").as_str()), "{told:?}");
@@ -154,8 +158,8 @@ fn surges_add_demand_and_closed_facilities_admit_none() {
     let (mut before, mut after) = (0, 0);
     live(&drilled, Exchange::All, &mut |event: &Event, view: &View| {
         if let Happening::Granted { service, .. } = &event.happening {
-            let service = view.service(*service).expect("it has places");
-            let facility = view.facility(service.facility).expect("it is somewhere");
+            let service = view.service(*service).expect("the service exists");
+            let facility = view.facility(service.facility).expect("the facility exists");
             let there = u32::from(facility.clues == clues);
             if event.moment < closes { before += there } else { after += there }
         }
@@ -163,7 +167,7 @@ fn surges_add_demand_and_closed_facilities_admit_none() {
     assert!(before > 0, "the largest hospital has patients");
     assert_eq!(after, 0);
     let unknown = model::Options { closures: vec![("XXIMS000010".into(), 0)], ..options() };
-    let refused = model::scenario(&unknown).err().expect("there is no such facility");
+    let refused = model::scenario(&unknown).err().expect("an unknown facility is rejected");
     assert!(refused.contains("XXIMS000010"), "{refused}");
 }
 
@@ -187,7 +191,7 @@ fn written(directory: &Path) {
         ("red_irag_occupancy_by_hospital.csv", &occupancy),
         ("clues_imss_bienestar.csv", units),
     ] {
-        fs::write(directory.join(name), text).expect("a directory of our own");
+        fs::write(directory.join(name), text).expect("the file is writable");
     }
 }
 
@@ -207,7 +211,7 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
     let data = directory("replay");
     written(&data);
     let options = replayed(&data, "2021-01-01", "2021-01-28");
-    let scenario = occupancy::scenario(&options).expect("the files are there");
+    let scenario = occupancy::scenario(&options).expect("the data files are valid");
     assert_eq!(scenario.establishments.len(), 2, "one is private, one has no such beds");
     let lived = compare(&scenario, |_| {});
     let [alone, all] = [0, 4].map(|at: usize| lived[at].tally.sum(Lane::Bed, |_| true));
@@ -224,7 +228,7 @@ fn consent_gives_access_to_the_neighbouring_hospital() {
 fn unreadable_data_gives_clear_errors() {
     let empty = directory("empty");
     let options = replayed(&empty, "2021-01-01", "2021-01-31");
-    let why = occupancy::scenario(&options).err().expect("there is nothing");
+    let why = occupancy::scenario(&options).err().expect("missing files are an error");
     for part in ["clues_imss_bienestar.csv", "--data", "Red IRAG"] {
         assert!(why.contains(part), "{part}: {why}");
     }
@@ -247,7 +251,8 @@ fn unreadable_data_gives_clear_errors() {
 #[test]
 #[ignore = "needs the published data"]
 fn january_2021_is_replayed_from_the_published_files() {
-    let data = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA names their folder");
+    let data = std::env::var_os("TEST_SHARED_DATA")
+        .expect("TEST_SHARED_DATA is set to the data directory");
     let options = replayed(Path::new(&data), "2021-01-01", "2021-01-31");
     let scenario = occupancy::scenario(&options).expect("the files are read");
     assert!(scenario.establishments.len() > 500, "{}", scenario.establishments.len());

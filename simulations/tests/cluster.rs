@@ -22,7 +22,7 @@ fn same_seed_gives_the_same_trace() {
     println!("trace {}", one.hash);
     assert_eq!(one.hash, other.hash);
     assert_ne!(one.hash, live(2, 3, 20, None).hash);
-    assert!(one.revisions > 100, "a run in which nothing happens proves nothing: {one:?}");
+    assert!(one.revisions > 100, "too few commands were committed: {one:?}");
 }
 
 #[test]

@@ -30,8 +30,11 @@ fn ledger_matches_model_and_reaches_most_outcomes() {
     }
     let (possible, reached) = coverage.summary();
     let missing = coverage.missing();
-    assert!(reached * 100 >= possible * REACHED_MIN, "{reached} of {possible}: not {missing:?}");
-    assert!(coverage.unforeseen().is_empty(), "not foreseen: {:?}", coverage.unforeseen());
+    assert!(
+        reached * 100 >= possible * REACHED_MIN,
+        "reached {reached} of {possible} outcomes; missing {missing:?}"
+    );
+    assert!(coverage.unforeseen().is_empty(), "unexpected outcomes: {:?}", coverage.unforeseen());
 }
 
 #[test]
@@ -40,7 +43,7 @@ fn every_model_mutant_is_detected() {
         let found = (0..SEEDS_TO_FIND)
             .find(|seed| run(*seed, COMMANDS_TO_FIND, Some(mistake)).failure.is_some());
         println!("{mistake:?}: seed {found:?}");
-        assert!(found.is_some(), "{mistake:?} is not found within {SEEDS_TO_FIND} seeds");
+        assert!(found.is_some(), "{mistake:?} was not detected within {SEEDS_TO_FIND} seeds");
     }
 }
 
@@ -58,7 +61,7 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
     let shorter = shrink(&failure.story, mistake);
     assert!(retell(&shorter, mistake).is_some());
     let fault = retell(&shorter, None).map(|mismatch| mismatch.to_string());
-    assert_eq!(fault, None, "the ledger is not at fault");
+    assert_eq!(fault, None, "the shrunk scenario passes with the correct model");
     // Commands that determine the IDs used by the last commands cannot be removed.
     let (told, before) = (telling(&shorter), telling(&failure.story));
     assert!(told * 2 <= before, "{told} of {before}");
@@ -68,7 +71,7 @@ fn shrunk_scenario_is_shorter_and_still_fails() {
 fn found(mistake: Mistake) -> Failure {
     let mut stories =
         (0..10 * SEEDS_TO_FIND).map(|seed| run(seed, COMMANDS_TO_SHORTEN, Some(mistake)));
-    stories.find_map(|told| told.failure).expect("it is found")
+    stories.find_map(|told| told.failure).expect("the mutant is detected")
 }
 
 fn told(failure: Option<Failure>) -> String {

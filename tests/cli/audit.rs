@@ -28,7 +28,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
 
     proven(&cluster, revision).await;
     let person = told_of_somebody(&cluster).await;
-    assert!(person > 0, "nobody was booked");
+    assert!(person > 0, "no booking was made");
 
     // Export from the first node only, whole and from the middle. Verify after all nodes are
     // killed.
@@ -38,7 +38,7 @@ async fn nodes_sign_one_journal_and_export_verifies_offline() {
     let until = revision.to_string();
     let middle = (revision / 2).to_string();
     for (file, from) in [(&whole, "1"), (&part, middle.as_str())] {
-        let file = file.to_str().expect("a path in letters");
+        let file = file.to_str().expect("the path is UTF-8");
         let export = ["audit", "export", file, "--from", from, "--until", &until];
         cluster.ask(&[&export[..], &first, &AUDITOR].concat()).await.done();
     }
@@ -107,7 +107,7 @@ async fn told_of_somebody(cluster: &Cluster) -> usize {
     let events: Vec<Value> =
         said.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
     let somebody = events.iter().rev().find_map(|event| event["person"].as_str());
-    let somebody = somebody.expect("somebody was booked").to_owned();
+    let somebody = somebody.expect("a person was booked").to_owned();
     let revisions = |events: &[Value]| -> Vec<u64> {
         let of_them = events.iter().filter(|event| event["person"] == somebody.as_str());
         of_them.map(|event| event["revision"].as_u64().expect("a number")).collect()
@@ -131,7 +131,7 @@ async fn told_of_somebody(cluster: &Cluster) -> usize {
 /// Checks that an export to a forbidden jurisdiction is rejected and leaves no file.
 async fn abroad(cluster: &Cluster, directory: &Path) {
     let file = directory.join("abroad");
-    let words = ["audit", "export", file.to_str().expect("a path in letters"), "--to", "US"];
+    let words = ["audit", "export", file.to_str().expect("the path is UTF-8"), "--to", "US"];
     let said = cluster.ask(&words).await;
     assert_eq!(said.code, Some(8), "{}", said.err);
     assert_eq!(said.told("reason"), Some("JURISDICTION_REFUSED"), "{}", said.err);
@@ -141,16 +141,16 @@ async fn abroad(cluster: &Cluster, directory: &Path) {
 
 /// Checks that a single flipped bit is detected and its batch is located.
 fn tampered(whole: &Path) {
-    let honest = fs::read(whole).expect("the export is there");
+    let honest = fs::read(whole).expect("the export exists");
     let forged = whole.with_extension("forged");
     for at in [honest.len() / 4, honest.len() / 2, honest.len() - 20] {
         let mut bytes = honest.clone();
         bytes[at] ^= 1;
-        fs::write(&forged, &bytes).expect("there is room");
+        fs::write(&forged, &bytes).expect("the file is writable");
         let said = verify(&forged, &[]);
         assert_eq!(said.code, Some(1), "{}", said.err);
         assert_eq!(said.told("reason"), Some("EXPORT_DAMAGED"), "{}", said.err);
-        let offset = said.err.split("at byte ").nth(1).expect("it is located");
+        let offset = said.err.split("at byte ").nth(1).expect("the error has an offset");
         let offset: String = offset.chars().take_while(char::is_ascii_digit).collect();
         let offset: usize = offset.parse().expect("a number");
         assert!(offset <= at && said.err.contains("revision"), "{}", said.err);
@@ -162,10 +162,10 @@ fn tampered(whole: &Path) {
 async fn node_in_forbidden_jurisdiction_does_not_start() {
     let cluster = Cluster::files().await;
     let config = &cluster.nodes[0].config;
-    let mut text = fs::read_to_string(config).expect("its file is there");
+    let mut text = fs::read_to_string(config).expect("the configuration file exists");
     text.push_str("jurisdiction = \"US\"\n");
-    fs::write(config, text).expect("there is room");
-    let config = config.to_str().expect("a path in letters");
+    fs::write(config, text).expect("the file is writable");
+    let config = config.to_str().expect("the path is UTF-8");
     for words in [["server", "run"], ["config", "check"]] {
         let said = run(cupo(&[&["--lang", "en"], &words[..], &["--config", config]].concat()));
         assert_eq!(said.code, Some(8), "{}", said.err);
@@ -175,10 +175,10 @@ async fn node_in_forbidden_jurisdiction_does_not_start() {
 }
 
 fn verify(file: &Path, more: &[&str]) -> Said {
-    let file = file.to_str().expect("a path in letters");
+    let file = file.to_str().expect("the path is UTF-8");
     run(cupo(&[&["--lang", "en", "audit", "verify", file], more].concat()))
 }
 
 fn text(value: &Value, key: &str) -> String {
-    value[key].as_str().expect("a text").to_owned()
+    value[key].as_str().expect("a string").to_owned()
 }

@@ -34,7 +34,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
         // Rejected rows give exit code 1.
         assert!(matches!(said.code, Some(0 | 1)), "{}", said.err);
         let refused = said.out.lines().filter(|line| line.contains("refused")).count();
-        assert!(refused < 100, "{refused} rows were refused: {}", said.err);
+        assert!(refused < 100, "{refused} rows were rejected: {}", said.err);
     }
     let again = ["--lang", "en", "facility", "import", &files[0].display().to_string()];
     let again = cluster.ask(&[&again[..], &["-o", "json"]].concat()).await;
@@ -52,7 +52,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let pages = desk.notes.pages().clone();
     assert_eq!(pages.unanswered, [""; 0]);
-    assert!(desk.notes.given() > 20, "hardly anything was booked");
+    assert!(desk.notes.given() > 20, "too few bookings were made");
 
     let before = cluster.agreed().await;
     let booked = live(&desk.client, 0, &desk.nation).await;
@@ -84,7 +84,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
 fn lasting(mut facility: serde_json::Value) -> serde_json::Value {
     let services = facility["services"].as_array_mut().expect("a facility has services");
     for service in services {
-        let fields = service.as_object_mut().expect("a service is a record");
+        let fields = service.as_object_mut().expect("a service is an object");
         fields.remove("last_heard_seconds");
         fields.remove("freshness");
     }
@@ -122,7 +122,8 @@ async fn take_part(cluster: &Cluster) -> Nation {
 /// Unpacks the published files, and returns them with the minimum number of facilities they
 /// contain.
 fn published_files(directory: &Path) -> (Vec<PathBuf>, u64) {
-    let shared = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA names their folder");
+    let shared =
+        std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA is set to the data folder");
     let unpack = |name: &str| {
         let packed = Path::new(&shared).join(format!("{name}.gz"));
         let output = Command::new("gzip").arg("-dc").arg(&packed).output().expect("gzip");
@@ -156,7 +157,7 @@ fn synthetic() -> String {
             text,
             "OCIMB{nth:06},20,067,UNIDAD {nth},EN OPERACION,{level},{typology},{north},-96.7,{beds}"
         )
-        .expect("a string takes what is written to it");
+        .expect("writing to a string cannot fail");
     }
     text
 }

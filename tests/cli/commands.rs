@@ -38,7 +38,7 @@ async fn place_is_found_held_confirmed_and_cancelled() {
             )
             .await;
 
-            let facility = place.split('/').nth(1).expect("a place is named by its facility");
+            let facility = place.split('/').nth(1).expect("a place name includes its facility");
             let list = ["booking", "list", "--facility", facility, "-o", "ndjson"];
             let listed = cluster.ask(&list).await.done();
             assert!(listed.lines().any(|line| line.contains(&person)), "{listed}");
@@ -52,7 +52,7 @@ async fn place_is_found_held_confirmed_and_cancelled() {
     let far = ["--timeout", "2s", "watch", "--after-revision", "999999999"];
     refused(&cluster, &far, 2, "REVISION_AHEAD").await;
     let repeated = uuid::Uuid::now_v7().to_string();
-    let place = nation.room.keys().next().expect("a nation has places");
+    let place = nation.room.keys().next().expect("the country has places");
     let book = ["--request-id", &repeated, "booking", "create", place, "-o", "json"];
     let (once, twice) = (cluster.ask(&book).await.json(), cluster.ask(&book).await.json());
     assert_eq!(first(&once)["id"], first(&twice)["id"], "one request, one booking");
@@ -68,7 +68,7 @@ async fn place_is_found_held_confirmed_and_cancelled() {
     together(&cluster, &nation).await;
     copied(&cluster).await;
     let status = cluster.ask(&["cluster", "status", "-o", "csv"]).await.done();
-    assert_eq!(status.lines().count(), 4, "a line each and the heading: {status}");
+    assert_eq!(status.lines().count(), 4, "one line per node plus the heading: {status}");
 }
 
 /// Checks adding a service to a facility and publishing its schedule.
@@ -88,7 +88,7 @@ async fn added(cluster: &Cluster, clues: &str) {
     let [had, has] = [&mut before, &mut after].map(|one| one["services"].take().to_string());
     assert!(!had.contains("cardiology") && has.contains("cardiology"), "{has}");
     before["service_count"] = 2.into();
-    assert_eq!(before, after, "nothing else of it changes");
+    assert_eq!(before, after, "no other field changes");
     typed(format!("facility close {clues} heart")).await.done();
     let closed = typed(format!("facility add {clues} heart --specialty 8")).await;
     assert!(closed.code == Some(5) && closed.err.contains("reopen"), "{}", closed.err);
@@ -103,7 +103,7 @@ async fn added(cluster: &Cluster, clues: &str) {
     let table = format!("clues,service,days,from,to,minutes\n{clues},heart,mon,8:00,9:00,30\n");
     std::fs::write(&file, table).expect("the same file");
     let said = typed(format!("schedule publish OCIMB000011 --file {}", file.display())).await;
-    assert!(said.code == Some(0) && said.err.contains("names another one"), "{}", said.err);
+    assert!(said.code == Some(0) && said.err.contains("names another facility"), "{}", said.err);
     let now = std::time::SystemTime::now() + std::time::Duration::from_secs(200 * 86_400);
     let later = prost_types::Timestamp::from(now).to_string();
     let said = typed(format!("schedule close {clues} heart --day {}", &later[..10])).await;
@@ -113,7 +113,7 @@ async fn added(cluster: &Cluster, clues: &str) {
 /// Checks that a facility with a booking cannot be closed and the error lists the booking, and that
 /// closing can be undone.
 async fn closed(cluster: &Cluster, place: &str) {
-    let facility = place.split('/').nth(1).expect("a place is named by its facility");
+    let facility = place.split('/').nth(1).expect("a place name includes its facility");
     let booked = ["booking", "list", "--facility", facility, "-o", "ndjson"];
     let booked = cluster.ask(&booked).await.done();
     let booked: Vec<Value> = booked.lines().filter_map(|l| serde_json::from_str(l).ok()).collect();
@@ -167,7 +167,7 @@ async fn together(cluster: &Cluster, nation: &Nation) {
 /// Checks backups: offline verification, repeated saves, and corruption.
 async fn copied(cluster: &Cluster) {
     let directory = cluster.directory().join("copies");
-    let directory = directory.to_str().expect("a name that is text");
+    let directory = directory.to_str().expect("the path is UTF-8");
     let verify = ["snapshot", "verify", "--of", directory, "-o", "json"];
     refused(cluster, &verify, 3, "NO_COPY").await;
     let save = ["snapshot", "save", "--to", directory];
@@ -184,19 +184,19 @@ async fn copied(cluster: &Cluster) {
         assert!(found["revision"].as_u64() > Some(0), "{found}");
     }
     let files = |ending: &str| -> Vec<PathBuf> {
-        let entries = std::fs::read_dir(format!("{directory}/copy")).expect("the copy is there");
+        let entries = std::fs::read_dir(format!("{directory}/copy")).expect("the backup exists");
         let paths = entries.map(|entry| entry.expect("an entry").path());
         paths.filter(|path| path.extension().is_some_and(|found| found == ending)).collect()
     };
-    assert_eq!(files("manifest").len(), 2, "the newest copy and the one before");
+    assert_eq!(files("manifest").len(), 2, "the newest backup and the previous one");
     let damage = |file: &PathBuf| {
-        let mut bytes = std::fs::read(file).expect("a file to damage");
+        let mut bytes = std::fs::read(file).expect("the file is readable");
         let half = bytes.len() / 2;
         bytes[half] ^= 4;
-        std::fs::write(file, bytes).expect("it can be written");
+        std::fs::write(file, bytes).expect("the file is writable");
     };
     files("pack").iter().for_each(damage);
-    assert_eq!(cluster.ask(&verify).await.code, Some(1), "a damaged copy is not sound");
+    assert_eq!(cluster.ask(&verify).await.code, Some(1), "a corrupt backup fails verification");
     // The chunks that a new backup shares with earlier ones are corrupt too.
     let said = cluster.ask(&save).await;
     assert_eq!((said.code, said.told("reason")), (Some(1), Some("COPY_DAMAGED")), "{}", said.err);

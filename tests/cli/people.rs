@@ -180,8 +180,8 @@ impl Story {
         // Seal with a key that the facility never published.
         let other = self.name("other.toml");
         self.done(&["envelope", "key", "new", "--facility", clues, "--to", &other]).await;
-        let other = fs::read_to_string(&other).expect("it was written");
-        let other = FacilityKey::parse(&other).expect("it is a key").public();
+        let other = fs::read_to_string(&other).expect("the key file was written");
+        let other = FacilityKey::parse(&other).expect("the key file is valid").public();
         let other = self.write("public.toml", other.to_text());
         self.done(&[&seal[..], &["--key", &other]].concat()).await;
         self.refused(&attach, 5, "WRONG_ENVELOPE_KEY").await;
@@ -217,7 +217,7 @@ impl Story {
         let days = ["--from", "2026-01-01", "--until", "2080-01-01", "--honoured-until"];
         let publish = ["credential", "key", "publish", &key];
         let published = self.done(&[&publish[..], &days, &["2099-01-01"]].concat()).await;
-        fs::write(&keys, published).expect("it can be written");
+        fs::write(&keys, published).expect("the file is writable");
         let issue = ["credential", "issue", "--number", ana, "-o", "json", "--birth-year"];
         let young = [&issue[..], &["2179"], &DESK].concat();
         self.refused(&young, 8, "COHORT_CLOSED").await;
@@ -233,7 +233,7 @@ impl Story {
         assert_eq!(held["number"], ana, "{held}");
         let picture = self.name("card.svg");
         self.done(&["credential", "picture", &card, "--svg", &picture]).await;
-        assert!(fs::read_to_string(&picture).expect("it is there").starts_with("<svg"));
+        assert!(fs::read_to_string(&picture).expect("the SVG file exists").starts_with("<svg"));
         let replace = ["credential", "replace", "--number", ana];
         self.done(&[&replace[..], &DESK].concat()).await;
         self.done(&["credential", "list", "--key", &key, "--to", &void]).await;
@@ -250,7 +250,11 @@ impl Story {
     async fn ordered(&self, newborn: &str) {
         let verify = ["person", "verify", "--number", newborn, "--institution", "IMS"];
         let verify = [&verify[..], &["--purpose", "booking"], &DESK].concat();
-        assert_eq!(self.ask(&verify).await.code, Some(8), "it is another institution");
+        assert_eq!(
+            self.ask(&verify).await.code,
+            Some(8),
+            "cross-institution access needs a legal basis"
+        );
         let enter = ["order", "enter", "--number", newborn, "--purpose", "booking", "-o", "json"];
         let court = ["--issuer", "Juzgado Primero", "--case", "17/2026", "--until", UNTIL];
         let enter = [&enter[..], &court].concat();
@@ -265,7 +269,7 @@ impl Story {
         assert_eq!(orders[0]["countersigned_by"], "auditor:3", "{orders}");
         self.done(&[&["order", "end", &order], &AUDITOR[..]].concat()).await;
         self.refused(&[&["order", "end", &order], &AUDITOR[..]].concat(), 5, "ORDER_OVER").await;
-        assert_eq!(self.ask(&verify).await.code, Some(8), "the order is over");
+        assert_eq!(self.ask(&verify).await.code, Some(8), "the order has ended");
     }
 
     /// Emergency care may cross institutions but must be justified afterwards.
@@ -292,7 +296,7 @@ impl Story {
     async fn known(&self, ana: &str, newborn: &str) {
         let another = ["--temporary", "unidentified:OCIMB900001:W-2"];
         let link = [&["person", "link", "--to", ana], &another[..], &DESK].concat();
-        assert_eq!(self.ask(&link).await.code, Some(0), "one more identifier");
+        assert_eq!(self.ask(&link).await.code, Some(0), "linking another identifier succeeds");
         // The identifier was linked by mistake. Unlinking it leaves her other identifiers intact.
         let unlink = ["person", "unlink", "--from", ana, "-o", "json"];
         let newborns = ["--temporary", "newborn:OCIMB900001:W-1"];
@@ -306,7 +310,7 @@ impl Story {
         assert_eq!(self.json(&[&hers[..], &DESK].concat()).await["number"], ana);
         let register = ["person", "register", "-o", "json"];
         let whose = self.json(&[&register[..], &another, &DESK].concat()).await;
-        assert_ne!(whose["number"], ana, "somebody else has it now");
+        assert_ne!(whose["number"], ana, "the identifier belongs to a different person now");
         let merge = ["person", "merge", "--number", newborn, "--into", ana, "-o", "json"];
         let merge = [&merge[..], &DESK].concat();
         assert_eq!(self.json(&merge).await["number"], ana);
@@ -320,8 +324,8 @@ impl Story {
 
     /// Asserts that the CURP appears neither in the servers' files nor in any CLI output.
     fn nobody_is_named(&self) {
-        let said = self.said.lock().expect("no test panics while it holds this");
-        assert!(!said.contains(CURP), "it was said");
+        let said = self.said.lock().expect("the mutex is not poisoned");
+        assert!(!said.contains(CURP), "the CURP appears in CLI output");
         let mut files = Vec::new();
         walk(self.cluster.directory(), &mut files);
         assert!(files.len() > 10, "{files:?}");
@@ -339,7 +343,7 @@ impl Story {
 
     async fn ask(&self, words: &[&str]) -> crate::support::program::Said {
         let said = self.cluster.ask(words).await;
-        let mut all = self.said.lock().expect("no test panics while it holds this");
+        let mut all = self.said.lock().expect("the mutex is not poisoned");
         all.push_str(&said.out);
         all.push_str(&said.err);
         said
@@ -368,12 +372,12 @@ impl Story {
 
     /// Returns the path of a file in the desk's directory.
     fn name(&self, name: &str) -> String {
-        self.desk.path().join(name).to_str().expect("a name that is text").to_owned()
+        self.desk.path().join(name).to_str().expect("the path is UTF-8").to_owned()
     }
 
     fn write(&self, name: &str, text: String) -> String {
         let file = self.name(name);
-        fs::write(&file, text).expect("it can be written");
+        fs::write(&file, text).expect("the file is writable");
         file
     }
 }

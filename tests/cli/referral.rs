@@ -46,7 +46,7 @@ impl Story {
     async fn registered(&self) -> String {
         let register = ["person", "register", "--temporary", "unidentified:OCIMB900001:U-1"];
         let told = self.json(&[&register[..], &["-o", "json"], &DESK].concat()).await;
-        let person = told["number"].as_str().expect("they have a number").to_owned();
+        let person = told["number"].as_str().expect("the response has a person number").to_owned();
         let feed = format!("number,coverage,from\n{person},active,2026-01-01\n");
         let feed = self.write("feed.csv", feed.as_bytes());
         let send = ["affiliation", "feed", &feed, "--institution", "IMB", "--author", "operator:1"];
@@ -79,7 +79,8 @@ impl Story {
         let made = self.json(&[&request[..], &ward, &level, &DESK].concat()).await;
         assert_eq!(made["suggestion"], "orange", "{made}");
         assert_eq!(made["reasons"].as_array().map(Vec::len), Some(3), "{made}");
-        let id = made["name"].as_str().expect("it has a name")["referrals/".len()..].to_owned();
+        let id = made["name"].as_str().expect("the referral has a name")["referrals/".len()..]
+            .to_owned();
         let lower = ["referral", "triage", &id, "--triage", "blue"];
         self.done(&[&lower[..], &DESK].concat()).await;
         let found = self.show(&id).await;
@@ -135,9 +136,9 @@ impl Story {
         let file = self.name("sheet.pdf");
         let sheet = ["referral", "sheet", id, "--to", &file];
         self.done(&sheet).await;
-        let blank = latin(&fs::read(&file).expect("it was written"));
+        let blank = latin(&fs::read(&file).expect("the PDF was written"));
         self.done(&[&sheet[..], &["--note", opened]].concat()).await;
-        let full = latin(&fs::read(&file).expect("it was written"));
+        let full = latin(&fs::read(&file).expect("the PDF was written"));
         for facility in &self.nation.facilities {
             let clues = &facility["facilities/".len()..];
             assert!(blank.starts_with("%PDF") && blank.contains(clues), "{clues}");
@@ -187,12 +188,12 @@ impl Story {
     }
 
     fn name(&self, name: &str) -> String {
-        self.desk.path().join(name).to_str().expect("a name that is text").to_owned()
+        self.desk.path().join(name).to_str().expect("the path is UTF-8").to_owned()
     }
 
     fn write(&self, name: &str, bytes: &[u8]) -> String {
         let file = self.name(name);
-        fs::write(&file, bytes).expect("it can be written");
+        fs::write(&file, bytes).expect("the file is writable");
         file
     }
 }

@@ -33,7 +33,7 @@ impl Copy {
         copy_all(&node.data, &copy.data);
         let text = fs::read_to_string(&node.config).expect("a file to copy");
         let text = text.replace(&node.data.display().to_string(), &copy.data.display().to_string());
-        fs::write(&copy.node, text).expect("a new file");
+        fs::write(&copy.node, text).expect("the file is writable");
         copy
     }
 }
@@ -41,7 +41,7 @@ impl Copy {
 fn edit(file: &Path, from: &str, to: &str) {
     let text = fs::read_to_string(file).expect("a file to edit");
     assert!(text.contains(from), "{from:?} is not in {text}");
-    fs::write(file, text.replace(from, to)).expect("a file that can be written");
+    fs::write(file, text.replace(from, to)).expect("the file is writable");
 }
 
 /// Returns the largest file in a directory.
@@ -49,7 +49,7 @@ fn largest(folder: &Path) -> PathBuf {
     let entries = fs::read_dir(folder).expect("a directory");
     let files = entries.map(|entry| entry.expect("an entry").path());
     let size = |path: &PathBuf| path.metadata().map_or(0, |about| about.len());
-    files.max_by_key(size).expect("a file is there")
+    files.max_by_key(size).expect("the directory is not empty")
 }
 
 /// Runs a server that is expected to fail at startup, and returns its output.
@@ -57,24 +57,24 @@ fn refuse(copy: &Copy, more: &[&str]) -> Said {
     let mut command = cupo(&["--lang", "en", "server", "run", "--config"]);
     command.arg(&copy.node).arg("--cluster-file").arg(&copy.cluster).args(more);
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the program can be run");
+    let mut child = command.spawn().expect("the binary starts");
     let until = Instant::now() + END_TIMEOUT;
-    while child.try_wait().expect("a child can be waited for").is_none() {
+    while child.try_wait().expect("waiting for the child succeeds").is_none() {
         if Instant::now() > until {
             drop(child.kill());
-            let output = child.wait_with_output().expect("it has ended");
-            panic!("it lives: {}", String::from_utf8_lossy(&output.stderr));
+            let output = child.wait_with_output().expect("the process has exited");
+            panic!("the server is still running: {}", String::from_utf8_lossy(&output.stderr));
         }
         std::thread::sleep(Duration::from_millis(20));
     }
-    child.wait_with_output().expect("it has ended").into()
+    child.wait_with_output().expect("the process has exited").into()
 }
 
 /// Removes the member list, which is used only for bootstrap and is not part of the fingerprint.
 fn without_members(cluster: &Path) {
-    let text = fs::read_to_string(cluster).expect("a file to shorten");
-    let (head, _) = text.split_once("[[members]]").expect("it names its first members");
-    fs::write(cluster, head).expect("a file that can be written");
+    let text = fs::read_to_string(cluster).expect("the cluster file is readable");
+    let (head, _) = text.split_once("[[members]]").expect("the file lists the initial members");
+    fs::write(cluster, head).expect("the file is writable");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -92,7 +92,7 @@ async fn startup_failures_report_reason_and_remedy() {
         assert_eq!(said.code, Some(code), "{}", said.err);
         assert!(said.told("error").is_some_and(|what| !what.is_empty()), "{}", said.err);
         assert!(said.told("what to do").is_some_and(|what| what.contains(word)), "{}", said.err);
-        assert!(said.out.is_empty(), "no data: {}", said.out);
+        assert!(said.out.is_empty(), "unexpected stdout: {}", said.out);
     }
     let copy = |name: &str| Copy::of(&cluster, name);
 
@@ -122,16 +122,15 @@ async fn startup_failures_report_reason_and_remedy() {
     edit(&one.node, "node = 2", "node = 2\nworker_thread = 3");
     check(&refuse(&one, &[]), 2, "CONFIGURATION_KEY_UNKNOWN", "worker_threads");
     let one = copy("damaged-identity");
-    fs::write(largest(&one.data.join("node")), b"something else")
-        .expect("a file that can be written");
+    fs::write(largest(&one.data.join("node")), b"something else").expect("the file is writable");
     check(&refuse(&one, &[]), 1, "STORE_DAMAGED", "cupo cluster replace");
     let one = copy("damaged-log");
     let log = largest(&one.data.join("log"));
-    let mut bytes = fs::read(&log).expect("a file to damage");
+    let mut bytes = fs::read(&log).expect("the log file is readable");
     // Corrupt the middle: corruption at the end would look like a torn write after a crash.
     let middle = bytes.iter().rposition(|byte| *byte != 0).expect("the log is not empty") / 2;
     bytes[middle] ^= 0x40;
-    fs::write(&log, bytes).expect("a file that can be written");
+    fs::write(&log, bytes).expect("the file is writable");
     check(&refuse(&one, &[]), 1, "STORE_DAMAGED", "cupo cluster replace");
     let one = copy("no-directory");
     let file = one.node.display().to_string();

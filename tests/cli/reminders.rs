@@ -25,27 +25,27 @@ const DAY: u64 = 86_400;
 /// channel of the bookings it receives.
 fn receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let address = format!("http://{}/", listener.local_addr().expect("it listens"));
+    let address = format!("http://{}/", listener.local_addr().expect("the listener is bound"));
     let (hear, heard) = channel();
     std::thread::spawn(move || {
         for status in statuses {
-            let mut stream = BufReader::new(listener.accept().expect("somebody calls").0);
+            let mut stream = BufReader::new(listener.accept().expect("a client connects").0);
             let lines = stream.by_ref().lines().map_while(Result::ok);
             let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
             let header = |name| head.iter().find_map(|line| line.strip_prefix(name)).expect(name);
             let length = header("content-length: ").parse().expect("a number");
             let body: Value = serde_json::from_reader(stream.by_ref().take(length)).expect("JSON");
             assert_eq!(body["id"], header("webhook-id: "));
-            hear.send(booking(&body)).expect("the test listens");
+            hear.send(booking(&body)).expect("the test holds the receiver");
             let answer = format!("HTTP/1.1 {status} -\r\nconnection: close\r\n\r\n");
-            stream.get_mut().write_all(answer.as_bytes()).expect("the caller waits");
+            stream.get_mut().write_all(answer.as_bytes()).expect("the client is still connected");
         }
     });
     (address, heard)
 }
 
 fn booking(reminder: &Value) -> String {
-    reminder["booking"].as_str().expect("it names its booking").to_owned()
+    reminder["booking"].as_str().expect("the reminder names its booking").to_owned()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -55,9 +55,9 @@ async fn every_appointment_is_notified_at_least_once() {
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
     let mut names = Vec::new();
     // Use slots of later days, which do not start during the test.
-    let slot = |end| desk.nation.slots().find(|name| name.ends_with(end)).expect("it is open");
+    let slot = |end| desk.nation.slots().find(|name| name.ends_with(end)).expect("the slot exists");
     for place in [slot("-100"), slot("-101"), slot("-102"), desk.nation.ward()] {
-        let mut granted = desk.book(legs([place]), &somebody()).await.expect("there is room");
+        let mut granted = desk.book(legs([place]), &somebody()).await.expect("the place is free");
         names.push(granted.grants.remove(0).name);
     }
     cluster.ask(&["booking", "cancel", &names[2]]).await.done();
@@ -70,18 +70,19 @@ async fn every_appointment_is_notified_at_least_once() {
     };
 
     let same = remind("one", &["--to", &path("one")]).await;
-    assert_eq!(same.code, Some(2), "the outbox would be written over its reminders");
+    assert_eq!(same.code, Some(2), "the outbox and the output file must differ");
     for sent in [3, 0] {
         assert_eq!(remind("one", &["--to", &path("lines")]).await.json()["sent"], sent);
     }
-    let lines = fs::read_to_string(path("lines")).expect("it was written");
+    let lines = fs::read_to_string(path("lines")).expect("the output file was written");
     let read = |line| booking(&serde_json::from_str(line).expect("a line is JSON"));
     assert_eq!(lines.lines().map(read).collect::<Vec<_>>(), names[..3]);
     assert_eq!(lines.matches(r#""kind":"cancelled""#).count(), 1, "{lines}");
 
     let ((address, heard), secret) = (receiver(&[503, 204, 204, 204]), path("secret"));
-    fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("it can be written");
-    fs::set_permissions(&secret, fs::Permissions::from_mode(0o600)).expect("it is ours");
+    fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("the file is writable");
+    fs::set_permissions(&secret, fs::Permissions::from_mode(0o600))
+        .expect("permissions can be set");
     for (code, expected) in [(1, &names[..3]), (0, &names[..1]), (0, &names[..0])] {
         let said = remind("other", &["--webhook", &address, "--secret", &secret]).await;
         assert_eq!(said.code, Some(code), "{}", said.err);
@@ -93,11 +94,12 @@ async fn every_appointment_is_notified_at_least_once() {
 /// and a channel of the accepted messages.
 fn mail_server() -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let address = format!("smtp://{}", listener.local_addr().expect("it listens"));
+    let address = format!("smtp://{}", listener.local_addr().expect("the listener is bound"));
     let (hear, heard) = channel();
     std::thread::spawn(move || {
         for (nth, stream) in listener.incoming().map_while(Result::ok).enumerate() {
-            let reply = |text: &str| write!(&stream, "{text}\r\n").expect("the caller waits");
+            let reply =
+                |text: &str| write!(&stream, "{text}\r\n").expect("the client is still connected");
             let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
             reply("220 here");
             while let Some(line) = lines.next() {
@@ -147,24 +149,24 @@ async fn offers_and_closed_slots_are_mailed_immediately() {
                 return assert!(mail.contains(words) && !mail.contains("general"), "{mail}");
             }
         }
-        panic!("nobody was told: {words}");
+        panic!("no mail was received with: {words}");
     };
     let [ana, luis] = [1, 2].map(uuid::Uuid::from_u128);
-    let slot = nation.slots().find(|name| name.ends_with("-100")).expect("it is open");
+    let slot = nation.slots().find(|name| name.ends_with("-100")).expect("the slot exists");
     typed(format!("booking create {slot} --person {ana}")).await.done();
     let booked = typed(format!("booking list --person {ana}")).await.json();
-    let folio = booked[0]["name"].as_str().expect("it has a name");
+    let folio = booked[0]["name"].as_str().expect("the booking has a name");
     let slip = cluster.directory().join("slip.pdf");
     typed(format!("booking slip {folio} --to {}", slip.display())).await.done();
-    let slip = String::from_utf8_lossy(&fs::read(slip).expect("it was written")).into_owned();
+    let slip = String::from_utf8_lossy(&fs::read(slip).expect("the slip was written")).into_owned();
     assert!(slip.contains(clues) && slip.contains("Comprobante de cita"), "{slip}");
-    let day = &booked[0]["slot_start_time"].as_str().expect("it has an hour")[..10];
+    let day = &booked[0]["slot_start_time"].as_str().expect("the booking has a start time")[..10];
     typed(format!("schedule close {clues} general-practice --day {day}")).await.done();
     mailed(ana, "debe cambiarse").await;
     let both = format!("remind --before 720 --quiet none --outbox {folder}/both --to {folder}/to");
-    assert_eq!(typed(both).await.json()["sent"], 1, "its reminder would say the same");
+    assert_eq!(typed(both).await.json()["sent"], 1, "the closure notice replaces the reminder");
     let again = typed(format!("booking slip {folio} --to {folder}/again.pdf")).await;
-    assert_eq!(again.code, Some(2), "nobody takes a closed hour home");
+    assert_eq!(again.code, Some(2), "no slip is printed for a closed slot");
     let service = format!("facilities/{clues}/services/general-practice");
     typed(format!("booking wait {service} --person {luis}")).await.done();
     mailed(luis, "Confírmalo antes de las").await;
@@ -233,7 +235,8 @@ impl Followed {
         let files = format!("--outbox {folder}/outbox --to {folder}/sent");
         self.run(&format!("remind --facility {} --before 720 --quiet none {files}", self.clues))
             .await;
-        let lines = fs::read_to_string(format!("{folder}/sent")).expect("it was written");
+        let lines =
+            fs::read_to_string(format!("{folder}/sent")).expect("the output file was written");
         let all = lines.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON"));
         let mut seen = BTreeSet::new();
         all.filter(|message| seen.insert(text(&message["id"]))).fold(Value::Null, |_, last| last)
@@ -244,9 +247,10 @@ impl Followed {
         let address = &self.cluster.nodes[node].address;
         let mut stream = TcpStream::connect(address).expect("the node listens");
         let head = format!("host: {address}\r\nconnection: close");
-        write!(stream, "GET {}&lang=en HTTP/1.1\r\n{head}\r\n\r\n", self.feed).expect("it reads");
+        write!(stream, "GET {}&lang=en HTTP/1.1\r\n{head}\r\n\r\n", self.feed)
+            .expect("the request is sent");
         let mut response = String::new();
-        stream.read_to_string(&mut response).expect("it responds");
+        stream.read_to_string(&mut response).expect("the response is read");
         assert!(response.contains("END:VCALENDAR"), "{response}");
         let event = |text: &str| {
             let pairs = text.lines().filter_map(|line| line.split_once(':'));
@@ -257,7 +261,7 @@ impl Followed {
 }
 
 fn text(value: &Value) -> String {
-    value.as_str().unwrap_or_else(|| panic!("{value} is not a text")).to_owned()
+    value.as_str().unwrap_or_else(|| panic!("{value} is not a string")).to_owned()
 }
 
 /// The expected state of the appointment.

@@ -34,10 +34,10 @@ struct Kept {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn data_of_every_released_format_opens_and_accepts_writes() {
-    let sets = fs::read_dir(root().join("tests/released")).expect("the sets are there");
+    let sets = fs::read_dir(root().join("tests/released")).expect("tests/released is readable");
     let sets = sets.map(|entry| entry.expect("an entry").path());
     let sets: Vec<_> = sets.filter(|path| path.extension().is_some_and(|e| e == "gz")).collect();
-    assert!(!sets.is_empty(), "there is a set for each format");
+    assert!(!sets.is_empty(), "no released data sets found");
     let _turn = turn().await;
     for set in sets {
         let directory = tempfile::tempdir().expect("a temporary directory");
@@ -69,16 +69,16 @@ impl Kept {
         let address = format!("127.0.0.1:{}", free_ports());
         let data = directory.join("data");
         let file = data.join("cluster.toml");
-        let text = fs::read_to_string(&file).expect("it was packed");
+        let text = fs::read_to_string(&file).expect("the archive contains cluster.toml");
         let first = text.split("address = \"").nth(1).and_then(|rest| rest.split('"').next());
         let first = first.expect("a cluster has members");
-        fs::write(&file, text.replacen(first, &address, 1)).expect("it can be written");
+        fs::write(&file, text.replacen(first, &address, 1)).expect("the file is writable");
         let node = Node::new(1, address, &data, "node-1");
         let Node { address, data, .. } = &node;
         let keys = data.with_file_name("identity.toml");
         let text =
             format!("node = 1\nlisten = {address:?}\ndata = {data:?}\nidentity_keys = {keys:?}\n");
-        fs::write(&node.config, text).expect("it can be written");
+        fs::write(&node.config, text).expect("the file is writable");
         Self { node, directory: directory.to_owned() }
     }
 
@@ -91,10 +91,11 @@ impl Kept {
 
     /// Waits until the node serves the journal root that the release recorded at its last revision.
     async fn ready(&mut self) {
-        let end = fs::read_to_string(self.directory.join("end")).expect("it was packed");
+        let end = fs::read_to_string(self.directory.join("end"))
+            .expect("the archive contains the end file");
         let end = |key: &str| {
             let line = end.lines().find_map(|line| line.strip_prefix(key));
-            line.expect("an end says where it is").trim().to_owned()
+            line.expect("the end file has the key").trim().to_owned()
         };
         let until = Instant::now() + READY_TIMEOUT;
         loop {
@@ -110,30 +111,32 @@ impl Kept {
 
     /// Asserts that every response recorded by the release is contained in the current response.
     async fn has_everything(&self) {
-        let answers = fs::read_dir(self.directory.join("answers")).expect("they were packed");
+        let answers = fs::read_dir(self.directory.join("answers"))
+            .expect("the archive contains recorded responses");
         let mut count = 0;
         for file in answers.map(|entry| entry.expect("an entry").path()) {
-            let text = fs::read_to_string(file).expect("an answer is text");
-            let (question, before) = text.split_once('\n').expect("a question, then its answer");
+            let text = fs::read_to_string(file).expect("a recorded response is UTF-8");
+            let (question, before) =
+                text.split_once('\n').expect("a command line followed by its output");
             let words: Vec<_> = question.split(' ').chain(["-o", "ndjson"]).collect();
             let now = rows(&self.ask(&words).done());
             let before = rows(before);
-            assert!(!before.is_empty(), "{question} was answered with nothing");
+            assert!(!before.is_empty(), "the recorded output of {question} is empty");
             if let Err(missing) = holds(&Value::Array(before), &Value::Array(now)) {
                 panic!("cupo {question}: {missing}");
             }
             count += 1;
         }
-        assert!(count >= 10, "only {count} questions");
+        assert!(count >= 10, "only {count} recorded commands");
     }
 }
 
 /// Returns the lines of the release's `commands.txt` that start with `start`, without that prefix.
 fn released(start: &str) -> Vec<String> {
     let text = fs::read_to_string(root().join("tests/released/commands.txt"));
-    let text = text.expect("the release's commands are there");
+    let text = text.expect("commands.txt is readable");
     let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(start)).collect();
-    assert!(lines.len() > 10, "{start:?} begins only {} lines", lines.len());
+    assert!(lines.len() > 10, "{start:?} matches only {} lines", lines.len());
     lines.into_iter().map(str::to_owned).collect()
 }
 
@@ -152,7 +155,7 @@ fn released_flags_and_variables_are_still_accepted() {
     let known = run(cupo(&["server", "run", "--help"])).done();
     let known: BTreeSet<_> = known.split_whitespace().collect();
     for variable in released("variable ") {
-        assert!(known.contains(variable.as_str()), "{variable} is gone");
+        assert!(known.contains(variable.as_str()), "{variable} is no longer supported");
     }
 }
 
@@ -162,15 +165,17 @@ async fn released_script_runs_and_gets_the_same_columns() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let mut story = bare(&root().join("tests/released/story.sh"));
     story.arg(cupo(&[]).get_program()).arg(directory.path()).arg("once");
-    let told = tokio::task::spawn_blocking(|| run(story)).await.expect("it does not panic");
+    let told =
+        tokio::task::spawn_blocking(|| run(story)).await.expect("the blocking task does not panic");
     told.done();
-    let now = fs::read_to_string(directory.path().join("columns")).expect("it was told");
+    let now = fs::read_to_string(directory.path().join("columns"))
+        .expect("the script wrote the columns file");
     let now: BTreeMap<_, _> = now.lines().filter_map(|line| line.split_once(':')).collect();
     for line in released("columns of ") {
         let (command, columns) = line.split_once(':').expect("a command, then its columns");
         let found: BTreeSet<_> = now.get(command).unwrap_or(&"").split_whitespace().collect();
         let gone: Vec<_> = columns.split_whitespace().filter(|one| !found.contains(one)).collect();
-        assert!(gone.is_empty(), "cupo {command} answers without {gone:?}");
+        assert!(gone.is_empty(), "cupo {command} no longer outputs {gone:?}");
     }
 }
 
@@ -195,7 +200,7 @@ fn holds(before: &Value, now: &Value) -> Result<(), String> {
     match (before, now) {
         (Value::Object(before), Value::Object(now)) => {
             for (key, value) in before.iter().filter(|(key, _)| !MOVING.contains(&key.as_str())) {
-                let found = now.get(key).ok_or_else(|| format!("{key} is gone"))?;
+                let found = now.get(key).ok_or_else(|| format!("{key} is missing"))?;
                 let later = key == "revision" && found.as_u64() > value.as_u64();
                 let of_agenda =
                     || AGENDA_EVENTS.iter().any(|kind| before.get("kind") == Some(&(*kind).into()));
@@ -212,7 +217,9 @@ fn holds(before: &Value, now: &Value) -> Result<(), String> {
             for value in before {
                 let near = rest.clone().next().map(|next| holds(value, next));
                 if !rest.any(|found| holds(value, found).is_ok()) {
-                    return Err(format!("{value} is gone; there is {near:?}"));
+                    return Err(format!(
+                        "{value} is missing; comparison with the next element: {near:?}"
+                    ));
                 }
             }
             Ok(())

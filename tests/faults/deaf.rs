@@ -60,7 +60,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
     let at = (cluster.leader().await + 1) % 3;
     let address = cluster.nodes[at].address.clone();
-    let mut mute = TcpStream::connect(&address).await.expect("the node takes connections");
+    let mut mute = TcpStream::connect(&address).await.expect("the node accepts connections");
     let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.nation.facilities[6]));
 
     // Fill the node's buffer for lagging watchers before measuring memory.
@@ -77,7 +77,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let sent = Instant::now();
     reports.send(MESSAGES).await;
     let (sent, given) = (sent.elapsed(), desk.notes.given());
-    assert!(given > 0, "nothing was booked beside those who do not read");
+    assert!(given > 0, "nothing was booked while the slow consumers were connected");
     let grown = cluster.nodes[at].memory().saturating_sub(before);
     // Flow-control windows, sockets and in-flight queues are full, so no more input is accepted.
     tokio::time::sleep(Duration::from_secs(1)).await;
@@ -85,13 +85,13 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     tokio::time::sleep(Duration::from_secs(1)).await;
     let taken = taken.load(Ordering::Relaxed);
     eprintln!(
-        "{} reports in {sent:?}, {given} booked beside them; {WATCHES} watches and a bulk stream \
-         that nobody reads cost {} KiB; the bulk stream took {taken} messages",
+        "{} reports in {sent:?}, {given} booked concurrently; {WATCHES} unread watches and \
+         an unread bulk stream cost {} KiB; the bulk stream accepted {taken} messages",
         REPORTS * MESSAGES,
         grown >> 10
     );
-    assert!(grown < MEMORY_MAX, "{grown} bytes for those who do not read");
-    assert_eq!(taken, full, "an unread stream takes more and more");
+    assert!(grown < MEMORY_MAX, "slow consumers cost {grown} bytes");
+    assert_eq!(taken, full, "an unread stream keeps accepting input");
 
     for watch in watches {
         cut(watch).await;
@@ -101,7 +101,7 @@ async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     if std::env::var_os("CUPO_DEAF").is_some() {
         tokio::time::sleep_until((hung + DEAD).into()).await;
         let ended = tokio::time::timeout(Duration::from_secs(3), dead).await;
-        assert!(ended.is_ok(), "a connection on which nothing is read was not cut");
+        assert!(ended.is_ok(), "an unresponsive connection was not closed");
     }
     load.stop().await;
     assert_eq!(desk.notes.pages().unanswered, [""; 0]);
@@ -126,7 +126,7 @@ impl Reports {
                 return;
             }
         }
-        panic!("{left} messages of reports are not taken");
+        panic!("{left} report messages were not accepted");
     }
 
     /// Sends this many messages and waits for their outcomes. Returns the number of reports not
@@ -183,9 +183,9 @@ fn narrow(address: &str) -> Endpoint {
 
 /// Opens a watch that is never read, on a connection that still answers pings.
 async fn watch(address: &str) -> Streaming<WatchResponse> {
-    let channel = narrow(address).connect().await.expect("the node takes connections");
+    let channel = narrow(address).connect().await.expect("the node accepts connections");
     let watching = ClusterServiceClient::new(channel).watch(WatchRequest::default()).await;
-    watching.expect("a watch is taken").into_inner()
+    watching.expect("the watch is accepted").into_inner()
 }
 
 /// Drains a watch and checks that it ends with a slow-reader error and a revision to resume from.
@@ -194,11 +194,11 @@ async fn cut(mut watch: Streaming<WatchResponse>) {
         match tokio::time::timeout(Duration::from_secs(5), watch.next()).await {
             Ok(Some(Ok(_))) => {}
             Ok(Some(Err(status))) => break status,
-            other => panic!("a watch that nobody read goes on: {other:?}"),
+            other => panic!("an unread watch is still open: {other:?}"),
         }
     };
     assert_eq!((end.code(), reason_of(&end)), (Code::Aborted, Some(ErrorReason::SlowReader)));
-    let details = end.get_details_error_info().expect("it is told");
+    let details = end.get_details_error_info().expect("the status has error details");
     let resume = details.metadata.get("resumeRevision").and_then(|text| text.parse::<u64>().ok());
     assert!(resume.is_some_and(|revision| revision > 0), "{details:?}");
 }
@@ -220,7 +220,7 @@ async fn deaf_bulk(
             ..Default::default()
         }
     });
-    let channel = narrow(address).connect().await.expect("the node takes connections");
+    let channel = narrow(address).connect().await.expect("the node accepts connections");
     let answers = BookingServiceClient::new(channel).stream_bookings(up).await;
     (answers.expect("a stream opens").into_inner(), taken)
 }
@@ -228,15 +228,16 @@ async fn deaf_bulk(
 /// Opens a watch on a connection that then stops responding, like a hung machine. Awaiting the
 /// returned future resumes polling, and it completes when the connection closes.
 async fn dead_watch(address: &str) -> impl Future<Output = ()> {
-    let stream = TcpStream::connect(address).await.expect("the node takes connections");
-    let (sender, mut connection) = h2::client::handshake(stream).await.expect("it greets");
+    let stream = TcpStream::connect(address).await.expect("the node accepts connections");
+    let (sender, mut connection) =
+        h2::client::handshake(stream).await.expect("the handshake succeeds");
     let asking = async move {
         let mut sender = sender.ready().await.expect("a call can be made");
         let request = greeting::call(address, "/cupo.v1.ClusterService/Watch");
         let (answer, mut up) = sender.send_request(request, false).expect("a call is sent");
         // An empty message.
-        up.send_data(bytes::Bytes::from_static(&[0; 5]), true).expect("it is sent");
-        (answer.await.expect("a watch is taken"), sender)
+        up.send_data(bytes::Bytes::from_static(&[0; 5]), true).expect("the message is sent");
+        (answer.await.expect("the watch is accepted"), sender)
     };
     let answer = tokio::select! {
         answer = asking => answer,
@@ -252,5 +253,5 @@ async fn dead_watch(address: &str) -> impl Future<Output = ()> {
 async fn is_cut_by(mute: &mut TcpStream, until: Instant) {
     let mut said = Vec::new();
     let read = tokio::time::timeout_at(until.into(), mute.read_to_end(&mut said)).await;
-    assert!(read.is_ok(), "a connection on which nothing was said is kept");
+    assert!(read.is_ok(), "an idle connection was not closed");
 }

@@ -39,7 +39,7 @@ impl SmallDisk {
     /// Fills the disk until this many bytes are free; with 0, until writes fail.
     fn fill(&self, free: u64) {
         let shown = Command::new("df").args(["-B1", "--output=avail"]).arg(&self.0).output();
-        let shown = String::from_utf8(shown.expect("df is there").stdout).expect("df says text");
+        let shown = String::from_utf8(shown.expect("df runs").stdout).expect("df prints UTF-8");
         let now: u64 = shown.lines().last().and_then(|n| n.trim().parse().ok()).expect("a number");
         let mut file = File::options().create(true).append(true).open(self.filler()).expect("room");
         let block = vec![7; 1 << 20];
@@ -80,11 +80,11 @@ async fn node_with_full_disk_reports_it() {
     // Nearly full: the node rejects writes from clients but still replicates.
     disk.fill(96 << 20);
     assert_eq!(answer(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
-    let status = desk.client.status(small).await.expect("a full node says how it stands");
+    let status = desk.client.status(small).await.expect("a full node reports its status");
     assert_eq!(status.figures.get("disk.full").map(String::as_str), Some("true"));
     assert!(!status.ready, "a full node is not ready");
     go_on(&mut cluster, &desk).await;
-    assert!(cluster.nodes[small].lives(), "a node with some room left does not end");
+    assert!(cluster.nodes[small].lives(), "a node with some space left keeps running");
     // Completely full: the node may exit, and must then log the reason. The others are unaffected.
     disk.fill(0);
     go_on(&mut cluster, &desk).await;
@@ -101,7 +101,7 @@ async fn node_with_full_disk_reports_it() {
         cluster.nodes[small].start();
         cluster.ready().await;
     }
-    assert_eq!(answer(&desk.client, small, false).await, None, "there is room again");
+    assert_eq!(answer(&desk.client, small, false).await, None, "writes succeed again");
     verdict(&mut cluster, &desk, load, "a small disk").await;
 }
 
@@ -132,12 +132,12 @@ async fn leader_with_full_disk_transfers_leadership() {
     disk.fill(96 << 20);
     let until = Instant::now() + NOTICE;
     while cluster.leader().await == small {
-        assert!(Instant::now() < until, "a leader without room leads on");
+        assert!(Instant::now() < until, "a leader with a full disk kept leading");
     }
     go_on(&mut cluster, &desk).await;
     assert_eq!(answer(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
     fs::remove_file(disk.filler()).expect("a file can be removed");
-    assert_eq!(answer(&desk.client, small, false).await, None, "there is room again");
+    assert_eq!(answer(&desk.client, small, false).await, None, "writes succeed again");
     verdict(&mut cluster, &desk, load, "a leader's small disk").await;
 }
 
@@ -148,7 +148,7 @@ async fn small_disk(cluster: &mut Cluster, at: usize) -> SmallDisk {
     let aside = node.data.with_extension("aside");
     fs::rename(&node.data, &aside).expect("a directory can be renamed");
     fs::create_dir(&node.data).expect("a new directory");
-    let disk = SmallDisk::at(&node.data).expect("it was permitted a moment ago");
+    let disk = SmallDisk::at(&node.data).expect("mounting succeeded before");
     copy_all(&aside, &node.data);
     node.start();
     cluster.ready().await;
@@ -160,10 +160,10 @@ async fn tell_where_mounting_is_permitted(story: &str) {
     assert!(std::env::var_os(INSIDE).is_none(), "cannot mount a tmpfs, even in a user namespace");
     let _turn = turn().await;
     let mut inside = Command::new("unshare");
-    inside.arg("-Urm").arg(std::env::current_exe().expect("a test knows where it is"));
+    inside.arg("-Urm").arg(std::env::current_exe().expect("the test binary's path is known"));
     inside.args(["--exact", "--include-ignored", &format!("full_disk::{story}")]);
     inside.env(INSIDE, "yes");
-    let said = tokio::task::spawn_blocking(|| run(inside)).await.expect("it does not panic");
+    let said = tokio::task::spawn_blocking(|| run(inside)).await.expect("the task does not panic");
     let out = said.done();
     assert!(out.contains(" 1 passed"), "there is no test {story}\n{out}");
 }
@@ -172,7 +172,7 @@ async fn tell_where_mounting_is_permitted(story: &str) {
 async fn go_on(cluster: &mut Cluster, desk: &Desk) {
     let before = desk.notes.given();
     tokio::time::sleep(Duration::from_secs(2)).await;
-    assert!(desk.notes.given() > before, "the others do not go on");
+    assert!(desk.notes.given() > before, "the other nodes stopped booking");
     let lives = cluster.nodes.iter_mut().filter_map(|node| node.lives().then_some(())).count();
     assert!(lives >= 2, "only {lives} nodes are left");
 }

@@ -34,7 +34,7 @@ const LONG: usize = 1 << 20;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_survives_malformed_input_and_keeps_booking() {
     let seed = seed();
-    eprintln!("draws the same again: CUPO_SEED={seed} cargo test -p tests garbage");
+    eprintln!("to reproduce: CUPO_SEED={seed} cargo test -p tests garbage");
     let mut chance = StdRng::seed_from_u64(seed);
     let mut cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 2, 1).await;
@@ -58,12 +58,12 @@ async fn node_survives_malformed_input_and_keeps_booking() {
         ];
         for (address, path) in methods {
             let code = call(address, path, body.clone()).await;
-            eprintln!("{name}: {path} answers {code:?}");
+            eprintln!("{name}: {path} returns {code:?}");
             // UNIMPLEMENTED would mean that the input was never parsed. To a peer, empty parts are
             // an anonymous handshake followed by no request.
             let greeted = name == EMPTY_PARTS && address == &peers && code.as_deref() == Some("0");
             let refused = code.is_some_and(|code| code != "0" && code != NO_SUCH_METHOD);
-            assert!(refused || greeted, "{name}: {path} did not refuse it, seed {seed}");
+            assert!(refused || greeted, "{name}: {path} did not reject it, seed {seed}");
         }
         book(&desk, at, name).await;
     }
@@ -71,8 +71,8 @@ async fn node_survives_malformed_input_and_keeps_booking() {
     assert_eq!(nowhere.as_deref(), Some(NO_SUCH_METHOD));
 
     let grown = cluster.nodes[at].memory().saturating_sub(before);
-    eprintln!("{} KiB more memory after all of it", grown >> 10);
-    assert!(grown < MEMORY_MAX, "{grown} bytes more, seed {seed}");
+    eprintln!("memory grew by {} KiB in total", grown >> 10);
+    assert!(grown < MEMORY_MAX, "memory grew by {grown} bytes, seed {seed}");
     assert!(cluster.nodes[at].lives() && cluster.nodes[at].process() == process, "seed {seed}");
     let pages = desk.notes.pages().clone();
     cluster.agreed().await;
@@ -120,19 +120,19 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
         ("one byte", vec![b'P']),
         ("noise", noise(LONG)),
         ("an older protocol", b"GET / HTTP/1.1\r\nHost: x\r\n\r\n".to_vec()),
-        ("a TLS greeting", [&[22, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3][..], &noise(507)].concat()),
+        ("a TLS ClientHello", [&[22, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3][..], &noise(507)].concat()),
         ("half a preface", PREFACE[..12].to_vec()),
         ("a preface and noise", [PREFACE, &noise(LONG)].concat()),
         ("settings and noise", after(&noise(LONG))),
         ("the longest frame", after(&[0xff, 0xff, 0xff, 0, 0, 0, 0, 0, 1])),
         ("half a frame", after(&[0, 0, 100, 1, 4, 0, 0, 0, 1, 0x82])),
         ("data on no stream", after(&frame(0, 0, 1, &[1; 100]))),
-        ("headers of noise", after(&frame(1, 4, 1, &noise(4_000)))),
-        ("headers without an end", endless),
-        ("streams taken back", taken_back),
-        ("impossible settings", after(&settings)),
-        ("windows beyond their bound", after(&[&window[..], &window].concat())),
-        ("pings without an end", pings),
+        ("random headers", after(&frame(1, 4, 1, &noise(4_000)))),
+        ("endless headers", endless),
+        ("rapidly reset streams", taken_back),
+        ("invalid settings", after(&settings)),
+        ("window overflow", after(&[&window[..], &window].concat())),
+        ("a ping flood", pings),
     ]
 }
 
@@ -156,24 +156,24 @@ fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
     let many = [0x0a, 0].repeat(500_000);
     vec![
         ("an empty body", Bytes::new()),
-        ("half a head", Bytes::copy_from_slice(&[0; 5][..cut])),
+        ("a truncated message header", Bytes::copy_from_slice(&[0; 5][..cut])),
         ("less than declared", framed(0, 1_000, &[1, 2, 3])),
         ("more than declared", framed(0, 2, &[0xff; 64])),
         ("four gigabytes declared", framed(0, u32::MAX, &[0; 64])),
         ("a megabyte more than allowed", framed(0, 3 << 20, &noise)),
-        ("compressed by nothing", framed(1, 3, &[1, 2, 3])),
+        ("compressed without an encoding", framed(1, 3, &[1, 2, 3])),
         ("an unknown flag", framed(7, 3, &[1, 2, 3])),
-        ("a message cut short", whole(&[0x0a, 0x7f, 1, 2])),
-        ("a number without an end", whole(&[0xff; 32])),
-        ("noise for a message", whole(&noise)),
-        ("messages in each other", whole(&nested)),
+        ("a truncated message", whole(&[0x0a, 0x7f, 1, 2])),
+        ("an unterminated varint", whole(&[0xff; 32])),
+        ("a random message", whole(&noise)),
+        ("deeply nested messages", whole(&nested)),
         (EMPTY_PARTS, whole(&many)),
     ]
 }
 
 /// Sends raw bytes and briefly drains the response.
 async fn shout(address: &str, bytes: &[u8]) {
-    let mut stream = TcpStream::connect(address).await.expect("the node takes connections");
+    let mut stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let until = Instant::now() + WAIT;
     let talk = async {
         // The server may close the connection before all bytes are sent.
@@ -187,11 +187,11 @@ async fn shout(address: &str, bytes: &[u8]) {
 /// Calls a method with an arbitrary body. Returns the gRPC status code, or `None` if the connection
 /// was closed.
 async fn call(address: &str, path: &str, body: Bytes) -> Option<String> {
-    let stream = TcpStream::connect(address).await.expect("the node takes connections");
+    let stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let (sender, connection) = h2::client::handshake(stream).await.ok()?;
     let running = tokio::spawn(connection);
     let answer = tokio::time::timeout(Duration::from_secs(5), ask(sender, address, path, body));
-    let answer = answer.await.expect("a node answers garbage, too");
+    let answer = answer.await.expect("the node responds to garbage in time");
     running.abort();
     answer
 }

@@ -46,13 +46,13 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
     // Connect before it hangs, without keep-alive, so that requests sent here do arrive.
     let address = format!("http://{}", cluster.nodes[hung].address);
     let endpoint = Endpoint::from_shared(address).expect("an address");
-    let patient = endpoint.connect().await.expect("a node that runs takes connections");
+    let patient = endpoint.connect().await.expect("a running node accepts connections");
     cluster.nodes[hung].signal("STOP");
     let began = Instant::now();
     let before = desk.notes.given();
     led_by_another(desk, hung).await;
     let succession = began.elapsed();
-    assert!(succession < SUCCESSION, "{who}: another one led only after {succession:?}");
+    assert!(succession < SUCCESSION, "{who}: a new leader took {succession:?}");
     let command = book_at_the_command_line(cluster, desk, hung).await;
     tokio::time::sleep(Duration::from_secs(1)).await;
     let given = desk.notes.given() - before;
@@ -69,12 +69,13 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
 
     let (mut knew, mut refused) = (0, 0);
     while let Some(answer) = questions.join_next().await {
-        match answer.expect("a question does not panic") {
+        match answer.expect("the read task does not panic") {
             Ok(list) => {
                 let found = list.into_inner().commitments.iter().any(|one| one.id == id);
                 assert!(
                     found,
-                    "{who} woke and did not know {id}, acknowledged before it was asked"
+                    "{who} resumed and did not return {id}, which was acknowledged before \
+                     the read"
                 );
                 knew += 1;
             }
@@ -83,7 +84,7 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
     }
     let mut late = 0;
     while let Some(answer) = bookings.join_next().await {
-        let (person, answer) = answer.expect("a booking does not panic");
+        let (person, answer) = answer.expect("the booking task does not panic");
         if let Ok(granted) = answer {
             let granted = granted.into_inner().grants;
             let told = Told::Booked { id: granted[0].id, place: granted[0].place.clone() };
@@ -92,9 +93,9 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
         }
     }
     eprintln!(
-        "{who}: node {} hung, another led after {succession:?}, {given} given meanwhile, a command \
-         took {command:?}; once awake it answered {knew} and refused {refused} questions, booked \
-         {late} of {WAITING}",
+        "{who}: node {} hung, new leader after {succession:?}, {given} granted meanwhile, a \
+         command took {command:?}; after resuming it served {knew} and rejected {refused} \
+         reads, and booked {late} of {WAITING}",
         hung + 1
     );
     cluster.ready().await;
@@ -119,7 +120,7 @@ async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -
     let turns = [hung, (hung + 1) % 3, (hung + 2) % 3];
     let servers = turns.map(|at| cluster.nodes[at].address.clone()).join(",");
     let place = desk.nation.room.keys().rfind(|name| name.contains("/services/"));
-    let place = place.expect("a nation has wards");
+    let place = place.expect("the country has wards");
     let (person, patience) = (uuid::Uuid::now_v7(), format!("{COMMAND_SECONDS}s"));
     desk.notes.tell(person.as_bytes(), Told::Nothing);
     let began = Instant::now();
@@ -131,14 +132,14 @@ async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -
     let place = row["place"].as_str().expect("a booking has a place").to_owned();
     desk.notes.tell(person.as_bytes(), Told::Booked { id, place });
     let took = began.elapsed();
-    assert!(took < COMMAND_SHARE, "a hung server cost a command {took:?}");
+    assert!(took < COMMAND_SHARE, "a hung server delayed a command by {took:?}");
     took
 }
 
 async fn booked(desk: &Desk, place: &String) -> (u64, Bytes) {
     let person = somebody();
     desk.notes.tell(&person, Told::Nothing);
-    let granted = desk.book(legs([place]), &person).await.expect("there is a majority");
+    let granted = desk.book(legs([place]), &person).await.expect("there is a quorum");
     (granted.grants[0].id, person)
 }
 
@@ -147,7 +148,7 @@ fn ask_in_advance(
     channel: &Channel,
     place: &str,
 ) -> JoinSet<Result<Response<ListBookingsResponse>, Status>> {
-    let facility = place.split("/services/").next().expect("a ward is named by its facility");
+    let facility = place.split("/services/").next().expect("a ward name includes its facility");
     let mut questions = JoinSet::new();
     for _ in 0..WAITING {
         let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });

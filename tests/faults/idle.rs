@@ -37,7 +37,8 @@ async fn idle_connections_are_cheap_and_do_not_block_bookings() {
     let allowed = raise_descriptors();
     assert!(
         allowed > wanted as u64 + 256,
-        "this system gives {allowed} descriptors, too few for {wanted} connections: ulimit -n"
+        "the limit of {allowed} file descriptors is too low for {wanted} connections: raise \
+         ulimit -n"
     );
     let cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 6, 2).await;
@@ -50,19 +51,21 @@ async fn idle_connections_are_cheap_and_do_not_block_bookings() {
     let began = Instant::now();
     let mut idle = Vec::with_capacity(wanted);
     for _ in 0..wanted {
-        idle.push(greet(&cluster.nodes[busy].address).await.expect("there are seats"));
+        idle.push(
+            greet(&cluster.nodes[busy].address).await.expect("the server accepts the connection"),
+        );
     }
     let (opened, given) = (began.elapsed(), desk.notes.given());
     tokio::time::sleep(Duration::from_secs(1)).await;
-    assert!(desk.notes.given() > given, "nothing is booked beside {wanted} idle connections");
+    assert!(desk.notes.given() > given, "no booking succeeded with {wanted} idle connections open");
     let each = cluster.nodes[busy].memory().saturating_sub(before) / wanted as u64;
     eprintln!("{wanted} idle connections opened in {opened:?}, {each} bytes of memory each");
-    assert!(each < BYTES_PER_CONNECTION_MAX, "{each} bytes for an idle connection");
+    assert!(each < BYTES_PER_CONNECTION_MAX, "an idle connection uses {each} bytes");
     drop(idle);
     load.stop().await;
     let pages = desk.notes.pages().clone();
     assert_eq!(pages.unanswered, [""; 0]);
-    assert!(pages.longest < Duration::from_secs(5), "somebody waited {:?}", pages.longest);
+    assert!(pages.longest < Duration::from_secs(5), "the slowest request took {:?}", pages.longest);
     assert!(!cluster.nodes[busy].words().contains("panicked"), "{}", cluster.nodes[busy].words());
 }
 
@@ -87,11 +90,15 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
             Err(_) => turned_away += 1,
         }
     }
-    eprintln!("{} were let in, {turned_away} turned away", seated.len());
-    assert!(turned_away > 0, "{FEW} descriptors are enough for {} connections", seated.len());
+    eprintln!("{} connections accepted, {turned_away} rejected", seated.len());
+    assert!(
+        turned_away > 0,
+        "no connection was rejected with {FEW} descriptors; {} were accepted",
+        seated.len()
+    );
     // Retry until the connections that were accepted only to receive an error have been closed.
     let told = loop {
-        let told = book_once(&desk, &address).await.expect_err("no seat is free");
+        let told = book_once(&desk, &address).await.expect_err("the connection limit is reached");
         if told.code() == tonic::Code::Unavailable && reason_of(&told).is_some() {
             break told;
         }
@@ -100,16 +107,19 @@ async fn node_out_of_descriptors_rejects_clients_and_recovers() {
     assert_eq!(reason_of(&told), Some(ErrorReason::TooManyConnections), "{told:?}");
     let given = desk.notes.given();
     tokio::time::sleep(Duration::from_secs(1)).await;
-    assert!(desk.notes.given() > given, "those who are seated are not served");
+    assert!(desk.notes.given() > given, "existing connections are not served");
     assert!(cluster.nodes[few].lives(), "{}", cluster.nodes[few].last_words());
 
     drop(seated);
     let began = Instant::now();
     while let Err(status) = book_once(&desk, &address).await {
-        assert!(began.elapsed() < Duration::from_secs(5), "seats are free again: {status:?}");
+        assert!(
+            began.elapsed() < Duration::from_secs(5),
+            "new connections are still rejected: {status:?}"
+        );
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    verdict(&mut cluster, &desk, load, "without descriptors").await;
+    verdict(&mut cluster, &desk, load, "out of file descriptors").await;
     let words = cluster.nodes[few].words();
     assert!(words.contains("others are turned away"), "{words}");
 }
@@ -129,7 +139,7 @@ async fn book_once(desk: &Desk, address: &str) -> Result<(), Status> {
     let person = somebody();
     let request = booking(legs([desk.nation.ward()]), &person);
     desk.notes.tell(&person, Told::Nothing);
-    let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("an address");
+    let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("a valid address");
     let connected = endpoint.connect_timeout(Duration::from_secs(1)).connect().await;
     let channel = connected.map_err(|error| Status::unknown(error.to_string()))?;
     let mut service = BookingServiceClient::new(channel);

@@ -16,7 +16,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 async fn acknowledged_writes_survive_random_kills_exactly_once() {
     let (seed, kills) = (seed(), said("CUPO_KILLS").unwrap_or(KILLS));
     let story = format!("CUPO_SEED={seed} CUPO_KILLS={kills} cargo test -p tests kill");
-    eprintln!("draws the same again: {story}");
+    eprintln!("to reproduce: {story}");
     let mut chance = StdRng::seed_from_u64(seed);
 
     let mut cluster = Cluster::start().await;
@@ -37,8 +37,12 @@ async fn acknowledged_writes_survive_random_kills_exactly_once() {
         if chance.random_bool(0.5) {
             cluster.ready().await;
         }
-        eprintln!("kill {kill}: node {}, {} given since", victim + 1, desk.notes.given() - before);
+        eprintln!(
+            "kill {kill}: node {}, {} places granted in this round",
+            victim + 1,
+            desk.notes.given() - before
+        );
     }
     verdict(&mut cluster, &desk, load, &story).await;
-    assert!(desk.notes.given() > 100, "{story}: hardly anything was booked");
+    assert!(desk.notes.given() > 100, "{story}: too few bookings succeeded");
 }

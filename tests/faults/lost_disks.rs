@@ -79,7 +79,7 @@ impl Story {
         let names = listed.as_array().expect("a list").iter().map(|row| row["name"].as_str());
         let names: Vec<&str> = names.map(|name| name.expect("a name")).collect();
         let there: BTreeSet<&str> = names.iter().copied().collect();
-        assert_eq!(names.len(), there.len(), "a booking is there twice: {names:?}");
+        assert_eq!(names.len(), there.len(), "duplicate booking: {names:?}");
         let all = self.booked.iter().filter(|name| !missing.contains(name)).map(String::as_str);
         assert_eq!(there, all.collect::<BTreeSet<_>>());
     }
@@ -88,7 +88,7 @@ impl Story {
     async fn is_noticed(&mut self) {
         let client = client(&self.terminal);
         ready(&client, &self.terminal).await;
-        let status = client.status(1).await.expect("it answers");
+        let status = client.status(1).await.expect("the node returns its status");
         assert_eq!((status.incarnation, status.level), (2, status.known_level));
         assert_eq!(status.task_failures, []);
         // A ward's beds can be booked only after it reports its census to the new incarnation.
@@ -152,7 +152,7 @@ async fn manual_recovers_from_loss_of_two_nodes() {
     story.terminal.lose(2);
     for part in ["log", "checkpoints"] {
         let part = story.terminal.folder().join("data/three/node-3").join(part);
-        std::fs::remove_dir_all(part).expect("it is there");
+        std::fs::remove_dir_all(part).expect("the directory exists");
     }
     story
         .terminal
@@ -288,10 +288,10 @@ async fn backup_restored_again_continues_above_all_earlier_numbers() {
         single.0.lose(1);
         let restored = single.restore(incarnation, "--from copies --accept-loss").json();
         let first = restored["first_number"].as_u64().expect("a number");
-        assert!(first > greatest, "{first} after {greatest}");
+        assert!(first > greatest, "first number {first} is not above {greatest}");
         single.start(|status| status.ready).await;
         single.0.types("cupo person register --curp unknown").done();
-        greatest = client(&single.0).status(0).await.expect("it responds").revision;
+        greatest = client(&single.0).status(0).await.expect("the node returns its status").revision;
         assert!(greatest >= first);
     }
 }

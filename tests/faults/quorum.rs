@@ -43,7 +43,7 @@ async fn check(cluster: &mut Cluster, desk: &Desk, alone: usize, missing: Missin
     // The ward has enough beds for all requests in this test, acknowledged or not.
     let place = desk.nation.ward();
     let person = somebody();
-    let granted = desk.book(legs([place]), &person).await.expect("there is a majority");
+    let granted = desk.book(legs([place]), &person).await.expect("booking succeeds with a quorum");
     let id = granted.grants[0].id;
     desk.notes.tell(&person, Told::Booked { id, place: granted.grants[0].place.clone() });
     // Wait until the surviving node has the booking too.
@@ -64,14 +64,18 @@ async fn check(cluster: &mut Cluster, desk: &Desk, alone: usize, missing: Missin
     let said = refused.get_details_localized_message().map(|told| told.message);
     assert!(said.is_some_and(|said| !said.is_empty()), "{case}: {refused:?}");
 
-    let facility = place.split("/services/").next().expect("a ward is named by its facility");
+    let facility =
+        place.split("/services/").next().expect("a ward's name starts with its facility");
     let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
-    let old = list(client, alone, facility, Want::MaxStaleness(hour)).await.expect("an old answer");
+    let old = list(client, alone, facility, Want::MaxStaleness(hour))
+        .await
+        .expect("a stale read succeeds");
     let old = old.into_inner();
     assert!(old.commitments.iter().any(|one| one.id == id), "{case}: {old:?}");
-    assert!(old.revision > 0, "an answer says of which revision it is");
-    let status = client.status(alone).await.expect("a lone node still says how it stands");
-    let age = status.figures.get("age.millis").expect("it says how old its picture is");
+    assert!(old.revision > 0, "the response has no revision");
+    let status = client.status(alone).await.expect("an isolated node still returns its status");
+    let age =
+        status.figures.get("age.millis").expect("the status includes the age of the node's state");
     assert!(age.parse::<u64>().is_ok_and(|millis| millis > 0), "{case}: {age}");
     let second = prost_types::Duration { seconds: 0, nanos: 1_000_000 };
     let fresh = list(client, alone, facility, Want::MaxStaleness(second)).await;
@@ -89,10 +93,13 @@ async fn check(cluster: &mut Cluster, desk: &Desk, alone: usize, missing: Missin
     }
     let began = Instant::now();
     let person = somebody();
-    let granted = desk.book(legs([place]), &person).await.expect("the majority is back");
+    let granted = desk
+        .book(legs([place]), &person)
+        .await
+        .expect("booking succeeds once the quorum is restored");
     let (id, place) = (granted.grants[0].id, granted.grants[0].place.clone());
     desk.notes.tell(&person, Told::Booked { id, place });
-    eprintln!("{case}: booked {:?} after they were back", began.elapsed());
+    eprintln!("{case}: booked {:?} after the nodes returned", began.elapsed());
     cluster.ready().await;
     cluster.agreed().await;
     let pages = desk.notes.pages().clone();
@@ -113,13 +120,13 @@ async fn refusal(client: &Client, at: usize, place: &String, desk: &Desk) -> Sta
             BookingServiceClient::new(client.channel(at))
                 .book(within(Duration::from_secs(1), request))
                 .await;
-        let status = answer.expect_err("nothing is acknowledged without a majority");
+        let status = answer.expect_err("nothing is acknowledged without a quorum");
         if reason_of(&status) == Some(ErrorReason::NoQuorum) {
             desk.notes.tell(&person, Told::Refused);
             return status;
         }
         desk.notes.tell(&person, Told::Nothing);
-        assert!(Instant::now() < until, "it has not noticed: {status:?}");
+        assert!(Instant::now() < until, "the node has not detected the quorum loss: {status:?}");
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }

@@ -11,8 +11,8 @@ const REGISTRY: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 #[test]
 fn dependencies_are_allowed() {
-    let text = std::fs::read_to_string(root().join(".deny.toml")).expect("it says what is allowed");
-    let rules: toml::Table = text.parse().expect("it is TOML");
+    let text = std::fs::read_to_string(root().join(".deny.toml")).expect(".deny.toml is readable");
+    let rules: toml::Table = text.parse().expect(".deny.toml is valid TOML");
     let told = metadata();
     let packages = told["packages"].as_array().expect("cargo lists packages");
     let names: BTreeMap<&str, &str> =
@@ -30,7 +30,7 @@ fn dependencies_are_allowed() {
         }
         for used in package["dependencies"].as_array().into_iter().flatten() {
             if word(used, "req") == "*" && used["path"].is_null() {
-                found.push(format!("{name} takes any version of {}", word(used, "name")));
+                found.push(format!("{name} accepts any version of {}", word(used, "name")));
             }
         }
     }
@@ -75,7 +75,7 @@ fn metadata() -> Value {
     command.args(["metadata", "--locked", "--format-version", "1", "--filter-platform", &platform]);
     let output = command.current_dir(root()).output().expect("cargo can be run");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    serde_json::from_slice(&output.stdout).expect("cargo speaks JSON")
+    serde_json::from_slice(&output.stdout).expect("cargo prints JSON")
 }
 
 /// Returns the direct dependents of each package.
@@ -83,7 +83,7 @@ fn users<'a>(told: &'a Value, names: &BTreeMap<&str, &'a str>) -> BTreeMap<&'a s
     let mut users: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for node in told["resolve"]["nodes"].as_array().expect("cargo resolves packages") {
         for used in node["dependencies"].as_array().into_iter().flatten() {
-            let used = used.as_str().expect("packages are named");
+            let used = used.as_str().expect("a dependency is a package ID");
             users.entry(names[used]).or_default().push(names[word(node, "id")]);
         }
     }

@@ -14,12 +14,12 @@ const LIB_LINES_MAX: usize = 80;
 
 /// Text that is banned from the sources, each with advice on what to do instead.
 const BANNED: [(&str, &str); 6] = [
-    (concat!("TO", "DO"), "do it, or say in an issue what is missing"),
+    (concat!("TO", "DO"), "do it, or open an issue"),
     (concat!("FIX", "ME"), "fix it"),
     (concat!("\"SKIP", "PED"), "a test that returns early counts as passed; see tests/run.sh"),
-    (concat!("should_", "panic"), "say which outcome the caller gets"),
-    (concat!("mod ut", "ils"), "name the thing it is about"),
-    (concat!("mod com", "mon"), "name the thing it is about"),
+    (concat!("should_", "panic"), "assert the result that the caller gets"),
+    (concat!("mod ut", "ils"), "name the module after its subject"),
+    (concat!("mod com", "mon"), "name the module after its subject"),
 ];
 
 #[test]
@@ -27,10 +27,10 @@ fn sources_follow_conventions() {
     let mut found = String::new();
     for path in sources() {
         let text = std::fs::read_to_string(&path).expect("a source file is UTF-8 text");
-        let name = path.strip_prefix(root()).expect("it lies in the project");
+        let name = path.strip_prefix(root()).expect("the file is inside the workspace");
         for problem in problems(name, &text) {
             writeln!(found, "{}:{problem}", name.display())
-                .expect("a string takes what is written to it");
+                .expect("writing to a String cannot fail");
         }
     }
     assert!(found.is_empty(), "\n{found}");
@@ -39,7 +39,8 @@ fn sources_follow_conventions() {
 /// An ignored test whose requirement `tests/run.sh` does not know would never run.
 #[test]
 fn ignored_tests_name_a_requirement_known_to_the_runner() {
-    let runner = std::fs::read_to_string(root().join("tests/run.sh")).expect("there is a runner");
+    let runner =
+        std::fs::read_to_string(root().join("tests/run.sh")).expect("tests/run.sh is readable");
     for path in sources().iter().filter(|path| !path.ends_with("tests/tidy.rs")) {
         let text = std::fs::read_to_string(path).expect("a source file is UTF-8 text");
         let attributes = text.lines().map(str::trim).filter(|line| line.starts_with("#["));
@@ -57,14 +58,14 @@ fn ignored_tests_name_a_requirement_known_to_the_runner() {
 
 #[test]
 fn architecture_doc_lists_every_crate() {
-    let map =
-        std::fs::read_to_string(root().join("crates/ARCHITECTURE.md")).expect("there is a map");
+    let map = std::fs::read_to_string(root().join("crates/ARCHITECTURE.md"))
+        .expect("ARCHITECTURE.md is readable");
     for manifest in manifests() {
-        let folder = manifest.parent().expect("a manifest lies in a folder");
+        let folder = manifest.parent().expect("a manifest has a parent directory");
         let name = folder.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         let is_room = folder.parent().is_some_and(|parent| parent.ends_with("crates"));
         let is_listed = map.contains(&format!("`{name}/src/"));
-        assert!(!is_room || is_listed, "{name} is not on the map");
+        assert!(!is_room || is_listed, "{name} is missing from ARCHITECTURE.md");
     }
 }
 
@@ -84,7 +85,7 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
         }
     }
     if !text.starts_with("//!") && !path.ends_with("build.rs") && !text.starts_with("#!") {
-        found.push("1: a file begins with what it is about (//!)".to_string());
+        found.push("1: a file must begin with a module comment (//!)".to_string());
     }
     let is_test = path.to_str().is_some_and(|p| p.contains("test"));
     let own = own_lines(text);
@@ -145,9 +146,9 @@ pub(super) fn manifests() -> Vec<PathBuf> {
 
 fn files(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
     let mut found = Vec::new();
-    let entries = std::fs::read_dir(folder).expect("a folder of the project can be read");
+    let entries = std::fs::read_dir(folder).expect("the directory is readable");
     for entry in entries {
-        let path = entry.expect("an entry of a folder can be read").path();
+        let path = entry.expect("the directory entry is readable").path();
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         if path.is_dir()
             && !["target", "generated", "node_modules"].contains(&name)
@@ -163,5 +164,8 @@ fn files(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
 }
 
 pub(super) fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the project is above").to_path_buf()
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .parent()
+        .expect("the package is inside the workspace")
+        .to_path_buf()
 }

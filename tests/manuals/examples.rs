@@ -15,7 +15,7 @@ struct Typed {
 
 /// Returns the commands in a manual's `console` blocks: the lines that begin with `$ `.
 fn typed(page: &str) -> Vec<Typed> {
-    let text = std::fs::read_to_string(root().join(page)).expect("the page is there");
+    let text = std::fs::read_to_string(root().join(page)).expect("the manual exists");
     let mut found: Vec<Typed> = Vec::new();
     for block in text.split("```console\n").skip(1) {
         for line in block.lines().take_while(|line| *line != "```") {
@@ -24,7 +24,7 @@ fn typed(page: &str) -> Vec<Typed> {
                     found.push(Typed { command: command.to_owned(), shown: Vec::new() });
                 }
                 (None, Some(before)) => before.shown.push(line.to_owned()),
-                (None, None) => panic!("{page} begins with an answer: {line}"),
+                (None, None) => panic!("{page} shows output before any command: {line}"),
             }
         }
     }
@@ -39,7 +39,7 @@ impl Numbers {
     /// Matches the documented output with the actual output, line by line, and records the IDs.
     fn learn(&mut self, typed: &Typed, answer: &str) {
         for line in &typed.shown {
-            let (title, shown) = line.split_once(' ').expect("a title and a value");
+            let (title, shown) = line.split_once(' ').expect("the line has a label and a value");
             let given = answer.lines().find_map(|line| line.strip_prefix(title)?.strip_prefix(' '));
             let given = given.unwrap_or_else(|| panic!("{}: no {title}: {answer}", typed.command));
             self.0.insert(shown.trim().to_owned(), given.trim().to_owned());
@@ -66,10 +66,10 @@ impl Demo {
     fn start(data: &Path) -> Self {
         let mut demo = cupo(&["--lang", "en", "demo", "--facilities", "128", "--rate", "1"]);
         demo.args(["--for", "300s", "--data"]).arg(data).stdout(Stdio::piped());
-        let mut child = demo.spawn().expect("the program can be run");
-        let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines();
+        let mut child = demo.spawn().expect("the binary starts");
+        let mut lines = BufReader::new(child.stdout.take().expect("stdout is piped")).lines();
         let ready = lines.by_ref().map_while(Result::ok).any(|line| line.contains("kill -9"));
-        assert!(ready, "the demo ended before it was ready");
+        assert!(ready, "the demo exited before it was ready");
         // Drain stdout: the demo keeps printing its status and would block on a full pipe.
         std::thread::spawn(move || lines.for_each(drop));
         Self(child)
@@ -105,11 +105,11 @@ async fn guide_commands_succeed() {
 /// in an empty directory, with only the tutorial's cluster and language variables set.
 async fn run_pages(pages: &[String]) -> usize {
     let _turn = turn().await;
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("a temporary directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);
     let program = cupo(&[]).get_program().to_owned();
-    let beside = Path::new(&program).parent().expect("a program lies in a folder").display();
+    let beside = Path::new(&program).parent().expect("the binary has a parent directory").display();
     let mut numbers = Numbers::default();
     let mut count = 0;
     for page in pages {
@@ -128,7 +128,7 @@ async fn run_pages(pages: &[String]) -> usize {
             } else if !command.starts_with("cupo demo") {
                 let mut shell = Command::new("bash");
                 shell.args(["-c", &format!("{session}{command}")]).current_dir(home.path());
-                let said = Said::from(shell.output().expect("there is a bash"));
+                let said = Said::from(shell.output().expect("bash is installed"));
                 assert_eq!(said.code, Some(0), "{page}: {command}\n{}{}", said.out, said.err);
                 numbers.learn(&typed, &said.out);
                 count += 1;
@@ -140,7 +140,7 @@ async fn run_pages(pages: &[String]) -> usize {
 
 /// Returns a manual's code blocks in the given language.
 fn blocks(page: &str, language: &str) -> Vec<String> {
-    let text = std::fs::read_to_string(root().join(page)).expect("the page is there");
+    let text = std::fs::read_to_string(root().join(page)).expect("the manual exists");
     let begun = format!("```{language}\n");
     let blocks = text.split(&begun).skip(1).filter_map(|rest| rest.split("```").next());
     blocks.map(str::to_owned).collect()
@@ -162,10 +162,11 @@ async fn the_python_and_javascript_examples_find_a_place_and_book_it() {
 /// these arguments.
 async fn examples_book(interpreters: &[(&str, &str, &[&str])]) {
     let _turn = turn().await;
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("a temporary directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);
-    let cluster = std::fs::read_to_string(data.join("cluster.toml")).expect("the demo wrote it");
+    let cluster =
+        std::fs::read_to_string(data.join("cluster.toml")).expect("the demo wrote cluster.toml");
     let address = cluster.split('"').find(|text| text.starts_with("127.0.0.1:"));
     let address = address.expect("a server has an address");
     for (language, program, arguments) in interpreters {

@@ -43,11 +43,15 @@ async fn replacement_node_catches_up_from_a_checkpoint() {
     assert_eq!(pages.unanswered, [""; 0]);
     let statuses = cluster.agreed().await;
     assert_eq!(statuses.len(), 3);
-    let fourth = statuses.iter().find(|status| status.node_id == new).expect("it runs");
+    let fourth =
+        statuses.iter().find(|status| status.node_id == new).expect("the new node is running");
     let voters: Vec<u64> = fourth.members.iter().filter(|m| m.voter).map(|m| m.id).collect();
     assert!(voters.len() == 3 && voters.contains(&new), "{voters:?}");
     assert!(!voters.contains(&cluster.nodes[lost].number), "{voters:?}");
-    assert!(figure(fourth, "log.purged") > 0, "it was given a checkpoint: {fourth:?}");
+    assert!(
+        figure(fourth, "log.purged") > 0,
+        "the new node did not install a checkpoint: {fourth:?}"
+    );
     for at in (0..4).filter(|at| *at != lost) {
         let broken = judge(&client, at, &desk.nation, &pages).await;
         assert!(broken.is_empty(), "node {}:\n{}", at + 1, broken.join("\n"));
@@ -64,7 +68,7 @@ async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
     let nation = Nation::found(&cluster.client(), 1, 1).await;
     let wiped = (cluster.leader().await + 1) % 3;
     cluster.nodes[wiped].kill();
-    fs::remove_dir_all(&cluster.nodes[wiped].data).expect("its data are there");
+    fs::remove_dir_all(&cluster.nodes[wiped].data).expect("the data directory exists");
     cluster.nodes[wiped].start();
     let end = cluster.nodes[wiped].ended().await;
     let words = cluster.nodes[wiped].last_words();
@@ -88,7 +92,7 @@ async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
 /// Asserts that a node cannot join with the ID of an existing member.
 async fn doubled(cluster: &mut Cluster, new: u64) {
     cluster.add(new);
-    let double = cluster.nodes.last_mut().expect("one was just added");
+    let double = cluster.nodes.last_mut().expect("a node was just added");
     double.start();
     let address = double.address.clone();
     let client = cluster.client();
@@ -97,7 +101,8 @@ async fn doubled(cluster: &mut Cluster, new: u64) {
     let said = cluster.ask(&["cluster", "join", "--node", &number, "--address", &address]).await;
     assert_eq!(said.code, Some(5), "{}", said.err);
     assert_eq!(said.told("reason"), Some("MEMBERSHIP_REFUSED"), "{}", said.err);
-    let stranger = client.status(cluster.nodes.len() - 1).await.expect("it answers");
+    let stranger =
+        client.status(cluster.nodes.len() - 1).await.expect("the node returns its status");
     assert!(!stranger.ready && stranger.members.is_empty(), "{stranger:?}");
 }
 
@@ -123,12 +128,12 @@ async fn strangers(cluster: &mut Cluster) {
         assert_eq!(said.told("reason"), Some("MEMBERSHIP_REFUSED"), "{}", said.err);
         assert_eq!(said.code, Some(5), "{}", said.err);
         assert!(said.err.contains(why), "{}", said.err);
-        cluster.nodes.last_mut().expect("one was just added").kill();
+        cluster.nodes.last_mut().expect("a node was just added").kill();
     }
 }
 
 fn copy_with(from: &Path, to: &Path, own: &str, theirs: &str) {
-    let text = fs::read_to_string(from).expect("a file to copy");
+    let text = fs::read_to_string(from).expect("the source file is readable");
     assert!(text.contains(own), "{own:?} is not in {text}");
     fs::write(to, text.replace(own, theirs)).expect("a new file");
 }
@@ -146,7 +151,7 @@ async fn answers(cluster: &Cluster, client: &Client, at: usize) {
 async fn write_much(desk: &Desk, leader: usize) {
     let until = Instant::now() + WRITING;
     loop {
-        let status = desk.client.status(leader).await.expect("the leader says how it stands");
+        let status = desk.client.status(leader).await.expect("the leader returns its status");
         if figure(&status, "log.last") > ENTRIES_KEPT + 200 {
             return;
         }
@@ -170,7 +175,7 @@ async fn write_much(desk: &Desk, leader: usize) {
 async fn purged(client: &Client, at: usize) {
     let until = Instant::now() + WRITING;
     loop {
-        let status = client.status(at).await.expect("a node says how it stands");
+        let status = client.status(at).await.expect("the node returns its status");
         if figure(&status, "log.purged") > 0 {
             return;
         }
@@ -180,5 +185,9 @@ async fn purged(client: &Client, at: usize) {
 }
 
 fn figure(status: &wire::v1::GetStatusResponse, name: &str) -> u64 {
-    status.figures.get(name).and_then(|figure| figure.parse().ok()).expect("a known figure")
+    status
+        .figures
+        .get(name)
+        .and_then(|figure| figure.parse().ok())
+        .expect("the metric exists and is a number")
 }

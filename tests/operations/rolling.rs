@@ -20,13 +20,17 @@ async fn rolling_restart_under_load_rejects_no_request() {
         let since = desk.notes.given() - before;
         assert!(since > 0, "nothing was booked while node {} was restarted", at + 1);
     }
-    let pages = verdict(&mut cluster, &desk, load, "all nodes restarted in turn").await;
+    let pages = verdict(&mut cluster, &desk, load, "rolling restart").await;
     // A stopping node sends its clients to another node. No client may see a "no leader" error.
     for reason in pages.passing.keys() {
         let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)"];
-        assert!(harmless.contains(&reason.as_str()), "on the way: {:?}", pages.passing);
+        assert!(
+            harmless.contains(&reason.as_str()),
+            "unexpected transient errors: {:?}",
+            pages.passing
+        );
     }
-    assert!(pages.longest < DEADLINE, "somebody waited {:?}", pages.longest);
+    assert!(pages.longest < DEADLINE, "the slowest request took {:?}", pages.longest);
 }
 
 /// Restarts one node and asserts that clients of the other two are unaffected: each request
@@ -51,14 +55,14 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, at: usize) {
     for (other, own, load) in loyal {
         load.stop().await;
         let pages = own.notes.pages().clone();
-        let story = format!("node {} restarted, node {} led", at + 1, leader + 1);
+        let story = format!("node {} restarted, node {} was leader", at + 1, leader + 1);
         eprintln!(
-            "{story}: through node {}, {} given, longest {:?}",
+            "{story}: through node {}, {} granted, slowest {:?}",
             other + 1,
             own.notes.given(),
             pages.longest
         );
-        assert!(own.notes.given() > 10, "{story}: node {} hardly booked", other + 1);
+        assert!(own.notes.given() > 10, "{story}: too few bookings through node {}", other + 1);
         assert_eq!(pages.unanswered, [""; 0], "{story}: through node {}", other + 1);
         assert!(
             pages.passing.is_empty(),
@@ -66,7 +70,7 @@ async fn restart(cluster: &mut Cluster, desk: &Desk, at: usize) {
             other + 1,
             pages.passing
         );
-        assert!(pages.longest < DEADLINE, "{story}: somebody waited {:?}", pages.longest);
+        assert!(pages.longest < DEADLINE, "{story}: the slowest request took {:?}", pages.longest);
         desk.notes.take_over(pages);
     }
 }

@@ -52,7 +52,7 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
 
     let shown = read_until(&cluster, &format!("facility get {clues} -o json"), "uci").await.json();
     let mut services = shown["services"].as_array().expect("a list").iter().map(Value::to_string);
-    let ward = services.find(|service| service.contains("uci")).expect("it is listed");
+    let ward = services.find(|service| service.contains("uci")).expect("the ward is listed");
     for expected in ["intensive", "adult", "ventilator"] {
         assert!(ward.contains(expected) && !ward.contains("censable"), "{ward}");
     }
@@ -84,7 +84,7 @@ async fn empty_day_names_the_next_date_with_a_free_slot() {
 
     let empty = [date_in(3), date_in(4)].into_iter().find(|date| !dates.contains(&date.as_str()));
     let empty = empty.expect("two days in a row are not both Wednesdays");
-    let next = dates.iter().find(|date| **date > empty.as_str()).expect("weeks are open");
+    let next = dates.iter().find(|date| **date > empty.as_str()).expect("later weeks have slots");
     let hint = format!("the next date with a free slot is {next}");
     let said = read_until(&cluster, &format!("{slots} --day {empty}"), &hint).await;
     assert_eq!(said.code, Some(4), "{said:?}");

@@ -17,7 +17,8 @@ const UPGRADE: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs released programs"]
 async fn rolling_upgrade_from_each_release_loses_nothing() {
-    let folder = std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES names their folder");
+    let folder =
+        std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES is set to the releases directory");
     let entries = fs::read_dir(&folder).expect("TEST_RELEASES is a folder");
     let packed = entries.map(|entry| entry.expect("an entry").path().join("cupo.xz"));
     let packed: BTreeSet<_> = packed.filter(|path| path.exists()).collect();
@@ -51,12 +52,12 @@ async fn upgrade(packed: &Path) {
     replace(&mut cluster, &desk, second, None).await;
     // Right after a release, both binaries have the same newest feature level.
     let new = known_level(&cluster, first).await;
-    assert!(new >= old, "the built program knows level {new}, the release {old}");
+    assert!(new >= old, "the current binary supports level {new}, the release {old}");
     let early = cluster.ask(&UPGRADE).await;
     if new > old {
         assert_eq!(early.code, Some(5), "{early:?}");
         let named = format!("node {} knows {old}", last + 1);
-        assert!(early.err.contains(&named), "{early:?} does not say {named}");
+        assert!(early.err.contains(&named), "{early:?} does not contain {named}");
     } else {
         early.done();
     }
@@ -70,7 +71,7 @@ async fn upgrade(packed: &Path) {
     // Under load the nodes are rarely at the same revision, so poll each node's level separately.
     for at in 0..cluster.nodes.len() {
         let until = Instant::now() + READY_TIMEOUT;
-        while desk.client.status(at).await.expect("it runs").level != new {
+        while desk.client.status(at).await.expect("the node is running").level != new {
             assert!(Instant::now() < until, "node {} does not reach level {new}", at + 1);
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
@@ -79,12 +80,16 @@ async fn upgrade(packed: &Path) {
         refuse(&mut cluster, first, &released).await;
     }
 
-    let pages = verdict(&mut cluster, &desk, load, "a released cluster upgraded in turn").await;
+    let pages = verdict(&mut cluster, &desk, load, "rolling upgrade from a release").await;
     for reason in pages.passing.keys() {
         let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)", "(Internal)"];
-        assert!(harmless.contains(&reason.as_str()), "on the way: {:?}", pages.passing);
+        assert!(
+            harmless.contains(&reason.as_str()),
+            "unexpected transient errors: {:?}",
+            pages.passing
+        );
     }
-    assert!(pages.longest < DEADLINE, "somebody waited {:?}", pages.longest);
+    assert!(pages.longest < DEADLINE, "the slowest request took {:?}", pages.longest);
 }
 
 /// Restarts a node with another binary. `None` selects the current one.
@@ -108,7 +113,7 @@ async fn books_more(desk: &Desk, when: &str) {
 /// Returns the newest feature level that a node's binary supports. The first release reports none
 /// and has level 1.
 async fn known_level(cluster: &Cluster, at: usize) -> u32 {
-    cluster.client().status(at).await.expect("it runs").known_level.max(1)
+    cluster.client().status(at).await.expect("the node is running").known_level.max(1)
 }
 
 /// Asserts that the released binary exits with a clear error on data of a higher feature level, and
@@ -128,9 +133,10 @@ async fn refuse(cluster: &mut Cluster, at: usize, released: &Path) {
 /// Unpacks a released binary into a directory.
 fn unpack(packed: &Path, into: &Path) -> PathBuf {
     let program = into.join("released");
-    let unpacked = File::create(&program).expect("the directory can be written");
+    let unpacked = File::create(&program).expect("the directory is writable");
     let status = Command::new("xz").arg("-dc").arg(packed).stdout(unpacked).status();
     assert!(status.expect("xz is installed").success(), "cannot unpack {}", packed.display());
-    fs::set_permissions(&program, fs::Permissions::from_mode(0o700)).expect("it is ours");
+    fs::set_permissions(&program, fs::Permissions::from_mode(0o700))
+        .expect("permissions can be set");
     program
 }

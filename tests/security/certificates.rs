@@ -48,20 +48,20 @@ impl Certificates {
     /// Adds the TLS files to a node's configuration.
     fn secure(&self, node: &Node) {
         let (files, config, node) = (self.0.display(), &node.config, node.number);
-        let text = fs::read_to_string(config).expect("it was written");
+        let text = fs::read_to_string(config).expect("the file exists");
         let tls = format!(
             "{text}\n[tls]\ncertificate = \"{files}/node-{node}.pem\"\n\
              key = \"{files}/node-{node}.key\"\nauthorities = \"{files}/authority.pem\"\n\
              revoked = \"{files}/revoked.pem\"\n"
         );
-        fs::write(config, tls).expect("it can be written");
+        fs::write(config, tls).expect("the file is writable");
     }
 
     /// Returns the client TLS settings that present the named certificate.
     fn outgoing(&self, name: &str) -> Outgoing {
         let (own, key) = (self.0.join(format!("{name}.pem")), self.0.join(format!("{name}.key")));
         let authority = self.0.join("authority.pem");
-        Outgoing::new(Some(&authority), Some((&own, &key))).expect("the files are good")
+        Outgoing::new(Some(&authority), Some((&own, &key))).expect("the files are valid")
     }
 }
 
@@ -89,7 +89,7 @@ fn changes(cluster: &Cluster) -> usize {
 async fn comes<F: Future<Output = bool>>(what: &str, mut is: impl FnMut() -> F) {
     let until = Instant::now() + SEEN_WITHIN;
     while !is().await {
-        assert!(Instant::now() < until, "it does not come: {what}");
+        assert!(Instant::now() < until, "timed out waiting until {what}");
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
@@ -117,7 +117,7 @@ async fn certificate_changes_reject_only_revoked_callers() {
     let ward = caller(&cluster, &certificates.outgoing("facility-OCIMB000011"));
     let secured = Desk { client: operator.into(), ..desk.clone() };
     let more = Load::start(&secured, 2, 4);
-    assert!(is_answered(&ward, 0).await, "it is certified");
+    assert!(is_answered(&ward, 0).await, "the certificate is accepted");
 
     let given = desk.notes.given();
     certificates.nodes(90);
@@ -126,11 +126,11 @@ async fn certificate_changes_reject_only_revoked_callers() {
     certificates.make("author operator:1");
     let follower = (cluster.leader().await + 1) % 3;
     certificates.make("revoke facility:OCIMB000011");
-    comes("the facility's systems are refused", async || !is_answered(&ward, 0).await).await;
+    comes("the facility's systems are rejected", async || !is_answered(&ward, 0).await).await;
     certificates.make(&format!("revoke node:{}", follower + 1));
     let client = cluster.client();
     let is_ready = async || client.status(follower).await.is_ok_and(|status| status.ready);
-    comes("the node is left alone", async || !is_ready().await).await;
+    comes("the node is isolated", async || !is_ready().await).await;
     certificates.nodes(90);
     comes("the node is back with a new certificate", is_ready).await;
     assert!(desk.notes.given() > given, "nothing was booked meanwhile");
@@ -156,7 +156,7 @@ async fn web_ui_uses_https_and_certificate_selects_portal() {
         for (shown, page, expected) in [
             ("", "", "Hay cupo"),
             ("", "ward/", "location: /web/ward/sign-in"),
-            (&own, "ward/", "Vienen en camino"),
+            (&own, "ward/", "En camino"),
             (&own, "auditor/", "location: /web/auditor/sign-in"),
         ] {
             let mut curl = std::process::Command::new("curl");
@@ -183,9 +183,9 @@ async fn only_browsers_get_the_public_certificate() {
     fs::set_permissions(&key, fs::Permissions::from_mode(0o440)).expect("the test owns the file");
     for node in &cluster.nodes {
         own.secure(node);
-        let text = fs::read_to_string(&node.config).expect("it was written");
+        let text = fs::read_to_string(&node.config).expect("the file exists");
         let text = format!("{text}public_certificate = {certificate:?}\npublic_key = {key:?}\n");
-        fs::write(&node.config, text).expect("it can be written");
+        fs::write(&node.config, text).expect("the file is writable");
     }
     cluster.begin().await;
     let (config, address) = (&cluster.nodes[0].config, &cluster.nodes[0].address);
@@ -201,7 +201,8 @@ async fn only_browsers_get_the_public_certificate() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_machine_setup_in_the_manual_works() {
     let mut terminal = Terminal::open().await;
-    let page = fs::read_to_string(root().join("cluster/docs/install.md")).expect("it is a page");
+    let page =
+        fs::read_to_string(root().join("cluster/docs/install.md")).expect("the manual page exists");
     let keys = page.lines().filter_map(|line| line.strip_prefix("$ "));
     for line in keys.take_while(|line| !line.starts_with("export CUPO_NODE_IDENTITY_KEYS")) {
         if line.contains("data") {
@@ -243,22 +244,23 @@ async fn change_keys() {
     };
     let (keys, callers) = (folder.join("keys.json"), folder.join("callers.toml"));
     let publish_and_issue = || {
-        fs::write(&keys, token("keys publish issuer.toml")).expect("it can be written");
+        fs::write(&keys, token("keys publish issuer.toml")).expect("the file is writable");
         token("issue --keys issuer.toml --for desk:17")
     };
     token("keys new three --to issuer.toml");
     let mut tokens = vec![publish_and_issue()];
     let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
-    fs::write(&callers, issuer).expect("it can be written");
+    fs::write(&callers, issuer).expect("the file is writable");
     for node in &cluster.nodes {
-        let text = fs::read_to_string(&node.config).expect("it was written");
-        fs::write(&node.config, format!("callers = {callers:?}\n{text}")).expect("it is ours");
+        let text = fs::read_to_string(&node.config).expect("the file exists");
+        fs::write(&node.config, format!("callers = {callers:?}\n{text}"))
+            .expect("the file is writable");
         certificates.secure(node);
     }
     let plain = cluster.client();
     cluster.tls = Some(certificates.outgoing("operator-1"));
     cluster.begin().await;
-    assert!(!is_answered(&plain, 0).await, "nothing plain is taken from another machine");
+    assert!(!is_answered(&plain, 0).await, "plaintext from another machine is rejected");
 
     // Reserve one ward for the token holders, so that each of their bookings must succeed.
     let mut nation = Nation::found(&cluster.client(), 12, 4).await;
@@ -269,7 +271,8 @@ async fn change_keys() {
     let load = Load::start(&desk, 2, 5);
     for node in &cluster.nodes {
         let (number, given) = (node.number, desk.notes.given());
-        fs::remove_file(certificates.0.join(format!("node-{number}.key"))).expect("it had one");
+        fs::remove_file(certificates.0.join(format!("node-{number}.key")))
+            .expect("the key file exists");
         certificates.make(&format!("node {number} --address {}", machine(number as usize - 1)));
         token("keys rotate issuer.toml");
         tokens.push(publish_and_issue());
@@ -277,10 +280,10 @@ async fn change_keys() {
         comes("the node has its new key", has_seen).await;
         for token in &tokens {
             book_at_each(&cluster, &certificates, token, &ward).await;
-            let signature = token.trim().rsplit('.').next().expect("it has three parts");
+            let signature = token.trim().rsplit('.').next().expect("the token has a signature");
             assert!(!cluster.nodes.iter().any(|node| node.words().contains(signature)), "logged");
         }
-        comes("desks go on booking", async || desk.notes.given() > given).await;
+        comes("desks keep booking", async || desk.notes.given() > given).await;
     }
     // After reconnecting, nodes authenticate each other with their new keys.
     cluster.nodes[0].stop().await;
@@ -290,9 +293,10 @@ async fn change_keys() {
 
 /// Books with a token at each node, over a new connection.
 async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &str, ward: &String) {
-    let tls = Outgoing::new(Some(&certificates.0.join("authority.pem")), None).expect("it is good");
+    let tls = Outgoing::new(Some(&certificates.0.join("authority.pem")), None)
+        .expect("the CA file is valid");
     let book = |channel, mut request: Request<_>| async move {
-        let bearer = format!("Bearer {}", token.trim()).parse().expect("plain text");
+        let bearer = format!("Bearer {}", token.trim()).parse().expect("the token is ASCII");
         request.metadata_mut().insert("authorization", bearer);
         BookingServiceClient::new(channel).book(request).await
     };
@@ -304,6 +308,6 @@ async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &st
     for node in &cluster.nodes {
         let client = Client::secured([node.address.as_str()].into_iter(), &tls);
         let booked = client.insist(booking(legs([ward]), &somebody()), PATIENCE, passing, book);
-        booked.await.expect("old and new tokens are taken");
+        booked.await.expect("old and new tokens are accepted");
     }
 }

@@ -47,7 +47,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     let mut said = String::new();
     for (number, somebody) in everybody.iter().enumerate() {
         let answer = register(&channel, by_curp(&somebody.curp)).await;
-        said += &format!("{:?}", answer.expect("it is a CURP of nobody"));
+        said += &format!("{:?}", answer.expect("the synthetic CURP is valid"));
         if number % 3 == 0 {
             said += &refused(&channel, somebody).await;
         }
@@ -64,9 +64,9 @@ async fn no_file_or_response_contains_a_personal_identifier() {
     }
     let secrets = Secrets::of(&everybody);
     let looked_at = secrets.are_not_below(cluster.directory());
-    assert!(looked_at > 100_000, "only {looked_at} bytes were looked at");
-    assert!(said.len() > 10_000, "callers were told something");
-    assert_eq!(secrets.find(said.as_bytes()), None, "callers were told");
+    assert!(looked_at > 100_000, "only {looked_at} bytes were scanned");
+    assert!(said.len() > 10_000, "too little response text was collected");
+    assert_eq!(secrets.find(said.as_bytes()), None, "a response leaked an identifier");
 }
 
 /// Anyone who reads a token in a log could impersonate its subject. Checks a valid token, another
@@ -84,14 +84,15 @@ async fn no_log_contains_a_bearer_token() {
     let (good, foreign) = (token("three"), token("four"));
     let (keys, callers) = (file("keys.json"), file("callers.toml"));
     let published = run(cupo(&["token", "keys", "publish", &file("three")])).done();
-    fs::write(&keys, published).expect("it can be written");
+    fs::write(&keys, published).expect("the file is writable");
     let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
-    fs::write(&callers, format!("trust_loopback = true\n{issuer}")).expect("it can be written");
+    fs::write(&callers, format!("trust_loopback = true\n{issuer}")).expect("the file is writable");
     let mut cluster = Cluster::files().await;
     give_keys(&cluster);
     for node in &cluster.nodes {
-        let text = fs::read_to_string(&node.config).expect("it is there");
-        fs::write(&node.config, format!("callers = {callers:?}\n{text}")).expect("it is ours");
+        let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
+        fs::write(&node.config, format!("callers = {callers:?}\n{text}"))
+            .expect("the file is writable");
     }
     cluster.begin().await;
 
@@ -101,7 +102,8 @@ async fn no_log_contains_a_bearer_token() {
     for (token, holds) in tokens.iter().zip([true, false, false, false]) {
         for node in 0..3 {
             let mut request = Request::new(v1::GetCallerRequest {});
-            let bearer = format!("Bearer {token}").parse().expect("it is plain text");
+            let bearer =
+                format!("Bearer {token}").parse().expect("the token is a valid header value");
             request.metadata_mut().insert("authorization", bearer);
             let mut access = AccessServiceClient::new(cluster.client().channel(node));
             let answer = access.get_caller(request).await;
@@ -117,7 +119,7 @@ async fn no_log_contains_a_bearer_token() {
         tokens.iter().flat_map(|token| token.split('.')).map(str::to_owned).collect();
     let secrets = Secrets::these("a token", &parts);
     assert!(secrets.are_not_below(cluster.directory()) > 100_000);
-    assert_eq!(secrets.find(said.as_bytes()), None, "callers were told");
+    assert_eq!(secrets.find(said.as_bytes()), None, "a response leaked a token");
 }
 
 /// Gives all nodes the same identity key, readable only by its owner, and turns on debug logging.
@@ -126,12 +128,12 @@ fn give_keys(cluster: &Cluster) {
     let secret: String =
         (0..32_u8).map(|byte| format!("{:02x}", byte.wrapping_mul(37) ^ 0x5a)).collect();
     let text = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
-    fs::write(&keys, text).expect("the directory can be written");
-    fs::set_permissions(&keys, fs::Permissions::from_mode(0o600)).expect("it is ours");
+    fs::write(&keys, text).expect("the directory is writable");
+    fs::set_permissions(&keys, fs::Permissions::from_mode(0o600)).expect("permissions can be set");
     for node in &cluster.nodes {
-        let mut text = fs::read_to_string(&node.config).expect("it is there");
+        let mut text = fs::read_to_string(&node.config).expect("the node's configuration exists");
         text = format!("identity_keys = \"{}\"\nlog = \"debug\"\n{text}", keys.display());
-        fs::write(&node.config, text).expect("it can be written");
+        fs::write(&node.config, text).expect("the file is writable");
     }
 }
 
@@ -164,7 +166,10 @@ async fn refused(channel: &Channel, somebody: &Somebody) -> String {
     let wrong = [mistyped, by_curp(nss), by_curp(name), called(curp), called(nss), called(name)];
     let mut said = String::new();
     for person in wrong.into_iter().chain([Some(read)]) {
-        said += &format!("{:?}", register(channel, person).await.expect_err("it belongs nowhere"));
+        said += &format!(
+            "{:?}",
+            register(channel, person).await.expect_err("the identifier is rejected")
+        );
     }
     // An unsealed note is rejected as an envelope.
     let attach = v1::AttachEnvelopeRequest {
@@ -175,7 +180,7 @@ async fn refused(channel: &Channel, somebody: &Somebody) -> String {
         ..Default::default()
     };
     let mut desk = BookingServiceClient::new(channel.clone());
-    let plain = desk.attach_envelope(attach).await.expect_err("it can be read");
+    let plain = desk.attach_envelope(attach).await.expect_err("plaintext is rejected");
     said + &format!("{plain:?}")
 }
 
@@ -195,7 +200,8 @@ async fn feed(channel: &Channel, sequence: u64, some: &[Somebody]) -> String {
         ..Default::default()
     };
     let mut people = PeopleServiceClient::new(channel.clone());
-    let answer = people.feed_affiliations(feed).await.expect("it is the next part").into_inner();
+    let answer =
+        people.feed_affiliations(feed).await.expect("the feed part is accepted").into_inner();
     assert_eq!((answer.changed, answer.unknown), (some.len() as u32, 0));
     format!("{answer:?}")
 }
@@ -209,7 +215,7 @@ async fn verified(channel: &Channel, everybody: &[Somebody]) -> String {
             institution_code: "IMB".into(),
             ..Default::default()
         };
-        let answer = people.verify(verify).await.expect("it is answered").into_inner();
+        let answer = people.verify(verify).await.expect("verification succeeds").into_inner();
         assert!(answer.permitted, "{answer:?}");
         said += &format!("{answer:?}");
     }
@@ -236,8 +242,8 @@ async fn noted(cluster: &Cluster, nation: &Nation, some: &[Somebody]) -> String 
     done(&[&["envelope", "key", "publish", &key], &hospital[..]].concat()).await;
     let mut told = String::new();
     for somebody in some {
-        fs::write(&curp, &somebody.curp).expect("it can be written");
-        fs::write(&note, somebody.note()).expect("it can be written");
+        fs::write(&curp, &somebody.curp).expect("the file is writable");
+        fs::write(&note, somebody.note()).expect("the file is writable");
         let register = ["person", "register", "--curp", &curp, "-o", "json"];
         let registered = done(&[&register[..], &desk].concat()).await;
         let person = value(&registered, "number");
@@ -251,16 +257,16 @@ async fn noted(cluster: &Cluster, nation: &Nation, some: &[Somebody]) -> String 
         let release = ["envelope", "release", &booking, "--to", &handed];
         let released = done(&[&release[..], &hospital].concat()).await;
         told += &[registered, booked, attached, released].concat();
-        let envelope = fs::read(&handed).expect("it was handed over");
+        let envelope = fs::read(&handed).expect("the envelope was released");
         told += &String::from_utf8_lossy(&envelope);
-        assert_eq!(Secrets::of(some).find(&envelope), None, "it is sealed");
+        assert_eq!(Secrets::of(some).find(&envelope), None, "the envelope contains plaintext");
     }
     said + &told
 }
 
 /// Returns a field of the single record that a command printed as JSON.
 fn value(printed: &str, key: &str) -> String {
-    let printed: serde_json::Value = serde_json::from_str(printed).expect("it is JSON");
+    let printed: serde_json::Value = serde_json::from_str(printed).expect("the output is JSON");
     let record = printed.as_array().map_or(&printed, |records| &records[0]);
     record[key].as_str().map_or_else(|| record[key].to_string(), str::to_owned)
 }
@@ -272,10 +278,10 @@ async fn erased(channel: &Channel, everybody: &[Somebody]) -> String {
         let person = by_curp(&somebody.curp);
         let (author, request_id) = (Some(ASKER), request_id());
         let erase = v1::ErasePersonRequest { person, author, request_id, ..Default::default() };
-        people.erase_person(erase).await.expect("they are known");
+        people.erase_person(erase).await.expect("the person is registered");
         let person = by_curp(&somebody.curp);
         let get = v1::GetPersonRequest { person, author, ..Default::default() };
-        let gone = people.get_person(get).await.expect_err("nothing leads to them");
+        let gone = people.get_person(get).await.expect_err("an erased person is not found");
         said += &format!("{gone:?}");
     }
     said
@@ -288,7 +294,7 @@ fn secret_scanner_finds_each_kind_of_identifier() {
         let mut distinct: Vec<String> = everybody.iter().map(told).collect();
         distinct.sort();
         distinct.dedup();
-        assert_eq!(distinct.len(), PEOPLE, "everybody has one of their own");
+        assert_eq!(distinct.len(), PEOPLE, "identifiers are unique");
     }
     let secrets = Secrets::of(&everybody);
     let Somebody { curp, nss, name, fingerprint } = &everybody[7];

@@ -65,7 +65,7 @@ impl Client {
         let member = |(id, address)| Member { id, address, voter: true };
         let request = InitializeRequest { members: members.map(member).collect() };
         let founded = ClusterServiceClient::new(self.channel(0)).initialize(request).await;
-        founded.expect("the servers are in no cluster yet");
+        founded.expect("the servers are not initialised yet");
     }
 
     /// Sends the same request to each node in turn until it gets a final response or `patience`
@@ -87,7 +87,7 @@ impl Client {
             let left = until.saturating_duration_since(Instant::now()).min(ATTEMPT);
             let channel = self.channel((first + turn) % self.channels.len());
             let answer = call(channel, within(left, message.clone()));
-            let late = |_| Err(Status::deadline_exceeded("no answer"));
+            let late = |_| Err(Status::deadline_exceeded("no response"));
             let status = match tokio::time::timeout(left, answer).await.unwrap_or_else(late) {
                 Ok(answer) => return Ok(answer.into_inner()),
                 Err(status) => status,
@@ -100,7 +100,7 @@ impl Client {
                 tokio::time::sleep(PAUSE).await;
             }
         }
-        unreachable!("there is always another turn")
+        unreachable!("the loop is unbounded")
     }
 }
 

@@ -64,12 +64,13 @@ impl Cluster {
         let keys = cluster.directory().join("identity.toml");
         let secret = "00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f";
         let text = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
-        fs::write(&keys, text).expect("the directory can be written");
-        fs::set_permissions(&keys, fs::Permissions::from_mode(0o600)).expect("it is ours");
+        fs::write(&keys, text).expect("the directory is writable");
+        fs::set_permissions(&keys, fs::Permissions::from_mode(0o600))
+            .expect("permissions can be set");
         for node in &cluster.nodes {
-            let text = fs::read_to_string(&node.config).expect("it was written");
+            let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
             let text = format!("{text}identity_keys = {keys:?}\n");
-            fs::write(&node.config, text).expect("it can be written");
+            fs::write(&node.config, text).expect("the file is writable");
         }
         cluster.run().await;
         cluster.ask(&["cluster", "init", "--author", "operator:1"]).await.done();
@@ -89,8 +90,8 @@ impl Cluster {
         let (nodes, port) = (Vec::new(), free_ports());
         let mut cluster = Self { nodes, tls: None, directory, port, host, _turn: turn };
         let text = fs::read_to_string(root().join("cluster/three/cluster.toml"));
-        let text = cluster.with_ports(&text.expect("cluster/three is there"));
-        fs::write(cluster.file(), text).expect("the directory can be written");
+        let text = cluster.with_ports(&text.expect("cluster/three exists"));
+        fs::write(cluster.file(), text).expect("the directory is writable");
         for number in 1..=3 {
             cluster.add(number);
         }
@@ -149,12 +150,12 @@ impl Cluster {
     pub fn add(&mut self, number: u64) -> &mut Node {
         let nth = self.nodes.len();
         let address = format!("{}:{}", (self.host)(nth), self.port + nth as u16);
-        assert!(self.nodes.len() < usize::from(NODES_MAX), "there are no more ports");
+        assert!(self.nodes.len() < usize::from(NODES_MAX), "too many nodes for the reserved ports");
         // Name the files by position, because some tests give two nodes the same ID.
         let name = format!("node-{}", self.nodes.len() + 1);
         let node = Node::new(number, address, self.directory.path(), &name);
         let text = fs::read_to_string(root().join("cluster/three/node-1.toml"));
-        let text = text.expect("cluster/three is there");
+        let text = text.expect("cluster/three exists");
         let lines = text.lines().map(|line| match line.split_once(" = ").map(|(key, _)| key) {
             Some("node") => format!("node = {number}"),
             Some("listen") => format!("listen = {:?}", node.address),
@@ -162,9 +163,9 @@ impl Cluster {
             _ => line.to_owned(),
         });
         let text = lines.collect::<Vec<_>>().join("\n") + "\n";
-        fs::write(&node.config, text).expect("the directory can be written");
+        fs::write(&node.config, text).expect("the directory is writable");
         self.nodes.push(node);
-        self.nodes.last_mut().expect("one was just added")
+        self.nodes.last_mut().expect("a node was just added")
     }
 
     /// Returns a client for all nodes.
@@ -190,7 +191,9 @@ impl Cluster {
     pub async fn ask(&self, words: &[&str]) -> Said {
         let mut command = cupo(&[]);
         command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", self.file()).args(words);
-        tokio::task::spawn_blocking(|| run(command)).await.expect("a command does not panic")
+        tokio::task::spawn_blocking(|| run(command))
+            .await
+            .expect("the blocking task does not panic")
     }
 
     /// Waits until every running node is ready, which means that it has heard from a leader.
@@ -216,7 +219,7 @@ impl Cluster {
                     return at;
                 }
             }
-            assert!(Instant::now() < until, "nobody leads");
+            assert!(Instant::now() < until, "no leader was elected");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
@@ -241,7 +244,7 @@ impl Cluster {
                 }
                 return all;
             }
-            assert!(Instant::now() < until, "the nodes do not come to one revision: {all:#?}");
+            assert!(Instant::now() < until, "the nodes did not converge on one revision: {all:#?}");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
@@ -275,5 +278,5 @@ pub fn free_ports() -> u16 {
     (0..steps)
         .map(|step| PORTS.start + (first + step) % steps * 10)
         .find(|port| (0..NODES_MAX).all(|nth| free(port + nth) && free(port + PEER_OFFSET + nth)))
-        .expect("some ports of this machine are free")
+        .expect("a range of ports is free")
 }

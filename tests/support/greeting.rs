@@ -17,5 +17,5 @@ pub fn call(address: &str, path: &str) -> Request<()> {
         .header("content-type", "application/grpc")
         .header("te", "trailers")
         .body(())
-        .expect("good headers")
+        .expect("the headers are valid")
 }

@@ -63,7 +63,7 @@ impl Nation {
 
     /// Returns the first hospital's ward, a place with a large capacity.
     pub fn ward(&self) -> &String {
-        self.room.keys().find(|name| name.contains("/services/")).expect("a nation has wards")
+        self.room.keys().find(|name| name.contains("/services/")).expect("the country has a ward")
     }
 
     /// Returns all clinic slots, which have a small capacity.
@@ -82,7 +82,8 @@ impl Nation {
         let put = |channel, request| async move {
             CatalogueServiceClient::new(channel).import_facilities(request).await
         };
-        let answer = client.insist(request, PATIENCE, |_| {}, put).await.expect("a good catalogue");
+        let answer =
+            client.insist(request, PATIENCE, |_| {}, put).await.expect("the import succeeds");
         assert!(answer.outcomes.iter().all(|outcome| outcome.reason == 0), "{answer:?}");
     }
 }
@@ -107,7 +108,7 @@ pub async fn put_institution(client: &Client, letters: &str) {
     let put = |channel, request| async move {
         CatalogueServiceClient::new(channel).put_institution(request).await
     };
-    client.insist(request, PATIENCE, |_| {}, put).await.expect("an institution can be put");
+    client.insist(request, PATIENCE, |_| {}, put).await.expect("the institution is registered");
 }
 
 fn record(nth: u32, hospital: bool) -> FacilityRecord {
@@ -158,14 +159,15 @@ pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     let publish = |channel, request| async move {
         CapacityServiceClient::new(channel).publish_agenda(request).await
     };
-    let agenda = client.insist(request, PATIENCE, |_| {}, publish).await.expect("a good agenda");
+    let agenda =
+        client.insist(request, PATIENCE, |_| {}, publish).await.expect("the agenda is published");
     let name = |index| format!("{facility}/slots/{}-{index}", agenda.agenda);
     (0..SLOTS).map(|index| (name(index), SLOT_ROOM)).collect()
 }
 
 /// Reports all beds of a hospital's ward as free, and returns the ward's capacity.
 pub async fn report(client: &Client, facility: &str) -> BTreeMap<String, u32> {
-    assert_eq!(say(client, facility, 1, 1).await, None, "a good report");
+    assert_eq!(say(client, facility, 1, 1).await, None, "the report is accepted");
     BTreeMap::from([(format!("{facility}/services/{WARD}"), BEDS)])
 }
 
@@ -195,13 +197,13 @@ pub async fn say(
     // Keep the stream open until the response arrives.
     let up = tokio_stream::once(request).chain(tokio_stream::pending());
     let mut service = CapacityServiceClient::new(client.channel(0));
-    let answers = service.stream_capacity(up).await.expect("a stream opens");
+    let answers = service.stream_capacity(up).await.expect("the stream opens");
     let mut answers = answers.into_inner();
     while let Some(answer) = answers.next().await {
-        if let Some(Message::Outcomes(told)) = answer.expect("a stream goes on").message {
+        if let Some(Message::Outcomes(told)) = answer.expect("the stream does not fail").message {
             let mut reasons = told.outcomes.iter().map(|one| one.reason());
             return reasons.find(|reason| *reason != ErrorReason::Unspecified);
         }
     }
-    panic!("the stream of {ward} ended without an answer");
+    panic!("the stream of {ward} ended without a response");
 }

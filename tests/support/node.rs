@@ -50,7 +50,7 @@ impl Node {
 
     /// Starts the process without waiting for it to be ready.
     pub fn start(&mut self) {
-        assert!(self.child.is_none(), "node {} runs already", self.number);
+        assert!(self.child.is_none(), "node {} is already running", self.number);
         let open = || File::options().create(true).append(true).open(&self.log);
         let (out, err) = (open().expect("a log"), open().expect("a log"));
         let words = ["--lang", "en", "server", "run", "--config"];
@@ -72,7 +72,7 @@ impl Node {
             command.arg("--cluster-file").arg(file);
         }
         command.stdin(Stdio::null()).stdout(out).stderr(err);
-        self.child = Some(command.spawn().expect("the program can be run"));
+        self.child = Some(command.spawn().expect("the binary starts"));
     }
 
     /// Sends `SIGKILL` and waits for the process to exit.
@@ -80,7 +80,7 @@ impl Node {
         if let Some(mut child) = self.child.take() {
             // The process may have just exited on its own.
             drop(child.kill());
-            child.wait().expect("a child can be waited for");
+            child.wait().expect("waiting for the child succeeds");
         }
     }
 
@@ -94,13 +94,13 @@ impl Node {
 
     /// Waits for the process to exit.
     pub async fn ended(&mut self) -> ExitStatus {
-        let child = self.child.as_mut().expect("the node runs");
+        let child = self.child.as_mut().expect("the node is running");
         let until = Instant::now() + END_TIMEOUT;
         let status = loop {
-            if let Some(status) = child.try_wait().expect("a child can be waited for") {
+            if let Some(status) = child.try_wait().expect("waiting for the child succeeds") {
                 break status;
             }
-            assert!(Instant::now() < until, "node {} does not end", self.number);
+            assert!(Instant::now() < until, "node {} did not exit", self.number);
             tokio::time::sleep(Duration::from_millis(20)).await;
         };
         self.child = None;
@@ -114,7 +114,7 @@ impl Node {
 
     /// Returns the process ID.
     pub fn process(&self) -> u32 {
-        self.child.as_ref().expect("the node runs").id()
+        self.child.as_ref().expect("the node is running").id()
     }
 
     /// Sends the named signal to the process.
@@ -127,10 +127,10 @@ impl Node {
     /// Returns the resident memory in bytes.
     pub fn memory(&self) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.process()));
-        let status = status.expect("the system tells of a process that runs");
+        let status = status.expect("/proc has the status of a running process");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
         let kibibytes = line.and_then(|line| line.trim().strip_suffix(" kB")?.parse::<u64>().ok());
-        kibibytes.expect("it has memory") << 10
+        kibibytes.expect("the status has a VmRSS line") << 10
     }
 
     /// Returns the whole log.

@@ -106,7 +106,7 @@ pub async fn live(client: &Client, at: usize, nation: &Nation) -> Vec<Commitment
                 consistency: Some(Consistency { want: Some(Want::Linearizable(true)) }),
             };
             let page = bookings.list_bookings(within(Duration::from_secs(10), request)).await;
-            let page = page.expect("a node that is ready lists its bookings").into_inner();
+            let page = page.expect("a ready node lists its bookings").into_inner();
             found.extend(page.commitments);
             page_token = page.next_page_token;
             if page_token.is_empty() {
@@ -131,17 +131,17 @@ pub async fn judge(client: &Client, at: usize, nation: &Nation, pages: &Pages) -
         match told {
             Told::Booked { id, place } => {
                 if !answered.insert(*id) {
-                    broken.push(format!("{id} was the answer to two requests"));
+                    broken.push(format!("{id} was returned for two requests"));
                 }
                 match found {
                     [one] if one.id == *id && one.place == *place => {}
-                    [] => broken.push(format!("{id} was acknowledged and is not there")),
+                    [] => broken.push(format!("{id} was acknowledged but is missing")),
                     other => broken.push(format!("{id} at {place} became {other:?}")),
                 }
             }
             Told::Abandoned { id, since } => {
                 if !answered.insert(*id) {
-                    broken.push(format!("{id} was the answer to two requests"));
+                    broken.push(format!("{id} was returned for two requests"));
                 }
                 let ending = ending(client, at, *id).await;
                 let expired = match ending {
@@ -151,17 +151,19 @@ pub async fn judge(client: &Client, at: usize, nation: &Nation, pages: &Pages) -
                     }
                 };
                 if !found.is_empty() || !expired {
-                    broken.push(format!("nobody confirmed {id}, and it is {ending:?}"));
+                    broken.push(format!(
+                        "hold {id} was never confirmed, but its status is {ending:?}"
+                    ));
                 }
             }
             Told::Ended { id } if !found.is_empty() => {
-                broken.push(format!("{id} was ended and lives on: {found:?}"));
+                broken.push(format!("{id} was ended but is still live: {found:?}"));
             }
             Told::Refused if !found.is_empty() => {
-                broken.push(format!("a refused request came to {found:?}"));
+                broken.push(format!("a rejected request created {found:?}"));
             }
             Told::Nothing if found.len() > 1 => {
-                broken.push(format!("one request came to {found:?}"));
+                broken.push(format!("one request created several commitments: {found:?}"));
             }
             Told::Ended { .. } | Told::Refused | Told::Nothing => {}
         }
@@ -176,16 +178,16 @@ fn misplaced(nation: &Nation, pages: &Pages, live: &[Commitment]) -> Vec<String>
     for one in live {
         *taken.entry(&one.place).or_default() += 1;
         if !pages.told.contains_key(one.person.as_ref()) {
-            broken.push(format!("nobody asked for {one:?}"));
+            broken.push(format!("no request was made for {one:?}"));
         }
         if one.status() == CommitmentStatus::Held {
-            broken.push(format!("a hold did not end: {one:?}"));
+            broken.push(format!("a hold did not expire: {one:?}"));
         }
     }
     for (place, count) in taken {
         let room = nation.room.get(place).copied().unwrap_or(0);
         if count > room {
-            broken.push(format!("{place} has {count} commitments and room for {room}"));
+            broken.push(format!("{place} has {count} commitments but a capacity of {room}"));
         }
     }
     broken

@@ -33,11 +33,12 @@ impl Terminal {
         for example in ["cluster/three", "cluster/machines"] {
             let own = terminal.folder().join(example);
             fs::create_dir_all(&own).expect("a new directory");
-            for entry in fs::read_dir(root().join(example)).expect("it is in the project") {
+            for entry in fs::read_dir(root().join(example)).expect("the example directory exists") {
                 let file = entry.expect("an entry").path();
-                let text = fs::read_to_string(&file).expect("a file of settings");
+                let text = fs::read_to_string(&file).expect("the example file is readable");
                 let name = file.file_name().expect("a file has a name");
-                fs::write(own.join(name), terminal.with_ports(&text)).expect("it can be written");
+                fs::write(own.join(name), terminal.with_ports(&text))
+                    .expect("the file is writable");
             }
         }
         terminal
@@ -95,7 +96,8 @@ impl Terminal {
     fn shell(&self, line: &str) -> Command {
         // `cupo` resolves to the built binary and does not inherit this test's cupo settings.
         let clean = cupo(&[]);
-        let program = Path::new(clean.get_program()).parent().expect("it lies in a folder");
+        let program =
+            Path::new(clean.get_program()).parent().expect("the binary has a parent directory");
         let path = std::env::var("PATH").unwrap_or_default();
         let mut shell = Command::new("bash");
         for (variable, value) in clean.get_envs() {
@@ -114,7 +116,7 @@ impl Terminal {
     pub fn lose(&mut self, node: u16) {
         self.end(node, "KILL");
         let data = self.folder().join(format!("data/three/node-{node}"));
-        fs::remove_dir_all(data).expect("it had data");
+        fs::remove_dir_all(data).expect("the data directory exists");
     }
 
     /// Stops a node gracefully.
@@ -129,7 +131,7 @@ impl Terminal {
         let process = server.id().to_string();
         let sent = Command::new("kill").arg(format!("-{signal}")).arg(process).status();
         assert!(sent.is_ok_and(|sent| sent.success()), "{signal} cannot be sent");
-        server.wait().expect("a child can be waited for");
+        server.wait().expect("waiting for the child succeeds");
     }
 
     /// Returns the last 30 lines of the servers' log.
@@ -182,7 +184,7 @@ impl Section {
                 reason = rest.split_once('`').map(|(reason, _)| reason.to_owned());
             }
         }
-        assert!(!typed.is_empty(), "the page has no commands under {heading:?}");
+        assert!(!typed.is_empty(), "the manual has no commands under {heading:?}");
         Self { lines: typed }
     }
 }

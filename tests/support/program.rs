@@ -67,20 +67,20 @@ pub fn bare(program: &Path) -> Command {
 
 /// Runs a command to completion.
 pub fn run(mut command: Command) -> Said {
-    command.output().expect("the program can be run").into()
+    command.output().expect("the program starts").into()
 }
 
 /// Returns the workspace root.
 pub fn root() -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
-    folder.parent().expect("the package lies in the project").to_owned()
+    folder.parent().expect("the package is inside the workspace").to_owned()
 }
 
 /// Returns the path of the built binary, and builds it if it is missing.
 fn program() -> &'static Path {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
     PROGRAM.get_or_init(|| {
-        let own = std::env::current_exe().expect("a test knows where it is");
+        let own = std::env::current_exe().expect("the path of the test executable is available");
         let folder = own.ancestors().nth(2).expect("tests are built into target/PROFILE/deps");
         let path = folder.join("cupo");
         if !path.exists() {
@@ -90,7 +90,7 @@ fn program() -> &'static Path {
                 .current_dir(root())
                 .status()
                 .expect("cargo can be run");
-            assert!(built.success(), "the program does not build");
+            assert!(built.success(), "cargo build -p cupo failed");
         }
         path
     })

@@ -55,12 +55,12 @@ fn curp(number: usize) -> String {
         last % 10,
     );
     let all = (0..10).map(|digit| format!("{first}{digit}"));
-    all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one digit fits")
+    all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one check digit is valid")
 }
 
 fn nss(number: usize) -> String {
     let all = (0..10).map(|digit| format!("4816{:06}{digit}", 271_828 + number * 613));
-    all.into_iter().find(|text| Nss::parse(text).is_ok()).expect("one digit fits")
+    all.into_iter().find(|text| Nss::parse(text).is_ok()).expect("one check digit is valid")
 }
 
 /// The byte patterns to search for, indexed by their first two bytes so that most offsets are
@@ -84,7 +84,7 @@ impl Secrets {
             // Skip the header, which all fingerprints share.
             let minutiae = &somebody.fingerprint[8..40];
             let hexadecimal = minutiae.iter().fold(String::new(), |mut text, byte| {
-                write!(text, "{byte:02x}").expect("a string takes what is written to it");
+                write!(text, "{byte:02x}").expect("writing to a String cannot fail");
                 text
             });
             let listed = format!("{minutiae:?}");
@@ -121,13 +121,13 @@ impl Secrets {
     /// scanned.
     #[track_caller]
     pub fn are_not_below(&self, directory: &Path) -> usize {
-        let entries = fs::read_dir(directory).expect("it can be read");
+        let entries = fs::read_dir(directory).expect("the directory is readable");
         let looked_at = entries.map(|entry| {
-            let path = entry.expect("it can be read").path();
+            let path = entry.expect("the entry is readable").path();
             if path.is_dir() {
                 return self.are_not_below(&path);
             }
-            let bytes = fs::read(&path).expect("it can be read");
+            let bytes = fs::read(&path).expect("the file is readable");
             assert_eq!(self.find(&bytes), None, "{}", path.display());
             bytes.len()
         });

@@ -22,7 +22,7 @@ const GIVEN_MIN: usize = 50;
 pub fn said<T: FromStr>(variable: &str) -> Option<T> {
     let text = std::env::var(variable).ok()?;
     let read = text.parse().ok();
-    assert!(read.is_some(), "{variable} is {text:?}, and a number is expected");
+    assert!(read.is_some(), "{variable} must be a number, but is {text:?}");
     read
 }
 
@@ -46,7 +46,7 @@ impl Story {
     pub fn drawn(seconds: u64, command: &str) -> Self {
         let (seed, seconds) = (seed(), said("CUPO_SECONDS").unwrap_or(seconds));
         let name = format!("CUPO_SEED={seed} CUPO_SECONDS={seconds} {command}");
-        eprintln!("draws the same again: {name}");
+        eprintln!("to reproduce: {name}");
         Self { seed, seconds, name }
     }
 
@@ -62,7 +62,7 @@ impl Story {
     ) {
         let Self { seed, seconds, name } = self;
         // Scale capacity with the duration, so that places are still free at the end.
-        let clinics = 12 + u32::try_from(seconds).expect("not that long") / 8;
+        let clinics = 12 + u32::try_from(seconds).expect("the duration fits in u32") / 8;
         let nation = Nation::found(&cluster.client(), clinics, 4).await;
         let desk = Desk::new(cluster.client(), nation, PATIENCE);
         let load = Load::start(&desk, 8, seed);
@@ -74,22 +74,25 @@ impl Story {
                 left = (0..kinds).collect();
                 left.shuffle(&mut chance);
             }
-            let kind = left.pop().expect("they were just filled up");
+            let kind = left.pop().expect("the list was just refilled");
             let before = desk.notes.given();
             let fault = befall(kind, &mut chance).await;
             faults += 1;
-            eprintln!("{fault:?}: {} given", desk.notes.given() - before);
+            eprintln!("{fault:?}: {} granted", desk.notes.given() - before);
         }
         heal();
         let healed = Instant::now();
         let booked = async |more_than: usize| {
             while desk.notes.given() <= more_than {
-                assert!(healed.elapsed() < RECOVERY, "{name}: nothing is booked after all is well");
+                assert!(
+                    healed.elapsed() < RECOVERY,
+                    "{name}: no booking succeeded after the faults were healed"
+                );
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }
         };
         booked(desk.notes.given()).await;
-        eprintln!("{faults} faults; booked again {:?} after the last", healed.elapsed());
+        eprintln!("{faults} faults; bookings resumed {:?} after the last", healed.elapsed());
         // A slow machine may not have made enough bookings yet.
         booked(GIVEN_MIN).await;
         verdict(cluster, &desk, load, &name).await;

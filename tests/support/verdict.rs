@@ -15,7 +15,7 @@ pub async fn verdict(cluster: &mut Cluster, desk: &Desk, load: Load, story: &str
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let pages = desk.notes.pages().clone();
     eprintln!(
-        "{story}: {} requests, {} given, on the way {:?}, longest {:?}",
+        "{story}: {} requests, {} granted, transient errors {:?}, slowest {:?}",
         pages.told.len(),
         desk.notes.given(),
         pages.passing,
@@ -30,6 +30,9 @@ pub async fn verdict(cluster: &mut Cluster, desk: &Desk, load: Load, story: &str
         assert!(broken.is_empty(), "{story}, node {}:\n{}", at + 1, broken.join("\n"));
         answers.push(live(&desk.client, at, &desk.nation).await);
     }
-    assert!(answers.windows(2).all(|pair| pair[0] == pair[1]), "{story}: answers differ");
+    assert!(
+        answers.windows(2).all(|pair| pair[0] == pair[1]),
+        "{story}: the nodes list different commitments"
+    );
     pages
 }

@@ -77,9 +77,9 @@ fn bench(criterion: &mut Criterion) {
     group.throughput(Throughput::Elements(EVENTS)).sample_size(10);
     for per_batch in [10, 200] {
         let export = export_of(per_batch);
-        let verified = |export: &Vec<u8>| verify(&export[..], &[]).expect("an export that holds");
+        let verified = |export: &Vec<u8>| verify(&export[..], &[]).expect("the export is valid");
         assert_eq!(verified(&export).events, EVENTS);
-        group.bench_function(format!("{per_batch} events a batch"), |bencher| {
+        group.bench_function(format!("{per_batch} events per batch"), |bencher| {
             bencher.iter_batched(
                 || &export,
                 |export| black_box(verified(export)),

@@ -33,10 +33,10 @@ pub(crate) fn count(
                 let at = base.wrapping_add(further);
                 let when = base_moment.wrapping_add(later);
                 if at < revision || at > last {
-                    return Err("an event's revision is not in its batch, or goes back");
+                    return Err("an event's revision is not in its batch, or goes backwards");
                 }
                 if when < moment {
-                    return Err("an event's moment goes back");
+                    return Err("an event's moment goes backwards");
                 }
                 (events, revision, moment) = (events + 1, at, when);
             }
@@ -117,7 +117,7 @@ impl<'a> Input<'a> {
                 self.0 = self.0.get(4..).ok_or(SHORT)?;
                 Ok(())
             }
-            _ => Err("the events hold a value of an unknown kind"),
+            _ => Err("the events contain an unknown protobuf wire type"),
         }
     }
 }

@@ -25,7 +25,7 @@ impl fmt::Display for Finding {
         }
         match self.last {
             Some(last) => write!(out, ", revisions {} to {last})", self.first),
-            None => write!(out, ", from revision {} on)", self.first),
+            None => write!(out, ", from revision {} onwards)", self.first),
         }
     }
 }
@@ -34,46 +34,46 @@ impl fmt::Display for Finding {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
     /// The file is not an export, or has another format version.
-    #[error("this is no export of a journal that this version reads")]
+    #[error("the file is not a journal export that this version can read")]
     Foreign,
     /// The file is truncated.
-    #[error("the file ends before the export does")]
+    #[error("the file is truncated: it ends before the end of the export")]
     Short,
     /// The file has data after the trailer.
-    #[error("the file goes on behind the export's end")]
+    #[error("the file has extra data after the end of the export")]
     Long,
     /// A frame does not match its checksum.
-    #[error("bytes of this frame were changed: its checksum is another")]
+    #[error("this frame was changed: its checksum does not match")]
     Checksum,
     /// A frame has an unknown kind, a wrong position or an invalid size.
-    #[error("a frame that does not belong here")]
+    #[error("unexpected or invalid frame")]
     Frame,
     /// A text frame is malformed.
     #[error("{0}")]
     Text(crate::TextError),
     /// Revisions have a gap, overlap, or go back.
-    #[error("the batch does not follow the one before: a gap or an overlap of revisions")]
+    #[error("the batch does not follow the previous one: its revisions leave a gap or overlap")]
     Gap,
     /// A batch's content does not match its chain hash.
-    #[error("the batch's content is not what its hash says")]
+    #[error("the batch's content does not match its hash")]
     Chain,
     /// The events are inconsistent with their batch.
     #[error("{0}")]
     Events(&'static str),
     /// A signature is invalid.
-    #[error("the signature does not fit what is signed")]
+    #[error("the signature does not match the signed content")]
     Signature,
     /// The signing key is not trusted.
-    #[error("signed by a key that is not among those trusted")]
+    #[error("signed by a key that is not trusted")]
     Stranger,
     /// A signed head does not match the batches before it.
     #[error(
-        "a signed head says something else than the batches before it: they were changed \
-         together with their hashes"
+        "a signed head does not match the batches before it: they were changed together with \
+         their hashes"
     )]
     Head,
     /// The trailer does not match the rest of the export.
-    #[error("the end says something else than what comes before it")]
+    #[error("the end of the export does not match its content")]
     End,
 }
 

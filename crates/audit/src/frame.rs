@@ -35,7 +35,7 @@ impl Kind {
 /// Appends a frame whose content is the concatenation of `parts`.
 pub(crate) fn write(out: &mut Vec<u8>, kind: Kind, parts: &[&[u8]]) {
     let length: usize = parts.iter().map(|part| part.len()).sum();
-    assert!(length <= FRAME_BYTES_MAX, "a batch of the journal is bounded by its own room");
+    assert!(length <= FRAME_BYTES_MAX, "the store limits the size of a journal batch");
     let length = u32::try_from(length).expect("FRAME_BYTES_MAX fits 32 bits");
     let check = checksum(length, kind as u8, parts);
     out.extend(length.to_le_bytes());

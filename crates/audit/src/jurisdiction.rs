@@ -27,7 +27,7 @@ impl fmt::Display for Jurisdiction {
 
 /// The text is not a valid jurisdiction code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a jurisdiction is two capital letters of ISO 3166-1, such as MX")]
+#[error("a jurisdiction is a two-letter ISO 3166-1 code in capitals, such as MX")]
 pub struct NoJurisdiction;
 
 impl FromStr for Jurisdiction {

@@ -13,7 +13,7 @@ impl Writer {
     }
 
     pub fn line(&mut self, key: &str, value: impl Display) {
-        writeln!(self.0, "{key} = {value}").expect("a String takes everything");
+        writeln!(self.0, "{key} = {value}").expect("writing to a String cannot fail");
     }
 
     pub fn finish(self) -> String {
@@ -23,7 +23,7 @@ impl Writer {
 
 /// A text is malformed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the line `{key}` is missing, out of its order, or no such value")]
+#[error("the line `{key}` is missing, out of order, or has an invalid value")]
 pub struct TextError {
     /// The key of the expected line.
     pub key: &'static str,

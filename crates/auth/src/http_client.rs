@@ -187,7 +187,7 @@ mod tests {
         }
         assert!(
             check("http://127.0.0.1:8080/keys", false).is_err(),
-            "a far issuer leads nobody here"
+            "a remote issuer cannot refer to a plaintext localhost URL"
         );
     }
 }

@@ -84,7 +84,7 @@ impl Field {
             slots = slots + u64::from(answer.opened) - u64::from(answer.removed);
         }
         measure.took = began.elapsed();
-        let operation = "the hours of one service";
+        let operation = "the schedule of one service";
         let what = json!({ "days": wanted.days, "open_slots": slots, "operation": operation });
         say(&measure.line("hours", &what));
         Ok(())

@@ -335,7 +335,7 @@ impl Field {
         let connections = Connections::new(&self.addresses, 1)?;
         let (deaths, measure) =
             failover(&self.servers, &connections, &self.founded, wanted.kills).await?;
-        let what = json!({ "operation": "one booking, asked for until answered" });
+        let what = json!({ "operation": "one booking, retried until it gets a response" });
         say(&measure.line("bookings-through-failover", &what));
         say(&told(&deaths));
         Ok(if deaths.broken.is_empty() { Exit::Done } else { Exit::Other })
@@ -384,7 +384,7 @@ fn told(deaths: &Deaths) -> Value {
     })
 }
 
-#[allow(clippy::print_stdout, reason = "measurements are the data")]
+#[allow(clippy::print_stdout, reason = "the results are the command's output")]
 pub(super) fn say(line: &Value) {
     println!("{line}");
 }
@@ -397,7 +397,7 @@ async fn start_echo() -> Result<(Child, String), DemoError> {
         .stdout(Stdio::piped())
         .kill_on_drop(true)
         .spawn()?;
-    let none = || std::io::Error::other("the echo server did not say where it listens");
+    let none = || std::io::Error::other("the echo server did not print its address");
     let stdout = child.stdout.take().ok_or_else(none)?;
     let address = BufReader::new(stdout).lines().next_line().await?.ok_or_else(none)?;
     Ok((child, address))

@@ -68,7 +68,10 @@ impl Service<HttpRequest<Body>> for Echo {
                 "/cupo.v1.BookingService/StreamBookings" => {
                     Grpc::new(ProstCodec::default()).streaming(EchoStream, request).await
                 }
-                _ => Status::unimplemented("the echo only books").into_http(),
+                _ => {
+                    Status::unimplemented("the echo server implements only Book and StreamBookings")
+                        .into_http()
+                }
             })
         })
     }
@@ -97,7 +100,7 @@ impl Service<HttpRequest<Body>> for EchoPeople {
                 "/cupo.v1.PeopleService/Verify" => {
                     Grpc::new(ProstCodec::default()).unary(EchoVerify, request).await
                 }
-                _ => Status::unimplemented("the echo only verifies").into_http(),
+                _ => Status::unimplemented("the echo server implements only Verify").into_http(),
             })
         })
     }

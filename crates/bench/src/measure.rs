@@ -33,8 +33,8 @@ impl Measure {
     /// Creates an empty measurement.
     #[must_use]
     pub fn new() -> Self {
-        let latency = Histogram::new_with_max(LATENCY_MICROS_MAX, 3)
-            .expect("three digits up to a minute are within what a histogram can tell apart");
+        let latency =
+            Histogram::new_with_max(LATENCY_MICROS_MAX, 3).expect("the histogram bounds are valid");
         let took = Duration::ZERO;
         Self {
             operations: 0,

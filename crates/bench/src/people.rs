@@ -65,7 +65,7 @@ fn curp(number: u32) -> String {
     let first =
         format!("XEXA{year:02}{month:02}{day:02}HOC{}{}X{last}", char::from(one), char::from(two));
     let all = (0..10).map(|digit| format!("{first}{digit}"));
-    all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one digit is the check digit")
+    all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one check digit is valid")
 }
 
 #[cfg(test)]

@@ -51,7 +51,7 @@ impl Field {
                     "search",
                     &json!({
                         "in_flight": in_flight, "need": name, "facilities": wanted.scale.facilities,
-                        "operation": "one search for the eight places that cost least",
+                        "operation": "one search for the eight best places",
                     }),
                 ));
             }

@@ -38,14 +38,14 @@ fn apply(ledger: &mut Ledger, now: Moment, act: Act) {
 }
 
 fn resident_bytes() -> f64 {
-    let statm = std::fs::read_to_string("/proc/self/statm").expect("Linux says what is resident");
+    let statm = std::fs::read_to_string("/proc/self/statm").expect("/proc/self/statm is readable");
     statm.split(' ').nth(1).and_then(|pages| pages.parse::<f64>().ok()).expect("pages") * 4_096.0
 }
 
 /// Returns a ledger with `facilities` facilities of ten services each.
 fn founded(facilities: u32) -> Ledger {
     let mut ledger = Ledger::new(1);
-    let code = InstitutionCode::parse("IMB").expect("three letters");
+    let code = InstitutionCode::parse("IMB").expect("valid institution code");
     let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
     apply(&mut ledger, NOW, Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     apply(&mut ledger, NOW, Act::PutInstitution(PutInstitution { code, institution }));
@@ -110,7 +110,7 @@ fn measure(what: &str, facilities: u32, hours: &Schedule, days: u64) -> Ledger {
     let bytes = (resident_bytes() - before) / f64::from(open);
     println!("{what}: {open} open slots at {bytes:.2} B each, published in {:.2?}", times[0]);
     if let Some(rolled) = times[1..].iter().sum::<Duration>().checked_div(days as u32) {
-        println!("  each of {days} more days was opened in {rolled:.2?}");
+        println!("  each of {days} more days was released in {rolled:.2?}");
     }
     ledger
 }

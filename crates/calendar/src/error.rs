@@ -6,7 +6,9 @@ use ledger::model::Moment;
 
 /// The zone is not in the time zone database built into this binary.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("`{name}` is no IANA zone (database {version}); write it like America/Mexico_City")]
+#[error(
+    "`{name}` is not an IANA time zone (database {version}); use a name like America/Mexico_City"
+)]
 pub struct UnknownZone {
     /// The requested name, truncated to a readable length.
     pub name: String,
@@ -18,7 +20,7 @@ pub struct UnknownZone {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DateError {
     /// The year is out of bounds, or the month has no such day.
-    #[error("{year:04}-{month:02}-{day:02} is no date between {YEAR_MIN} and {YEAR_MAX}")]
+    #[error("{year:04}-{month:02}-{day:02} is not a valid date between {YEAR_MIN} and {YEAR_MAX}")]
     NoSuchDate {
         /// The year given.
         year: i32,
@@ -28,7 +30,9 @@ pub enum DateError {
         day: u32,
     },
     /// The hour, minute or second is out of range.
-    #[error("{hour:02}:{minute:02}:{second:02} is no time of day; 00:00:00 to 23:59:59 are")]
+    #[error(
+        "{hour:02}:{minute:02}:{second:02} is not a valid time of day; use 00:00:00 to 23:59:59"
+    )]
     NoSuchTime {
         /// The hour given.
         hour: u32,
@@ -38,16 +42,16 @@ pub enum DateError {
         second: u32,
     },
     /// The text is not in the date format.
-    #[error("a date is written YYYY-MM-DD")]
+    #[error("expected a date in the format YYYY-MM-DD")]
     NotADate,
     /// The text is not in the time-of-day format.
-    #[error("a time of day is written HH:MM or HH:MM:SS")]
+    #[error("expected a time of day in the format HH:MM or HH:MM:SS")]
     NotATime,
     /// The text is not an RFC 3339 timestamp.
-    #[error("a moment is written like 2026-03-08T01:59:00-06:00 (RFC 3339)")]
+    #[error("expected an RFC 3339 timestamp, like 2026-03-08T01:59:00-06:00")]
     NotRfc3339,
     /// The date and time are valid, but before 1970 or after 9999.
-    #[error("the moment is outside {YEAR_MIN} to {YEAR_MAX}")]
+    #[error("the timestamp is outside the years {YEAR_MIN} to {YEAR_MAX}")]
     OutOfRange,
 }
 
@@ -55,13 +59,13 @@ pub enum DateError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LocalTimeError {
     /// The time was skipped when clocks went forward.
-    #[error("that local time does not exist: clocks were put forward over it")]
+    #[error("that local time does not exist: it is skipped when clocks go forward")]
     Gap {
         /// The first instant after the clocks went forward.
         resumes: Moment,
     },
     /// The time was repeated when clocks went back.
-    #[error("that local time exists twice: clocks were put back over it")]
+    #[error("that local time is ambiguous: it occurs twice when clocks go back")]
     Fold {
         /// The first occurrence.
         earlier: Moment,
@@ -69,7 +73,7 @@ pub enum LocalTimeError {
         later: Moment,
     },
     /// The time is before 1970 or after 9999 in UTC.
-    #[error("that local time is outside {YEAR_MIN} to {YEAR_MAX}")]
+    #[error("that local time is outside the years {YEAR_MIN} to {YEAR_MAX}")]
     OutOfRange,
 }
 
@@ -77,10 +81,10 @@ pub enum LocalTimeError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatternError {
     /// The pattern has no weekdays.
-    #[error("the pattern is open on no day of the week")]
+    #[error("the pattern has no days of the week")]
     NoDays,
     /// The slot length is zero or longer than a day.
-    #[error("a slot lasts 1 to {SLOT_SECONDS_MAX} seconds, not {seconds}")]
+    #[error("a slot must last 1 to {SLOT_SECONDS_MAX} seconds, not {seconds}")]
     SlotLength {
         /// The given slot length, in seconds.
         seconds: u32,
@@ -94,7 +98,7 @@ pub enum PatternError {
         length_seconds: u32,
     },
     /// The slot capacity is zero or above the maximum.
-    #[error("a slot has room for 1 to {SLOT_CAPACITY_MAX} people, not {capacity}")]
+    #[error("a slot's capacity must be 1 to {SLOT_CAPACITY_MAX} patients, not {capacity}")]
     Capacity {
         /// The given capacity, in patients.
         capacity: u8,
@@ -103,12 +107,12 @@ pub enum PatternError {
     #[error("no slot fits between opening and closing")]
     NothingFits,
     /// The period is empty or longer than can be generated at once.
-    #[error("a pattern is laid out for 1 to {PATTERN_DAYS_MAX} days, not {days}")]
+    #[error("a pattern's period must be 1 to {PATTERN_DAYS_MAX} days, not {days}")]
     Days {
         /// The given period, in days.
         days: u16,
     },
     /// The period extends outside the supported years.
-    #[error("the period is outside {YEAR_MIN} to {YEAR_MAX}")]
+    #[error("the period is outside the years {YEAR_MIN} to {YEAR_MAX}")]
     OutOfRange,
 }

@@ -71,14 +71,14 @@ mod tests {
     use crate::{Weekday, rfc3339};
 
     fn at(text: &str) -> Moment {
-        rfc3339::parse(text).expect("a moment")
+        rfc3339::parse(text).expect("valid timestamp")
     }
 
     #[test]
     fn intervals_follow_local_time() {
         let days = Weekdays::NONE.with(Weekday::Thursday);
         let mornings = Hours { days, from_minute: 8 * 60, until_minute: 12 * 60 };
-        let tijuana = Zone::parse("America/Tijuana").expect("a zone");
+        let tijuana = Zone::parse("America/Tijuana").expect("valid zone");
         let told = |from: &str, until: &str| -> Vec<String> {
             let found = mornings.stretches(tijuana, at(from), at(until));
             let shown = |at| rfc3339::format_local(at, tijuana);

@@ -7,7 +7,7 @@ use ledger::model::Day;
 use std::fmt;
 
 /// The epoch of the ledger's day numbers.
-const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("it is a date");
+const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("valid date");
 
 /// A calendar date without a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -276,6 +276,6 @@ mod tests {
             assert_ne!(weekend.has(day), Weekdays::WORKING.has(day));
             assert!(Weekdays::ALL.has(day));
         }
-        assert_eq!(LocalDate::parse("2026-03-08").expect("a date").weekday(), Weekday::Sunday);
+        assert_eq!(LocalDate::parse("2026-03-08").expect("valid date").weekday(), Weekday::Sunday);
     }
 }

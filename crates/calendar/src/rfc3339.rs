@@ -86,7 +86,8 @@ mod tests {
     fn timestamps_are_formatted() {
         #[track_caller]
         fn check(micros: u64, zone: &str, expected: [&str; 2]) {
-            let (moment, zone) = (Moment::from_micros(micros), Zone::parse(zone).expect("a zone"));
+            let (moment, zone) =
+                (Moment::from_micros(micros), Zone::parse(zone).expect("valid zone"));
             assert_eq!([format(moment), format_local(moment, zone)], expected);
         }
         check(
@@ -113,7 +114,7 @@ mod tests {
         fn format_and_parse_round_trip(micros in 0..200_000_000_000_000_000_u64) {
             let moment = Moment::from_micros(micros);
             prop_assert_eq!(parse(&format(moment)), Ok(moment));
-            let zone = Zone::parse("America/Ojinaga").expect("a zone");
+            let zone = Zone::parse("America/Ojinaga").expect("valid zone");
             prop_assert_eq!(parse(&format_local(moment, zone)), Ok(moment));
         }
 

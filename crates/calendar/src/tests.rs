@@ -48,7 +48,7 @@ fn check(zone: Zone, theirs: &TimeZone, second: i64) {
         }
     };
     let (date, time) = ours(shown);
-    assert_eq!(zone.moment(date, time), expected, "{zone} shows {shown}");
+    assert_eq!(zone.moment(date, time), expected, "{zone} at local time {shown}");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn matches_jiff_around_every_clock_change() {
             changes += 1;
         }
     }
-    assert!(changes > 4 * 26, "only {changes}: four zones change twice a year");
+    assert!(changes > 4 * 26, "only {changes} clock changes, but four zones change twice a year");
 }
 
 proptest! {

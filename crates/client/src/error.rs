@@ -35,7 +35,7 @@ pub enum ClientError {
         setting: String,
     },
     /// An address is invalid.
-    #[error("{address:?} is no host:port")]
+    #[error("{address:?} is not a valid host:port")]
     BadEndpoint {
         /// The invalid address.
         address: String,
@@ -68,7 +68,7 @@ pub enum ClientError {
         request: Uuid,
     },
     /// The deadline passed without a response.
-    #[error("{address} did not answer within {timeout:?}")]
+    #[error("{address} did not respond within {timeout:?}")]
     Late {
         /// The kind of call.
         purpose: Purpose,
@@ -90,7 +90,7 @@ pub enum ClientError {
         request: Uuid,
     },
     /// The requested revision is ahead of every server.
-    #[error("no server is at revision {revision} yet, but at {newest}")]
+    #[error("no server has reached revision {revision}; the newest is {newest}")]
     Ahead {
         /// The requested revision.
         revision: u64,

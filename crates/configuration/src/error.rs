@@ -74,7 +74,7 @@ pub enum ConfigurationError {
         address: String,
     },
     /// A node's listen address differs from its member address.
-    #[error("listen: {listen} is not {member}, where cluster.toml says node {node} is")]
+    #[error("listen: {listen} differs from {member}, the address of node {node} in cluster.toml")]
     OtherListen {
         /// The node id.
         node: u64,
@@ -84,7 +84,9 @@ pub enum ConfigurationError {
         member: String,
     },
     /// A node is in a jurisdiction where the data may not be stored.
-    #[error("jurisdiction: {here} is not among {allowed}, where cluster.toml lets the data be")]
+    #[error(
+        "jurisdiction: {here} is not among the jurisdictions that cluster.toml allows ({allowed})"
+    )]
     OutsideJurisdiction {
         /// The node's jurisdiction.
         here: String,

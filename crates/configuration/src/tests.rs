@@ -12,7 +12,7 @@ struct Files(tempfile::TempDir);
 
 impl Files {
     fn new(cluster: &str, node: &str) -> Self {
-        let folder = tempfile::tempdir().expect("the system has a temporary directory");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
         std::fs::write(folder.path().join("cluster.toml"), cluster).expect("written");
         std::fs::write(folder.path().join("node.toml"), node).expect("written");
         Self(folder)
@@ -34,7 +34,7 @@ fn invalid_configuration_error_names_the_problem() {
         let files = Files::new(cluster, node);
         let error = read(&files.node(), None, &NodeFlags::default()).expect_err(expected);
         let said = error.to_string().replace(&files.0.path().display().to_string(), "");
-        assert!(said.contains(expected), "{said:?} does not say {expected:?}");
+        assert!(said.contains(expected), "{said:?} does not contain {expected:?}");
     }
     check("nome = \"three\"", NODE, "unknown key nome (/cluster.toml); did you mean name?");
     check("", NODE, "name: \"\" is not within");
@@ -77,7 +77,7 @@ fn invalid_configuration_error_names_the_problem() {
     check(
         &members("127.0.0.1:7411", "127.0.0.1:7412"),
         "node = 2\ndata = \"x\"\nlisten = \"127.0.0.1:7411\"",
-        "127.0.0.1:7411 is not 127.0.0.1:7412, where cluster.toml says node 2 is",
+        "127.0.0.1:7411 differs from 127.0.0.1:7412, the address of node 2 in cluster.toml",
     );
     for wrong in ["[]", "[\"mx\"]", "[\"US\", \"MX\"]", "[\"MX\", \"MX\"]"] {
         let cluster = format!("name = \"a\"\njurisdictions = {wrong}");
@@ -87,7 +87,11 @@ fn invalid_configuration_error_names_the_problem() {
     check(CLUSTER, &abroad("Mexico"), "jurisdiction: \"Mexico\" is not within MX …: ISO 3166-1");
     let page = "node = 1\ndata = \"x\"\norigins = \"https://a.mx, https://b.mx/app\"";
     check(CLUSTER, page, "origins: \"https://b.mx/app\" is not within https://citas.example.mx");
-    check(CLUSTER, &abroad("US"), "US is not among MX, where cluster.toml lets the data be");
+    check(
+        CLUSTER,
+        &abroad("US"),
+        "US is not among the jurisdictions that cluster.toml allows (MX)",
+    );
     check(CLUSTER, "data = \"here\"", "node: 0 is not within 1");
     check(CLUSTER, "node = 1", "data: \"\" is not within a directory");
     check(CLUSTER, "node = 1\ndatos = \"here\"", "did you mean data?");
@@ -116,20 +120,20 @@ fn non_loopback_listen_needs_tls_callers_and_member_address() {
     };
     let known = "callers = \"c.toml\"\n";
     for address in ["10.0.0.1:7401", "0.0.0.0:7401", "[::]:7401"] {
-        assert!(listens(address, known).expect("others look for it there"), "{address}");
+        assert!(listens(address, known).expect("it matches the member address"), "{address}");
     }
     for address in ["10.0.0.2:7401", "0.0.0.0:7402"] {
-        let refused = listens(address, known).expect_err("others look for it elsewhere");
+        let refused = listens(address, known).expect_err("it differs from the member address");
         assert!(matches!(refused, ConfigurationError::OtherListen { .. }), "{refused}");
     }
-    let refused = listens("10.0.0.1:7401", "").expect_err("whoever calls is not known");
+    let refused = listens("10.0.0.1:7401", "").expect_err("callers are not authenticated");
     assert!(refused.to_string().ends_with("callers is not set"), "{refused}");
 }
 
 #[test]
 fn missing_file_is_named_in_the_error() {
     let error = read(Path::new("/nowhere/node.toml"), None, &NodeFlags::default())
-        .expect_err("there is no such file");
+        .expect_err("the file does not exist");
     assert!(matches!(error, ConfigurationError::Unreadable { ref file, .. }
         if file == "/nowhere/node.toml"));
 }
@@ -145,7 +149,7 @@ fn precedence_is_flags_variables_files_defaults() {
     let flags = NodeFlags { listen: None, data: Some("of the flag".into()) };
     let environment = variables.map(|(name, value)| (name.to_owned(), value.to_owned()));
     let (node, values) =
-        node::read(&files.node(), &flags, environment.into_iter()).expect("all is well said");
+        node::read(&files.node(), &flags, environment.into_iter()).expect("a valid configuration");
     assert_eq!(node.data, Path::new("of the flag"));
     assert_eq!(node.admission.in_flight, 17);
     let origin = |key: &str| {
@@ -162,7 +166,7 @@ fn precedence_is_flags_variables_files_defaults() {
 
     let unknown = [("CUPO_NODE_DATTA".to_owned(), "x".to_owned())];
     let error = node::read(&files.node(), &NodeFlags::default(), unknown.into_iter())
-        .expect_err("a misspelt variable would not bind");
+        .expect_err("a misspelt variable is rejected");
     assert_eq!(error.to_string(), "unknown key datta ($CUPO_NODE_DATTA); did you mean data?");
 }
 
@@ -170,7 +174,7 @@ fn precedence_is_flags_variables_files_defaults() {
 fn fingerprint_covers_only_cluster_wide_values() {
     let fingerprint = |cluster: &str| {
         let files = Files::new(cluster, NODE);
-        let read = read(&files.node(), None, &NodeFlags::default()).expect("all is well said");
+        let read = read(&files.node(), None, &NodeFlags::default()).expect("a valid configuration");
         (read.cluster.fingerprint(), read.cluster.id())
     };
     let plain = fingerprint(CLUSTER);
@@ -200,8 +204,7 @@ fn is_well_said(of: &str) {
     let mut fingerprints = Vec::new();
     for number in 1..=3 {
         let file = example(of, &format!("node-{number}.toml"));
-        let read =
-            read(&file, None, &NodeFlags::default()).expect("the files in the tree are good");
+        let read = read(&file, None, &NodeFlags::default()).expect("the example files are valid");
         assert_eq!(read.node.node, number);
         let member = read.cluster.members.iter().find(|member| member.node == number);
         assert_eq!(member.map(|member| member.address), Some(read.node.listen));

@@ -28,16 +28,16 @@ pub enum DemoError {
     #[error(transparent)]
     Address(#[from] tonic::transport::Error),
     /// A server does not respond.
-    #[error("a server does not answer: {}", .0.message())]
+    #[error("a server does not respond: {}", .0.message())]
     Silent(Box<tonic::Status>),
     /// The servers did not elect a leader.
-    #[error("the servers did not agree on a leader within {timeout:?}")]
+    #[error("the servers did not elect a leader within {timeout:?}")]
     NoLeader {
         /// How long the demo waited.
         timeout: Duration,
     },
     /// The cluster rejected part of the synthetic data.
-    #[error("the cluster refused a part of the nation: {reason}")]
+    #[error("the cluster rejected part of the synthetic data: {reason}")]
     Refused {
         /// The name of the error reason.
         reason: &'static str,

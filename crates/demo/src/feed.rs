@@ -123,7 +123,7 @@ impl Feed {
             if !whole {
                 // Later items may have been applied. The server deduplicates them by sequence
                 // number.
-                return Err(Status::unavailable("not now"));
+                return Err(Status::unavailable("an item failed with a retryable error"));
             }
         }
         Ok(())
@@ -152,17 +152,17 @@ impl Feed {
 async fn open(connections: &Connections, turn: usize, stream_id: Uuid) -> Result<Open, Status> {
     let (up, queue) = mpsc::channel(QUEUE_MESSAGES);
     let first = StreamCapacityRequest { stream_id: stream_id.to_string(), ..Default::default() };
-    up.try_send(first).map_err(|_| Status::internal("a new queue has room"))?;
+    up.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
     let mut client = CapacityServiceClient::new(connections.channel(turn));
     let opening = client.stream_capacity(ReceiverStream::new(queue));
-    let late = |_| Status::deadline_exceeded("no answer");
+    let late = |_| Status::deadline_exceeded("no response");
     let answer = tokio::time::timeout(ANSWER_TIMEOUT, opening).await.map_err(late)??;
     let mut down = answer.into_inner();
     match next(&mut down).await?.message {
         Some(Message::Opened(StreamOpened { incarnation, .. })) => {
             Ok(Open { up, down, incarnation })
         }
-        _ => Err(Status::internal("the first answer does not open the stream")),
+        _ => Err(Status::internal("the first response is not StreamOpened")),
     }
 }
 
@@ -172,6 +172,6 @@ async fn next(
     match tokio::time::timeout(ANSWER_TIMEOUT, down.next()).await {
         Ok(Some(answer)) => answer,
         Ok(None) => Err(Status::unavailable("the stream ended")),
-        Err(_) => Err(Status::deadline_exceeded("no answer")),
+        Err(_) => Err(Status::deadline_exceeded("no response")),
     }
 }

@@ -37,8 +37,8 @@ pub struct Snapshot {
 
 impl Default for Figures {
     fn default() -> Self {
-        let latency = Histogram::new_with_max(LATENCY_MICROS_MAX, 3)
-            .expect("three digits up to a minute are within what a histogram can tell apart");
+        let latency =
+            Histogram::new_with_max(LATENCY_MICROS_MAX, 3).expect("the histogram bounds are valid");
         Self {
             booked: AtomicU64::new(0),
             refused: AtomicU64::new(0),

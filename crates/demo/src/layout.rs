@@ -160,7 +160,7 @@ fn free_ports() -> io::Result<u16> {
         |first: &u16| (0..3).all(|nth| free(first + nth) && free(first + PEER_OFFSET + nth));
     let others = (0..STEPS_MAX).map(|step| PORT_OTHERS + step * 10);
     std::iter::once(PORT_FIRST).chain(others).find(all_free).ok_or_else(|| {
-        io::Error::new(io::ErrorKind::AddrInUse, "no three ports in a row are free on 127.0.0.1")
+        io::Error::new(io::ErrorKind::AddrInUse, "no three consecutive ports are free on 127.0.0.1")
     })
 }
 
@@ -209,7 +209,7 @@ mod tests {
         let layout = Layout::create(directory.path()).expect("writable");
         let before = fs::read(layout.cluster_file()).expect("written");
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, PORT_FIRST));
-        let refused = Layout::create(directory.path()).expect_err("it is in use");
+        let refused = Layout::create(directory.path()).expect_err("the directory is in use");
         let own = std::process::id();
         assert!(
             matches!(refused, DemoError::Busy { process: Some(process), .. } if process == own),
@@ -220,10 +220,11 @@ mod tests {
 
         // The demo has exited, but one of its servers is still running.
         let node = directory.path().join("node-2");
-        let server = store::identity::DirectoryLock::acquire(&node).expect("nobody has it");
-        let refused = Layout::create(directory.path()).expect_err("it is in use");
+        let server = store::identity::DirectoryLock::acquire(&node)
+            .expect("the data directory is not locked");
+        let refused = Layout::create(directory.path()).expect_err("the directory is in use");
         assert!(matches!(refused, DemoError::Busy { process: None, .. }), "{refused}");
         drop(server);
-        Layout::create(directory.path()).expect("nobody uses it any more");
+        Layout::create(directory.path()).expect("the directory is no longer in use");
     }
 }

@@ -102,7 +102,7 @@ fn child(today: LocalDate) -> String {
     let year: u32 = today.to_string()[..4].parse().expect("a date starts with its year");
     let born = (year - 6) / 10 * 10 % 100;
     let mut candidates = (0..10).map(|check| format!("XEXA{born:02}0101MDFBBBA{check}"));
-    candidates.find(|curp| Curp::parse(curp).is_ok()).expect("one check digit fits")
+    candidates.find(|curp| Curp::parse(curp).is_ok()).expect("one check digit is valid")
 }
 
 /// Registers the signed-in citizen, with a credential and a child but without any consent.

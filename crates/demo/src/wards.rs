@@ -108,7 +108,7 @@ impl Hospital {
             resume_after_revision: self.revision,
             ..Default::default()
         };
-        up.try_send(first).map_err(|_| Status::internal("a new queue has room"))?;
+        up.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
         let mut client = CapacityServiceClient::new(connections.channel(turn));
         let mut down = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
         let mut incarnation = None;
@@ -156,7 +156,7 @@ impl Hospital {
                 let carried = reasons.clone().filter(|reason| *reason == ErrorReason::Unspecified);
                 figures.reported(carried.count());
                 if reasons.into_iter().any(passes) {
-                    return Err(Status::unavailable("not now"));
+                    return Err(Status::unavailable("an item failed with a retryable error"));
                 }
             }
             Some(Message::Live(live)) => {

@@ -4,7 +4,7 @@ use crate::Exit;
 
 /// A gRPC status code, which lets a client handle an error without knowing its reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "gRPC describes them")]
+#[allow(missing_docs, reason = "documented by gRPC")]
 pub enum Code {
     Unknown = 2,
     InvalidArgument = 3,

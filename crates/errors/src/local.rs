@@ -44,7 +44,7 @@ pub enum PeopleError {
         problem: Texts<String>,
     },
     /// A credential failed verification.
-    #[error("the credential does not hold: {}", problem.en)]
+    #[error("the credential is not valid: {}", problem.en)]
     NotGood {
         /// The reason.
         problem: Texts<String>,
@@ -71,7 +71,7 @@ pub enum PeopleError {
         problem: Texts<String>,
     },
     /// The caller is not an operator, which the cluster's initial policy needs as its author.
-    #[error("a cluster is founded with a policy, and an operator answers for it")]
+    #[error("bootstrapping a cluster installs a policy, whose author must be an operator")]
     NoOperator,
     /// No context has this name.
     #[error("there is no context {name:?}")]
@@ -82,13 +82,13 @@ pub enum PeopleError {
         known: String,
     },
     /// There is no previous sign-in, and no identity provider was given.
-    #[error("nobody signed in here yet")]
+    #[error("no identity provider is configured")]
     NoProvider,
     /// Sign-in failed.
     #[error("not signed in: {}", .0.en)]
     NotSignedIn(Texts<String>),
     /// The operating system's RNG failed.
-    #[error("the system gives no random bytes: {0}")]
+    #[error("the system random number generator failed: {0}")]
     NoRandomness(String),
 }
 

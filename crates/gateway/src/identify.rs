@@ -114,7 +114,7 @@ pub(crate) fn named(
     let keys = keys.ok_or(ErrorReason::IdentityKeysMissing)?;
     let tokens = keys.all(&identifier);
     let token = tokens.iter().find(|token| token.version == keys.current_version());
-    let token = *token.expect("the current key is one of all");
+    let token = *token.expect("the tokens include one for the current key");
     let all = tokens.into_iter().map(link).collect();
     let (standing, born) = match &identifier {
         Identifier::Curp(curp) => {

@@ -86,8 +86,8 @@ mod tests {
         assert_eq!(scan.join(long, soon()).await, Err(ErrorReason::Verifying.into()));
         assert_eq!(scan.join(|| at(2), soon()).await, Err(ErrorReason::Verifying.into()));
         drop(release);
-        assert_eq!(scan.join(|| at(3), late()).await, Ok(at(1)), "its callers had gone");
-        assert_eq!(scan.join(|| at(4), late()).await, Ok(at(4)), "it was told, and is over");
+        assert_eq!(scan.join(|| at(3), late()).await, Ok(at(1)), "the check outlives its callers");
+        assert_eq!(scan.join(|| at(4), late()).await, Ok(at(4)), "a delivered result is discarded");
         let broken = scan.join(|| std::panic::resume_unwind(Box::new(())), late()).await;
         assert_eq!(broken, Err(ErrorReason::Stopping.into()));
         assert_eq!(scan.join(|| at(5), late()).await, Ok(at(5)));

@@ -50,8 +50,8 @@ use workers::{Executor, Map};
 pub enum ServeError {
     /// The listener is reachable from other machines, without TLS.
     #[error(
-        "{address} can be reached from outside, and there is no TLS: set [tls] in the node's file, \
-         or bind to 127.0.0.1 or [::1]"
+        "{address} is reachable from other machines without TLS: set [tls] in the node's \
+         file, or bind to 127.0.0.1 or [::1]"
     )]
     NotLoopback {
         /// The listen address.
@@ -61,10 +61,10 @@ pub enum ServeError {
     #[error("the listener has no address: {0}")]
     Listener(#[from] std::io::Error),
     /// The descriptors for reflection cannot be read.
-    #[error("the descriptors of the messages cannot be read: {0}")]
+    #[error("cannot read the message descriptors: {0}")]
     Descriptors(#[from] tonic_reflection::server::Error),
     /// A method has no row in the access table.
-    #[error("nobody has the right to call {method}: it has no row in gateway/src/rights.rs")]
+    #[error("{method} has no access rule: add a row to gateway/src/authorization.rs")]
     Unlisted {
         /// The method's name.
         method: String,
@@ -248,7 +248,7 @@ async fn report_health(edge: Arc<Edge>, reporter: HealthReporter) {
 /// and `readyz`.
 fn services() -> Vec<String> {
     let described = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET);
-    let files = described.expect("the description is generated").file;
+    let files = described.expect("the generated descriptors are valid").file;
     let named = files.iter().flat_map(|file| {
         file.service.iter().map(|service| format!("{}.{}", file.package(), service.name()))
     });

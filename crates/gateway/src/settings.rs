@@ -80,7 +80,7 @@ pub struct Attestation {
 }
 
 /// The commands in the largest message. A smaller burst would always reject it.
-const MESSAGE: NonZeroU32 = NonZeroU32::new(BATCH_MAX as u32).expect("a message has commands");
+const MESSAGE: NonZeroU32 = NonZeroU32::new(BATCH_MAX as u32).expect("the batch limit is not zero");
 
 /// A token-bucket rate limit for commands.
 #[derive(Clone, Copy, Debug)]

@@ -14,7 +14,7 @@ const DAY: i32 = 20_556;
 const SECOND: u64 = DAY as u64 * 86_400;
 
 fn person(number: u128) -> PersonId {
-    PersonId(NonZeroU128::new(number + 1).expect("one more is not zero"))
+    PersonId(NonZeroU128::new(number + 1).expect("number + 1 is nonzero"))
 }
 
 fn bytes<const COUNT: usize>(from: u8) -> Fresh<COUNT> {
@@ -28,19 +28,19 @@ fn issuer() -> Issuer {
 fn signed() -> SignedCredential {
     let (issued, expires) = (Day(DAY), Day(DAY + 3_650));
     let credential = Credential { person: person(7), generation: 1, issued, expires };
-    issuer().issue(credential).expect("its days are in order")
+    issuer().issue(credential).expect("dates are in order")
 }
 
 fn keys() -> PublishedKeys {
     let key = PublishedKey::of(&issuer(), Day(DAY), Day(DAY + 365), Day(DAY + 4_000));
-    PublishedKeys::new(vec![key.expect("in order")]).expect("it is one")
+    PublishedKeys::new(vec![key.expect("dates are in order")]).expect("a single key is valid")
 }
 
 fn tokens(c: &mut Criterion) {
     let secret = "0123456789abcdef".repeat(4);
     let file = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
-    let keys = Keys::parse(&file).expect("the file is right");
-    let identifier = Identifier::from(Curp::parse("AAAA991231HASBBB94").expect("it is valid"));
+    let keys = Keys::parse(&file).expect("valid key file");
+    let identifier = Identifier::from(Curp::parse("AAAA991231HASBBB94").expect("valid CURP"));
     let mut group = c.benchmark_group("identifier");
     group.throughput(Throughput::Elements(1));
     group.bench_function("curp_parse", |b| {
@@ -54,7 +54,7 @@ fn credentials(c: &mut Criterion) {
     let (issuer, signed, verifier) = (issuer(), signed(), Verifier::new(keys()));
     let text = signed.to_text();
     let presented = Presented { day: Day(DAY + 1), at_seconds: SECOND };
-    let credential = verifier.verify(&signed, presented).expect("it holds").credential;
+    let credential = verifier.verify(&signed, presented).expect("valid credential").credential;
     println!("a credential has {} bytes, {} characters", signed.as_bytes().len(), text.len());
     let mut group = c.benchmark_group("credential");
     group.throughput(Throughput::Elements(1));
@@ -62,7 +62,8 @@ fn credentials(c: &mut Criterion) {
     group.bench_function("verify", |b| b.iter(|| verifier.verify(black_box(&signed), presented)));
     group.bench_function("verify_text", |b| {
         b.iter(|| {
-            let read = SignedCredential::from_text(black_box(&text)).expect("it was written so");
+            let read =
+                SignedCredential::from_text(black_box(&text)).expect("valid credential text");
             verifier.verify(&read, presented)
         });
     });
@@ -75,11 +76,11 @@ fn lists(c: &mut Criterion) {
     group.sample_size(10);
     for count in [1_000, 100_000, 1_000_000] {
         let revoked = (0..count).map(|number| (person(number), 1));
-        let list = RevocationList::new(SECOND, SECOND + 1, revoked).expect("in order");
+        let list = RevocationList::new(SECOND, SECOND + 1, revoked).expect("times are in order");
         let signed = list.sign(&issuer());
         let per_entry = signed.len() as f64 / count as f64;
-        println!("{count} revoked: {} bytes, {per_entry:.2} an entry", signed.len());
-        group.throughput(Throughput::Elements(u64::try_from(count).expect("a few")));
+        println!("{count} revoked: {} bytes, {per_entry:.2} per entry", signed.len());
+        group.throughput(Throughput::Elements(u64::try_from(count).expect("count fits in u64")));
         group.bench_function(format!("read_{count}"), |b| {
             b.iter(|| RevocationList::read(black_box(&signed), &keys));
         });
@@ -88,13 +89,15 @@ fn lists(c: &mut Criterion) {
 }
 
 fn envelopes(c: &mut Criterion) {
-    let facility = Clues::parse("OCIMB001234").expect("five letters and six digits");
+    let facility = Clues::parse("OCIMB001234").expect("valid CLUES");
     let key = FacilityKey::generate(facility, &bytes(9));
     let destination = Destination { commitment: CommitmentId(42), facility, person: person(7) };
     let note = [7; 2_048];
-    let seal = |fresh| seal(&note, &key.public(), &destination, fresh).expect("it fits");
+    let seal = |fresh| {
+        seal(&note, &key.public(), &destination, fresh).expect("the note fits in an envelope")
+    };
     let sealed = seal(bytes(3));
-    println!("2048 bytes are sealed in {}", sealed.to_bytes().len());
+    println!("2048 bytes of plaintext seal to {} bytes", sealed.to_bytes().len());
     let mut group = c.benchmark_group("envelope");
     group.throughput(Throughput::Elements(1));
     group.bench_function("seal", |b| {

@@ -69,8 +69,8 @@ impl Day {
         let day = day_of_year - (153 * month_from_march + 2) / 5 + 1;
         let month = if month_from_march < 10 { month_from_march + 3 } else { month_from_march - 9 };
         let year = year_of_era + era * 400 + i64::from(month <= 2);
-        let narrow = |n: i64| u8::try_from(n).expect("a month and its days are below 256");
-        let year = i32::try_from(year).expect("2^31 days are fewer than 2^31 years");
+        let narrow = |n: i64| u8::try_from(n).expect("a month or day of the month fits in u8");
+        let year = i32::try_from(year).expect("the year of an i32 day fits in i32");
         (year, narrow(month), narrow(day))
     }
 

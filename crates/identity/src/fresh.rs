@@ -25,7 +25,7 @@ impl<const BYTES: usize> Fresh<BYTES> {
     pub(crate) fn split<const FIRST: usize, const REST: usize>(
         self,
     ) -> (Fresh<FIRST>, Fresh<REST>) {
-        const { assert!(FIRST + REST == BYTES, "nothing is left and nothing is used twice") };
+        const { assert!(FIRST + REST == BYTES, "the two parts must use every byte exactly once") };
         let mut first = Fresh::new([0; FIRST]);
         let mut rest = Fresh::new([0; REST]);
         first.0.copy_from_slice(&self.0[..FIRST]);
@@ -73,7 +73,7 @@ impl<const BYTES: usize> TryRng for Dealt<BYTES> {
             .bytes
             .as_bytes()
             .get(self.taken..end)
-            .expect("X25519 draws the 32 bytes of one private key (RFC 9180, 7.1.3)");
+            .expect("X25519 needs only the 32 bytes of one private key (RFC 9180, 7.1.3)");
         wanted.copy_from_slice(dealt);
         self.taken = end;
         Ok(())

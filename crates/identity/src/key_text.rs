@@ -53,7 +53,7 @@ pub(crate) fn key_of(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
 pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(2 * bytes.len());
     for byte in bytes {
-        write!(text, "{byte:02x}").expect("a string takes what is written to it");
+        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
     }
     text
 }

@@ -25,7 +25,7 @@ impl Nss {
         if let Some(position) = text.chars().position(|c| !c.is_ascii_digit()) {
             return Err(NssError::Digit { position: position + 1 });
         }
-        let found = Self(text.as_bytes().try_into().expect("a digit is one byte, and eleven are"));
+        let found = Self(text.as_bytes().try_into().expect("eleven ASCII digits are eleven bytes"));
         // All zeros passes the Luhn check, but is a common placeholder in forms.
         if found.0.iter().all(|b| *b == b'0') {
             return Err(NssError::Zeros);
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn debug_and_display_are_redacted() {
-        let number = Nss::parse("12345678903").expect("its check digit holds");
+        let number = Nss::parse("12345678903").expect("valid check digit");
         assert_eq!(format!("{number:?} {number}"), "Nss(…) …");
     }
 
@@ -113,7 +113,7 @@ mod tests {
             };
             let mut wrong = right.into_bytes();
             wrong[at] = b'0' + (wrong[at] - b'0' + by) % 10;
-            let wrong = String::from_utf8(wrong).expect("digits are text");
+            let wrong = String::from_utf8(wrong).expect("digits are valid UTF-8");
             prop_assert!(Nss::parse(&wrong).is_err());
         }
 

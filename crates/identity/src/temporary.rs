@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     fn facility() -> Clues {
-        Clues::parse("OCIMB001234").expect("five letters and six digits")
+        Clues::parse("OCIMB001234").expect("valid CLUES")
     }
 
     #[test]
@@ -112,7 +112,7 @@ mod tests {
     #[test]
     fn debug_and_display_redact_label() {
         let found = Temporary::new(TemporaryKind::Unidentified, facility(), "RN-7");
-        let found = found.expect("the label is a plain one");
+        let found = found.expect("valid label");
         assert_eq!(format!("{found:?} {found}"), "Temporary(Unidentified, OCIMB001234, …) …");
     }
 }

@@ -136,18 +136,18 @@ mod tests {
     fn secret_file_is_owner_only_and_not_overwritten() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let file = directory.path().join("key");
-        write_secret(&file, b"one").expect("it is new");
-        let mode = fs::metadata(&file).expect("it is there").permissions().mode();
+        write_secret(&file, b"one").expect("the file is new");
+        let mode = fs::metadata(&file).expect("the file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
         assert!(matches!(write_secret(&file, b"two"), Err(PeopleError::Unwritable { .. })));
         let sheet = directory.path().join("sheet");
         for text in [b"three".as_slice(), b"one"] {
-            write_private(&sheet, text).expect("it is written, and over");
-            assert_eq!(bytes(&sheet, 5).expect("it fits"), text);
+            write_private(&sheet, text).expect("the file is written or overwritten");
+            assert_eq!(bytes(&sheet, 5).expect("the file is within the limit"), text);
         }
-        let mode = fs::metadata(&sheet).expect("it is there").permissions().mode();
+        let mode = fs::metadata(&sheet).expect("the file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        assert_eq!(bytes(&file, 3).expect("it fits"), b"one");
+        assert_eq!(bytes(&file, 3).expect("the file is within the limit"), b"one");
         assert!(matches!(bytes(&file, 2), Err(PeopleError::TooLong { .. })));
     }
 

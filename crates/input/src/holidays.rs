@@ -190,7 +190,8 @@ mod tests {
         let table = |last| format!("Día,Desde,Hasta,Motivo\nlunes,2027-12-20,{last},Vacaciones\n");
         let days = read(table("2027-12-22").as_bytes()).expect("a valid table");
         assert_eq!((days.len(), days[0].source.as_str()), (3, "descansos.csv"));
-        let error = read(table("9999-12-31").as_bytes()).expect_err("it is endless").to_string();
+        let error =
+            read(table("9999-12-31").as_bytes()).expect_err("the period is too long").to_string();
         assert!(error.contains("line 2: there is room for 128 days"), "{error}");
     }
 
@@ -204,13 +205,13 @@ mod tests {
     fn date_order_is_inferred_and_source_is_required() {
         let text =
             "Fecha;Motivo;Fundamento\n10/05/2027;Madres;cláusula 1\n25/03/2027;Jueves;c. 1\n";
-        let days = read(text.as_bytes()).expect("it is a table of days");
+        let days = read(text.as_bytes()).expect("valid table of holidays");
         let dates: Vec<_> = days.iter().map(|one| one.date.as_str()).collect();
         assert_eq!(dates, ["2027-05-10", "2027-03-25"]);
         let told = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
-        let told = told.expect_err("two lines are wrong").to_string();
+        let told = told.expect_err("two lines are invalid").to_string();
         assert!(told.contains("line 4: source: is missing") && told.contains("line 5"), "{told}");
         let told = read(format!("{text}25/03/2027;Otra vez;c. 2\n").as_bytes());
-        assert!(told.expect_err("it is there twice").to_string().contains("another line"));
+        assert!(told.expect_err("the day appears twice").to_string().contains("another line"));
     }
 }

@@ -20,7 +20,7 @@ pub use crate::values::weekdays::{Days, days};
 
 /// The columns of a table of shifts, and the fields of a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "each is named like its heading")]
+#[allow(missing_docs, reason = "each variant is named after its heading")]
 pub enum Column {
     Clues,
     Service,
@@ -415,7 +415,7 @@ mod tests {
     fn reads_shifts_exported_from_a_spreadsheet() {
         let text = "Horarios;;;\r\nServicio;Días;Entrada;Salida;Duración;Cupo;Festivos\r\n\
                     dental;L-V;8:00;14:00;20.0;;\r\ndental;sáb;20:00;8:00;30;2;Sí\r\n";
-        let shifts = read(text).expect("it is a table of shifts");
+        let shifts = read(text).expect("a valid table of shifts");
         let told = |one: &Shift| {
             (one.from_minute, one.until_minute, one.slot_minutes, one.capacity, one.on_holidays)
         };
@@ -436,9 +436,10 @@ mod tests {
     #[test]
     fn infers_date_order_and_ignores_code_case() {
         let text = "service,days,from,to,minutes,first_date\nDental,mon,8,9,20,03/02/2027\n";
-        assert!(read(text).is_err(), "it may be in February or in March");
+        assert!(read(text).is_err(), "the date could be in February or March");
         for (other, expected) in [("15/01/2027", "2027-02-03"), ("1/15/2027", "2027-03-02")] {
-            let shifts = read(&format!("{text}DENTAL,tue,8,9,20,{other}")).expect("it is clear");
+            let shifts = read(&format!("{text}DENTAL,tue,8,9,20,{other}"))
+                .expect("the date order is unambiguous");
             assert_eq!(shifts[0].first_date, expected);
         }
     }
@@ -454,7 +455,7 @@ mod tests {
         ];
         let heading = "service,days,from,to,minutes,capacity,every_weeks\n";
         let text: String = rows.iter().map(|(row, _)| format!("dental,{row}\n")).collect();
-        let told = read(&format!("{heading}{text}")).expect_err("all are wrong").to_string();
+        let told = read(&format!("{heading}{text}")).expect_err("all rows are invalid").to_string();
         for ((_, problem), line) in rows.iter().zip(2..) {
             assert!(told.contains(&format!("line {line}: {problem}")), "{told}");
         }

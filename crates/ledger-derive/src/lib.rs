@@ -13,7 +13,9 @@ pub fn derive_digestible(input: proc_macro::TokenStream) -> proc_macro::TokenStr
         Data::Struct(data) => vec![match_arm(&quote!(Self), &data.fields, None)],
         Data::Enum(data) => enum_arms(data),
         Data::Union(_) => {
-            return Error::new(ident.span(), "a union has no digest").to_compile_error().into();
+            return Error::new(ident.span(), "`Digestible` cannot be derived for a union")
+                .to_compile_error()
+                .into();
         }
     };
     for parameter in generics.type_params_mut() {

@@ -38,7 +38,7 @@ impl Nation {
             millis: 1_800_000_000_000,
             request: 0,
         };
-        let code = InstitutionCode::parse("IMB").expect("three letters");
+        let code = InstitutionCode::parse("IMB").expect("the institution code is valid");
         let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
         nation.apply(vec![Act::PutInstitution(PutInstitution { code, institution })]);
         nation.apply((0..facilities).map(facility).collect());
@@ -144,14 +144,15 @@ fn facility(number: u32) -> Act {
 }
 
 fn report(what: &str, bytes: usize, count: u64) {
-    println!("memory per {what}: {:.1} B ({count} of them)", bytes as f64 / count as f64);
+    println!("memory per {what}: {:.1} B (n = {count})", bytes as f64 / count as f64);
 }
 
 /// Returns the process's resident memory, including allocator overhead.
 fn resident_bytes() -> usize {
-    let statm = std::fs::read_to_string("/proc/self/statm").expect("Linux says what is resident");
+    let statm =
+        std::fs::read_to_string("/proc/self/statm").expect("failed to read /proc/self/statm");
     let pages = statm.split(' ').nth(1).and_then(|n| n.parse::<usize>().ok());
-    pages.expect("the second number is the resident set") * 4_096
+    pages.expect("the second field of statm is the resident set size") * 4_096
 }
 
 /// Times one batch of bookings, then cancels them to keep the occupancy constant.
@@ -166,7 +167,7 @@ fn book_a_group(nation: &mut Nation, views: bool) -> Duration {
     let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
     let granted: Vec<_> = granted.collect();
     // One slot in ten is taken, so about one booking in ten is rejected.
-    assert!(granted.len() > GROUP * 3 / 4, "most bookings find room: {:?}", applied[0]);
+    assert!(granted.len() > GROUP * 3 / 4, "most bookings should succeed: {:?}", applied[0]);
     let cancel = |commitment| Act::Cancel(Cancel { commitment });
     nation.apply(granted.into_iter().map(|granted| cancel(granted.first)).collect());
     elapsed
@@ -179,7 +180,7 @@ fn main() {
     nation.fill((BOOKINGS as f64 * scale) as u64);
     let mut group = criterion.benchmark_group("apply");
     group.throughput(Throughput::Elements(GROUP as u64));
-    for (name, views) in [("bookings", false), ("bookings, a view held each group", true)] {
+    for (name, views) in [("bookings", false), ("bookings, holding a view per batch", true)] {
         group.bench_function(name, |bencher| {
             bencher.iter_custom(|times| {
                 (0..times).map(|_| book_a_group(&mut nation, views)).sum::<Duration>()
@@ -189,6 +190,6 @@ fn main() {
     group.finish();
     let digest = Instant::now();
     assert_eq!(nation.ledger.digest(), nation.ledger.recomputed_digest());
-    println!("digest of every record recomputed in {:?}", digest.elapsed());
+    println!("recomputed the digest of all records in {:?}", digest.elapsed());
     criterion.final_summary();
 }

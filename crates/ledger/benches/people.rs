@@ -217,7 +217,7 @@ enum Who {
 }
 
 fn institution(code: &str) -> InstitutionCode {
-    InstitutionCode::parse(code).expect("three letters")
+    InstitutionCode::parse(code).expect("the institution code is valid")
 }
 
 /// Returns a pseudo-random 128-bit number (SplitMix64, twice).
@@ -232,7 +232,7 @@ fn mixed(number: u64, stream: u64) -> u128 {
 }
 
 fn person(number: u64) -> PersonId {
-    PersonId(NonZeroU128::new(mixed(number, 1)).expect("a mixed number is hardly zero"))
+    PersonId(NonZeroU128::new(mixed(number, 1)).expect("a pseudo-random ID is not zero"))
 }
 
 fn facility(number: u32) -> Act {
@@ -243,9 +243,10 @@ fn facility(number: u32) -> Act {
 
 /// Returns the process's resident memory, including allocator overhead.
 fn resident_bytes() -> usize {
-    let statm = std::fs::read_to_string("/proc/self/statm").expect("Linux says what is resident");
+    let statm =
+        std::fs::read_to_string("/proc/self/statm").expect("failed to read /proc/self/statm");
     let pages = statm.split(' ').nth(1).and_then(|n| n.parse::<usize>().ok());
-    pages.expect("the second number is the resident set") * 4_096
+    pages.expect("the second field of statm is the resident set size") * 4_096
 }
 
 fn main() {
@@ -263,7 +264,7 @@ fn main() {
     let commands = (ROUNDS * GROUP) as f64;
     for (who, seconds) in took {
         let (each, ratio) = (seconds / commands * 1e9, seconds / took[0].1);
-        println!("booking for {who:?}: {each:.0} ns each, {ratio:.2} of one for nobody");
+        println!("booking for {who:?}: {each:.0} ns each, {ratio:.2} times an anonymous booking");
     }
     let (view, now, asked) = (register.ledger.clone(), register.moment(), 2_000_000);
     let started = Instant::now();
@@ -274,6 +275,6 @@ fn main() {
         black_box(may).ok();
     }
     let each = started.elapsed().as_secs_f64() / f64::from(asked) * 1e9;
-    println!("asking by what right: {each:.0} ns each");
+    println!("legal-basis check: {each:.0} ns each");
     assert_eq!(register.ledger.digest(), register.ledger.recomputed_digest());
 }

@@ -62,9 +62,12 @@ impl Ledger {
         commands: &[Command],
         events: &mut Vec<Event>,
     ) -> Vec<Applied> {
-        assert!(moment >= self.state.moment, "moments never go back");
-        assert!(!commands.is_empty(), "an entry has at least one command");
-        assert!(commands.len() <= COMMANDS_PER_ENTRY_MAX, "an entry has a bounded size");
+        assert!(moment >= self.state.moment, "log timestamps must not decrease");
+        assert!(!commands.is_empty(), "a log entry must have at least one command");
+        assert!(
+            commands.len() <= COMMANDS_PER_ENTRY_MAX,
+            "a log entry must not exceed the command limit"
+        );
         self.state.renew_openings(moment);
         self.state.moment = moment;
         self.state.requests.forget(moment, REQUESTS_FORGOTTEN_MIN.max(2 * commands.len()));
@@ -97,7 +100,7 @@ impl Ledger {
     /// # Panics
     /// If the journal became shorter.
     pub fn seal(&mut self, journal: Journal) {
-        assert!(journal.events >= self.state.journal.events, "the journal only grows");
+        assert!(journal.events >= self.state.journal.events, "the journal must not shrink");
         self.state.journal = journal;
     }
 

@@ -394,11 +394,11 @@ pub enum Refusal {
     } };
 }
 
-#[allow(non_camel_case_types, reason = "a mode of the list above")]
+#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
 type one<T> = T;
-#[allow(non_camel_case_types, reason = "a mode of the list above")]
+#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
 type maybe<T> = Option<T>;
-#[allow(non_camel_case_types, reason = "a mode of the list above")]
+#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
 type many<T> = Vec<T>;
 
 macro_rules! define {

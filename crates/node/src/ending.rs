@@ -96,14 +96,14 @@ mod tests {
     #[test]
     fn every_fatal_error_has_a_translated_explanation() {
         let ends = [
-            Fatal::Disk { reason: "it burns".into() },
-            Fatal::Damaged { reason: "it burns".into() },
+            Fatal::Disk { reason: "injected failure".into() },
+            Fatal::Damaged { reason: "injected failure".into() },
             Fatal::Diverged { revision: 7 },
             Fatal::Lost { node: replica::NodeId(7) },
             Fatal::WentBack { node: replica::NodeId(7), had: 9, holds: 8 },
             Fatal::OtherIdentityKeys { version: 1, other: replica::NodeId(7) },
-            Fatal::Apply { index: 7, reason: "it burns".into() },
-            Fatal::Agreement { reason: "it burns".into() },
+            Fatal::Apply { index: 7, reason: "injected failure".into() },
+            Fatal::Agreement { reason: "injected failure".into() },
             Fatal::panic_in("proposer"),
         ];
         for end in ends {

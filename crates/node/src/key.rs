@@ -29,7 +29,8 @@ pub(super) fn open(directory: &Path, said: &Path) -> Result<Signer, StartError> 
         found => found,
     };
     let seed = seed.map_err(|error| refused(error.to_string()))?;
-    let seed = seed.ok_or_else(|| refused("it does not hold 64 hexadecimal digits".to_owned()))?;
+    let seed =
+        seed.ok_or_else(|| refused("it does not contain 64 hexadecimal digits".to_owned()))?;
     Ok(Signer::new(&seed))
 }
 
@@ -60,26 +61,27 @@ mod tests {
 
     #[test]
     fn key_is_generated_once_with_owner_only_permissions() {
-        let folder = tempfile::tempdir().expect("there is room for a directory");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
         let unsaid = Path::new("");
-        let made = open(folder.path(), unsaid).expect("it is made");
-        let again = open(folder.path(), unsaid).expect("it is read");
+        let made = open(folder.path(), unsaid).expect("generate the key");
+        let again = open(folder.path(), unsaid).expect("reload the key");
         assert_eq!(made.key(), again.key());
         let file = folder.path().join(FILE);
-        let mode = std::fs::metadata(&file).expect("it is there").permissions().mode();
+        let mode = std::fs::metadata(&file).expect("the key file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        let brought = open(&folder.path().join("elsewhere"), &file).expect("it is read");
+        let brought =
+            open(&folder.path().join("elsewhere"), &file).expect("load the configured key");
         assert_eq!(brought.key(), made.key());
     }
 
     #[test]
     fn missing_or_malformed_key_file_is_rejected() {
-        let folder = tempfile::tempdir().expect("there is room for a directory");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
         let file = folder.path().join("key");
         let refused = |file: &Path| open(folder.path(), file).map(|key| key.key()).is_err();
-        assert!(refused(&file), "one that is brought is not made");
+        assert!(refused(&file), "a configured key file is never generated");
         for text in ["", "0011", &"zz".repeat(32), &"00".repeat(33)] {
-            std::fs::write(&file, text).expect("there is room");
+            std::fs::write(&file, text).expect("write the key file");
             assert!(refused(&file), "{text}");
         }
     }

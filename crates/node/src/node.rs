@@ -95,9 +95,9 @@ async fn stop_in_time(read: &Configuration, asked: &mut Asked, stopped: impl Fut
     tokio::select! {
         () = stopped => {}
         () = tokio::time::sleep(Duration::from_secs(seconds)) => {
-            tracing::warn!(seconds, "the stop took too long and was cut short");
+            tracing::warn!(seconds, "graceful shutdown timed out; exiting");
         }
-        () = asked.wait() => tracing::warn!("asked twice to stop: the stop was cut short"),
+        () = asked.wait() => tracing::warn!("second stop signal received; exiting without waiting"),
     }
     Notice::Stopped { node }.tell(language);
 }
@@ -106,11 +106,11 @@ async fn stop_in_time(read: &Configuration, asked: &mut Asked, stopped: impl Fut
 /// drains the clients, and finally applies the pending commands.
 async fn stop(replica: &Replica, edge: Server, peer_server: Server) {
     let another_leads = replica.step_down().await;
-    tracing::debug!(another_leads, "leadership is given away");
+    tracing::debug!(another_leads, "shutdown: leadership transfer finished");
     edge.stop().await;
-    tracing::debug!("callers are gone");
+    tracing::debug!("shutdown: client connections drained");
     replica.stop().await;
-    tracing::debug!("everything is carried out and synced");
+    tracing::debug!("shutdown: all commands applied and synced");
     peer_server.stop().await;
 }
 

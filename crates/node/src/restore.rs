@@ -51,13 +51,13 @@ pub enum RestoreError {
         directory: String,
     },
     /// A directory contains neither a backup nor node data.
-    #[error("{directory} has neither a copy nor a node's data")]
+    #[error("{directory} contains neither a backup nor node data")]
     NothingThere {
         /// The directory's path.
         directory: String,
     },
     /// The data belongs to another cluster.
-    #[error("{directory} belongs to another cluster than {name}")]
+    #[error("{directory} belongs to a cluster other than {name}")]
     OtherCluster {
         /// The directory's path.
         directory: String,
@@ -65,7 +65,10 @@ pub enum RestoreError {
         name: String,
     },
     /// The configured incarnation is not newer than the lost one.
-    #[error("cluster.toml says incarnation {given}, and the lost data are of {found}")]
+    #[error(
+        "cluster.toml specifies incarnation {given}, but the recovered data is from \
+         incarnation {found}"
+    )]
     SameIncarnation {
         /// The configured incarnation.
         given: u64,

@@ -105,7 +105,10 @@ mod tests {
         }
         check("", Ok(0));
         check("20067,20003, 3600\n20003,20067,3700\n", Ok(2));
-        check("20067,20003,3600\n20067,20003,1\n", Err("line 3: the way from 20067 to 20003"));
+        check(
+            "20067,20003,3600\n20067,20003,1\n",
+            Err("line 3: the travel time from 20067 to 20003"),
+        );
         check("20067,20003,\"3,600\"\n", Ok(1));
         check("1000,20003,3600\n", Err("line 2: from_municipality is `1000`"));
         check("20067,33000,3600\n", Err("line 2: to_municipality is `33000`"));
@@ -114,14 +117,14 @@ mod tests {
         check("20067,20003\n", Err("line 2: "));
         check("20067,20003,an hour\n", Err("line 2: "));
         check("20067,99999999,60\n", Err("line 2: "));
-        let without = parse(b"from,to,seconds\n1,2,3\n").expect_err("another first line");
+        let without = parse(b"from,to,seconds\n1,2,3\n").expect_err("the header is wrong");
         assert!(without.to_string().contains("from_municipality"), "{without}");
     }
 
     #[test]
     fn missing_file_is_named_in_the_error() {
-        assert!(read(Path::new("")).expect("none is named").is_empty());
-        let missing = read(Path::new("/nowhere/ways.csv")).expect_err("there is none");
+        assert!(read(Path::new("")).expect("no file is configured").is_empty());
+        let missing = read(Path::new("/nowhere/ways.csv")).expect_err("the file does not exist");
         assert!(missing.to_string().starts_with("measured_ways /nowhere/ways.csv: "), "{missing}");
     }
 }

@@ -74,7 +74,7 @@ mod tests {
 
     #[test]
     fn reminders_are_on_time_and_outside_quiet_hours() {
-        let quiet = Quiet::parse("21:00-8:00").expect("these are hours");
+        let quiet = Quiet::parse("21:00-8:00").expect("valid quiet hours");
         let at = |text| calendar::rfc3339::parse(&format!("2027-03-{text}:00")).expect("a time");
         for (city, start, now, expected) in [
             ("Mexico_City", "10T12:00:00-06", "08T11:59:59-06", None),
@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn end_of_daylight_saving_loses_no_reminder() {
-        let quiet = Quiet::parse("21:00-8:00").expect("these are hours");
+        let quiet = Quiet::parse("21:00-8:00").expect("valid quiet hours");
         let [start, now] = ["2027-11-07T08:00:00-08:00", "2027-11-06T20:00:00-07:00"]
             .map(|text| calendar::rfc3339::parse(text).expect("a time"));
         assert_eq!(quiet.due(&[3], zone("America/Tijuana"), start, now), Some(3));

@@ -37,11 +37,12 @@ impl Written {
     }
 
     fn restore(&self) -> ledger::Ledger {
-        let mut restoration = Restoration::begin(&self.meta).expect("it was just written");
+        let mut restoration =
+            Restoration::begin(&self.meta).expect("the checkpoint metadata is valid");
         for chunk in &self.chunks {
-            restoration.take(chunk).expect("it was just written");
+            restoration.take(chunk).expect("the chunk is valid");
         }
-        restoration.finish().expect("it was just written")
+        restoration.finish().expect("the checkpoint is complete")
     }
 }
 

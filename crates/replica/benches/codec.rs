@@ -48,9 +48,9 @@ fn bench(criterion: &mut Criterion) {
     let answers = encode_applied(&applied);
     let events = std::mem::take(&mut nation.events);
     let journal = encode_events(&events);
-    println!("an event has {} bytes, an answer {}", journal.len() / GROUP, answers.len() / GROUP);
-    group.bench_function("encode answers", |b| b.iter(|| encode_applied(black_box(&applied))));
-    group.bench_function("decode answers", |b| b.iter(|| decode_applied(black_box(&answers))));
+    println!("an event has {} bytes, a response {}", journal.len() / GROUP, answers.len() / GROUP);
+    group.bench_function("encode responses", |b| b.iter(|| encode_applied(black_box(&applied))));
+    group.bench_function("decode responses", |b| b.iter(|| decode_applied(black_box(&answers))));
     group.bench_function("encode events", |b| b.iter(|| encode_events(black_box(&events))));
     group.bench_function("decode events", |b| b.iter(|| decode_events(black_box(&journal))));
     group.finish();

@@ -21,37 +21,37 @@ const ENTRIES: usize = 400;
 const BOOKINGS_PER_ENTRY: usize = 256;
 
 fn main() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
-    let disk = Arc::new(RealDisk::open(folder.path()).expect("the directory is there"));
+    let folder = tempfile::tempdir().expect("create a temporary directory");
+    let disk = Arc::new(RealDisk::open(folder.path()).expect("open the directory"));
     let mut journal =
-        Journal::open(disk, "journal", &JournalOptions::default()).expect("it is empty");
+        Journal::open(disk, "journal", &JournalOptions::default()).expect("open an empty journal");
     let mut nation = fixture::Nation::new(3_000);
     let mut person = None;
     for _ in 0..ENTRIES {
         nation.book(BOOKINGS_PER_ENTRY);
         let events = std::mem::take(&mut nation.events);
         let (first, last) = (journal.end().revision + 1, nation.ledger.revision().0);
-        journal.append(first, last, &encode_events(&events)).expect("there is room");
+        journal.append(first, last, &encode_events(&events)).expect("append to the journal");
         person = events.iter().find_map(|event| match event.happening {
             Happening::Granted { person, .. } => person,
             _ => None,
         });
     }
-    journal.sync().expect("the disk takes it");
+    journal.sync().expect("sync the journal");
 
     let path = folder.path().join("history");
     let history = Arc::new(History::new(Box::new(DirectoryRoom { path: path.clone() })));
     let mut follower = Follower::new(history.clone(), Pace::default());
     let (started, mut events) = (Instant::now(), 0);
     loop {
-        let step = follower.step(&journal.reader()).expect("the journal is whole");
+        let step = follower.step(&journal.reader()).expect("the journal is intact");
         events += step.events;
         if step.behind == 0 {
             break;
         }
     }
     let rate = events as f64 / started.elapsed().as_secs_f64();
-    println!("{events} events followed, {rate:.0} events/s without a pace");
+    println!("{events} events indexed, {rate:.0} events/s unthrottled");
     println!(
         "{:.0} B of journal and {:.0} B of index per event",
         size(&folder.path().join("journal")) as f64 / events as f64,
@@ -59,12 +59,12 @@ fn main() {
     );
 
     let mut criterion = Criterion::default().configure_from_args().sample_size(20);
-    let person = person.expect("somebody has a booking");
+    let person = person.expect("a person has a booking");
     let facility = By::Facility { facility: FacilityId(7), from: Moment::ZERO, until: Moment::MAX };
     for (name, by) in [("a person", By::Person(person)), ("a facility", facility)] {
         let query = HistoryQuery { by, also: Vec::new(), after: None, limit: 20 };
-        let found = history.query(&query).expect("the index is whole").entries.len();
-        criterion.bench_function(&format!("a page of {found} of {name}"), |bencher| {
+        let found = history.query(&query).expect("the index is intact").entries.len();
+        criterion.bench_function(&format!("a page of {found} entries for {name}"), |bencher| {
             bencher.iter(|| history.query(&query));
         });
     }
@@ -72,10 +72,10 @@ fn main() {
 }
 
 fn size(path: &Path) -> u64 {
-    let entries = std::fs::read_dir(path).expect("the directory is there");
+    let entries = std::fs::read_dir(path).expect("list the directory");
     let sizes = entries.map(|entry| {
-        let entry = entry.expect("it can be read");
-        let about = entry.metadata().expect("it can be read");
+        let entry = entry.expect("read a directory entry");
+        let about = entry.metadata().expect("read file metadata");
         if about.is_dir() { size(&entry.path()) } else { about.len() }
     });
     sizes.sum()

@@ -53,8 +53,8 @@ fn main() {
             }
             let [without, with] = sums;
             println!(
-                "{whose:?}: {:.0}/s without the question, {:.0}/s with it: {:.3}; \
-                 {:.1} and {:.1} us of processor each: {:.3}",
+                "{whose:?}: {:.0}/s without the check, {:.0}/s with it: {:.3}; {:.1} and \
+                 {:.1} us of CPU each: {:.3}",
                 without.rate(),
                 with.rate(),
                 with.rate() / without.rate(),
@@ -113,7 +113,7 @@ async fn booked(replicas: &[Replica], whose: Whose) -> Cost {
             while begun.elapsed() < ROUND {
                 let commands = (0..BATCH).map(|_| command(booking(whose))).collect();
                 let until = Instant::now() + Duration::from_secs(10);
-                let applied = node.propose(commands, until).await.expect("it is carried out");
+                let applied = node.propose(commands, until).await.expect("the proposal succeeds");
                 let granted = applied.iter().filter(|one| one.outcome.granted().is_some());
                 assert_eq!(granted.count(), BATCH, "{:?}", applied[0]);
                 done.fetch_add(BATCH as u64, Ordering::Relaxed);
@@ -121,7 +121,7 @@ async fn booked(replicas: &[Replica], whose: Whose) -> Cost {
         }));
     }
     for task in tasks {
-        task.await.expect("nobody panics");
+        task.await.expect("the task does not panic");
     }
     let (time, bookings) = (begun.elapsed(), done.load(Ordering::Relaxed));
     let cost = Cost { bookings, time, processor: processor() - before };
@@ -140,8 +140,8 @@ async fn settle(replicas: &[Replica]) {
 
 /// Returns the CPU time that this process has used.
 fn processor() -> Duration {
-    let stat = std::fs::read_to_string("/proc/self/stat").expect("Linux says what was used");
-    let behind_name = stat.rsplit(')').next().expect("the name stands in parentheses");
+    let stat = std::fs::read_to_string("/proc/self/stat").expect("read /proc/self/stat");
+    let behind_name = stat.rsplit(')').next().expect("the process name is in parentheses");
     let used = behind_name.split_whitespace().skip(11).take(2);
     let ticks: u64 = used.map(|ticks| ticks.parse::<u64>().expect("a number")).sum();
     Duration::from_millis(ticks * 10)
@@ -175,7 +175,7 @@ fn booking(whose: Whose) -> Act {
 
 fn person(number: u64) -> PersonId {
     let spread = u128::from(number + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
-    PersonId(NonZeroU128::new(spread).expect("an odd factor takes nothing to zero"))
+    PersonId(NonZeroU128::new(spread).expect("multiplying by an odd number cannot give zero"))
 }
 
 async fn found(node: &Replica) {
@@ -264,7 +264,7 @@ async fn ask(node: &Replica, acts: Vec<Act>) {
     for group in acts.chunks(500) {
         let commands = group.iter().cloned().map(command).collect();
         let until = Instant::now() + Duration::from_secs(20);
-        let applied = node.propose(commands, until).await.expect("it is carried out");
+        let applied = node.propose(commands, until).await.expect("the proposal succeeds");
         assert!(!matches!(applied[0].outcome, Outcome::Refused(_)), "{:?}", applied[0]);
     }
 }
@@ -279,7 +279,7 @@ fn command(act: Act) -> Command {
 }
 
 fn now() -> Moment {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");
+    let since = SystemTime::now().duration_since(UNIX_EPOCH).expect("the clock is after 1970");
     Moment::from_micros(since.as_micros() as u64)
 }
 
@@ -288,7 +288,7 @@ fn code_of(text: &str) -> InstitutionCode {
 }
 
 fn text<const MAX: usize>(text: &str) -> Text<MAX> {
-    Text::new(text).expect("it is short")
+    Text::new(text).expect("the text fits the limit")
 }
 
 fn facility(number: u32) -> Act {

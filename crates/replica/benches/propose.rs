@@ -18,7 +18,9 @@ mod three;
 
 fn main() {
     three::run(|[replicas]| async move {
-        let [leader, follower, ..] = &replicas[..] else { unreachable!("there are three") };
+        let [leader, follower, ..] = &replicas[..] else {
+            unreachable!("the cluster has three replicas")
+        };
         println!(
             "{:>9} {:>7} {:>5} {:>12} {:>9} {:>9}",
             "at", "callers", "batch", "commands/s", "p50", "p99"
@@ -45,7 +47,7 @@ async fn row(at: &str, node: &Replica, callers: usize, batch: usize) {
                 let commands = (0..batch).map(|_| command()).collect();
                 let asked = Instant::now();
                 let until = asked + Duration::from_secs(10);
-                node.propose(commands, until).await.expect("it is carried out");
+                node.propose(commands, until).await.expect("the proposal succeeds");
                 times.push(asked.elapsed());
                 done.fetch_add(batch as u64, Ordering::Relaxed);
             }
@@ -54,7 +56,7 @@ async fn row(at: &str, node: &Replica, callers: usize, batch: usize) {
     }
     let mut times = Vec::new();
     for task in tasks {
-        times.extend(task.await.expect("nobody panics"));
+        times.extend(task.await.expect("the task does not panic"));
     }
     times.sort_unstable();
     let rate = done.load(Ordering::Relaxed) as f64 / begun.elapsed().as_secs_f64();
@@ -69,11 +71,11 @@ async fn row(at: &str, node: &Replica, callers: usize, batch: usize) {
 /// Returns a command that succeeds in any state.
 fn command() -> Command {
     static REQUESTS: AtomicU64 = AtomicU64::new(0);
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");
+    let since = SystemTime::now().duration_since(UNIX_EPOCH).expect("the clock is after 1970");
     let number = REQUESTS.fetch_add(1, Ordering::Relaxed);
     let uuid = since.as_millis() << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number);
     let code = InstitutionCode::parse("IMS").expect("three letters");
-    let name = Text::new("Instituto Mexicano del Seguro Social").expect("it is short");
+    let name = Text::new("Instituto Mexicano del Seguro Social").expect("the text fits the limit");
     let act = Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
     Command { request: RequestId::Unique(uuid), ..Command::natural(act) }
 }

@@ -21,7 +21,7 @@ pub enum StartError {
         reason: String,
     },
     /// The data on disk needs a newer version. Nothing was modified.
-    #[error("{place} was written by a newer version of cupo, which must be started here: {reason}")]
+    #[error("{place} was written by a newer version of cupo; start that version instead: {reason}")]
     Newer {
         /// The file or record that the newer version wrote.
         place: String,
@@ -29,13 +29,13 @@ pub enum StartError {
         reason: String,
     },
     /// The settings are inconsistent.
-    #[error("the settings contradict themselves: {reason}")]
+    #[error("the settings are inconsistent: {reason}")]
     Settings {
         /// A description of the inconsistency.
         reason: String,
     },
     /// Raft could not start from the data on disk.
-    #[error("agreement cannot begin from what is on disk: {reason}")]
+    #[error("raft cannot start from the data on disk: {reason}")]
     Agreement {
         /// The error that raft reported.
         reason: String,
@@ -47,8 +47,8 @@ pub enum StartError {
 pub enum RaiseError {
     /// Some members do not support the level.
     #[error(
-        "feature level {level} needs every member, and {}: upgrade and start them, \
-         or remove those that are gone",
+        "feature level {level} must be supported by every member, but {}: upgrade and start \
+         them, or remove those that are gone",
         told(behind)
     )]
     Behind {
@@ -58,7 +58,7 @@ pub enum RaiseError {
         behind: Vec<MemberLevel>,
     },
     /// The ledger rejected the change.
-    #[error("the level stays as it is: {0:?}")]
+    #[error("the feature level was not changed: {0:?}")]
     Refused(Refusal),
     /// The proposal failed, or its outcome is unknown.
     #[error(transparent)]
@@ -75,10 +75,10 @@ pub enum ProposeError {
         retry_after: Duration,
     },
     /// This node has not started, or is not in a cluster yet. Nothing was applied.
-    #[error("this node is in no cluster yet: initialize it or let it join")]
+    #[error("this node is not in a cluster yet: initialize a cluster or join one")]
     NotReady,
     /// The deadline passed while the commands were in flight. They may or may not be applied.
-    #[error("the outcome was not known in time: ask what became of the request by its id")]
+    #[error("timed out before the outcome was known: look up the request by its id")]
     OutcomeUnknown,
     /// The cluster's feature level is too low for one of the commands. Nothing was applied.
     #[error("this needs feature level {level}: upgrade every node, then `cupo cluster upgrade`")]
@@ -87,7 +87,7 @@ pub enum ProposeError {
         level: FeatureLevel,
     },
     /// This node's queue is full. Nothing was applied.
-    #[error("too much is waiting; try again in {retry_after:?}")]
+    #[error("too many commands are queued; try again in {retry_after:?}")]
     Overloaded {
         /// The time to wait before retrying.
         retry_after: Duration,
@@ -96,7 +96,10 @@ pub enum ProposeError {
     #[error("the disk of the leader or of this node is nearly full: free space on it")]
     Full,
     /// The call has no commands, or exceeds the limits.
-    #[error("{given} commands of {bytes} bytes in one call; 1 to {bound} and {bytes_bound}: split")]
+    #[error(
+        "{given} commands of {bytes} bytes in one call; the limits are 1 to {bound} commands \
+         and {bytes_bound} bytes: split the call"
+    )]
     Size {
         /// The number of commands in the call.
         given: usize,
@@ -109,10 +112,10 @@ pub enum ProposeError {
     },
     /// Nodes have diverged and no majority is known. No commands are accepted until an operator
     /// intervenes.
-    #[error("nodes disagree about the state and there is no majority: ask the operators")]
+    #[error("nodes disagree about the state and there is no majority: contact the operators")]
     Diverged,
     /// This node is stopping. Nothing was applied.
-    #[error("this node is stopping: ask another one")]
+    #[error("this node is stopping: retry on another node")]
     Stopping,
 }
 
@@ -126,7 +129,7 @@ pub enum ReadError {
         retry_after: Duration,
     },
     /// This node did not reach the revision in time.
-    #[error("revision {wanted} has not come here in time; {newest} is the newest")]
+    #[error("this node did not reach revision {wanted} in time; it is at {newest}")]
     NotYet {
         /// The requested revision.
         wanted: Revision,
@@ -134,7 +137,10 @@ pub enum ReadError {
         newest: Revision,
     },
     /// The revision was lost when the cluster was restored as a new incarnation.
-    #[error("revision {wanted} was lost when the cluster was restored, which goes on at {first}")]
+    #[error(
+        "revision {wanted} was lost when the cluster was restored; it continues at revision \
+         {first}"
+    )]
     Lost {
         /// The requested revision.
         wanted: Revision,
@@ -142,7 +148,7 @@ pub enum ReadError {
         first: Revision,
     },
     /// This node's view may be staler than allowed.
-    #[error("what is here may be {age:?} old, more than {age_max:?}")]
+    #[error("this node's data may be {age:?} old, more than the allowed {age_max:?}")]
     TooOld {
         /// The view's possible age. The maximum duration if no leader has ever been in contact.
         age: Duration,
@@ -155,13 +161,15 @@ pub enum ReadError {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WatchError {
     /// The events after the requested revision are no longer retained.
-    #[error("events are kept from revision {first} on: read the state, then watch from there")]
+    #[error(
+        "events are retained only from revision {first}: read the state, then watch from there"
+    )]
     Compacted {
         /// The first revision whose events are retained.
         first: Revision,
     },
     /// This node has not reached the requested revision.
-    #[error("revision {newest} is the newest here: ask another node or wait")]
+    #[error("this node is only at revision {newest}: wait, or use another node")]
     Ahead {
         /// This node's latest revision.
         newest: Revision,
@@ -173,10 +181,10 @@ pub enum WatchError {
         resume: Revision,
     },
     /// This node has reached its limit of watchers.
-    #[error("there are too many watchers here: ask another node")]
+    #[error("this node has too many watchers: use another node")]
     TooMany,
     /// This node is stopping.
-    #[error("this node is stopping: resume at another one")]
+    #[error("this node is stopping: resume on another node")]
     Stopping,
 }
 
@@ -184,7 +192,7 @@ pub enum WatchError {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MembershipError {
     /// The cluster is already initialised.
-    #[error("this cluster has begun already: let the node join instead")]
+    #[error("this cluster is already initialized: join the node to it instead")]
     Initialized,
     /// No leader with a quorum could be reached.
     #[error("there is no quorum; try again in {retry_after:?}")]
@@ -193,19 +201,19 @@ pub enum MembershipError {
         retry_after: Duration,
     },
     /// Another node has this id or this address.
-    #[error("node {} at {} is a member already", existing.id, existing.address)]
+    #[error("node {} at {} is already a member", existing.id, existing.address)]
     Duplicate {
         /// The existing member.
         existing: Member,
     },
     /// The node is not a member.
-    #[error("node {id} is no member")]
+    #[error("node {id} is not a member")]
     Unknown {
         /// The requested node ID.
         id: NodeId,
     },
     /// The node did not respond.
-    #[error("node {id} does not answer: {reason}")]
+    #[error("node {id} does not respond: {reason}")]
     Unreachable {
         /// The unreachable node.
         id: NodeId,
@@ -227,15 +235,15 @@ pub enum MembershipError {
         id: NodeId,
     },
     /// The node has a different cluster configuration.
-    #[error("node {id} has another cluster configuration: make the files equal")]
+    #[error("node {id} has a different cluster configuration: use identical files on all nodes")]
     OtherFingerprint {
         /// The rejected node.
         id: NodeId,
     },
     /// The node is in a jurisdiction where the cluster's data must not be stored.
     #[error(
-        "node {id} is in {found}, and this cluster's data may only be in {allowed}: \
-         let one in that is there"
+        "node {id} is in {found}, and this cluster's data may only be in {allowed}: add a \
+         node located there instead"
     )]
     OutsideJurisdiction {
         /// The rejected node.
@@ -247,7 +255,8 @@ pub enum MembershipError {
     },
     /// The node's binary does not support the cluster's feature level.
     #[error(
-        "node {id} knows feature level {known}, and {in_force} is in force: upgrade its program"
+        "node {id} supports feature level {known}, but the cluster is at {in_force}: upgrade \
+         that node"
     )]
     TooOld {
         /// The rejected node.
@@ -259,8 +268,8 @@ pub enum MembershipError {
     },
     /// The node's identity keys differ from the members'.
     #[error(
-        "node {id} has another identity key {version}: one CURP would become two people; \
-         give all nodes the same identity_keys file"
+        "node {id} has a different identity key {version}, so one CURP would map to two \
+         people; give all nodes the same identity_keys file"
     )]
     OtherIdentityKeys {
         /// The rejected node.
@@ -269,19 +278,19 @@ pub enum MembershipError {
         version: u32,
     },
     /// The list of members is invalid: empty, too long, or without this node.
-    #[error("these members cannot begin a cluster: {reason}")]
+    #[error("cannot initialize a cluster with these members: {reason}")]
     Members {
         /// The problem with the list.
         reason: String,
     },
     /// Another change is in progress, or this one timed out. It can be retried.
-    #[error("the change is not complete ({reason}): ask again, it resumes where it is")]
+    #[error("the change is not complete ({reason}): retry to resume it")]
     Incomplete {
         /// The step at which it stopped.
         reason: String,
     },
     /// This node is stopping.
-    #[error("this node is stopping: ask another one")]
+    #[error("this node is stopping: retry on another node")]
     Stopping,
 }
 
@@ -292,14 +301,15 @@ pub enum PeerError {
     #[error("the caller belongs to another cluster")]
     OtherCluster,
     /// The caller has a different cluster configuration.
-    #[error("the caller has another cluster configuration")]
+    #[error("the caller has a different cluster configuration")]
     OtherFingerprint,
     /// The call is addressed to a store that this node does not have.
-    #[error("this node does not have the data that it is known by")]
+    #[error("this node's store is not the one recorded in the cluster's membership")]
     OtherStore,
     /// The caller's binary does not support the cluster's feature level.
     #[error(
-        "the caller knows feature level {known}, and {in_force} is in force: upgrade its program"
+        "the caller supports feature level {known}, but the cluster is at {in_force}: \
+         upgrade that node"
     )]
     TooOld {
         /// The highest level that the caller supports.
@@ -308,13 +318,13 @@ pub enum PeerError {
         in_force: FeatureLevel,
     },
     /// The request is malformed.
-    #[error("the call cannot be read: {reason}")]
+    #[error("malformed peer call: {reason}")]
     Malformed {
         /// The problem with the request.
         reason: String,
     },
     /// This node cannot handle the call right now.
-    #[error("not now: {reason}")]
+    #[error("temporarily unavailable: {reason}")]
     Unavailable {
         /// The reason why the node is unavailable.
         reason: String,
@@ -331,6 +341,6 @@ pub enum CheckpointError {
     #[error("this node is stopping")]
     Stopping,
     /// The checkpoint did not finish in time.
-    #[error("the checkpoint was not complete in time; it goes on")]
+    #[error("the checkpoint did not finish in time; it is still being written")]
     Late,
 }

@@ -41,7 +41,7 @@ impl Nation {
             random: 0x9e37_79b9_7f4a_7c15,
             requests: 0,
         };
-        let code = InstitutionCode::parse("IMB").expect("three letters");
+        let code = InstitutionCode::parse("IMB").expect("valid institution code");
         let institution = Institution::named(text("IMSS-Bienestar"));
         nation.ask([Act::PutInstitution(PutInstitution { code, institution })]);
         nation.ask((0..facilities).map(facility));
@@ -134,7 +134,7 @@ const fn uuid(millis: u128, random: u128) -> u128 {
 }
 
 fn text<const MAX: usize>(text: &str) -> Text<MAX> {
-    Text::new(text).expect("it is short")
+    Text::new(text).expect("within the length limit")
 }
 
 fn facility(number: u32) -> Act {

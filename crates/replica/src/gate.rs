@@ -79,7 +79,10 @@ impl Gate {
     /// Records whether this node's clock is too skewed for it to lead.
     pub fn set_clock_off(&self, off: bool) {
         if self.clock_off.swap(off, Ordering::AcqRel) != off {
-            tracing::warn!(off, "whether this node's clock is too far off to lead has changed");
+            tracing::warn!(
+                off,
+                "clock skew status changed; a node with a skewed clock does not lead"
+            );
         }
     }
 

@@ -75,10 +75,10 @@ pub(crate) fn told(behind: &[MemberLevel]) -> String {
     for MemberLevel { member, known } in behind {
         let parting = if text.is_empty() { "" } else { ", " };
         let written = match known {
-            Ok(level) => write!(text, "{parting}node {} knows {level}", member.id),
+            Ok(level) => write!(text, "{parting}node {} supports {level}", member.id),
             Err(reason) => write!(text, "{parting}{reason}"),
         };
-        written.expect("writing to text does not fail");
+        written.expect("writing to a String cannot fail");
     }
     text
 }

@@ -39,11 +39,11 @@ fn main() {
     let atlas = Atlas::draw(&nation.ledger);
     let view = Mutex::new(Arc::new(nation.ledger.clone()));
     println!("{facilities} facilities of {SERVICES} services; {searches} searches each");
-    figures("nothing beside it", &atlas, &view, searches);
+    figures("no concurrent writes", &atlas, &view, searches);
     let (done, applied, started) = (AtomicBool::new(false), AtomicU64::new(0), Instant::now());
     std::thread::scope(|scope| {
         let worker = scope.spawn(|| nation.work(rate, &view, &done, &applied));
-        figures("beside bookings and reports", &atlas, &view, searches);
+        figures("with concurrent bookings and reports", &atlas, &view, searches);
         done.store(true, Ordering::Relaxed);
         worker.join().expect("the worker does not panic");
     });
@@ -85,7 +85,7 @@ fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u6
     let mut nanos = Vec::with_capacity(searches as usize);
     let mut found = 0;
     for _ in 0..searches {
-        let newest = Arc::clone(&view.lock().expect("nobody panics"));
+        let newest = Arc::clone(&view.lock().expect("the lock is not poisoned"));
         let query = query(need, random.position());
         let before = thread_time();
         let ranking = rank(atlas, &newest, &query, newest.moment());
@@ -97,7 +97,8 @@ fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u6
     let mean = found as f64 / searches as f64;
     let clock = clock.as_nanos();
     format!(
-        "p50 {:.1} us, p99 {:.1} us, {mean:.1} candidates on average (less {clock} ns a clock)",
+        "p50 {:.1} us, p99 {:.1} us, {mean:.1} candidates on average ({clock} ns overhead \
+         removed)",
         at(500),
         at(990)
     )
@@ -105,7 +106,7 @@ fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u6
 
 /// Compares the first choice with that of a much wider search.
 fn exhaustive(atlas: &Atlas, view: &Mutex<Arc<Ledger>>) {
-    let view = Arc::clone(&view.lock().expect("nobody panics"));
+    let view = Arc::clone(&view.lock().expect("the lock is not poisoned"));
     let (mut random, mut same) = (Random(11), 0);
     let needs = 200;
     for number in 0..needs {
@@ -118,7 +119,7 @@ fn exhaustive(atlas: &Atlas, view: &Mutex<Arc<Ledger>>) {
         same += u32::from(first.map(|found| found.service) == best.map(|found| found.service));
     }
     println!(
-        "first choice as with {} candidates: {same} of {needs}",
+        "same first choice as with {} candidates: {same} of {needs}",
         router::limits::CANDIDATES_MAX
     );
 }
@@ -156,7 +157,7 @@ impl Nation {
         };
         nation.apply(vec![Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]);
         for code in ["IMS", "IST", "IMB"] {
-            let code = InstitutionCode::parse(code).expect("three letters");
+            let code = InstitutionCode::parse(code).expect("valid institution code");
             let institution = Institution::named(Text::new(code.as_str()).expect("short"));
             nation.apply(vec![Act::PutInstitution(PutInstitution { code, institution })]);
         }
@@ -284,7 +285,7 @@ impl Nation {
                 }
             }
             self.apply(acts);
-            *view.lock().expect("nobody panics") = Arc::new(self.ledger.clone());
+            *view.lock().expect("the lock is not poisoned") = Arc::new(self.ledger.clone());
             applied.fetch_add(GROUP as u64, Ordering::Relaxed);
             due += pause;
             std::thread::sleep(due.saturating_duration_since(Instant::now()));

@@ -12,15 +12,15 @@ pub enum StoreError {
         file: String,
     },
     /// The file system is read-only.
-    #[error("{file} is on a read-only file system: mount it writable, then start again")]
+    #[error("{file} is on a read-only file system: mount it writable, then restart")]
     ReadOnly {
         /// The file that could not be written.
         file: String,
     },
     /// Durable data is corrupt.
     #[error(
-        "{file} is damaged at byte {offset} ({reason}): \
-         this node must rejoin under a new id, its other data must not vote"
+        "{file} is corrupt at byte {offset} ({reason}): this node must rejoin under a new id \
+         and must not vote with its remaining data"
     )]
     Damaged {
         /// The corrupt file.
@@ -32,8 +32,8 @@ pub enum StoreError {
     },
     /// A file has a format that this version does not support. Nothing was modified.
     #[error(
-        "{file} was written by a newer version of cupo, in format {format}: \
-         start that version here, this one has changed nothing"
+        "{file} was written by a newer version of cupo, in format {format}: start that \
+         version instead; nothing was modified"
     )]
     Newer {
         /// The file with the unsupported format.
@@ -43,7 +43,7 @@ pub enum StoreError {
     },
     /// A sync failed. The disk's content is unknown from then on, because the operating system may
     /// have dropped the unwritten pages. The structure rejects all further work.
-    #[error("{file} could not be synced: stop, verify what the disk holds, rejoin")]
+    #[error("{file} could not be synced: stop the node, verify the data on disk, then rejoin")]
     SyncFailed {
         /// The file whose sync failed.
         file: String,
@@ -55,7 +55,7 @@ pub enum StoreError {
         file: String,
     },
     /// The requested revisions have been pruned from the journal.
-    #[error("the journal is kept from revision {first} on, and what is before it is gone")]
+    #[error("the journal starts at revision {first}; earlier revisions have been removed")]
     Removed {
         /// The first retained revision.
         first: u64,
@@ -71,7 +71,7 @@ pub enum StoreError {
         given: u64,
     },
     /// A size or count exceeds its limit in `limits`.
-    #[error("{what} is {given}, above its bound of {bound}: split it")]
+    #[error("{what} is {given}, above the limit of {bound}: split it")]
     TooLarge {
         /// A description of the limited item.
         what: &'static str,
@@ -110,7 +110,7 @@ impl StoreError {
     pub fn finding(&self) -> String {
         match self {
             Self::Damaged { file, offset, reason } => {
-                format!("{file} is damaged at byte {offset} ({reason})")
+                format!("{file} is corrupt at byte {offset} ({reason})")
             }
             other => other.to_string(),
         }
@@ -133,13 +133,15 @@ impl StoreError {
 #[derive(Debug, thiserror::Error)]
 pub enum InstallError {
     /// The bytes do not match their expected hash or format.
-    #[error("{what} does not have the announced content: ask the peer, or another one, again")]
+    #[error(
+        "{what} does not have the expected content: request it again from this or another peer"
+    )]
     ContentMismatch {
         /// A description of the received data.
         what: String,
     },
     /// The data is not what the install is waiting for.
-    #[error("{what} is not what is missing here: ask what is missing, then send that")]
+    #[error("{what} was not expected: list the missing chunks and send those")]
     NotExpected {
         /// A description of the received data.
         what: String,
@@ -171,7 +173,7 @@ mod tests {
         ];
         for (kind, expected) in rows {
             let text = StoreError::from_io("log/1", "append", Error::from(kind)).to_string();
-            assert!(text.contains(expected), "{kind:?} reads {text}");
+            assert!(text.contains(expected), "unexpected message for {kind:?}: {text}");
             assert!(text.contains("log/1"), "{kind:?} does not name the file: {text}");
         }
     }

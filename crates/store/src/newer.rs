@@ -65,7 +65,7 @@ mod tests {
         };
         assert_eq!(["absent", "log", "checkpoints"].map(check), [""; 3]);
         raise(&disk, "log/00000001.seg", <[u8]>::to_vec);
-        assert_eq!(check("log"), "", "the checksum says that the file is damaged");
+        assert_eq!(check("log"), "", "a bad checksum means corruption, not a newer format");
         raise(&disk, "log/00000001.seg", |bytes| {
             [&bytes[..108], &crc32fast::hash(&bytes[..108]).to_le_bytes()].concat()
         });

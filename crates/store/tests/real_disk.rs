@@ -39,16 +39,16 @@ fn log_is_readable_while_written_and_reopens() {
             }
         });
         for index in 0..2_000 {
-            log.append(index, &[payload(index)]).expect("there is room");
+            log.append(index, &[payload(index)]).expect("the write succeeds");
             if index % 50 == 49 {
-                log.sync().expect("the disk works");
+                log.sync().expect("the disk operation succeeds");
             }
             if index % 400 == 399 {
-                log.purge_to(index - 300, b"mark").expect("there is room");
-                log.reclaim().expect("the disk works");
+                log.purge_to(index - 300, b"mark").expect("the write succeeds");
+                log.reclaim().expect("the disk operation succeeds");
             }
         }
-        reading.join().expect("the reader found everything");
+        reading.join().expect("the reader does not panic");
     });
     drop(log);
     let state = open_log(directory.path()).reader().state();
@@ -62,15 +62,15 @@ fn journal_and_checkpoints_reopen() {
     let open = || Journal::open(disk(directory.path()), "journal", &options).expect("sound");
     let mut journal = open();
     for revision in 1..=200 {
-        journal.append(revision, revision, &payload(revision)).expect("in order");
+        journal.append(revision, revision, &payload(revision)).expect("the batch is in order");
     }
-    journal.sync().expect("the disk works");
+    journal.sync().expect("the disk operation succeeds");
     let end = journal.end();
     drop(journal);
     let mut journal = open();
     assert_eq!(journal.end(), end);
     assert_eq!(journal.reader().verify().expect("sound"), end);
-    let middle = journal.truncate_after(77).expect("a batch ends there");
+    let middle = journal.truncate_after(77).expect("the revision is a batch boundary");
     drop(journal);
     assert_eq!(open().end(), middle);
 
@@ -79,14 +79,16 @@ fn journal_and_checkpoints_reopen() {
     for round in 0..5_u64 {
         let mut writer = checkpoints.write().expect("usable");
         for part in 0..20 {
-            writer.add(&part.to_string(), &payload(part * (round + 1))).expect("there is room");
+            writer
+                .add(&part.to_string(), &payload(part * (round + 1)))
+                .expect("the write succeeds");
         }
-        writer.finish(&[round as u8]).expect("the disk works");
-        checkpoints.collect().expect("the disk works");
+        writer.finish(&[round as u8]).expect("the disk operation succeeds");
+        checkpoints.collect().expect("the disk operation succeeds");
     }
     let checkpoints = open();
     let reader = checkpoints.reader();
-    let latest = reader.latest().expect("there is one");
+    let latest = reader.latest().expect("a checkpoint exists");
     assert_eq!(latest.meta[..], [4]);
     assert_eq!(reader.chunk(&latest.chunks[3].hash).expect("sound")[..], payload(15)[..]);
     reader.verify().expect("sound");

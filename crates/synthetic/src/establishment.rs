@@ -65,15 +65,15 @@ impl Nation {
         let offer = services::offer(sort, site.urban, &mut chance);
         let clues = code(&site, institution, index + 1);
         let aliases = former_code(&site, institution, index + 1, &mut chance);
-        let zone = zone_of_municipality(site.municipality).expect("states 1 to 32 have zones");
+        let zone = zone_of_municipality(site.municipality).expect("states 1 to 32 have time zones");
         let name = names::name(&site, sort, institution, index + 1);
         let profile = FacilityProfile {
             institution: InstitutionCode::parse(institution).expect("three letters"),
-            name: Text::new(&name).expect("names of towns are short"),
+            name: Text::new(&name).expect("town names are short"),
             level: level(sort),
             position: site.position,
             municipality: site.municipality,
-            zone: Text::new(zone.name()).expect("names of zones are short"),
+            zone: Text::new(zone.name()).expect("time zone names are short"),
             telephone: Added(None),
             address: Added(None),
         };
@@ -130,7 +130,7 @@ mod tests {
             hash.update(written(&establishment));
         }
         let digest: String = hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect();
-        assert_eq!(digest, DIGEST, "the nation of seed 1 changed");
+        assert_eq!(digest, DIGEST, "the country of seed 1 changed");
         let larger = Nation { facilities: 30_000, ..NATION };
         assert_eq!(larger.establishment(2_999), NATION.establishment(2_999));
         let other = Nation { seed: 2, ..NATION };
@@ -194,7 +194,7 @@ mod tests {
                 let known = |s: &ledger::operations::PutService| s.code == pattern.service;
                 assert!(record.services.iter().any(known));
                 let monday = LocalDate::new(2026, 11, 23).expect("a date");
-                let agendas = pattern.weekly.agendas(zone, monday, 14).expect("a good pattern");
+                let agendas = pattern.weekly.agendas(zone, monday, 14).expect("a valid pattern");
                 assert!(!agendas.is_empty());
             }
         }

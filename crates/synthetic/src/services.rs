@@ -157,7 +157,7 @@ fn by_agenda(
 }
 
 fn hours(offer: &mut Offer, code: &str, days: Weekdays, shift: [u32; 2], minutes: u32, rooms: u32) {
-    let hour = |hour| LocalTime::new(hour, 0, 0).expect("shifts are hours of the day");
+    let hour = |hour| LocalTime::new(hour, 0, 0).expect("shift hours are valid times");
     offer.patterns.push(Pattern {
         service: service_code(code),
         weekly: WeeklyPattern {
@@ -172,5 +172,5 @@ fn hours(offer: &mut Offer, code: &str, days: Weekdays, shift: [u32; 2], minutes
 }
 
 fn service_code(code: &str) -> ServiceCode {
-    ServiceCode::parse(code).expect("codes of this table are lower case and hyphens")
+    ServiceCode::parse(code).expect("service codes are lower-case letters and hyphens")
 }

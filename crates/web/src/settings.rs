@@ -199,7 +199,7 @@ mod tests {
             ("translations = ['tag']", "BCP 47"),
             ("translations = ['gap']", "Folio {}"),
             ("colour = '#ffcc00'", "contrast"),
-            ("colour = 'red;}body{display:none'", "is written #"),
+            ("colour = 'red;}body{display:none'", "dark colour like #"),
             ("color = '#611232'", "`colour`"),
             ("logo = 'large.svg'", "8192 bytes"),
             ("credential_keys = 'none.toml'", "none.toml"),

@@ -102,7 +102,10 @@ mod tests {
             let read = read::<200>("reason", text);
             assert_eq!(read.is_ok(), fits, "{text}");
             if let Err(error) = read {
-                assert!(!error.to_string().contains("41"), "it is not repeated: {error}");
+                assert!(
+                    !error.to_string().contains("41"),
+                    "the error must not echo the identifier: {error}"
+                );
             }
         }
     }

@@ -214,7 +214,7 @@ impl fmt::Display for InputError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Field(error) => error.fmt(f),
-            Self::Unknown { field, name, .. } => write!(f, "{field}: there is no {name}"),
+            Self::Unknown { field, name, .. } => write!(f, "{field}: {name} does not exist"),
         }
     }
 }

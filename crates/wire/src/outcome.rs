@@ -76,7 +76,7 @@ pub fn unfit(sequence: u64, error: &InputError) -> v1::Outcome {
             (ErrorReason::InvalidArgument, error.field.clone(), error.problem.texts().en)
         }
         InputError::Unknown { field, name, refusal } => {
-            (reason::of(refusal), field.clone(), format!("there is no {name}"))
+            (reason::of(refusal), field.clone(), format!("{name} does not exist"))
         }
     };
     let metadata = [("field", field), ("problem", problem)];

@@ -168,7 +168,8 @@ mod tests {
     fn no_night_offer_follows_an_unanswered_one() {
         let room = PutService::new("room", ServiceKind::Outpatient(Specialty(1)));
         let clinic = PutFacility::example("OCIMB000011", vec![room]);
-        let (code, name) = (clinic.profile.institution, Text::new("IMB").expect("it is short"));
+        let (code, name) =
+            (clinic.profile.institution, Text::new("IMB").expect("the text fits the limit"));
         let (service, person) = (ServiceId(0), PersonId(std::num::NonZeroU128::MIN));
         let slots =
             [80, 81].map(|hour| Opening { start: at(hour), end: at(hour + 1), capacity: 1 });
@@ -188,6 +189,6 @@ mod tests {
 
         let release = Release { commitment: CommitmentId(0), fencing: view.revision() };
         apply(&mut view, 18, vec![Act::Release(release)]);
-        assert_eq!(offers(&view, 21).len(), 1, "they did answer");
+        assert_eq!(offers(&view, 21).len(), 1, "the patient answered the offer");
     }
 }

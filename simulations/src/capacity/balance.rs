@@ -258,7 +258,7 @@ mod tests {
             for (at, count) in &counted.counts {
                 assert!(seen[at].contains(count));
                 let small = (1..SMALLEST).contains(count);
-                assert!(!small || seen[at].len() >= 5, "{drawn:?} tells {at:?}");
+                assert!(!small || seen[at].len() >= 5, "{drawn:?} reveals {at:?}");
                 assert!(!small || seen[at].iter().any(|may| *may >= SMALLEST), "{drawn:?} {at:?}");
                 hidden += u32::from(small);
                 shown += u32::from(matches!(published.shown[at], Shown::Count(1..)));
@@ -285,6 +285,6 @@ mod tests {
         let published = Published::of(&counted);
         assert_eq!(published.told(&counted, &counted.lines()), None);
         let shown = published.shown.values().filter(|cell| matches!(cell, Shown::Count(_)));
-        assert!(shown.count() > 300, "most may be shown");
+        assert!(shown.count() > 300, "most cells are published");
     }
 }

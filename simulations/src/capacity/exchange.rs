@@ -89,7 +89,7 @@ impl Exchange {
 impl fmt::Display for Exchange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Alone => f.write_str("each alone"),
+            Self::Alone => f.write_str("no exchange"),
             Self::Consent(permille) => write!(f, "{} % consent", permille / 10),
             Self::All => f.write_str("all consent"),
         }

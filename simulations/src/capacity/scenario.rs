@@ -133,8 +133,8 @@ pub fn habits() -> Vec<Assumption> {
         told(
             "Answers to offers",
             format!(
-                "{accepted} % yes, {refused} % no, {} % none; after {} to {} minutes; visits are \
-                 taken without asking",
+                "{accepted} % accepted, {refused} % declined, {} % unanswered; after {} to \
+                 {} minutes; visits are accepted automatically",
                 100 - accepted - refused,
                 habits::ANSWER_SECONDS_MIN / 60,
                 habits::ANSWER_SECONDS_MAX / 60
@@ -146,29 +146,30 @@ pub fn habits() -> Vec<Assumption> {
             format!("{} minutes after acceptance", habits::DEPARTURE_SECONDS / 60),
             "assumed",
         ),
-        told("Visits not kept", format!("{} %", habits::NO_SHOW_PERMILLE / 10), "assumed"),
+        told("No-shows", format!("{} %", habits::NO_SHOW_PERMILLE / 10), "assumed"),
         told(
             "Wards",
-            "know their beds and say so at once; closed ones take nobody in".into(),
-            "assumed: ways of exchange are compared, not ways of counting",
+            "report their beds accurately and immediately; closed wards admit no one".into(),
+            "assumed: the simulation compares exchange modes, not reporting quality",
         ),
         told(
-            "In time, and near",
+            "Timely and nearby",
             format!(
-                "booked within the triage's time (orange 10, yellow 30, green 120 minutes; a visit \
-                 within 28 days), and at most {} hours away by the router's reckoning",
+                "booked within the triage target (orange 10, yellow 30, green 120 minutes; a \
+                 visit within 28 days), and at most {} hours away by the router's estimate",
                 super::tally::REACH_SECONDS / 3_600
             ),
             "IMSS triage times; two hours assumed",
         ),
         told(
             "Emergencies",
-            "red and orange go to the nearest able place under every exchange".into(),
+            "red and orange go to the nearest suitable place in every exchange mode".into(),
             "LGS art. 55",
         ),
         told(
             "Consent",
-            "whoever permits permits everything, beforehand; the others are not asked on the spot"
+            "patients who consent do so in advance and for all purposes; the others are not \
+             asked at booking time"
                 .into(),
             "assumed",
         ),

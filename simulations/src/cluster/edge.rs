@@ -20,16 +20,16 @@ const KEYS: &str = "current = 1\n[[key]]\nversion = 1\n\
 pub fn link(number: u32) -> Link {
     static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
     let links = LINKS.get_or_init(|| {
-        let keys = Keys::parse(KEYS).expect("it is a file of one key");
+        let keys = Keys::parse(KEYS).expect("the key file is valid");
         (0..PEOPLE).map(|number| token(&keys, number)).collect()
     });
     links[number as usize]
 }
 
 fn token(keys: &Keys, number: u32) -> Link {
-    let curp = Curp::parse(&curp(number)).expect("one of ten digits is right");
+    let curp = Curp::parse(&curp(number)).expect("one check digit is valid");
     let token = keys.current(&Identifier::Curp(curp));
-    let version = NonZeroU8::new(token.version).expect("no key has the version 0");
+    let version = NonZeroU8::new(token.version).expect("key versions start at 1");
     Link { version, token: token.bytes }
 }
 
@@ -53,8 +53,8 @@ pub fn envelope() -> (Sealed, [u8; 32]) {
         let destination = Destination { commitment: CommitmentId(0), facility, person };
         let patient = format!("{{\"nombre\":\"Josefa {NAME}\",\"curp\":\"{}\"}}", curp(0));
         let sealed = seal(patient.as_bytes(), &key.public(), &destination, Fresh::new([12; 64]));
-        let sealed = sealed.expect("it is short, and for the key's own facility");
-        let bytes = Sealed::new(&sealed.to_bytes()).expect("it is longer than nothing, and short");
+        let sealed = sealed.expect("the plaintext is short and the key matches the facility");
+        let bytes = Sealed::new(&sealed.to_bytes()).expect("the envelope's size is within limits");
         (bytes, sealed.hash())
     };
     SEALED.get_or_init(make).clone()

@@ -91,7 +91,7 @@ pub fn lose_a_leader(loss: Loss) -> Lost {
         .start_paused(true)
         .rng_seed(RngSeed::from_bytes(&seed.number("runtime").to_be_bytes()))
         .build()
-        .expect("a runtime without sockets needs nothing of the host");
+        .expect("a runtime without I/O can always be built");
     runtime.block_on(live(loss, seed))
 }
 

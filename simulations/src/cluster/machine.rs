@@ -265,7 +265,7 @@ impl Machine {
             Ok(Ok(started)) => started,
             Ok(Err(error)) => Err(StartError::Agreement { reason: error.to_string() }),
             Err(_) => {
-                let reason = format!("it is not up after {START:?}");
+                let reason = format!("the node did not start within {START:?}");
                 Err(StartError::Agreement { reason })
             }
         };

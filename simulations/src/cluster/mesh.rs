@@ -287,7 +287,7 @@ impl Mesh {
         tokio::time::sleep(there).await;
         if self.at(to).is_none() {
             // The machine refuses the connection while its process is down.
-            return Err(Unreachable::NotSent { reason: String::from("it is down") });
+            return Err(Unreachable::NotSent { reason: String::from("the node is down") });
         }
         let answer = if self.comes_twice(call, &body) {
             let once = self.deliver(to, call, body.clone());
@@ -300,7 +300,7 @@ impl Mesh {
         };
         tokio::time::sleep(back).await;
         if let Ok(answer) = &answer {
-            self.search(answer, || format!("an answer from {to} to {from}: {call:?}"));
+            self.search(answer, || format!("a response from {to} to {from}: {call:?}"));
         }
         answer.map_err(|error| Unreachable::NotSent { reason: error.to_string() })
     }

@@ -99,13 +99,11 @@ pub fn run(plan: Plan) -> Verdict {
         .start_paused(true)
         .rng_seed(RngSeed::from_bytes(&seed.number("runtime").to_be_bytes()))
         .build()
-        .expect("a runtime without sockets needs nothing of the host");
+        .expect("a runtime without I/O can always be built");
     let mut verdict = runtime.block_on(live(plan, seed));
     let panicked = panics::count();
     if panicked > 0 {
-        verdict
-            .violations
-            .push(Judge::Panics.finds(format!("{panicked} times something panicked")));
+        verdict.violations.push(Judge::Panics.finds(format!("{panicked} panics occurred")));
     }
     verdict
 }
@@ -116,7 +114,7 @@ async fn live(plan: Plan, seed: Seed) -> Verdict {
     world.found().await;
     let mut verdict = Verdict::default();
     if !lay_the_ground(&world, seed).await {
-        let what = String::from("the nation could not be founded");
+        let what = String::from("the initial data could not be loaded");
         verdict.violations.push(Judge::Founding.finds(what));
         verdict.hash = trace.hash();
         world.end();
@@ -234,7 +232,7 @@ async fn heal(world: &mut World, desks: &[tokio::task::JoinHandle<()>]) -> Optio
     let open = desks.iter().filter(|desk| !desk.is_finished()).count();
     let statuses: Vec<_> = world.replicas().iter().map(Replica::status).collect();
     let nodes: Vec<_> = statuses.iter().map(|s| (s.node.0, s.role, s.revision.0)).collect();
-    Some(format!("{HEALING:?} after all was well {open} desks wait; nodes {nodes:?}"))
+    Some(format!("{HEALING:?} after healing, {open} desks are still waiting; nodes {nodes:?}"))
 }
 
 /// Runs the idle phase, in which timers must fire without client requests. Returns a description if
@@ -251,14 +249,14 @@ async fn rest(world: &mut World, trace: &Trace) -> Option<String> {
         world.supervise().await;
         if waited.is_none() && until - Instant::now() < FOUND {
             let wait = still_wait(world);
-            trace.line(format_args!("{wait:?} wait for a place"));
+            trace.line(format_args!("{wait:?} are waiting for a place"));
             waited = Some(wait);
         }
     }
     let waited = waited.unwrap_or_default();
     let wait: Vec<_> = still_wait(world).intersection(&waited).copied().collect();
     if !wait.is_empty() {
-        let what = format!("for {FOUND:?} nobody offers {wait:?} the place that there is");
+        let what = format!("{wait:?} got no offer within {FOUND:?} although a place is free");
         world.complaints.push(Judge::Referral.finds(what));
     }
     let late = right(trace.micros()).micros().saturating_sub(LATE_MICROS);
@@ -266,7 +264,7 @@ async fn rest(world: &mut World, trace: &Trace) -> Option<String> {
         let view = replica.view();
         if let Some(due) = view.next_due().filter(|due| due.micros() < late) {
             let node = replica.status().node.0;
-            return Some(format!("node {node} lets {due:?} pass, and nothing happens"));
+            return Some(format!("node {node} did not fire the timer due at {due:?}"));
         }
     }
     None

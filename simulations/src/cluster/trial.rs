@@ -60,7 +60,7 @@ async fn serve(replica: &Replica, visitor: &mut Visitor, counter: &Counter) -> V
     let mut found = Vec::new();
     let told = visitor.ask(replica, SOON).await;
     if told.is_none() {
-        found.push(format!("node {node} has no answer to a request after {SOON:?}"));
+        found.push(format!("node {node} did not respond to a write within {SOON:?}"));
     }
     let wants = [
         Consistency::Linearizable,
@@ -69,7 +69,8 @@ async fn serve(replica: &Replica, visitor: &mut Visitor, counter: &Counter) -> V
     ];
     for want in wants {
         let read = counter.read(replica, node, want, SOON).await;
-        found.extend(read.err().map(|error| format!("node {node} shows no {want:?}: {error}")));
+        found
+            .extend(read.err().map(|error| format!("node {node} failed a {want:?} read: {error}")));
     }
     found
 }
@@ -77,16 +78,16 @@ async fn serve(replica: &Replica, visitor: &mut Visitor, counter: &Counter) -> V
 /// Asks the leader to transfer leadership, and returns a violation if it fails or is slow.
 async fn hand_over(replicas: &[Replica], counter: &Counter) -> Option<String> {
     let Some(leader) = replicas.iter().find(|replica| replica.status().role == Role::Leader) else {
-        return Some(String::from("nobody leads"));
+        return Some(String::from("there is no leader"));
     };
     let node = leader.status().node.0;
     let began = Instant::now();
     let gone = leader.step_down().await;
     let took = began.elapsed();
-    counter.trace.line(format_args!("node {node} hands over: {gone} {took:?}"));
+    counter.trace.line(format_args!("node {node} transfers leadership: {gone} {took:?}"));
     counter.mesh.tally.count(Deed::HandOver(if gone { Fate::Done } else { Fate::Refused }));
     if !gone {
-        return Some(format!("node {node} was asked to hand over, and leads still"));
+        return Some(format!("node {node} is still the leader after a leadership transfer"));
     }
-    (took > HAND_OVER).then(|| format!("node {node} took {took:?} to hand over"))
+    (took > HAND_OVER).then(|| format!("node {node} took {took:?} to transfer leadership"))
 }

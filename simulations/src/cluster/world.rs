@@ -164,7 +164,7 @@ impl World {
         if let Some(first) = self.machines[&1].replica().cloned()
             && let Err(error) = first.initialize(members).await
         {
-            let what = format!("the cluster could not be founded: {error}");
+            let what = format!("the cluster could not be bootstrapped: {error}");
             self.complaints.push(Judge::Founding.finds(what));
         }
     }
@@ -176,7 +176,7 @@ impl World {
 
     /// Returns the machine with this ID.
     pub fn machine(&mut self, id: u64) -> &mut Machine {
-        self.machines.get_mut(&id).expect("only machines that are there are spoken of")
+        self.machines.get_mut(&id).expect("the machine exists")
     }
 
     /// Returns the running replicas.
@@ -203,7 +203,8 @@ impl World {
         self.trace.line(format_args!("node {id} {error}"));
         let refused = matches!(&error, StartError::Store(error) if is_of_the_disk(error));
         if refused && !self.machine(id).met_a_fault() {
-            let what = format!("node {id}, whose disk refused nothing, cannot start: {error}");
+            let what =
+                format!("node {id} cannot start although no disk fault was injected: {error}");
             self.complaints.push(Judge::Starts.finds(what));
         }
         match error {
@@ -247,7 +248,7 @@ impl World {
         }
         for id in self.ids() {
             let installed = self.mesh.installed(id);
-            let machine = self.machines.get_mut(&id).expect("it is one of those that are there");
+            let machine = self.machines.get_mut(&id).expect("the machine exists");
             self.lookout.look(machine, installed);
             if self.machine(id).replica().is_some()
                 && let Some(fatal) = self.machine(id).fatal()
@@ -299,7 +300,7 @@ impl World {
             _ => false,
         };
         if well {
-            let what = format!("node {id}, whose disk is well: {fatal}");
+            let what = format!("node {id} failed although its disk is healthy: {fatal}");
             self.complaints.push(Judge::Endings.finds(what));
         }
         let replaceable = self.rotten == Some(id) && !self.operator.is_busy();

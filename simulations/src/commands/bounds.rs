@@ -38,7 +38,7 @@ impl Bounds {
         let met = lasting.is_none() || done >= *least;
         if !met {
             let lasting = lasting.unwrap_or_default();
-            say!("only {done} {what} in {lasting:?}: at least {least} must be");
+            say!("only {done} {what} in {lasting:?}: expected at least {least}");
         }
         met
     }
@@ -90,7 +90,7 @@ fn duration(text: &str) -> Result<Duration, String> {
     };
     match number.parse::<u64>().ok().and_then(|number| number.checked_mul(factor)) {
         Some(seconds @ 1..=86_400) => Ok(Duration::from_secs(seconds)),
-        _ => Err(String::from("a time is written 90s, 5m or 1h, from 1s to 24h")),
+        _ => Err(String::from("expected a duration such as 90s, 5m or 1h, from 1s to 24h")),
     }
 }
 

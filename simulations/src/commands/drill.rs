@@ -52,16 +52,17 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 fn facilities(text: &str) -> Result<u32, String> {
     let within =
         text.parse().ok().filter(|facilities| (200..=ESTABLISHMENTS_MAX).contains(facilities));
-    within.ok_or_else(|| format!("it is a number from 200 to {ESTABLISHMENTS_MAX}"))
+    within.ok_or_else(|| format!("expected a number from 200 to {ESTABLISHMENTS_MAX}"))
 }
 
 /// Parses a surge.
 fn surge(text: &str) -> Result<Surge, String> {
-    let how = "it is STATE:TIMES:FIRST-LAST, with the state's two letters, at most 20 times, and \
-               days from 1, as OC:2.5:3-5";
+    let how = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at most \
+         20, and days from 1, e.g. OC:2.5:3-5";
     let parts: Vec<&str> = text.split(':').collect();
     let [letters, times, days] = parts[..] else { return Err(how.into()) };
-    let state = state_of_letters(letters).ok_or_else(|| format!("no state is {letters}: {how}"))?;
+    let state =
+        state_of_letters(letters).ok_or_else(|| format!("unknown state {letters}: {how}"))?;
     let permille = permille(times).filter(|permille| *permille <= 20_000);
     let (first, last) = days.split_once('-').unwrap_or((days, days));
     let day = |text: &str| text.parse::<u32>().ok().and_then(|day| day.checked_sub(1));
@@ -83,7 +84,7 @@ fn permille(text: &str) -> Option<u32> {
 
 /// Parses a closure.
 fn closure(text: &str) -> Result<(String, u32), String> {
-    let how = "it is CLUES:DAY, with days from 1, as MCIMB000123:3";
+    let how = "expected CLUES:DAY, with days from 1, e.g. MCIMB000123:3";
     let (clues, day) = text.split_once(':').ok_or(how)?;
     let day = day.parse::<u32>().ok().and_then(|day| day.checked_sub(1)).ok_or(how)?;
     Ok((clues.to_ascii_uppercase(), day))

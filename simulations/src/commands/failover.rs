@@ -49,12 +49,15 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         .any(|[heartbeat, shortest, longest]| heartbeat >= shortest || shortest >= longest)
     {
         eprintln!(
-            "--election: a heartbeat must be shorter than the shortest wait, and that shorter than \
-             the longest, such as 100 300 400"
+            "--election: the heartbeat must be shorter than the minimum timeout, and that \
+             shorter than the maximum, e.g. 100 300 400"
         );
         return ExitCode::from(2);
     }
-    say!("heartbeat   election    stalls |    p50     p90     p99     max ms | needless an hour");
+    say!(
+        "heartbeat   election    stalls |    p50     p90     p99     max ms | spurious \
+         elections/h"
+    );
     let mut healed = true;
     for [heartbeat, shortest, longest] in rows {
         let election = Election {
@@ -91,7 +94,7 @@ fn row(heading: &str, arguments: &Arguments, election: Election, stalls: u32) ->
     let (p50, p90, p99, max) = (at(50), at(90), at(99), at(100));
     say!("{heading} {p50:>6}  {p90:>6}  {p99:>6}  {max:>6}    | {hourly:.1}");
     if unhealed > 0 {
-        say!("  {unhealed} were not healed in {:?}", crate::cluster::PATIENCE);
+        say!("  {unhealed} did not recover within {:?}", crate::cluster::PATIENCE);
     }
     unhealed == 0
 }

@@ -36,7 +36,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let names: Vec<_> = bugs.iter().map(|bug| bug.name.clone()).collect();
     let Some(bug) = bugs.into_iter().find(|bug| bug.name == arguments.name) else {
         let Arguments { name } = arguments;
-        eprintln!("there is no bug {name} in the source; there are:\n  {}", names.join("\n  "));
+        eprintln!("unknown source mutant {name}; the mutants are:\n  {}", names.join("\n  "));
         return exit(false);
     };
     let mut seeds = bug.from..bug.from + bug.within;

@@ -24,14 +24,15 @@ const SEEDS_MAX: u64 = 1 << 62;
 /// Parses a seed.
 fn seed(text: &str) -> Result<u64, String> {
     let within = text.parse().ok().filter(|seed| *seed <= SEEDS_MAX);
-    within.ok_or_else(|| format!("a seed is a number of at most {SEEDS_MAX}"))
+    within.ok_or_else(|| format!("expected a number of at most {SEEDS_MAX}"))
 }
 
 /// Parses a number of seeds.
 fn seeds(text: &str) -> Result<u64, String> {
-    seed(text).ok().filter(|seeds| *seeds > 0).ok_or_else(|| {
-        format!("it is a number from 1 to {SEEDS_MAX}: without a seed nothing would be shown")
-    })
+    seed(text)
+        .ok()
+        .filter(|seeds| *seeds > 0)
+        .ok_or_else(|| format!("expected a number from 1 to {SEEDS_MAX}"))
 }
 
 /// Prints a line, and exits if stdout is closed, as after `head`.
@@ -55,7 +56,7 @@ const fn exit(good: bool) -> ExitCode {
 /// Simulates a scenario under every exchange mode, writes the report, and prints its headline.
 fn compared(scenario: Result<Scenario, String>, to: &Path) -> ExitCode {
     let written = scenario.and_then(|scenario| {
-        eprintln!("{}: under five exchanges, two at a time", scenario.title);
+        eprintln!("{}: simulating five exchange modes, two at a time", scenario.title);
         let lived = compare(&scenario, |one| {
             eprintln!("{}: {} commands", one.exchange, one.ended.commands);
         });
@@ -63,7 +64,7 @@ fn compared(scenario: Result<Scenario, String>, to: &Path) -> ExitCode {
         Ok(report::headline(&lived))
     });
     match written {
-        Ok(headline) => say!("{headline}\n\nThe whole report: {}", to.join("report.md").display()),
+        Ok(headline) => say!("{headline}\n\nFull report: {}", to.join("report.md").display()),
         Err(why) => {
             eprintln!("{why}");
             return exit(false);

@@ -63,7 +63,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 fn is_covered(coverage: &Coverage, partial: bool) -> bool {
     let (missing, unforeseen) = (coverage.missing(), coverage.unforeseen());
     for (act, outcome) in &unforeseen {
-        eprintln!("reached, but nothing says that it can be: {act} {outcome}");
+        eprintln!("reached an unexpected outcome: {act} {outcome}");
     }
     if !partial {
         for (act, outcome) in &missing {
@@ -77,19 +77,19 @@ fn is_covered(coverage: &Coverage, partial: bool) -> bool {
 fn explain(failure: &Failure) {
     let Failure { seed, commands, mismatch, story } = failure;
     eprintln!("seed {seed}, {mismatch}");
-    show("the last of the story", story);
+    show("last commands of the scenario", story);
     eprintln!(
-        "again: cargo run -p simulations -- model --partial --seeds 1 --from {seed} \
+        "to reproduce: cargo run -p simulations -- model --partial --seeds 1 --from {seed} \
          --commands {commands}"
     );
-    eprintln!("making it shorter …");
+    eprintln!("shrinking …");
     // Each shrunk scenario may panic again, and one message is enough.
     std::panic::set_hook(Box::new(|_| {}));
     let shorter = shrink(story, None);
     if let Some(mismatch) = retell(&shorter, None) {
-        eprintln!("{} commands are enough; {mismatch}", telling(&shorter));
+        eprintln!("shrunk to {} commands; {mismatch}", telling(&shorter));
     }
-    show("of them the last", &shorter);
+    show("last commands of the shrunk scenario", &shorter);
 }
 
 fn show(title: &str, story: &[crate::generate::Entry]) {

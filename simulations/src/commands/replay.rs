@@ -30,7 +30,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { seed, seconds, mutant, trace: show, .. } = *arguments;
     let nodes = nodes_of(seed, arguments.nodes);
     let verdict = live(Plan { seed, nodes, seconds, mutant, show });
-    say!("seed {seed}: trace {}, {} asked", verdict.hash, verdict.asked);
+    say!("seed {seed}: trace {}, {} requests", verdict.hash, verdict.asked);
     verdict.violations.iter().for_each(|violation| say!("  {violation}"));
     exit(verdict.violations.is_empty())
 }

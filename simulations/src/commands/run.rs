@@ -45,7 +45,7 @@ struct Sum {
 pub fn nodes(text: &str) -> Result<u64, String> {
     match text.parse() {
         Ok(nodes @ (0 | 3..=7)) => Ok(nodes),
-        _ => Err(String::from("it is 3 to 7, or 0 for the usual number")),
+        _ => Err(String::from("expected 3 to 7, or 0 for the default")),
     }
 }
 
@@ -77,8 +77,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let pace = 60.0 * done as f64 / took;
     let Sum { asked, revisions, seconds, broken, .. } = sum;
     say!(
-        "{done} seeds, {broken} broken; {asked} asked, {revisions} agreed, {seconds} s of their \
-         time in {took:.1} s: {pace:.0} seeds a minute"
+        "{done} seeds, {broken} failed; {asked} requests, {revisions} committed, {seconds} \
+         simulated s in {took:.1} s: {pace:.0} seeds per minute"
     );
     sum.show();
     let missing = if done < EVERYTHING { Vec::new() } else { sum.missing() };
@@ -95,8 +95,8 @@ fn explain(plan: &Plan, verdict: &Verdict) {
     say!("seed {seed} ({}):", verdict.hash);
     verdict.violations.iter().take(SHOWN_MAX).for_each(|violation| say!("  {violation}"));
     say!(
-        "  {} in all; repeat: cargo run -p simulations -- replay --seed {seed} --nodes {nodes} \
-         --seconds {seconds}",
+        "  {} in total; to reproduce: cargo run -p simulations -- replay --seed {seed} \
+         --nodes {nodes} --seconds {seconds}",
         verdict.violations.len()
     );
 }
@@ -133,7 +133,7 @@ impl Sum {
         let deeds = Deed::expected().into_iter().filter(|deed| !self.deeds.contains_key(deed));
         let met = |fault: &Fault| self.faults.get(fault).is_some_and(|struck| struck.met > 0);
         let faults = Fault::all().filter(|fault| !met(fault));
-        let faults = faults.map(|fault| format!("a fault that met something: {fault:?}"));
+        let faults = faults.map(|fault| format!("a fault with an effect: {fault:?}"));
         deeds.map(|deed| deed.to_string()).chain(faults).collect()
     }
 }

@@ -170,12 +170,12 @@ pub(super) fn put_institution(code: &str) -> Act {
 
 /// Parses an institution code.
 pub(super) fn institution_code(text: &str) -> InstitutionCode {
-    InstitutionCode::parse(text).expect("it is three letters")
+    InstitutionCode::parse(text).expect("the code has three letters")
 }
 
 /// Returns the CLUES for a facility number.
 pub(super) fn clues(number: u32) -> Clues {
-    Clues::parse(&format!("OCIMB{:06}", number % 1_000_000)).expect("it is letters and digits")
+    Clues::parse(&format!("OCIMB{:06}", number % 1_000_000)).expect("the CLUES is well formed")
 }
 
 /// Returns the institution of one of the initial facilities.

@@ -222,7 +222,7 @@ fn many_institutions() -> Vec<Command> {
             from: Day(0),
             until: Day::MAX,
         };
-        let institution = InstitutionCode::parse(&code).expect("it is three letters");
+        let institution = InstitutionCode::parse(&code).expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
         commands.push(Command::natural(put_institution(&code)));
         commands.push(Command::natural(Act::FeedAffiliations(feed)));

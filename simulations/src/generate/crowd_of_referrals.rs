@@ -46,7 +46,7 @@ impl Draft<'_> {
         commands.push(offer(back, OfferMode::Notified, place));
         commands.extend(stay(visit));
         commands.push(offer(booked, OfferMode::Notified, place));
-        let sealed = Sealed::new(b"sealed").expect("there are some, and few");
+        let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
         let attach =
             AttachEnvelope { commitment: enveloped, hash: [7; 32], sealed, sealed_to: Added(None) };
         commands.push(by(Role::Desk, Act::AttachEnvelope(attach)));

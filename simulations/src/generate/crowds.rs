@@ -187,7 +187,7 @@ impl Draft<'_> {
             from: Day(0),
             until: Day::MAX,
         };
-        let institution = institution.expect("it is three letters");
+        let institution = institution.expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
         let put = facility(vec![PutService::new("tele", TELE)]);
         let put = PutFacility { profile: facility_profile(OWN), ..put };
@@ -195,7 +195,7 @@ impl Draft<'_> {
         let agenda = AgendaId(self.model.next_agenda);
         let book = holding(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
         let commitment = CommitmentId(self.model.next_commitment);
-        let sealed = Sealed::new(&[1]).expect("it is something, and little");
+        let sealed = Sealed::new(&[1]).expect("the envelope's size is within limits");
         let acts = [
             put_institution(OWN),
             Act::PutFacility(put),

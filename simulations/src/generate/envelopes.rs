@@ -13,7 +13,7 @@ impl Draft<'_> {
         let spare = self.chance.once_in(6);
         let commitment = self.commitment(|c| is_booked(c) && (spare || c.person.is_some()));
         let bytes = vec![self.chance.below(256) as u8; self.chance.between(1, 40) as usize];
-        let sealed = Sealed::new(&bytes).expect("there are some, and few");
+        let sealed = Sealed::new(&bytes).expect("the envelope's size is within limits");
         let sealed_to = Added((!self.chance.once_in(4)).then(|| self.key_at(commitment)));
         Act::AttachEnvelope(AttachEnvelope { commitment, hash: [bytes[0]; 32], sealed, sealed_to })
     }

@@ -93,7 +93,7 @@ impl Draft<'_> {
 fn feed(sequence: u64, until: Day) -> Act {
     let (person, link, coverage) = (number(PATIENT), None, Coverage::Active);
     let line = AffiliationLine { person, link, coverage, from: Day(0), until };
-    let institution = InstitutionCode::parse(OWN).expect("it is three letters");
+    let institution = InstitutionCode::parse(OWN).expect("the code has three letters");
     Act::FeedAffiliations(FeedAffiliations { institution, sequence, lines: vec![line] })
 }
 

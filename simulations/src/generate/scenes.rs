@@ -249,7 +249,7 @@ impl Scene {
     }
 
     fn attached(&mut self) {
-        let sealed = Sealed::new(b"sealed").expect("there are some, and few");
+        let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
         let attach =
             AttachEnvelope { commitment: self.hold, hash: [7; 32], sealed, sealed_to: Added(None) };
         self.tell(Some(Role::Desk), Act::AttachEnvelope(attach));

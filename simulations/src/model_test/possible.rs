@@ -319,20 +319,24 @@ const ACTS: &[(&str, &[&str])] = &[
 
 /// Documented outcomes that the model test cannot reach, with the reason.
 pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
-    ("(each)", "Internal", "a check that always holds; only a fault in the ledger shows it"),
-    ("(each)", "UpgradeUnfinished", "few acts and fields ask for more than the first level"),
-    ("PutFacility", "CatalogueFull Facilities", "takes 131,072 facilities: minutes, not a story"),
-    ("Hold", "TooManyCommitments", "takes fifty million commitments"),
-    ("Hold", "Taken at 20,000 in a ward", "a bound of the same outcome as a full ward"),
-    ("(each)", "CatalogueFull People, Consents, Orders", "takes a million of them or more"),
-    ("Hold", "OutOfBounds ConsentRequests in all", "takes a million questions"),
-    ("ChangeCredential", "OutOfBounds Generations", "takes 65,535 credentials of one person"),
-    ("PutPolicy", "CatalogueFull Policies", "takes 65,536 versions"),
-    ("RequestReferral", "TooManyReferrals", "takes two million referrals"),
-    ("AnswerOffer", "UnknownService, UnknownSlot", "neither ever goes once it was offered"),
-    ("MakeOffers", "OutOfBounds PerBasis", "a bound of the hold it takes, met by Hold"),
-    ("AttachEnvelope", "CatalogueFull Envelopes", "takes 262,144 envelopes or a gibibyte"),
-    ("ReleaseEnvelope", "PersonErased, UnknownPerson", "who is in no register has no envelope"),
+    ("(each)", "Internal", "an internal check; only a bug in the ledger triggers it"),
+    (
+        "(each)",
+        "UpgradeUnfinished",
+        "few operations and fields need more than the first feature level",
+    ),
+    ("PutFacility", "CatalogueFull Facilities", "needs 131,072 facilities, which takes minutes"),
+    ("Hold", "TooManyCommitments", "needs fifty million commitments"),
+    ("Hold", "Taken at 20,000 in a ward", "has the same outcome as a full ward"),
+    ("(each)", "CatalogueFull People, Consents, Orders", "needs a million records or more"),
+    ("Hold", "OutOfBounds ConsentRequests in all", "needs a million consent requests"),
+    ("ChangeCredential", "OutOfBounds Generations", "needs 65,535 credentials of one person"),
+    ("PutPolicy", "CatalogueFull Policies", "needs 65,536 versions"),
+    ("RequestReferral", "TooManyReferrals", "needs two million referrals"),
+    ("AnswerOffer", "UnknownService, UnknownSlot", "neither is removed once it has been offered"),
+    ("MakeOffers", "OutOfBounds PerBasis", "a limit of the hold that it takes; covered by Hold"),
+    ("AttachEnvelope", "CatalogueFull Envelopes", "needs 262,144 envelopes or a gibibyte"),
+    ("ReleaseEnvelope", "PersonErased, UnknownPerson", "an unregistered person has no envelope"),
 ];
 
 /// Outcomes that are reachable but too rare to require in a million commands. Examples: rejections

@@ -108,7 +108,7 @@ impl Judge {
         let found = catch_unwind(AssertUnwindSafe(apply)).map_err(|payload| {
             let text = payload.downcast_ref::<String>().map(String::as_str);
             let text = text.or_else(|| payload.downcast_ref::<&str>().copied());
-            format!("the ledger stopped: {}", text.unwrap_or("for a reason that is no text"))
+            format!("the ledger panicked: {}", text.unwrap_or("(the payload is not a string)"))
         })?;
         for (at, (found, expected)) in found.iter().zip(&expected).enumerate() {
             if found != expected {
@@ -134,25 +134,32 @@ impl Judge {
         if i64::try_from(self.ledger.live_count()) == Ok(self.live) {
             return Ok(());
         }
-        Err(format!("events tell of {} live, not {}", self.live, self.ledger.live_count()))
+        Err(format!(
+            "the events imply {} live commitments, but there are {}",
+            self.live,
+            self.ledger.live_count()
+        ))
     }
 
     fn look(&mut self) -> Result<(), String> {
         if let Some(violation) = self.ledger.violation() {
-            return Err(format!("a promise is broken: {violation}"));
+            return Err(format!("a ledger invariant is violated: {violation}"));
         }
         compare::whole(&self.ledger, &self.model)?;
         if self.entries.is_multiple_of(CHECKPOINT_EVERY) { self.restore() } else { Ok(()) }
     }
 
     fn restore(&mut self) -> Result<(), String> {
-        let restored = restored(&self.ledger).map_err(|error| format!("a checkpoint: {error}"))?;
+        let restored = restored(&self.ledger)
+            .map_err(|error| format!("restoring a checkpoint failed: {error}"))?;
         if restored.digest() != self.ledger.digest() {
-            return Err("a restored ledger has another digest".to_string());
+            return Err("the restored ledger has a different digest".to_string());
         }
         self.ledger = restored;
         match self.ledger.violation() {
-            Some(violation) => Err(format!("a promise is broken once restored: {violation}")),
+            Some(violation) => {
+                Err(format!("a ledger invariant is violated after a restore: {violation}"))
+            }
             None => compare::whole(&self.ledger, &self.model),
         }
     }
@@ -160,7 +167,7 @@ impl Judge {
 
 fn answers_differ(at: usize, found: &Applied, expected: &Applied) -> String {
     format!(
-        "command {at} of the entry: the ledger answers {:?} at {}, the model {:?} at {}",
+        "command {at} of the entry: the ledger returns {:?} at {}, the model {:?} at {}",
         found.outcome, found.revision, expected.outcome, expected.revision
     )
 }

@@ -49,15 +49,15 @@ pub async fn among_namespaces(test: &'static str, story: impl Future<Output = ()
         return story.await;
     }
     let _turn = turn().await;
-    let own = std::env::current_exe().expect("a test knows where it is");
+    let own = std::env::current_exe().expect("the path of the test executable is available");
     let script = root().join("tests/network/check.sh");
     let run = move || Command::new(script).arg(test).env("CUPO_TESTS", own).output();
-    let output = tokio::task::spawn_blocking(run).await.expect("it does not panic");
+    let output = tokio::task::spawn_blocking(run).await.expect("the blocking task does not panic");
     let output = output.expect("the script can be run");
     let told = String::from_utf8_lossy(&output.stderr);
     let (status, out) = (output.status, String::from_utf8_lossy(&output.stdout));
     eprintln!("{told}");
-    assert!(status.success(), "tests/network/check.sh ended with {status}\n{out}");
+    assert!(status.success(), "tests/network/check.sh exited with {status}\n{out}");
     assert!(out.contains(" 1 passed"), "there is no test {test}\n{out}");
 }
 
@@ -146,6 +146,6 @@ fn wire(node: usize, how: &str) {
 /// Runs a command whose arguments contain no spaces.
 fn run(command: &str) {
     let words: Vec<&str> = command.split(' ').collect();
-    let output = Command::new(words[0]).args(&words[1..]).output().expect("iproute2 is there");
+    let output = Command::new(words[0]).args(&words[1..]).output().expect("iproute2 is installed");
     assert!(output.status.success(), "{command}: {}", String::from_utf8_lossy(&output.stderr));
 }

@@ -12,7 +12,7 @@ use store::identity::read_identity;
 fn put(disk: &MemoryDisk, directory: &str, name: &str, bytes: &[u8]) {
     disk.create_directory(directory).expect("the disk is writable");
     let mut file = disk.create(&format!("{directory}/{name}")).expect("the disk is writable");
-    file.append(bytes).expect("there is room");
+    file.append(bytes).expect("the disk has space");
 }
 
 fuzz_target!(|input: &[u8]| {

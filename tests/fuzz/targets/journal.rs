@@ -19,7 +19,7 @@ fuzz_target!(|input: &[u8]| {
     let mut written = Vec::new();
     for (number, byte) in (1..).zip(script) {
         let payload = vec![*byte; usize::from(*byte)];
-        journal.append(number, number, &payload).expect("there is room");
+        journal.append(number, number, &payload).expect("the disk has space");
         written.push(payload);
     }
     journal.sync().expect("the disk syncs");
@@ -29,7 +29,7 @@ fuzz_target!(|input: &[u8]| {
         let file = format!("journal/{}", files[usize::from(change[0]) % files.len()]);
         let size = disk.size(&file).unwrap_or(0).max(1);
         let offset = u64::from(u16::from_le_bytes([change[1], change[2]])) % size;
-        disk.corrupt(&file, offset, change[3]).expect("the file is there");
+        disk.corrupt(&file, offset, change[3]).expect("the file exists");
     }
     let Ok(journal) = open() else { return };
     // Reads are verified, so the journal never returns data that was not written.

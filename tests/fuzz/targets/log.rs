@@ -57,12 +57,12 @@ fuzz_target!(|input: &[u8]| {
         let file = format!("log/{}", files[usize::from(change[0]) % files.len()]);
         let size = disk.size(&file).unwrap_or(0).max(1);
         let offset = u64::from(u16::from_le_bytes([change[1], change[2]])) % size;
-        disk.corrupt(&file, offset, change[3]).expect("the file is there");
+        disk.corrupt(&file, offset, change[3]).expect("the file exists");
     }
     if let Ok(log) = open(&disk) {
         let state = log.reader().state();
         if let (Some(first), Some(last)) = (state.first, state.last) {
-            let entries = log.reader().read(first..last + 1, u64::MAX).expect("it was verified");
+            let entries = log.reader().read(first..last + 1, u64::MAX).expect("the entries were verified on open");
             assert_eq!(entries.len() as u64, last + 1 - first);
         }
     }

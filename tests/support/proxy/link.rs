@@ -64,7 +64,7 @@ impl Links {
         let (up, down) = (from * self.nodes + to, to * self.nodes + from);
         let mut conditions = self.conditions.subscribe();
         let open = conditions.wait_for(|all| !all[up].held && !all[down].held).await;
-        open.expect("the links are there as long as this");
+        open.expect("the sender outlives this borrow");
     }
 
     /// Returns a view of a link for a new connection.

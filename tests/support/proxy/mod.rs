@@ -32,7 +32,7 @@ impl Proxy {
         for to in 0..cluster.nodes.len() {
             let (behind, real) = (cluster.peer_port_behind(to), cluster.peer_port(to));
             let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, behind)).await;
-            let listener = listener.expect("the port is kept for this");
+            let listener = listener.expect("the proxy port is free");
             let (processes, links) = (processes.clone(), links.clone());
             listeners.spawn(listen(listener, real, to, processes, links));
         }
@@ -44,8 +44,8 @@ impl Proxy {
 async fn listen(listener: TcpListener, real: u16, to: usize, processes: Vec<u32>, links: Links) {
     let mut under_way = JoinSet::new();
     loop {
-        let (near, peer) = listener.accept().await.expect("there are descriptors left");
-        let here = listener.local_addr().expect("it is bound");
+        let (near, peer) = listener.accept().await.expect("accept succeeds");
+        let here = listener.local_addr().expect("the listener is bound");
         // Skip the connection if the caller has already exited.
         let Some(from) = caller::find(peer, here, &processes) else { continue };
         let links = links.clone();

@@ -107,7 +107,7 @@ fn seal(bytes: &mut [u8], start: usize) {
 fn unmodified_export_verifies() {
     for (before, count, per_head) in [(0, 1, 1), (0, 7, 3), (5, 7, 3), (8, 4, 2)] {
         let (bytes, _) = export(before, count, per_head);
-        let report = verify(&bytes[..], &[signer().key()]).expect("an export that was not touched");
+        let report = verify(&bytes[..], &[signer().key()]).expect("an unmodified export verifies");
         assert_eq!((report.batches, report.events), (count, count * PER_BATCH));
         assert_eq!(report.head.head.revision, (before + count) * PER_BATCH);
         assert_eq!(report.heads, count.div_ceil(per_head));
@@ -186,7 +186,7 @@ fn decreasing_timestamps_are_detected() {
     let found = finding(&bytes);
     assert_eq!(
         (found.problem, found.batch),
-        (Problem::Events("an event's moment goes back"), Some(3))
+        (Problem::Events("an event's moment goes backwards"), Some(3))
     );
 }
 
@@ -207,7 +207,8 @@ fn truncated_or_extended_export_is_detected() {
 #[test]
 fn header_change_is_detected_by_the_trailer() {
     let (mut bytes, _) = export(5, 2, 1);
-    let at = bytes.windows(7).position(|text| text == b"to = MX").expect("a line of the header");
+    let at =
+        bytes.windows(7).position(|text| text == b"to = MX").expect("the header has this line");
     bytes[at + 5..at + 7].copy_from_slice(b"US");
     seal(&mut bytes, MAGIC.len());
     assert_eq!(finding(&bytes).problem, Problem::End);

@@ -29,7 +29,7 @@ pub fn encoded(bytes: impl AsRef<[u8]>) -> String {
 impl Signer {
     /// Returns an RSA key that is used only in tests.
     pub fn rsa() -> Self {
-        Self::Rsa(RsaKeyPair::from_pkcs8(include_bytes!("rsa.der")).expect("it is one"))
+        Self::Rsa(RsaKeyPair::from_pkcs8(include_bytes!("rsa.der")).expect("a valid RSA key"))
     }
 
     pub fn p256() -> Self {
@@ -42,9 +42,9 @@ impl Signer {
 
     fn ecdsa(algorithm: &'static EcdsaSigningAlgorithm, curve: &'static str) -> Self {
         let random = SystemRandom::new();
-        let document = EcdsaKeyPair::generate_pkcs8(algorithm, &random).expect("it is drawn");
+        let document = EcdsaKeyPair::generate_pkcs8(algorithm, &random).expect("generate a key");
         let pair = EcdsaKeyPair::from_pkcs8(algorithm, document.as_ref(), &random);
-        Self::Ecdsa(pair.expect("it is a key"), curve)
+        Self::Ecdsa(pair.expect("a valid key"), curve)
     }
 
     pub fn ed25519(seed: u8) -> Self {
@@ -86,10 +86,12 @@ impl Signer {
                 let mut signature = vec![0; pair.public().modulus_len()];
                 let padding: &dyn RsaEncoding =
                     if algorithm == Some("PS256") { &RSA_PSS_SHA256 } else { &RSA_PKCS1_SHA256 };
-                pair.sign(padding, &random, message, &mut signature).expect("it signs");
+                pair.sign(padding, &random, message, &mut signature).expect("sign the message");
                 signature
             }
-            Self::Ecdsa(pair, _) => pair.sign(&random, message).expect("it signs").as_ref().into(),
+            Self::Ecdsa(pair, _) => {
+                pair.sign(&random, message).expect("sign the message").as_ref().into()
+            }
             Self::Ed25519(pair) => pair.sign(message).as_ref().into(),
         }
     }

@@ -86,7 +86,7 @@ mod tests {
         for name in
             ["cupo://three/node/1", "cupo://three/facility/OCIMB000011", "cupo://three/operator/1"]
         {
-            let read: Certified = name.parse().expect("it is one");
+            let read: Certified = name.parse().expect("a valid subject");
             assert_eq!(read.to_string(), name);
         }
         for name in ["", "three/node/1", "cupo://three/node/x", "cupo://three/king/1", "cupo://a/b"]

@@ -84,7 +84,10 @@ impl Tls {
                 }
             }
             Err(error) if is_here(other) && is_plain(&error) => {
-                tracing::info!(node = number, "this node speaks no TLS yet: it is called without");
+                tracing::info!(
+                    node = number,
+                    "local peer does not support TLS yet; using plaintext"
+                );
                 Ok(connect(address).await?.into())
             }
             Err(error) => Err(worded(error)),

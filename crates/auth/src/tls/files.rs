@@ -159,12 +159,12 @@ mod tests {
 
     #[test]
     fn key_accessible_to_other_users_is_rejected() {
-        let folder = tempfile::tempdir().expect("there is room for a directory");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
         let file = folder.path().join("node.key");
         let accepted = [0o600, 0o400, 0o440, 0o640].map(|mode| (mode, true));
         let rejected = [0o660, 0o444, 0o602, 0o604].map(|mode| (mode, false));
         for (mode, expected) in accepted.into_iter().chain(rejected) {
-            write(&file, b"a key", 0o600).expect("it is written");
+            write(&file, b"a key", 0o600).expect("write the key file");
             let permissions = std::fs::Permissions::from_mode(mode);
             std::fs::set_permissions(&file, permissions).expect("the test owns the file");
             assert_eq!(read_secret(&file).is_ok(), expected, "{mode:o}");

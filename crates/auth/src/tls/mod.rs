@@ -200,7 +200,10 @@ impl Loaded {
 }
 
 /// Returns the crypto provider for TLS.
-#[expect(deprecated, reason = "ring has no post-quantum algorithms; what has needs more to build")]
+#[expect(
+    deprecated,
+    reason = "ring lacks post-quantum algorithms, but the alternatives need more build tools"
+)]
 pub(crate) fn provider() -> Arc<CryptoProvider> {
     Arc::new(ring::default_provider())
 }
@@ -228,7 +231,7 @@ async fn follow(
             Ok(None) => told.clear(),
             Ok(Some((contents, loaded))) => {
                 let days = loaded.own.until.saturating_sub(UnixTime::now().as_secs()) / DAY;
-                tracing::info!(days, "the files of TLS have changed, and count from now on");
+                tracing::info!(days, "TLS files reloaded");
                 sender.send_replace(Arc::new(loaded));
                 (known, warned) = (contents, u64::MAX);
                 told.clear();
@@ -236,14 +239,14 @@ async fn follow(
             Err(error) => {
                 let problem = error.to_string();
                 if problem != told {
-                    tracing::warn!(problem, "the files of TLS are wrong: the old ones still count");
+                    tracing::warn!(problem, "TLS files are invalid; keeping the loaded ones");
                     told = problem;
                 }
             }
         }
         let days = sender.borrow().own.until.saturating_sub(UnixTime::now().as_secs()) / DAY;
         if days < WARNED_DAYS.min(warned) {
-            tracing::warn!(days, "this node's certificate ends soon: renew it");
+            tracing::warn!(days, "node certificate expires soon; renew it");
             warned = days;
         }
     }

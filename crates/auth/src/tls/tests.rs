@@ -15,7 +15,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 
 fn authority(folder: &TempDir, cluster: &str) -> Authority {
-    Authority::make(&folder.path().join(cluster), cluster).expect("the directory is empty")
+    Authority::make(&folder.path().join(cluster), cluster).expect("create the CA")
 }
 
 fn node(authority: &Authority, node: u64) -> Certified {
@@ -24,7 +24,7 @@ fn node(authority: &Authority, node: u64) -> Certified {
 
 fn issue(authority: &Authority, certified: Certified) -> TlsFiles {
     let issued = authority.issue(certified, &["10.0.0.1".into(), "node.example".into()], 30);
-    let certificate = issued.expect("it is well said").file;
+    let certificate = issued.expect("issue a certificate").file;
     TlsFiles {
         key: certificate.with_extension("key"),
         certificate,
@@ -35,13 +35,13 @@ fn issue(authority: &Authority, certified: Certified) -> TlsFiles {
 
 fn open(authority: &Authority, number: u64) -> Tls {
     let certified = node(authority, number);
-    Tls::open(issue(authority, certified.clone()), certified).expect("the files are good")
+    Tls::open(issue(authority, certified.clone()), certified).expect("valid files")
 }
 
 /// Starts an echo server and returns its address.
 async fn listen(acceptor: Acceptor) -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-    let address = listener.local_addr().expect("it is bound").to_string();
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+    let address = listener.local_addr().expect("the listener is bound").to_string();
     tokio::spawn(async move {
         while let Ok((stream, _)) = listener.accept().await {
             let acceptor = acceptor.clone();
@@ -72,55 +72,62 @@ async fn greet(stream: io::Result<Stream>) -> Result<(), Option<Unsecured>> {
 
 #[tokio::test]
 async fn peers_verify_each_others_node_id_and_ca() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
     let (one, two) = (open(&three, 1), open(&three, 2));
     let address = listen(two.for_peers(false)).await;
     assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
-    let other = greet(one.reach(&address, 3).await).await.expect_err("node 2 is there");
-    let said = other.expect("it is about certificates").to_string();
+    let other = greet(one.reach(&address, 3).await).await.expect_err("the server is node 2");
+    let said = other.expect("a TLS failure").to_string();
     assert_eq!(said, "cupo://three/node/2 is there, not node 3");
     let stranger = open(&authority(&folder, "four"), 1);
     let refused = greet(stranger.reach(&address, 2).await).await;
     assert_eq!(refused, Err(Some(Unsecured::Theirs(Void::UnknownAuthority))));
-    let mut plain = TcpStream::connect(&address).await.expect("somebody listens");
-    plain.write_all(b"PRI * HTTP/2.0").await.expect("it is sent");
-    assert!(plain.read(&mut [0; 64]).await.is_ok_and(|read| read < 64), "an alert at most");
+    let mut plain = TcpStream::connect(&address).await.expect("connect to the server");
+    plain.write_all(b"PRI * HTTP/2.0").await.expect("send plaintext");
+    assert!(
+        plain.read(&mut [0; 64]).await.is_ok_and(|read| read < 64),
+        "the server sends at most an alert"
+    );
 }
 
 #[tokio::test]
 async fn single_machine_cluster_migrates_to_tls_node_by_node() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let one = open(&authority(&folder, "three"), 1);
-    let old = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-    let address = old.local_addr().expect("it is bound").to_string();
+    let old = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+    let address = old.local_addr().expect("the listener is bound").to_string();
     tokio::spawn(async move {
         while let Ok((mut stream, _)) = old.accept().await {
             let mut first = [0];
             let read = stream.read_exact(&mut first).await;
             if read.is_ok() && first == *b"?" {
-                stream.write_all(b"!").await.expect("it is heard");
+                stream.write_all(b"!").await.expect("write the reply");
                 let _ = stream.read_exact(&mut first).await;
             }
         }
     });
-    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()), "a plain node is called plainly");
+    assert_eq!(
+        greet(one.reach(&address, 2).await).await,
+        Ok(()),
+        "a plaintext node is called without TLS"
+    );
     let address = listen(one.for_peers(true)).await;
     let plain = TcpStream::connect(&address).await.map(Stream::from);
-    assert_eq!(greet(plain).await, Ok(()), "and may call so");
+    assert_eq!(greet(plain).await, Ok(()), "a plaintext node may connect");
 }
 
 #[tokio::test]
 async fn client_certificates_are_optional_and_revocable() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
     let address = listen(open(&three, 1).for_callers()).await;
     let call = async |files: Option<&TlsFiles>, authority: &Path| {
         let own = files.map(|files| (files.certificate.as_path(), files.key.as_path()));
-        let outgoing = Outgoing::new(Some(authority), own).expect("the files are good");
+        let outgoing = Outgoing::new(Some(authority), own).expect("valid files");
         greet(outgoing.reach(&address).await).await
     };
-    let clues = Clues::parse("OCIMB000011").expect("it is one");
+    let clues = Clues::parse("OCIMB000011").expect("a valid CLUES code");
     let facility = Certified::Facility { cluster: "three".into(), clues };
     let ward = issue(&three, facility.clone());
     let author = Author { principal: 1, role: Role::Operator };
@@ -132,64 +139,83 @@ async fn client_certificates_are_optional_and_revocable() {
     let unknown = Err(Some(Unsecured::Theirs(Void::UnknownAuthority)));
     assert_eq!(call(None, &four.file()).await, unknown);
     let kept = TlsFiles { key: folder.path().join("kept.key"), ..ward };
-    std::fs::copy(kept.certificate.with_extension("key"), &kept.key).expect("it was stolen");
-    assert_eq!(three.revoke(&facility).expect("there is one"), 1);
+    std::fs::copy(kept.certificate.with_extension("key"), &kept.key)
+        .expect("copy the key before it is revoked");
+    assert_eq!(three.revoke(&facility).expect("revoke the certificate"), 1);
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(call(Some(&kept), &three.file()).await, Err(Some(Unsecured::Ours(Void::Revoked))));
     assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
     let again = issue(&three, facility);
-    assert_eq!(call(Some(&again), &three.file()).await, Ok(()), "a new one holds");
+    assert_eq!(
+        call(Some(&again), &three.file()).await,
+        Ok(()),
+        "a newly issued certificate is accepted"
+    );
 }
 
 #[tokio::test]
 async fn revocation_closes_connections_but_renewal_does_not() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
     let (one, two, three_of_them) = (open(&three, 1), open(&three, 2), open(&three, 3));
     let address = listen(two.for_peers(false)).await;
-    let mut good = one.reach(&address, 2).await.expect("it is let in");
-    let mut bad = three_of_them.reach(&address, 2).await.expect("it is let in");
+    let mut good = one.reach(&address, 2).await.expect("node 1 connects");
+    let mut bad = three_of_them.reach(&address, 2).await.expect("node 3 connects");
     issue(&three, node(&three, 1));
     issue(&three, node(&three, 2));
-    assert_eq!(three.revoke(&node(&three, 3)).expect("it has one"), 1);
+    assert_eq!(three.revoke(&node(&three, 3)).expect("revoke the certificate"), 1);
     let start = Instant::now();
     while speak(&mut bad).await.is_ok() {
-        assert!(start.elapsed() < Duration::from_secs(10), "it was revoked");
+        assert!(
+            start.elapsed() < Duration::from_secs(10),
+            "the revoked node's connection is still open"
+        );
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    speak(&mut good).await.expect("nothing happened to this one");
+    speak(&mut good).await.expect("the renewed node's connection stays open");
     assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
     // Invalid files are ignored.
-    std::fs::write(three.file(), "nothing").expect("it is written");
+    std::fs::write(three.file(), "nothing").expect("overwrite the CA file");
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
 }
 
 #[test]
 fn invalid_tls_file_error_names_the_problem() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
     let good = issue(&three, node(&three, 1));
-    let checked = Tls::check(&good, &node(&three, 1), None).expect("the files are good");
+    let checked = Tls::check(&good, &node(&three, 1), None).expect("valid files");
     assert_eq!(checked.certified, node(&three, 1));
     let refused = |files: &TlsFiles, number, says: &str| {
         let error = Tls::check(files, &node(&three, number), None).expect_err(says).to_string();
         assert!(error.contains(says), "{error}");
     };
-    refused(&good, 2, "is for cupo://three/node/1, and should be for cupo://three/node/2");
+    refused(&good, 2, "issued to cupo://three/node/1, not to cupo://three/node/2");
     let two = issue(&three, node(&three, 2));
-    refused(&TlsFiles { key: two.key, ..good.clone() }, 1, "node-2.key: the key is another");
+    refused(&TlsFiles { key: two.key, ..good.clone() }, 1, "node-2.key: the key does not match");
     let four = authority(&folder, "four");
     refused(&TlsFiles { authorities: four.file(), ..good.clone() }, 1, "an unknown authority");
-    refused(&TlsFiles { revoked: good.key.clone(), ..good.clone() }, 1, "does not hold");
+    refused(
+        &TlsFiles { revoked: good.key.clone(), ..good.clone() },
+        1,
+        "does not have the expected PEM content",
+    );
     refused(&TlsFiles { certificate: "nowhere.pem".into(), ..good.clone() }, 1, "nowhere.pem");
-    three.revoke(&node(&three, 1)).expect("it has one");
-    assert!(!good.key.exists(), "what was revoked is not certified again");
-    let again = Authority::open(&folder.path().join("three")).expect("it is there");
-    let states: Vec<bool> =
-        again.issued().expect("they are known").iter().map(|one| one.is_revoked).collect();
+    three.revoke(&node(&three, 1)).expect("revoke the certificate");
+    assert!(!good.key.exists(), "a revoked key is deleted");
+    let again = Authority::open(&folder.path().join("three")).expect("reopen the CA");
+    let states: Vec<bool> = again
+        .issued()
+        .expect("list the issued certificates")
+        .iter()
+        .map(|one| one.is_revoked)
+        .collect();
     assert_eq!(states, [true, false]);
-    assert!(Authority::make(&folder.path().join("three"), "three").is_err(), "it is there");
+    assert!(
+        Authority::make(&folder.path().join("three"), "three").is_err(),
+        "the CA already exists"
+    );
     for days in [0, 6, 366] {
         assert!(again.issue(node(&again, 1), &[], days).is_err(), "{days}");
     }
@@ -256,10 +282,10 @@ async fn unusable_public_certificates_are_reported() {
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
     };
     for ((certificate, key), expected) in [
-        ((good.0, expired.1.clone()), "old.key: the key is another certificate's"),
+        ((good.0, expired.1.clone()), "old.key: the key does not match the certificate"),
         (expired, "old.pem: it has expired"),
         (self_signed(&folder, "bare", |bare| bare.subject_alt_names.clear()), "has no DNS name"),
-        (self_signed(&folder, "client", for_clients), "not for this use"),
+        (self_signed(&folder, "client", for_clients), "not valid for this use"),
     ] {
         let error = PublicCertificate::check(&certificate, &key).expect_err(expected).to_string();
         assert!(error.contains(expected), "{error}");
@@ -272,7 +298,8 @@ fn check_reports_node_certificates_that_fail_on_connection() {
     let three = authority(&folder, "three");
     let (name, good) = (node(&three, 1), issue(&three, node(&three, 1)));
     Tls::check(&good, &name, Some([10, 0, 0, 1].into())).expect("the address is certified");
-    let error = Tls::check(&good, &name, Some([10, 0, 0, 2].into())).expect_err("it is not");
+    let error = Tls::check(&good, &name, Some([10, 0, 0, 2].into()))
+        .expect_err("the address is not certified");
     assert!(error.to_string().ends_with("issue it with --address 10.0.0.2"), "{error}");
 
     let (certificate, key) = self_signed(&folder, "server", |params| {

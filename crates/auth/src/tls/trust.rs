@@ -132,7 +132,7 @@ impl Verifier {
                 (named.unwrap_or_default(), void.texts().into_language(i18n::Language::En));
             let mut refused = self.trust.refused.lock().unwrap_or_else(PoisonError::into_inner);
             if refused.len() < REFUSED_MAX && refused.insert(format!("{named} {why}")) {
-                tracing::warn!(named, why, "a certificate is refused");
+                tracing::warn!(named, why, "certificate rejected");
             }
             void.into()
         })

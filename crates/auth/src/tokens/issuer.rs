@@ -258,7 +258,10 @@ impl Issuer {
         let secret = EncodingKey::from_ed_der(&key.secret[..]);
         let token = jsonwebtoken::encode(&header, &claims, &secret);
         token.map_err(|_| IssuerError::Keys).inspect(|token| {
-            debug_assert!(token.len() < TOKEN_BYTES_MAX, "its claims are short");
+            debug_assert!(
+                token.len() < TOKEN_BYTES_MAX,
+                "an issued token is within the size limit"
+            );
         })
     }
 }

@@ -179,13 +179,13 @@ impl Keeper {
         self.read = read;
         match keys {
             Ok(keys) => {
-                tracing::info!(source = ?self.source, "the keys of an issuer of tokens are read");
+                tracing::info!(source = ?self.source, "token issuer keys loaded");
                 Some(Arc::new(keys))
             }
             Err(problem) => {
                 tracing::warn!(
                     source = ?self.source, problem = problem.en,
-                    "the keys of an issuer of tokens cannot be read; those known before stay"
+                    "failed to load token issuer keys; keeping the previous keys"
                 );
                 None
             }

@@ -9,11 +9,11 @@ use ledger::model::{AgendaShape, Moment};
 use proptest::prelude::*;
 
 fn time(text: &str) -> LocalTime {
-    LocalTime::parse(text).expect("a time")
+    LocalTime::parse(text).expect("valid time")
 }
 
 fn date(text: &str) -> LocalDate {
-    LocalDate::parse(text).expect("a date")
+    LocalDate::parse(text).expect("valid date")
 }
 
 /// Twenty-minute slots on working days from 08:00 to 14:00.
@@ -44,8 +44,8 @@ fn written(shapes: &[AgendaShape]) -> Vec<String> {
 
 #[track_caller]
 fn check(pattern: &WeeklyPattern, zone: &str, first: &str, days: u16, expected: &[&str]) {
-    let zone = Zone::parse(zone).expect("a zone");
-    let shapes = pattern.agendas(zone, date(first), days).expect("a good pattern");
+    let zone = Zone::parse(zone).expect("valid zone");
+    let shapes = pattern.agendas(zone, date(first), days).expect("valid pattern");
     assert_eq!(written(&shapes), expected);
 }
 
@@ -137,7 +137,7 @@ proptest! {
         open in 1..128_u8,
     ) {
         let zone = MEXICAN_ZONES[zone];
-        let first = date("2022-01-01").plus_days(first).expect("within the years");
+        let first = date("2022-01-01").plus_days(first).expect("the date is in range");
         let days_open = Weekday::ALL
             .into_iter()
             .filter(|day| open & 1 << *day as u8 != 0)

@@ -139,9 +139,9 @@ impl fmt::Display for Zone {
 /// four digits. A margin of one day keeps local time within that year too.
 pub(crate) fn utc(moment: Moment) -> DateTime<Utc> {
     const LAST: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
-        .expect("it is a date")
+        .expect("valid date")
         .and_hms_opt(23, 59, 59)
-        .expect("it is a time")
+        .expect("valid time")
         .and_utc();
     let micros = i64::try_from(moment.micros()).unwrap_or(i64::MAX);
     DateTime::from_timestamp_micros(micros).map_or(LAST, |at| at.min(LAST))

@@ -5,13 +5,13 @@ use ledger::model::Moment;
 use proptest::prelude::*;
 
 fn moment(zone: &str, date: &str, time: &str) -> Result<Moment, LocalTimeError> {
-    let zone = Zone::parse(zone).expect("a zone");
-    let date = LocalDate::parse(date).expect("a date");
-    zone.moment(date, LocalTime::parse(time).expect("a time"))
+    let zone = Zone::parse(zone).expect("valid zone");
+    let date = LocalDate::parse(date).expect("valid date");
+    zone.moment(date, LocalTime::parse(time).expect("valid time"))
 }
 
 fn utc(text: &str) -> Moment {
-    rfc3339::parse(text).expect("a moment")
+    rfc3339::parse(text).expect("valid timestamp")
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn zones_are_found_by_name() {
 fn zones_have_expected_winter_and_summer_offsets() {
     #[track_caller]
     fn check(zone: &str, year: u16, winter: i32, summer: i32) {
-        let zone = Zone::parse(zone).expect("a zone");
+        let zone = Zone::parse(zone).expect("valid zone");
         for (day, hours) in [("01-15", winter), ("07-15", summer)] {
             let local = zone.local(utc(&format!("{year}-{day}T18:00:00Z")));
             assert_eq!(local.offset_seconds, hours * 3_600, "{zone} {year}-{day}");
@@ -100,9 +100,9 @@ fn skipped_and_repeated_times_are_errors() {
 
 #[test]
 fn gap_resolves_to_its_end_and_fold_to_first_occurrence() {
-    let zone = Zone::parse("America/Tijuana").expect("a zone");
-    let time = |text| LocalTime::parse(text).expect("a time");
-    let date = |text| LocalDate::parse(text).expect("a date");
+    let zone = Zone::parse("America/Tijuana").expect("valid zone");
+    let time = |text| LocalTime::parse(text).expect("valid time");
+    let date = |text| LocalDate::parse(text).expect("valid date");
     let next = |day, hour| zone.moment_or_next(date(day), time(hour));
     assert_eq!(next("2026-03-08", "02:30"), Ok(utc("2026-03-08T10:00:00Z")));
     assert_eq!(next("2026-11-01", "01:30"), Ok(utc("2026-11-01T08:30:00Z")));
@@ -148,7 +148,7 @@ proptest! {
                 prop_assert!(earlier < later);
                 prop_assert!(moment == earlier || moment == later);
             }
-            other => prop_assert!(false, "a moment that was has no local time: {other:?}"),
+            other => prop_assert!(false, "a real timestamp did not round-trip: {other:?}"),
         }
     }
 
@@ -158,8 +158,8 @@ proptest! {
         second in 0..86_400_u32,
         zone in 0..MEXICAN_ZONES.len(),
     ) {
-        let (zone, first) = (MEXICAN_ZONES[zone], LocalDate::parse("2022-01-01").expect("a date"));
-        let date = first.plus_days(days).expect("within the years");
+        let (zone, first) = (MEXICAN_ZONES[zone], LocalDate::parse("2022-01-01").expect("valid date"));
+        let date = first.plus_days(days).expect("the date is in range");
         let time = LocalTime::from_second_of_day(second);
         match zone.moment(date, time) {
             Ok(moment) => {

@@ -36,7 +36,8 @@ fn endpoints_parse_from_addresses_or_file() {
 
 #[test]
 fn default_endpoints_match_three_node_cluster() {
-    let cluster = configuration::read_cluster(&three()).expect("the file in the tree is good");
+    let cluster =
+        configuration::read_cluster(&three()).expect("the checked-in cluster file is valid");
     let members: Vec<String> =
         cluster.members.iter().map(|member| member.address.to_string()).collect();
     assert_eq!(members.join(","), DEFAULT_ENDPOINTS);
@@ -47,7 +48,7 @@ fn default_endpoints_match_three_node_cluster() {
 async fn token_is_not_sent_over_remote_plaintext() {
     let session = |address: &str| {
         let servers = vec!["127.0.0.1:1".to_owned(), address.to_owned()];
-        Session::with(servers, Duration::ZERO, Uuid::now_v7()).expect("the addresses are good")
+        Session::with(servers, Duration::ZERO, Uuid::now_v7()).expect("valid addresses")
     };
     for here in ["127.0.0.2:1", "[::1]:1", "localhost:1"] {
         let signed_in = session(here).signed_in("a.b.c").expect(here);
@@ -107,22 +108,24 @@ impl Refuser {
         let asked: Arc<Mutex<Vec<HeaderMap>>> = Arc::default();
         let seen = asked.clone();
         let refuse = move |headers: HeaderMap| {
-            seen.lock().expect("no test panics while it holds this").push(headers);
+            seen.lock().expect("the lock is not poisoned").push(headers);
             let refused: Response<axum::body::Body> = answer().into_http();
             std::future::ready(refused)
         };
-        let listener =
-            tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-        let address = listener.local_addr().expect("it is bound").to_string();
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0")
+            .await
+            .expect("failed to bind a local port");
+        let address = listener.local_addr().expect("the listener is bound").to_string();
         let router = axum::Router::new().fallback(refuse);
         tokio::spawn(axum::serve(listener, router).into_future());
         Self { address, asked }
     }
 
     fn identities(&self) -> Vec<String> {
-        let asked = self.asked.lock().expect("no test panics while it holds this");
-        let identity =
-            |headers: &HeaderMap| headers["x-request-id"].to_str().expect("it is text").to_owned();
+        let asked = self.asked.lock().expect("the lock is not poisoned");
+        let identity = |headers: &HeaderMap| {
+            headers["x-request-id"].to_str().expect("the header is ASCII").to_owned()
+        };
         asked.iter().map(identity).collect()
     }
 }
@@ -134,14 +137,14 @@ async fn ask(servers: &[&Refuser], timeout: Duration) -> (Uuid, ClientError) {
 async fn ask_for(purpose: Purpose, servers: &[&Refuser], timeout: Duration) -> (Uuid, ClientError) {
     let id = Uuid::now_v7();
     let addresses = servers.iter().map(|server| server.address.clone()).collect();
-    let session = Session::with(addresses, timeout, id).expect("the addresses are good");
+    let session = Session::with(addresses, timeout, id).expect("valid addresses");
     let answer = session
         .ask_for(purpose, |asked| async move {
             let request = asked.request(GetStatusRequest {});
             ClusterServiceClient::new(asked.channel).get_status(request).await
         })
         .await;
-    (id, answer.expect_err("nobody does anything here"))
+    (id, answer.expect_err("the mock servers never succeed"))
 }
 
 #[tokio::test]
@@ -170,7 +173,7 @@ async fn retries_continue_until_the_deadline() {
     assert_eq!(error.explain().exit, Exit::NoQuorum);
     assert!(start.elapsed() < Duration::from_secs(5), "{:?}", start.elapsed());
     let identities = away.identities();
-    assert!(identities.len() > 2, "asked {} times", identities.len());
+    assert!(identities.len() > 2, "only {} attempts", identities.len());
     assert!(identities.iter().all(|seen| *seen == id.to_string()));
 }
 
@@ -188,8 +191,8 @@ async fn unreachable_server_is_reported_with_address() {
 /// A mock server that accepts connections but never responds, like a stopped process.
 async fn mute() -> (tokio::net::TcpListener, Refuser) {
     let listener =
-        tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-    let address = listener.local_addr().expect("it is bound").to_string();
+        tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a local port");
+    let address = listener.local_addr().expect("the listener is bound").to_string();
     (listener, Refuser { address, asked: Arc::default() })
 }
 
@@ -199,7 +202,10 @@ async fn unresponsive_server_times_out_at_deadline() {
     let (id, error) = ask(&[&mute], Duration::from_millis(200)).await;
     let told = error.explain();
     assert_eq!(told.reason, "OUTCOME_UNKNOWN");
-    assert!(told.remedy.en.contains(&id.to_string()), "the remedy names the identity to repeat");
+    assert!(
+        told.remedy.en.contains(&id.to_string()),
+        "the hint must contain the request ID to retry with"
+    );
 
     let (_, error) = ask_for(Purpose::Read, &[&mute], Duration::from_millis(200)).await;
     let told = error.explain();

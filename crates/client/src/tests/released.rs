@@ -16,13 +16,13 @@ fn released_reasons_keep_their_exit_codes() {
         .map(|one| (wire::reason::name(one), wire::reason::row(one).exit.number().to_string()))
         .collect();
     if std::env::var_os("CUPO_RELEASE").is_some() {
-        let mut released = OpenOptions::new().append(true).open(file).expect("it was written");
+        let mut released = OpenOptions::new().append(true).open(file).expect("commands.txt exists");
         for (reason, exit) in now {
-            writeln!(released, "exit {exit} {reason}").expect("it can be written");
+            writeln!(released, "exit {exit} {reason}").expect("commands.txt is writable");
         }
         return;
     }
-    let released = fs::read_to_string(file).expect("it lies in the project");
+    let released = fs::read_to_string(file).expect("commands.txt is checked in");
     let released: Vec<_> =
         released.lines().filter_map(|line| line.strip_prefix("exit ")?.split_once(' ')).collect();
     assert!(released.len() > 100, "only {} reasons", released.len());

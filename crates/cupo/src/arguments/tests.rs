@@ -18,9 +18,9 @@ fn cli_definition_is_consistent() {
 fn every_command_and_option_has_help() {
     fn walk(command: &clap::Command, path: &str) {
         let path = format!("{path} {}", command.get_name());
-        assert!(command.get_about().is_some(), "{path} says nothing");
+        assert!(command.get_about().is_some(), "{path} has no help text");
         for argument in command.get_arguments() {
-            assert!(argument.get_help().is_some(), "{path} {} says nothing", argument.get_id());
+            assert!(argument.get_help().is_some(), "{path} {} has no help text", argument.get_id());
         }
         command.get_subcommands().for_each(|inner| walk(inner, &path));
     }
@@ -32,14 +32,14 @@ fn every_command_and_option_has_help() {
 #[test]
 fn commands_in_the_manual_parse() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cupo");
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("a temporary directory is created");
     let (mut count, person) = (0, "3f2c1a5e-7d34-4b0e-9a51-0c2f6f3f9e11");
     let folders = ["", "cluster/docs", "crates/cupo/docs", "crates/cupo/docs/guides", "tests"];
     let entries = folders.iter().flat_map(|name| root.join(name).read_dir().expect("a directory"));
     let paths = entries.map(|entry| entry.expect("a directory entry").path());
     for path in paths.filter(|path| path.extension().is_some_and(|extension| extension == "md")) {
         let page = path.display();
-        let text = std::fs::read_to_string(&path).expect("the page is there");
+        let text = std::fs::read_to_string(&path).expect("the manual page exists");
         let blocks = text.split("```console\n").skip(1);
         let lines = blocks.flat_map(|block| block.lines().take_while(|line| *line != "```"));
         for line in lines.filter_map(|line| line.strip_prefix("$ cupo ")) {
@@ -50,8 +50,8 @@ fn commands_in_the_manual_parse() {
             );
             let mut shell = Command::new("bash");
             shell.args(["-c", &script]).current_dir(folder.path());
-            let split = shell.output().expect("there is a bash");
-            let words = String::from_utf8(split.stdout).expect("words are text");
+            let split = shell.output().expect("bash runs");
+            let words = String::from_utf8(split.stdout).expect("the arguments are UTF-8");
             let words: Vec<String> =
                 words.trim_end_matches('\x1f').split('\x1f').map(Into::into).collect();
             match parse(&words) {
@@ -344,16 +344,17 @@ fn value_parsers_enforce_their_ranges() {
     for wrong in ["", "91,0", "0,181", "1;2", "NaN,0", "19.4", "19,43", "40.4,-3.7", "1,2,3"] {
         assert!(input::location::near(wrong).is_err(), "{wrong}");
     }
-    let mexico = input::location::near("19.43,-99.13").expect("it is in Mexico");
+    let mexico = input::location::near("19.43,-99.13").expect("the position is in Mexico");
     for same in ["19.43, -99.13", "19.43 -99.13", "19,43; -99,13"] {
         assert_eq!(input::location::near(same).ok(), Some(mexico), "{same}");
     }
     for slip in ["19.43,99.13", "-99.13,19.43", "99.13,19.43"] {
-        let told = input::location::near(slip).expect_err("it is elsewhere").to_string();
+        let told =
+            input::location::near(slip).expect_err("the position is outside Mexico").to_string();
         assert!(told.contains("19.43,-99.13"), "{told}");
     }
     assert_eq!(values::commitment("holds/7").ok(), Some(7));
-    assert_eq!(values::commitment("0").ok(), Some(0), "the first one of a cluster");
+    assert_eq!(values::commitment("0").ok(), Some(0), "IDs start at 0");
     assert!(values::commitment("-1").is_err() && values::commitment("places/7").is_err());
     assert_eq!(values::specialty("cardiology").ok(), values::specialty("8").ok());
     assert!(values::specialty("0").is_err() && values::specialty("9999").is_err());
@@ -365,7 +366,7 @@ fn value_parsers_enforce_their_ranges() {
 #[test]
 fn omitted_options_have_defaults() {
     let words = ["cupo", "version"].map(String::from);
-    let read = parse(&words).expect("it is well said");
+    let read = parse(&words).expect("the command line is valid");
     assert_eq!(read.common.timeout, Duration::from_secs(10));
     assert_eq!(read.common.output, output::Format::Table);
 }

@@ -138,24 +138,24 @@ mod tests {
         check(
             &own,
             false,
-            "IMS may see them now, it is their own institution since 2026-01-01",
-            "IMS puede atenderle ahora, es su institución desde 2026-01-01",
+            "IMS may serve this person, it is their own institution since 2026-01-01",
+            "IMS puede atender a esta persona, es su institución desde 2026-01-01",
         );
         check(
             &VerifyResponse { since_date: String::new(), ..own.clone() },
             true,
-            "IMS may see them now, it is their own institution; the credential is NOT good: ask \
-             for another way to know who it is",
-            "IMS puede atenderle ahora, es su institución; la credencial NO vale: pide otra forma \
-             de saber quién es",
+            "IMS may serve this person, it is their own institution; the credential is NOT \
+             valid: ask for another form of identification",
+            "IMS puede atender a esta persona, es su institución; la credencial NO es \
+             válida: pide otra identificación",
         );
         let basis =
             Basis { kind: BasisKind::Consent.into(), reference: 7, policy_version: Some(2) };
         check(
             &VerifyResponse { basis: Some(basis), ..own },
             false,
-            "IMS may see them now, by permission 7 since 2026-01-01 (policy 2)",
-            "IMS puede atenderle ahora, por consentimiento 7 desde 2026-01-01 (política 2)",
+            "IMS may serve this person, by permission 7 since 2026-01-01 (policy 2)",
+            "IMS puede atender a esta persona, por consentimiento 7 desde 2026-01-01 (política 2)",
         );
         let refused = VerifyResponse {
             reason: ErrorReason::NeedsPermission.into(),
@@ -163,7 +163,7 @@ mod tests {
             ..VerifyResponse::default()
         };
         let old = VerifyResponse { staleness_milliseconds: 1_001, ..refused.clone() };
-        assert_eq!(known(&old, true).en, " (as known 2 s ago)");
+        assert_eq!(known(&old, true).en, " (as of 2 s ago)");
         assert_eq!(known(&old, false).en, "");
         let said = sentence(&refused, "IMS", false);
         assert!(

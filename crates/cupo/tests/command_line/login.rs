@@ -34,7 +34,7 @@ struct World {
 }
 
 fn token(seconds: u64) -> String {
-    let issuer = Issuer::generate("three").expect("there is randomness");
+    let issuer = Issuer::generate("three").expect("the system RNG works");
     let login = Login {
         author: Author { principal: 17, role: Role::Desk },
         facility: None,
@@ -44,7 +44,7 @@ fn token(seconds: u64) -> String {
         lasts: Duration::from_secs(seconds),
         bound_to: None,
     };
-    issuer.issue(&login).expect("it is issued")
+    issuer.issue(&login).expect("the token is issued")
 }
 
 /// A mock provider that confirms on the second poll and issues short-lived tokens until they are
@@ -57,7 +57,7 @@ async fn provide(
 ) -> (StatusCode, String) {
     let fields = form.split('&').filter_map(|field| field.split_once('='));
     let form: Fields = fields.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
-    let mut forms = forms.lock().expect("no test panics while it holds this");
+    let mut forms = forms.lock().expect("the lock is not poisoned");
     let is_first = forms.iter().all(|known| known.get("device_code") != form.get("device_code"));
     let renews = form.get("grant_type").is_some_and(|kind| kind == "refresh_token");
     let error = rejection(uri.path(), &form, &forms);
@@ -119,24 +119,26 @@ fn rejection(
 async fn refuse(State(tokens): State<Heard<Option<String>>>, headers: HeaderMap) -> StatusCode {
     let said = headers.get("authorization").and_then(|value| value.to_str().ok());
     let said = said.and_then(|said| said.strip_prefix("Bearer ")).map(str::to_owned);
-    tokens.lock().expect("no test panics while it holds this").push(said);
+    tokens.lock().expect("the lock is not poisoned").push(said);
     StatusCode::FORBIDDEN
 }
 
 impl World {
     fn new() -> Self {
-        let runtime = Runtime::new().expect("there are threads");
+        let runtime = Runtime::new().expect("the runtime starts");
         let (forms, tokens) = (Heard::default(), Heard::default());
-        let bind = || runtime.block_on(TcpListener::bind("127.0.0.1:0")).expect("there is a port");
+        let bind = || runtime.block_on(TcpListener::bind("127.0.0.1:0")).expect("a port is free");
         let (one, other) = (bind(), bind());
-        let at = |listener: &TcpListener| listener.local_addr().expect("it is bound").to_string();
+        let at = |listener: &TcpListener| {
+            listener.local_addr().expect("the listener is bound").to_string()
+        };
         let (provider, cluster) = (format!("http://{}", at(&one)), at(&other));
         let router = Router::new().fallback(provide);
         let router = router.with_state((provider.clone(), Arc::clone(&forms)));
         runtime.spawn(axum::serve(one, router).into_future());
         let router = Router::new().fallback(refuse).with_state(Arc::clone(&tokens));
         runtime.spawn(axum::serve(other, router).into_future());
-        let home = tempfile::tempdir().expect("there is room for a directory");
+        let home = tempfile::tempdir().expect("a temporary directory is created");
         Self { _runtime: runtime, home, provider, forms, cluster, tokens }
     }
 
@@ -155,10 +157,10 @@ impl World {
 
     /// Runs a command and returns the token that it sent to the cluster.
     fn asked_by(&self, words: &str) -> Option<String> {
-        self.tokens.lock().expect("nobody panics").clear();
-        assert!(!self.run(words, "").status.success(), "the cluster refuses everything");
-        let tokens = self.tokens.lock().expect("nobody panics");
-        tokens.first().unwrap_or_else(|| panic!("{words}: nobody was asked")).clone()
+        self.tokens.lock().expect("the lock is not poisoned").clear();
+        assert!(!self.run(words, "").status.success(), "the mock cluster rejects every call");
+        let tokens = self.tokens.lock().expect("the lock is not poisoned");
+        tokens.first().unwrap_or_else(|| panic!("{words}: the cluster was not called")).clone()
     }
 
     fn contexts(&self) -> std::path::PathBuf {
@@ -167,7 +169,7 @@ impl World {
 }
 
 fn mode(file: &Path) -> u32 {
-    std::fs::metadata(file).expect("it is there").permissions().mode() & 0o777
+    std::fs::metadata(file).expect("the file exists").permissions().mode() & 0o777
 }
 
 #[test]
@@ -194,20 +196,20 @@ fn device_code_login_persists_and_is_renewed() {
     assert_eq!(kept["facility"], "OCIMB000011");
 
     // The provider's token expires within a minute, so the next command renews it.
-    let token = world.asked_by("facility list").expect("the cluster is told who asks");
-    let until = Said::read(&token).and_then(|said| said.until()).expect("it says until when");
+    let token = world.asked_by("facility list").expect("a token is sent to the cluster");
+    let until = Said::read(&token).and_then(|said| said.until()).expect("the token has an expiry");
     assert!(until > output::tables::now().seconds() + 3_000);
-    let forms = world.forms.lock().expect("nobody panics").clone();
-    let last = forms.last().expect("it was asked");
+    let forms = world.forms.lock().expect("the lock is not poisoned").clone();
+    let last = forms.last().expect("the provider was called");
     assert_eq!(last["refresh_token"], "secret-refresh-token");
     assert!(forms.iter().all(|form| form["client_id"] == "cupo"));
-    assert_eq!(world.asked_by("facility list"), Some(token), "it is kept");
-    assert_eq!(world.forms.lock().expect("nobody panics").len(), forms.len());
+    assert_eq!(world.asked_by("facility list"), Some(token), "the token is reused");
+    assert_eq!(world.forms.lock().expect("the lock is not poisoned").len(), forms.len());
 
     world.done("logout", "");
-    let forms = world.forms.lock().expect("nobody panics").clone();
-    let last = forms.last().expect("it was asked");
-    assert_eq!(last["token"], "secret-refresh-token", "the provider forgets it, too");
+    let forms = world.forms.lock().expect("the lock is not poisoned").clone();
+    let last = forms.last().expect("the provider was called");
+    assert_eq!(last["token"], "secret-refresh-token", "the token is revoked at the provider");
     assert_eq!(world.asked_by("facility list"), None);
 }
 
@@ -264,11 +266,23 @@ fn token_is_sent_only_to_its_own_cluster() {
     assert_eq!(world.asked_by("facility list"), Some(given.clone()));
     let elsewhere = format!("--cluster {} facility list", other.cluster);
     world.run(&elsewhere, "");
-    assert_eq!(*other.tokens.lock().expect("nobody panics").first().expect("it was asked"), None);
+    assert_eq!(
+        *other
+            .tokens
+            .lock()
+            .expect("the lock is not poisoned")
+            .first()
+            .expect("the cluster was called"),
+        None
+    );
 
     world.done("logout", "");
     assert_eq!(world.asked_by("facility list"), None);
-    assert_eq!(world.done("context show", "")["cluster"], json!(world.cluster), "the rest stays");
+    assert_eq!(
+        world.done("context show", "")["cluster"],
+        json!(world.cluster),
+        "the other options are kept"
+    );
     for wrong in ["", "eyJ", "a.b.c"] {
         let output = world.run("login --token -", wrong);
         assert_eq!(output.status.code(), Some(2), "{wrong}");
@@ -298,7 +312,7 @@ fn contexts_can_be_created_switched_and_removed() {
     assert_eq!(world.done("context list", "").as_array().map(Vec::len), Some(1));
 
     let open = std::fs::Permissions::from_mode(0o644);
-    std::fs::set_permissions(world.contexts(), open).expect("it is ours");
+    std::fs::set_permissions(world.contexts(), open).expect("the permissions can be set");
     let output = world.run("--lang en context list", "");
     assert!(text(&output.stderr).contains("chmod 600"), "{}", text(&output.stderr));
     assert_eq!(output.status.code(), Some(2));
@@ -309,7 +323,7 @@ fn built_in_issuer_issues_tokens() {
     let world = World::new();
     let at = |name: &str| world.home.path().join(name).display().to_string();
     let (keys, key_text) =
-        (at("keys"), || std::fs::read_to_string(at("keys")).expect("it is there"));
+        (at("keys"), || std::fs::read_to_string(at("keys")).expect("the key file exists"));
     let run = |words: &str, input: &str| {
         let output = world.run(words, input);
         assert!(output.status.success(), "{words}: {}", text(&output.stderr));
@@ -338,7 +352,7 @@ fn built_in_issuer_issues_tokens() {
     assert_eq!(says("sub"), Some(json!("desk:17")));
     assert_eq!(says("facility"), Some(json!("OCIMB000011")));
     assert!(says("exp").is_some_and(|until| until.as_str().is_some_and(|text| text.contains('T'))));
-    let signature = token.trim().rsplit('.').next().expect("it has parts");
+    let signature = token.trim().rsplit('.').next().expect("the token has a signature");
     assert!(!shown.to_string().contains(signature));
 
     let certificates = at("certificates");

@@ -76,9 +76,9 @@ fn curp_is_read_from_stdin_and_never_echoed() {
         (output.status.code(), told)
     };
     let (code, told) = ask("HEGG560427MVZRRL04");
-    assert_eq!(code, Some(6), "nobody is there to ask: {told}");
+    assert_eq!(code, Some(6), "the cluster is unreachable: {told}");
     let (code, told) = ask("HEGG560427MVZRRL05");
-    assert_eq!(code, Some(2), "a mistyped one stays here: {told}");
+    assert_eq!(code, Some(2), "a mistyped CURP is rejected locally: {told}");
     assert!(told.contains("the last character"), "{told}");
 }
 
@@ -89,12 +89,12 @@ fn typed_curp_ends_at_the_newline() {
     command.args("--timeout 1s --cluster 127.0.0.1:9 person show --curp -".split(' '));
     command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
     let mut asked = command.spawn().expect("the binary runs");
-    let mut typed = asked.stdin.take().expect("it reads");
-    typed.write_all(b"HEGG-560427-MVZRRL-04\n").expect("it reads");
+    let mut typed = asked.stdin.take().expect("stdin is piped");
+    typed.write_all(b"HEGG-560427-MVZRRL-04\n").expect("stdin is writable");
     // Keep stdin open until the process exits.
-    let status = asked.wait().expect("it ends");
+    let status = asked.wait().expect("the process exits");
     drop(typed);
-    assert_eq!(status.code(), Some(6), "nobody is there to ask");
+    assert_eq!(status.code(), Some(6), "the cluster is unreachable");
 }
 
 #[test]
@@ -119,10 +119,10 @@ fn language_defaults_to_spanish() {
         let said = text(&output.stderr);
         assert!(said.starts_with(expected), "{said}");
     }
-    check(&[], &[], "error: no conozco el comando plaza");
-    check(&[], &[("LANG", "C.UTF-8")], "error: no conozco");
+    check(&[], &[], "error: comando desconocido plaza");
+    check(&[], &[("LANG", "C.UTF-8")], "error: comando desconocido");
     check(&[], &[("LANG", "en_US.UTF-8")], "error: unknown command plaza");
-    check(&[], &[("LANG", "en_US.UTF-8"), ("CUPO_LANG", "es")], "error: no conozco");
+    check(&[], &[("LANG", "en_US.UTF-8"), ("CUPO_LANG", "es")], "error: comando desconocido");
     check(&["--lang", "en"], &[("CUPO_LANG", "es")], "error: unknown command");
     check(&["--lang=en"], &[], "error: unknown command");
 }
@@ -230,6 +230,6 @@ fn closed_stdout_pipe_is_not_an_error() {
         .spawn()
         .expect("the binary runs");
     drop(child.stdout.take());
-    let output = child.wait_with_output().expect("it ends");
+    let output = child.wait_with_output().expect("the process exits");
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
 }

@@ -84,9 +84,9 @@ fn free_port() -> u16 {
     static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     for _ in 0..100 {
         let one = TcpListener::bind("127.0.0.1:0").expect("the system has a port");
-        let port = one.local_addr().expect("it is bound").port();
+        let port = one.local_addr().expect("the listener is bound").port();
         let free = port < 55_000 && TcpListener::bind(("127.0.0.1", port + 100)).is_ok();
-        let mut given = GIVEN.lock().expect("nobody panics with it");
+        let mut given = GIVEN.lock().expect("the lock is not poisoned");
         if free && !given.contains(&(port + 100)) && given.insert(port) {
             return port;
         }
@@ -110,7 +110,7 @@ impl Server {
         let pid = self.0.id().to_string();
         let asked = std::process::Command::new("kill").args(["-TERM", &pid]).status();
         assert!(asked.expect("kill runs").success());
-        self.0.wait().expect("it ends").code()
+        self.0.wait().expect("the server exits").code()
     }
 }
 
@@ -123,7 +123,7 @@ fn invalid_configuration_is_rejected() {
     site.refuses(&[], 2, "CONFIGURATION_OUT_OF_BOUNDS");
     site.cluster("name = ");
     site.refuses(&[], 2, "CONFIGURATION_SYNTAX");
-    std::fs::remove_file(site.path("cluster.toml")).expect("it was there");
+    std::fs::remove_file(site.path("cluster.toml")).expect("the file exists");
     site.refuses(&[], 2, "CONFIGURATION_UNREADABLE");
     site.cluster("name = \"site\"");
     site.node("worker_threads = \"many\"");
@@ -174,8 +174,8 @@ fn corrupt_data_is_rejected() {
 
 #[test]
 fn key_and_credential_errors_are_in_spanish() {
-    let folder = tempfile::tempdir().expect("there is room for a folder");
-    std::fs::write(folder.path().join("otro"), "{otra cosa").expect("it can be written");
+    let folder = tempfile::tempdir().expect("a temporary directory is created");
+    std::fs::write(folder.path().join("otro"), "{otra cosa").expect("the file is writable");
     let run = |words: &str| {
         let mut command = cupo();
         command.current_dir(folder.path()).args(["--lang", "es"]).args(words.split(' '));
@@ -183,7 +183,7 @@ fn key_and_credential_errors_are_in_spanish() {
     };
     assert_eq!(run("token keys new three --to emisor"), "");
     for (words, expected) in [
-        ("token issue --keys emisor --for citizen:1", "dice qué persona es: --person"),
+        ("token issue --keys emisor --for citizen:1", "debe identificar a la persona: --person"),
         ("token keys new three --to emisor", "ya existe"),
         ("token keys new a/b --to nuevo", "de 1 a 64 letras"),
         ("token keys publish otro", "no se entiende la línea 1"),
@@ -192,7 +192,7 @@ fn key_and_credential_errors_are_in_spanish() {
         ("credential verify otro --keys otro", "de las llaves públicas"),
         ("credential picture otro --svg tarjeta", "comienza con CUPO1:"),
         ("envelope key publish otro", "una llave secreta lleva"),
-        ("booking compare otro", "el JSON está mal en la línea 1"),
+        ("booking compare otro", "JSON no válido en la línea 1"),
     ] {
         let told = run(words);
         assert!(told.contains(expected) && !told.contains(" the "), "{words}: {told}");
@@ -220,7 +220,9 @@ fn configuration_errors_are_in_spanish() {
         std::fs::write(site.path("callers.toml"), callers).expect("written");
         let mut server = cupo();
         server.args(["--lang", "es", "server", "run", "--config"]).arg(site.path("node.toml"));
-        let said = text(&server.timeout(Duration::from_secs(20)).output().expect("it runs").stderr);
+        let said = text(
+            &server.timeout(Duration::from_secs(20)).output().expect("the binary runs").stderr,
+        );
         assert!(said.contains(expected), "{said}");
     }
 }

@@ -44,7 +44,7 @@ impl Reason {
     #[must_use]
     pub fn of(number: i32) -> &'static Self {
         let known = |number| Self::all().find(|reason| reason.number == number);
-        known(number).or_else(|| known(0)).expect("the table has a row for 0")
+        known(number).or_else(|| known(0)).expect("the table has an entry for 0")
     }
 
     /// Returns whether the error is final, so that the same request would fail again. This covers

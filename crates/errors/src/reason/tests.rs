@@ -39,7 +39,7 @@ fn every_reason_has_a_description_and_a_hint() {
         assert!(!(reason.settles() && reason.again.is_some()), "{}", reason.name);
     }
     for exit in Exit::ALL.into_iter().filter(|exit| *exit != Exit::Done) {
-        assert!(Reason::all().any(|reason| reason.exit == exit), "{exit:?} is never given");
+        assert!(Reason::all().any(|reason| reason.exit == exit), "no reason uses {exit:?}");
     }
 }
 
@@ -73,5 +73,5 @@ fn problem_is_formatted_in_both_languages() {
     let told = problem("note.long", &[("key", "reason"), ("characters", "300"), ("most", "200")]);
     assert_eq!(told.es, "reason tiene 300 caracteres; caben 200");
     assert_eq!(told.en, "reason has 300 characters; at most 200");
-    assert_eq!(problem("nobody knows it", &[]).es, "nobody knows it");
+    assert_eq!(problem("unknown problem name", &[]).es, "unknown problem name");
 }

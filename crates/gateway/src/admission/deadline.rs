@@ -91,7 +91,7 @@ impl Call {
     pub fn answer<T>(&self, result: Result<T, Complaint>) -> Result<Response<T>, Status> {
         let mut response = Response::new(result.map_err(|wrong| {
             if wrong.code() == Code::Internal {
-                tracing::error!(?wrong, "a call failed for a reason that operators must look at");
+                tracing::error!(?wrong, "request failed with an internal error");
             }
             wrong.status(self.language)
         })?);
@@ -130,7 +130,8 @@ mod tests {
         let (settings, clock) = (Settings::default(), replica::SystemClock::default());
         let queued = settings.deadline_default - Duration::from_secs(1);
         let waited = Waited { queued, arrival: None };
-        let call = Call::begin(&MetadataMap::new(), waited, &settings, &clock).expect("it is good");
+        let call =
+            Call::begin(&MetadataMap::new(), waited, &settings, &clock).expect("valid metadata");
         assert!(call.not_after <= clock.now().plus_seconds(1));
     }
 

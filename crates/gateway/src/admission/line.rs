@@ -133,8 +133,8 @@ mod tests {
             }));
             sleep(Duration::from_millis(1)).await;
         }
-        let served = futures::future::try_join_all(calls).await.expect("none panics");
-        assert!(line.lanes().is_empty(), "nothing is kept of those who have gone");
+        let served = futures::future::try_join_all(calls).await.expect("no task panics");
+        assert!(line.lanes().is_empty(), "finished callers leave no state behind");
         served
     }
 
@@ -143,7 +143,8 @@ mod tests {
         let callers: Vec<u64> = [0; 100].into_iter().chain(1..=1_000).collect();
         let served = rush(250, &callers, 100).await;
         let (app, people) = served.split_at(100);
-        let rounds: Vec<u64> = people.iter().map(|one| one.expect("all are served")).collect();
+        let rounds: Vec<u64> =
+            people.iter().map(|one| one.expect("every citizen is served")).collect();
         assert!(rounds.is_sorted());
         let before_the_last = app.iter().flatten().filter(|round| **round < rounds[999]);
         assert_eq!(before_the_last.count(), CITIZEN_CALLS_MAX);

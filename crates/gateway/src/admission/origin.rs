@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(told("127.0.0.1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
         assert_eq!(told("192.0.2.1", &[]), [false, false]);
         assert_eq!(told("::1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
-        assert!(!told("::1", &[])[1], "a proxy that does not say who calls");
+        assert!(!told("::1", &[])[1], "a proxy that sends no forwarding header");
         let network = |peer| origin(peer, &[]).network().to_string();
         assert_eq!(network("2001:db8:1:2:3:4:5:6"), "2001:db8:1:2::");
     }

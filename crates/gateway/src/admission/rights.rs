@@ -220,7 +220,8 @@ impl Right {
 
 /// Returns all served methods, in the form `PeopleService/Verify`.
 fn published() -> Vec<String> {
-    let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET).expect("they were generated");
+    let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET)
+        .expect("the generated descriptors are valid");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
     let services = files.flat_map(|file| &file.service);
     let methods = services.flat_map(|service| {
@@ -249,14 +250,15 @@ mod tests {
         let listed: Vec<String> = listed.collect();
         let published: BTreeSet<String> = published().into_iter().collect();
         assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), published);
-        assert_eq!(listed.len(), published.len(), "each has one row");
+        assert_eq!(listed.len(), published.len(), "no method has two rows");
         assert_eq!(Right::of("/cupo.v1.PeopleService/Everything"), None);
     }
 
     #[test]
     fn rejection_names_the_caller_and_the_allowed_roles() {
         let desk = Author { principal: 17, role: Role::Desk };
-        let right = Right::of("/cupo.v1.CapacityService/ReportCapacity").expect("it is listed");
+        let right = Right::of("/cupo.v1.CapacityService/ReportCapacity")
+            .expect("the method has an access rule");
         let caller = Caller {
             author: desk,
             facility: None,
@@ -266,7 +268,7 @@ mod tests {
             issued: 0,
             until: 0,
         };
-        let refused = right.judge(Some(&caller)).expect_err("it is the ward's");
+        let refused = right.judge(Some(&caller)).expect_err("a desk may not report capacity");
         assert_eq!(refused.reason(), ErrorReason::OtherRole);
         let told = refused.metadata();
         assert_eq!((&*told["login"], &*told["roles"]), ("desk:17", "facility, operator"));
@@ -277,7 +279,8 @@ mod tests {
     fn loopback_caller_claiming_a_desk_cannot_remove_nodes() {
         let desk = Author { principal: 1, role: Role::Desk };
         let operator = Author { principal: 1, role: Role::Operator };
-        let right = Right::of("/cupo.v1.ClusterService/Remove").expect("it is listed");
+        let right =
+            Right::of("/cupo.v1.ClusterService/Remove").expect("the method has an access rule");
         let covered = [None, Some(desk), Some(operator)].map(|author| right.believes(author));
         assert_eq!(covered, [true, false, true]);
     }

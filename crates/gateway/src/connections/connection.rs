@@ -179,11 +179,11 @@ mod tests {
 
     #[tokio::test]
     async fn connection_yields_once_before_each_write_burst() {
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let address = listener.local_addr().expect("it listens");
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+        let address = listener.local_addr().expect("the listener is bound");
         let (_client, accepted) = tokio::join!(TcpStream::connect(address), listener.accept());
-        let (stream, _) = accepted.expect("somebody connects");
-        let seat = Arc::new(Semaphore::new(1)).acquire_owned().await.expect("there is one");
+        let (stream, _) = accepted.expect("accept a connection");
+        let seat = Arc::new(Semaphore::new(1)).acquire_owned().await.expect("acquire a permit");
         let welcome = Welcome::Until(Instant::now() + Duration::from_secs(60));
         let mut connection = Connection::new(stream.into(), None, seat, welcome);
         let mut context = Context::from_waker(Waker::noop());

@@ -77,7 +77,7 @@ impl Gate {
                 // The client disconnected before the connection was accepted.
                 Err(error) if is_its_own(&error) => {}
                 Err(error) => {
-                    tracing::warn!(%error, "no connection can be taken in: a pause");
+                    tracing::warn!(%error, "failed to accept a connection; pausing");
                     tokio::time::sleep(ACCEPT_PAUSE).await;
                 }
             }
@@ -93,7 +93,7 @@ impl Gate {
         }
         if !self.is_full {
             self.is_full = true;
-            tracing::warn!("as many connections are open as there may be: others are turned away");
+            tracing::warn!("connection limit reached; rejecting new connections");
         }
         let stool = Arc::clone(&self.stools).try_acquire_owned().ok()?;
         Some((stool, Welcome::None { until: now + TOLD_TIMEOUT }))
@@ -111,7 +111,7 @@ async fn greet(
     match tokio::time::timeout_at(welcome.until(), acceptor.take(stream)).await {
         Ok(Ok(stream)) => Some(Connection::new(stream, address, seat, welcome)),
         Ok(Err(error)) => {
-            tracing::debug!(%error, ?address, "a connection did not come about");
+            tracing::debug!(%error, ?address, "TLS handshake failed");
             None
         }
         Err(_) => None,
@@ -138,36 +138,39 @@ mod tests {
 
     #[tokio::test]
     async fn stalled_handshake_blocks_no_other_and_times_out() {
-        let folder = tempfile::tempdir().expect("there is room for a directory");
-        let authority = Authority::make(folder.path(), "three").expect("the directory is empty");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
+        let authority = Authority::make(folder.path(), "three").expect("create the CA");
         let node = Certified::Node { cluster: "three".to_owned(), node: 1 };
-        let issued = authority.issue(node.clone(), &[], 30).expect("it is well said").file;
+        let issued = authority.issue(node.clone(), &[], 30).expect("issue a certificate").file;
         let (key, authorities) = (issued.with_extension("key"), authority.file());
         let revoked = authority.revoked_file();
         let files = TlsFiles { certificate: issued, key, authorities, revoked };
-        let acceptor = Tls::open(files, node).expect("the files are good").for_callers();
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let address = listener.local_addr().expect("it listens");
+        let acceptor = Tls::open(files, node).expect("valid TLS files").for_callers();
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+        let address = listener.local_addr().expect("the listener is bound");
         let mut incoming = Box::pin(connections(listener, 2, Some(acceptor)));
 
-        let mut stalls = TcpStream::connect(address).await.expect("somebody listens");
-        stalls.write_all(BEGINS).await.expect("it is sent");
-        let tls = Outgoing::new(Some(&authority.file()), None).expect("the file is good");
+        let mut stalls = TcpStream::connect(address).await.expect("connect to the listener");
+        stalls.write_all(BEGINS).await.expect("send the first byte");
+        let tls = Outgoing::new(Some(&authority.file()), None).expect("a valid CA file");
         let address = address.to_string();
         let soon = Duration::from_secs(5);
         let (called, taken) = tokio::join!(tls.reach(&address), async {
             tokio::time::timeout(soon, incoming.next()).await
         });
-        let _called = called.expect("the other one is not waited for");
-        let taken = taken.expect("it is taken in").expect("there are more").expect("it is good");
+        let _called = called.expect("the stalled handshake does not block this one");
+        let taken = taken
+            .expect("the connection is accepted in time")
+            .expect("the listener is still open")
+            .expect("accept succeeds");
         assert!(taken.connect_info().seated);
 
         // The stalled handshake times out and releases its permit.
         let next = tokio::time::timeout(GREETING_TIMEOUT + Duration::from_secs(1), incoming.next());
-        assert!(next.await.is_err(), "nobody else comes");
+        assert!(next.await.is_err(), "no other connection arrives");
         let (called, taken) = tokio::join!(tls.reach(&address), incoming.next());
-        called.expect("it greets");
-        let taken = taken.expect("there are more").expect("it is good");
-        assert!(taken.connect_info().seated, "the seat of the one that stalled");
+        called.expect("the handshake succeeds");
+        let taken = taken.expect("the listener is still open").expect("accept succeeds");
+        assert!(taken.connect_info().seated, "the stalled connection's permit was released");
     }
 }

@@ -35,7 +35,7 @@ fn status_details_match_the_error() {
         let info = details.error_info().expect("every status has a reason");
         let name = reason::name(complaint.reason());
         assert_eq!((info.reason.as_str(), info.domain.as_str()), (name, "cupo.mx"));
-        let said = details.localized_message().expect("every status is said to people");
+        let said = details.localized_message().expect("every status has a localized message");
         assert_eq!(
             (said.locale.as_str(), &*said.message),
             ("es-MX", &*complaint.text(Language::Es))
@@ -44,7 +44,7 @@ fn status_details_match_the_error() {
         let retry = details.retry_info().and_then(|info| info.retry_delay);
         assert_eq!(retry, complaint.retry_after());
         let transient = status.code() == Code::Unavailable && name != "DIVERGED";
-        assert!(!transient || retry.is_some(), "{complaint:?} says not when");
+        assert!(!transient || retry.is_some(), "{complaint:?} has no retry delay");
     }
 }
 

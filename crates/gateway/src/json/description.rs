@@ -70,8 +70,8 @@ fn description() -> Value {
         "info": {
             "title": "cupo",
             "version": env!("CARGO_PKG_VERSION"),
-            "description": "Free beds, appointments and teleconsultations of Mexico's public \
-                            hospitals and clinics, and their bookings.",
+            "description": "Availability and booking of beds, appointments and teleconsultations in \
+                 Mexico's public hospitals and clinics.",
             "license": { "name": "Apache-2.0", "identifier": "Apache-2.0" },
         },
         "servers": [{ "url": "/" }],
@@ -98,14 +98,13 @@ fn headers() -> Value {
         json!({ "name": name, "in": "header", "description": said, "schema": schema })
     };
     json!({
-        "language": header("accept-language", "The language of refusals: es or en.", "^(es|en)$"),
-        "deadline": header("grpc-timeout", "How long the caller waits, in seconds as 5S; what is \
-            not done by then never will be. 10 seconds unless said.", "^[1-9][0-9]?S$"),
-        "identity": header("idempotency-key", "A unique string, such as a UUID. A request that is \
-            repeated with the same key within a day is carried out once.",
+        "language": header("accept-language", "The language of error messages: es or en.", "^(es|en)$"),
+        "deadline": header("grpc-timeout", "The timeout in seconds, such as 5S. A request that is not applied by then never \
+             will be. The default is 10 seconds.", "^[1-9][0-9]?S$"),
+        "identity": header("idempotency-key", "A unique string, such as a UUID. A request that is repeated with the same key \
+             within a day is applied only once.",
             &format!("^[!#-~]{{1,{IDEMPOTENCY_KEY_BYTES_MAX}}}$")),
-        "seen": header("last-event-id", "The id of the last event that was read: what follows it \
-            comes.", "^[0-9]{1,18}$"),
+        "seen": header("last-event-id", "The id of the last event received. The stream resumes after it.", "^[0-9]{1,18}$"),
     })
 }
 
@@ -205,7 +204,7 @@ fn first(path: &str) -> &str {
 /// Resolves a dotted field path.
 fn leaf(kind: &MessageDescriptor, path: &str) -> FieldDescriptor {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
-    let field = kind.get_field_by_name(name).expect("a test reads every path");
+    let field = kind.get_field_by_name(name).expect("binding fields exist, as a test checks");
     match field.kind() {
         Kind::Message(inner) if !rest.is_empty() => leaf(&inner, rest),
         _ => field,
@@ -350,19 +349,19 @@ fn error() -> Value {
     let text = || json!({ "type": "string" });
     let detail = json!({
         "type": "object",
-        "description": "By its `@type`: the reason by which programs decide (ErrorInfo), the wrong \
-                        field (BadRequest), when to try again (RetryInfo), what does not exist \
-                        (ResourceInfo), or what people read in their language: what happened, and \
-                        what to do (LocalizedMessage).",
+        "description": "Depending on `@type`: the machine-readable reason (ErrorInfo), the invalid \
+             field (BadRequest), the retry delay (RetryInfo), the missing resource \
+             (ResourceInfo), or a localized message with the problem and its remedy \
+             (LocalizedMessage).",
         "properties": { "@type": text(), "reason": text(), "message": text(), "locale": text() },
         "required": ["@type"],
     });
     let error = json!({
         "type": "object",
         "properties": {
-            "code": { "type": "integer", "description": "The status of HTTP." },
-            "status": { "type": "string", "description": "The code of gRPC." },
-            "message": { "type": "string", "description": "What happened, in English." },
+            "code": { "type": "integer", "description": "The HTTP status code." },
+            "status": { "type": "string", "description": "The gRPC status code." },
+            "message": { "type": "string", "description": "The error message, in English." },
             "details": list(&detail),
         },
         "required": ["code", "status", "message", "details"],

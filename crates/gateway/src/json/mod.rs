@@ -50,7 +50,7 @@ use wire::v1::{ErrorReason, FILE_DESCRIPTOR_SET};
 
 /// The descriptors of all messages and services, with their HTTP bindings.
 static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
-    DescriptorPool::decode(FILE_DESCRIPTOR_SET).expect("the description is generated")
+    DescriptorPool::decode(FILE_DESCRIPTOR_SET).expect("the generated descriptors are valid")
 });
 
 /// Dispatches all requests on the client port by protocol.
@@ -229,7 +229,7 @@ fn as_json(text: Bytes) -> Response<axum::body::Body> {
 /// Serializes a value as JSON. This should not fail, because all map keys are strings.
 fn text(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_else(|error| {
-        tracing::error!(%error, "an answer could not be written as JSON");
+        tracing::error!(%error, "failed to serialize a JSON response");
         String::from("{}")
     })
 }

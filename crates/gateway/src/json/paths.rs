@@ -63,7 +63,8 @@ impl Paths {
                 let options = rpc.options();
                 let rule = options.get_extension(&http);
                 let rule = rule.as_message().expect("the option is a message");
-                let more = rule.get_field_by_name("additional_bindings").expect("it is declared");
+                let more =
+                    rule.get_field_by_name("additional_bindings").expect("HttpRule has this field");
                 let more = more.as_list().unwrap_or_default().iter().filter_map(Value::as_message);
                 let all = std::iter::once(rule).chain(more);
                 bindings.extend(all.filter_map(|rule| Binding::of(&rpc, rule)));

@@ -171,7 +171,7 @@ fn one(field: &FieldDescriptor, given: &Json) -> Result<Value, FieldError> {
         Kind::String => given.as_str().map(|text| Value::String(text.to_owned())).ok_or(TEXT),
         Kind::Bytes => return bytes(field, given).map(Value::Bytes),
         Kind::Double => number(given).map(Value::F64).ok_or(NUMBER),
-        #[allow(clippy::cast_possible_truncation, reason = "that is what the field holds")]
+        #[allow(clippy::cast_possible_truncation, reason = "the field is a 32-bit float")]
         Kind::Float => number(given).map(|number| Value::F32(number as f32)).ok_or(NUMBER),
         Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => whole(given).map(Value::I32).ok_or(WHOLE),
         Kind::Uint32 | Kind::Fixed32 => whole(given).map(Value::U32).ok_or(WHOLE),
@@ -193,7 +193,7 @@ fn whole<T: TryFrom<i128>>(given: &Json) -> Option<T> {
         Json::Number(number) => match (number.as_i64(), number.as_u64(), number.as_f64()) {
             (Some(number), ..) => number.into(),
             (_, Some(number), _) => number.into(),
-            #[allow(clippy::cast_possible_truncation, reason = "it was looked at before")]
+            #[allow(clippy::cast_possible_truncation, reason = "the guard checks the range")]
             (.., Some(number)) if number.fract() == 0.0 && number.abs() < 1e18 => number as i128,
             _ => return None,
         },

@@ -12,18 +12,18 @@ use tonic_types::StatusExt;
 
 /// The HTTP error statuses and their descriptions.
 pub(super) const STATUSES: [(u16, &str); 12] = [
-    (400, "The request is wrong, or does not fit how things stand."),
-    (401, "Nobody is signed in, or the token is no longer good."),
-    (403, "It is not for whoever asks, or a legal basis is missing."),
-    (404, "There is no such thing, or no such path."),
-    (405, "The path is called by another method of HTTP."),
-    (409, "Something changed in between, or exists already."),
+    (400, "The request is invalid, or conflicts with the current state."),
+    (401, "Credentials are missing, or the token is no longer valid."),
+    (403, "The caller lacks permission, or a legal basis is missing."),
+    (404, "The resource or path does not exist."),
+    (405, "The path requires a different HTTP method."),
+    (409, "The resource was changed concurrently, or already exists."),
     (413, "The body is too large: send less at once."),
-    (429, "Too much is asked; `retry-after` says when to try again."),
+    (429, "A rate limit or quota is exceeded; `retry-after` gives the retry delay."),
     (431, "The headers are too large: remove cookies, or use a shorter token."),
-    (500, "Something went wrong here; those who run the cluster can look it up."),
-    (503, "Nothing was done: ask again, or another server, after `retry-after`."),
-    (504, "The time was over; ask again under the same `request_id`."),
+    (500, "An internal error occurred; the cluster operators can find it in the logs."),
+    (503, "Nothing was applied: retry after `retry-after`, or on another server."),
+    (504, "The deadline passed; retry with the same `request_id`."),
 ];
 
 /// Returns the HTTP status and the name of a gRPC code (google/rpc/code.proto).

@@ -9,7 +9,7 @@ use tonic::codegen::http::Method;
 
 fn request(name: &str) -> DynamicMessage {
     let kind = POOL.get_message_by_name(&format!("cupo.v1.{name}"));
-    DynamicMessage::new(kind.unwrap_or_else(|| panic!("there is no {name}")))
+    DynamicMessage::new(kind.unwrap_or_else(|| panic!("unknown message {name}")))
 }
 
 /// Parses a message and serializes it again, or returns the field error.
@@ -17,7 +17,7 @@ fn again(name: &str, given: &Value) -> Result<Value, String> {
     use prost_reflect::ReflectMessage;
     let read = read::message(&request(name).descriptor(), given);
     let read = read.map_err(|error| error.to_string())?;
-    Ok(serde_json::from_str(&text(&write::Told(&read))).expect("JSON was written"))
+    Ok(serde_json::from_str(&text(&write::Told(&read))).expect("the output is valid JSON"))
 }
 
 const PERSON: &str = "3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90";
@@ -95,7 +95,7 @@ fn invalid_field_or_value_is_rejected_by_name() {
         (
             "BookRequest",
             json!({ "legs": [{ "candidates": [{ "name": 1 }] }] }),
-            "legs[0].candidates[0].name: must be a text",
+            "legs[0].candidates[0].name: must be a string",
         ),
         (
             "BookRequest",
@@ -117,12 +117,12 @@ fn invalid_field_or_value_is_rejected_by_name() {
         ("BookRequest", json!({ "triage": "RED" }), "triage: must be one of the values"),
         ("SlotWindow", json!({ "startTime": "mañana" }), "start_time: must be a time"),
         ("SlotWindow", json!({ "blocked": "yes" }), "blocked: must be true or false"),
-        ("Consistency", json!({ "maxStaleness": 5 }), "max_staleness: must be a length of time"),
+        ("Consistency", json!({ "maxStaleness": 5 }), "max_staleness: must be a duration"),
         ("Position", json!({ "latitude": "NaN" }), "latitude: must be a number"),
         ("AttachEnvelopeRequest", json!({ "sealed": "ñ" }), "sealed: must be bytes in base64"),
     ];
     for (name, given, expected) in rows {
-        let told = again(name, &given).expect_err("it means nothing");
+        let told = again(name, &given).expect_err("the input is invalid");
         assert!(told.starts_with(expected), "{name} {given}: {told}");
     }
 }
@@ -141,7 +141,8 @@ fn queries_and_paths_set_nested_fields() {
     for (path, value) in given {
         read::put_text(&mut search, path, value).unwrap_or_else(|error| panic!("{error}"));
     }
-    let told: Value = serde_json::from_str(&text(&write::Told(&search))).expect("JSON was written");
+    let told: Value =
+        serde_json::from_str(&text(&write::Told(&search))).expect("the output is valid JSON");
     assert_eq!(told["need"]["bed"]["area"], "BED_AREA_GENERAL");
     assert_eq!(told["need"]["bed"]["isolation"], true);
     assert_eq!(told["need"]["near"]["latitude"], 17.06);
@@ -155,14 +156,15 @@ fn queries_and_paths_set_nested_fields() {
         ("limit", "many", "limit: must be a whole number"),
     ];
     for (path, value, expected) in wrong {
-        let told = read::put_text(&mut search, path, value).expect_err("it means nothing");
+        let told = read::put_text(&mut search, path, value).expect_err("the input is invalid");
         assert!(told.to_string().starts_with(expected), "{path}={value}: {told}");
     }
     let mut hold = request("ConfirmHoldRequest");
-    read::put_text(&mut hold, "name", "holds/1").expect("it is a field");
-    assert!(read::put_path(&mut hold, "name", "holds/1").is_ok(), "the body says the same");
-    let told = read::put_path(&mut hold, "name", "holds/2").expect_err("it says something else");
-    assert!(told.to_string().starts_with("name: must be as in the path"), "{told}");
+    read::put_text(&mut hold, "name", "holds/1").expect("the field exists");
+    assert!(read::put_path(&mut hold, "name", "holds/1").is_ok(), "the body agrees with the path");
+    let told =
+        read::put_path(&mut hold, "name", "holds/2").expect_err("the body contradicts the path");
+    assert!(told.to_string().starts_with("name: must be the same as in the path"), "{told}");
 }
 
 #[test]
@@ -220,8 +222,9 @@ fn bindings_are_unambiguous() {
 /// Covers every method without client streaming, and checks that all schema references resolve.
 #[test]
 fn openapi_document_lists_every_method() {
-    let told: Value = serde_json::from_slice(&description::text()).expect("it is JSON");
-    let paths = told["paths"].as_object().expect("there are paths").values();
+    let told: Value =
+        serde_json::from_slice(&description::text()).expect("the document is valid JSON");
+    let paths = told["paths"].as_object().expect("the document has paths").values();
     let operations = paths.flat_map(|path| path.as_object().expect("a path has verbs").values());
     let told_names: BTreeSet<&str> =
         operations.filter_map(|operation| operation["operationId"].as_str()).collect();
@@ -231,11 +234,18 @@ fn openapi_document_lists_every_method() {
         let name = format!("{}_{}", method.parent_service().name(), method.name());
         assert_eq!(told_names.contains(&*name), !method.is_client_streaming(), "{name}");
     }
-    assert_eq!(told_names.len(), Paths::of(&POOL).0.len(), "each way has a name of its own");
+    assert_eq!(
+        told_names.len(),
+        Paths::of(&POOL).0.len(),
+        "each binding has a unique operation id"
+    );
     let text = told.to_string();
     let references = text.split("\"$ref\":\"#").skip(1).filter_map(|rest| rest.split('"').next());
     for reference in references.collect::<BTreeSet<_>>() {
-        assert!(told.pointer(reference).is_some_and(Value::is_object), "{reference} leads nowhere");
+        assert!(
+            told.pointer(reference).is_some_and(Value::is_object),
+            "{reference} does not resolve"
+        );
     }
 }
 

@@ -215,7 +215,7 @@ mod tests {
             (&[], 600, 600, "hours.until_minute"),
             (&[], 0, 1_441, "hours.until_minute"),
         ] {
-            let error = given(days, from, until).expect_err("it is none");
+            let error = given(days, from, until).expect_err("the hours are invalid");
             assert_eq!(error.field, field, "{days:?} {from} {until}");
         }
     }

@@ -118,7 +118,7 @@ impl ClusterService for Cluster {
         let saved = async {
             let view = self.0.replica.view();
             let problem = |problem: String| Complaint::failed(ErrorReason::SnapshotFailed, problem);
-            let late = || Complaint::failed(ErrorReason::SnapshotFailed, "it goes on");
+            let late = || Complaint::failed(ErrorReason::SnapshotFailed, "it is still in progress");
             let written = tokio::time::timeout_at(call.until, self.0.replica.checkpoint_now());
             written.await.map_err(|_| late())??;
             // The checkpoint may be newer than the view read above. Before the first commit there
@@ -362,7 +362,7 @@ mod tests {
     fn replacement_needs_an_unused_id() {
         let all = members(&[1, 2, 3], 4);
         let check = |dead, new| check_replacement(&all, NodeId(dead), &member(new));
-        let reused = check(2, 2).expect_err("its number has voted");
+        let reused = check(2, 2).expect_err("a voter's id cannot be reused");
         assert_eq!(reused.code(), Code::InvalidArgument);
         let existing = member(3);
         assert_eq!(check(2, 3), Err(MembershipError::Duplicate { existing }.into()));
@@ -374,7 +374,7 @@ mod tests {
 
     #[test]
     fn last_voter_cannot_be_removed() {
-        let last = check_removal(&members(&[1], 4), NodeId(1)).expect_err("nobody else votes");
+        let last = check_removal(&members(&[1], 4), NodeId(1)).expect_err("it is the only voter");
         assert_eq!(last.code(), Code::FailedPrecondition);
         assert_eq!(check_removal(&members(&[1], 4), NodeId(4)), Ok(()));
         assert_eq!(check_removal(&members(&[1, 2], 4), NodeId(1)), Ok(()));

@@ -181,7 +181,7 @@ impl From<NotSignedIn> for Complaint {
 
 impl From<IssuerError> for Complaint {
     fn from(error: IssuerError) -> Self {
-        tracing::error!(%error, "no token can be issued");
+        tracing::error!(%error, "failed to issue a citizen token");
         ErrorReason::SignInNotOffered.into()
     }
 }

@@ -26,7 +26,7 @@ pub(crate) async fn open(
     let to = destination(edge, &asked.jurisdiction)?;
     let failed = |problem: String| Complaint::failed(ErrorReason::SnapshotFailed, problem);
     let newest = edge.replica.checkpoint_to_keep().await.map_err(failed)?;
-    let copy = newest.ok_or_else(|| failed("this node has none yet".to_owned()))?;
+    let copy = newest.ok_or_else(|| failed("this node has no checkpoint yet".to_owned()))?;
     let (first, last, to) = (Revision::ZERO, copy.revision(), Text::new(to.as_str()));
     let to = to.unwrap_or_default();
     edge.hand_out(call, None, HandOut { extract: Extract::Copy, first, last, to }).await?;

@@ -24,7 +24,7 @@ async fn cancelled_slot_is_offered_down_the_waiting_list() {
     let (mut desk, mut booked) = (world.booking().await, Vec::new());
     for slot in slots(&world).await {
         booked
-            .extend(desk.book(book(&slot.name)).await.expect("there is room").into_inner().grants);
+            .extend(desk.book(book(&slot.name)).await.expect("book the slot").into_inner().grants);
     }
     for person in [1, 2] {
         let join = asked!(JoinWaitingListRequest {
@@ -32,27 +32,34 @@ async fn cancelled_slot_is_offered_down_the_waiting_list() {
             person: vec![person; 16].into(),
             author: DESK
         });
-        desk.join_waiting_list(join).await.expect("the list has room");
+        desk.join_waiting_list(join).await.expect("join the waiting list");
     }
     let answer =
         |said| asked!(ConfirmAttendanceRequest { name: booked[0].name.clone(), attending: said });
-    let refused = desk.confirm_attendance(answer(None)).await.expect_err("silence is no denial");
+    let refused = desk.confirm_attendance(answer(None)).await.expect_err("attending is required");
     assert_eq!(reason(&refused), "INVALID_ARGUMENT");
-    desk.confirm_attendance(answer(Some(false))).await.expect("it is cancelled");
+    desk.confirm_attendance(answer(Some(false))).await.expect("decline the appointment");
 
     let list = async || {
         let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
-        world.booking().await.get_waiting_list(asked).await.expect("a list").into_inner().waiters
+        world
+            .booking()
+            .await
+            .get_waiting_list(asked)
+            .await
+            .expect("get the waiting list")
+            .into_inner()
+            .waiters
     };
     let first = soon(async || list().await.remove(0).offer).await;
     let release =
         asked!(ReleaseHoldRequest { name: first.name, fencing: first.fencing, author: DESK });
-    desk.release_hold(release).await.expect("it does not suit");
+    desk.release_hold(release).await.expect("release the offer");
     let second = soon(async || list().await.remove(1).offer).await;
     assert_eq!([&first.place, &second.place], [&booked[0].place; 2]);
     let confirm =
         asked!(ConfirmHoldRequest { name: second.name, fencing: second.fencing, author: DESK });
-    desk.confirm_hold(confirm).await.expect("it is theirs");
+    desk.confirm_hold(confirm).await.expect("accept the offer");
     let left: Vec<_> = list().await.iter().map(|one| (one.person[0], one.offers_left)).collect();
     assert_eq!(left, [(1, 4)]);
 }
@@ -61,11 +68,12 @@ async fn cancelled_slot_is_offered_down_the_waiting_list() {
 async fn rejection_with_a_time_includes_its_time_zone() {
     let (world, _) = clinic("America/Tijuana", 6).await;
     let mut desk = world.booking().await;
-    let booked = desk.book(book(&slots(&world).await[0].name)).await.expect("there is room");
+    let booked = desk.book(book(&slots(&world).await[0].name)).await.expect("book the slot");
     let early = asked!(RecordArrivalRequest { name: booked.into_inner().grants.remove(0).name });
-    let refused = desk.record_arrival(early).await.expect_err("it is days ahead");
+    let refused = desk.record_arrival(early).await.expect_err("the appointment is days ahead");
     assert!(refused.message().contains("08:00 (America/Tijuana)"), "{refused}");
-    let info = tonic_types::StatusExt::get_details_error_info(&refused).expect("it has a reason");
+    let info =
+        tonic_types::StatusExt::get_details_error_info(&refused).expect("the error has ErrorInfo");
     assert_eq!(info.metadata["timeZone"], "America/Tijuana");
 }
 
@@ -73,7 +81,7 @@ async fn rejection_with_a_time_includes_its_time_zone() {
 async fn series_keeps_local_time_across_dst_and_reports_gaps() {
     let (world, _) = clinic("America/Tijuana", 366).await;
     let (mut desk, slots) = (world.booking().await, slots(&world).await);
-    desk.book(book(&slots[2 * 28].name)).await.expect("there is room");
+    desk.book(book(&slots[2 * 28].name)).await.expect("book the slot");
     let series = |some| {
         asked!(BookSeriesRequest {
             place: slots[0].name.clone(),
@@ -82,9 +90,9 @@ async fn series_keeps_local_time_across_dst_and_reports_gaps() {
             best_effort: some
         })
     };
-    let refused = desk.book_series(series(false)).await.expect_err("the second is taken");
+    let refused = desk.book_series(series(false)).await.expect_err("the second slot is taken");
     assert_eq!(reason(&refused), "SERIES_BROKEN");
-    let done = desk.book_series(series(true)).await.expect("the others are free").into_inner();
+    let done = desk.book_series(series(true)).await.expect("the other slots are free").into_inner();
     assert!(done.visits.iter().all(|visit| hour(&done.time_zone, visit.start_time) == 8));
     let names = [0, 1, 2, 11].map(|visit| done.visits[visit].booking.as_str());
     assert_eq!(names, ["bookings/1", "", "bookings/2", "bookings/11"]);
@@ -104,14 +112,14 @@ async fn citizen_manages_only_their_own_appointments() {
         ..Default::default()
     };
     let hours = asked!(PublishScheduleRequest { service: room(), shifts: vec![shift] });
-    served.world.capacity().await.publish_schedule(hours).await.expect("they are hours");
+    served.world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
     let (mut hers, mut his) = (BookingServiceClient::new(hers), BookingServiceClient::new(his));
     let (ana, own) = (&ana.as_bytes()[..], &[][..]);
 
     let listed = v1::ListSlotsRequest { parent: room(), ..Default::default() };
-    let listed = served.world.capacity().await.list_slots(listed).await.expect("a list");
+    let listed = served.world.capacity().await.list_slots(listed).await.expect("list the slots");
     let place = || listed.get_ref().slots[0].name.clone();
     let series = |who: &[u8]| {
         asked!(BookSeriesRequest { place: place(), count: 2, person: who.to_vec().into() })
@@ -130,13 +138,17 @@ async fn citizen_manages_only_their_own_appointments() {
         person: who.to_vec().into(),
         consistency: None,
     };
-    hers.book_series(series(own)).await.expect("there is room");
+    hers.book_series(series(own)).await.expect("book the series");
     let many = v1::BookSeriesRequest { count: 15, ..series(own) };
-    assert_eq!(reason(&hers.book_series(many).await.expect_err("17 in all")), "TOO_MANY_PLACES");
-    hers.confirm_attendance(attend(true)).await.expect("it is hers");
-    hers.join_waiting_list(join(own)).await.expect("she may wait");
-    his.join_waiting_list(join(own)).await.expect("and so may he");
-    let seen = his.get_waiting_list(list(own)).await.expect("his own turn").into_inner().waiters;
+    assert_eq!(
+        reason(&hers.book_series(many).await.expect_err("17 places exceed the quota")),
+        "TOO_MANY_PLACES"
+    );
+    hers.confirm_attendance(attend(true)).await.expect("she confirms her own booking");
+    hers.join_waiting_list(join(own)).await.expect("she joins the waiting list");
+    his.join_waiting_list(join(own)).await.expect("he joins the waiting list");
+    let seen =
+        his.get_waiting_list(list(own)).await.expect("he reads his own entry").into_inner().waiters;
     assert_eq!(seen.iter().map(|one| one.position).collect::<Vec<_>>(), [2]);
     for refused in [
         his.book_series(series(ana)).await.err(),
@@ -148,7 +160,7 @@ async fn citizen_manages_only_their_own_appointments() {
     ] {
         assert_eq!(refused.as_ref().map(reason).as_deref(), Some("NOT_YOURSELF"));
     }
-    hers.leave_waiting_list(leave(own)).await.expect("she waits no longer");
+    hers.leave_waiting_list(leave(own)).await.expect("she leaves the waiting list");
 }
 
 #[tokio::test]
@@ -160,10 +172,11 @@ async fn next_offer_avoids_a_declined_morning() {
         person: vec![1; 16].into(),
         author: DESK
     });
-    desk.join_waiting_list(join).await.expect("the list has room");
+    desk.join_waiting_list(join).await.expect("join the waiting list");
     let offer = async || {
         let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
-        let list = world.booking().await.get_waiting_list(asked).await.expect("a list");
+        let list =
+            world.booking().await.get_waiting_list(asked).await.expect("get the waiting list");
         list.into_inner().waiters.remove(0).offer
     };
     let first = soon(&offer).await;
@@ -172,7 +185,7 @@ async fn next_offer_avoids_a_declined_morning() {
         fencing: first.fencing,
         author: DESK
     });
-    desk.release_hold(release).await.expect("it does not suit");
+    desk.release_hold(release).await.expect("release the offer");
     let second = soon(async || offer().await.filter(|one| one.id != first.id)).await;
     let [first, second] = [first, second].map(|one| one.slot_start_time.expect("a slot").seconds);
     assert!(second - first > 12 * 3_600, "{first}, {second}");

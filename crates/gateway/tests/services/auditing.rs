@@ -42,7 +42,7 @@ async fn ready() -> (World, AuditServiceClient<Channel>) {
 /// Books a bed for a person and returns the revision.
 async fn taken(world: &World, clues: &str, person: u8) -> u64 {
     let request = v1::BookRequest { person: vec![person; 16].into(), ..book(&ward(clues)) };
-    let granted = world.booking().await.book(request).await.expect("there is room");
+    let granted = world.booking().await.book(request).await.expect("book a bed");
     granted.into_inner().revision
 }
 
@@ -57,7 +57,7 @@ async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::S
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("the index does not come to {revision}")
+    panic!("the index did not reach revision {revision}")
 }
 
 #[tokio::test]
@@ -65,12 +65,13 @@ async fn signed_head_and_inclusion_proof_verify() {
     let (world, mut auditor) = ready().await;
     let revision = taken(&world, HOSPITAL, 7).await;
     let told = head(&mut auditor, revision).await;
-    let signed = SignedHead::parse(&told.text).expect("it is a head's text");
+    let signed = SignedHead::parse(&told.text).expect("parse the signed head");
     assert!(signed.holds());
     assert_eq!((signed.key, signed.head.revision), (signer().key(), told.revision));
     let asked = v1::ProveRequest { revision, since_revision: Some(1) };
-    let proof = auditor.prove(asked).await.expect("it is in the tree").into_inner();
-    let newest = SignedHead::parse(&proof.head.expect("a head").text).expect("its text");
+    let proof = auditor.prove(asked).await.expect("the revision is in the tree").into_inner();
+    let newest =
+        SignedHead::parse(&proof.head.expect("a head").text).expect("parse the signed head");
     let path = proof.inclusion.iter().map(|hash| hash[..].try_into().expect("32 bytes"));
     let (index, size) = (proof.leaf, newest.head.batches);
     let inclusion = Inclusion { index, size, path: path.collect() };
@@ -86,19 +87,22 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
     head(&mut auditor, revision).await;
     for first in [0, 2, revision] {
         let asked = v1::ExportRequest { first, last: revision, jurisdiction: "MX".to_owned() };
-        let mut pieces = auditor.export(asked).await.expect("it opens").into_inner();
+        let mut pieces = auditor.export(asked).await.expect("open the export").into_inner();
         let mut file = Vec::new();
-        while let Some(piece) = pieces.message().await.expect("it holds") {
+        while let Some(piece) = pieces.message().await.expect("the stream has no error") {
             file.extend_from_slice(&piece.content);
         }
-        let report = verify(&file[..], &[signer().key()]).expect("nobody changed it");
+        let report = verify(&file[..], &[signer().key()]).expect("the export verifies");
         assert_eq!(report.head.head.revision, revision);
         assert_eq!(report.header.base.revision + 1, first.max(1));
     }
     for (jurisdiction, code) in [("US", Code::FailedPrecondition), ("", Code::InvalidArgument)] {
         let asked =
             v1::ExportRequest { jurisdiction: jurisdiction.to_owned(), ..Default::default() };
-        assert_eq!(auditor.export(asked).await.expect_err("not there").code(), code);
+        assert_eq!(
+            auditor.export(asked).await.expect_err("the jurisdiction is not allowed").code(),
+            code
+        );
     }
 }
 
@@ -111,9 +115,14 @@ async fn event_stream_follows_and_filters() {
     let of_person = v1::TailEventsRequest { person: vec![7; 16].into(), ..Default::default() };
     let of_facility =
         v1::TailEventsRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
-    let mut person = auditor.tail_events(follow(of_person)).await.expect("it opens").into_inner();
+    let mut person =
+        auditor.tail_events(follow(of_person)).await.expect("open the stream").into_inner();
     let mut next = async || loop {
-        let told = person.message().await.expect("it holds").expect("it goes on");
+        let told = person
+            .message()
+            .await
+            .expect("the stream has no error")
+            .expect("the stream is still open");
         if !told.events.is_empty() {
             return told.events.iter().map(|event| event.revision).collect::<Vec<_>>();
         }
@@ -123,9 +132,9 @@ async fn event_stream_follows_and_filters() {
     let again = taken(&world, OTHER, 7).await;
     assert_eq!(next().await, [again]);
     head(&mut auditor, again).await;
-    let mut there = auditor.tail_events(of_facility).await.expect("it opens").into_inner();
+    let mut there = auditor.tail_events(of_facility).await.expect("open the stream").into_inner();
     let mut events = Vec::new();
-    while let Some(told) = there.message().await.expect("it holds") {
+    while let Some(told) = there.message().await.expect("the stream has no error") {
         events.extend(told.events);
     }
     assert!(events.iter().all(|event| event.facility.ends_with(OTHER)), "{events:?}");
@@ -157,6 +166,9 @@ async fn access_log_of_a_person_is_paginated() {
 async fn node_without_a_key_returns_no_head() {
     let world = World::new(1).await;
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
-    let refused = auditor.get_head(v1::GetHeadRequest::default()).await.expect_err("no key");
+    let refused = auditor
+        .get_head(v1::GetHeadRequest::default())
+        .await
+        .expect_err("the node has no signing key");
     assert_eq!(reason(&refused), "HISTORY_UNAVAILABLE");
 }

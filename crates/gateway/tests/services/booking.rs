@@ -26,20 +26,20 @@ async fn bed_is_found_held_confirmed_and_discharged() {
         ..Default::default()
     };
     let search = v1::SearchPlacesRequest { need: Some(need), ..Default::default() };
-    let found = desk.search_places(search.clone()).await.expect("it searches").into_inner();
+    let found = desk.search_places(search.clone()).await.expect("search for places").into_inner();
     let place = &found.candidates[0];
     assert_eq!((place.place.as_str(), place.free), (ward(HOSPITAL).as_str(), 2));
     assert_eq!(place.freshness(), v1::Freshness::Fresh);
     assert!(place.distance_metres.is_some_and(|metres| (6_000..8_000).contains(&metres)));
 
     let basic = v1::SearchPlacesRequest { view: v1::CandidateView::Basic.into(), ..search.clone() };
-    let brief = desk.search_places(basic).await.expect("it searches").into_inner();
+    let brief = desk.search_places(basic).await.expect("search for places").into_inner();
     let same = &brief.candidates[0];
     assert_eq!((same.place_number, same.free), (place.place_number, place.free));
     assert_eq!((&same.facility, same.distance_metres), (&place.facility, place.distance_metres));
     assert!(same.place.is_empty() && brief.remedies.is_none());
     let wrong = v1::SearchPlacesRequest { view: 9, ..search };
-    let refused = desk.search_places(wrong).await.expect_err("there is no such view");
+    let refused = desk.search_places(wrong).await.expect_err("the view is invalid");
     assert!(refused.message().contains("view"), "{refused}");
 
     let hold = v1::CreateHoldRequest {
@@ -47,12 +47,13 @@ async fn bed_is_found_held_confirmed_and_discharged() {
         request_id: request_id(),
         ..Default::default()
     };
-    let held = desk.create_hold(hold.clone()).await.expect("there is room").into_inner();
+    let held = desk.create_hold(hold.clone()).await.expect("hold a bed").into_inner();
     assert!(held.expire_time.is_some());
     assert_eq!(held.grants[0].place, ward(HOSPITAL));
     let name = held.grants[0].name.clone();
     assert!(name.starts_with("holds/"));
-    let again = desk.create_hold(hold).await.expect("a retry has the first answer").into_inner();
+    let again =
+        desk.create_hold(hold).await.expect("a retry returns the original response").into_inner();
     assert_eq!((again.grants, again.revision), (held.grants, held.revision));
 
     let confirm = |fencing, request_id| v1::ConfirmHoldRequest {
@@ -62,28 +63,28 @@ async fn bed_is_found_held_confirmed_and_discharged() {
         ..Default::default()
     };
     let wrong = desk.confirm_hold(confirm(held.fencing + 1, request_id())).await;
-    let wrong = wrong.expect_err("another fencing number");
+    let wrong = wrong.expect_err("the fencing token is wrong");
     assert_eq!(reason(&wrong), "FENCING_MISMATCH");
     let told = format!("{:?}", wrong.get_error_details());
-    assert!(!told.contains(&held.fencing.to_string()), "it proves whose the hold is: {told}");
-    desk.confirm_hold(confirm(held.fencing, request_id())).await.expect("it is ours");
+    assert!(!told.contains(&held.fencing.to_string()), "the error leaks the fencing token: {told}");
+    desk.confirm_hold(confirm(held.fencing, request_id())).await.expect("confirm the hold");
 
     let booking = name.replace("holds", "bookings");
     let get = v1::GetBookingRequest { name: booking.clone(), ..Default::default() };
-    let stands = desk.get_booking(get.clone()).await.expect("it is live").into_inner();
-    let stands = stands.commitment.expect("it was found");
+    let stands = desk.get_booking(get.clone()).await.expect("get the booking").into_inner();
+    let stands = stands.commitment.expect("the response has the booking");
     assert_eq!(stands.status(), v1::CommitmentStatus::Booked);
     assert_eq!((stands.name, stands.time_zone), (booking.clone(), "America/Mexico_City".into()));
 
     let name = booking.clone();
     let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
-    desk.record_arrival(arrival).await.expect("the patient is expected");
+    desk.record_arrival(arrival).await.expect("record the arrival");
     let name = booking;
     let discharge =
         v1::RecordDischargeRequest { name, request_id: request_id(), ..Default::default() };
-    desk.record_discharge(discharge).await.expect("the patient is there");
-    let stands = desk.get_booking(get).await.expect("it is remembered").into_inner();
-    let stands = stands.commitment.expect("it was found");
+    desk.record_discharge(discharge).await.expect("record the discharge");
+    let stands = desk.get_booking(get).await.expect("the ended booking is retained").into_inner();
+    let stands = stands.commitment.expect("the response has the booking");
     assert_eq!(stands.status(), v1::CommitmentStatus::Fulfilled);
 }
 
@@ -92,9 +93,9 @@ async fn last_place_is_granted_only_once() {
     let world = ready().await;
     let mut desk = world.booking().await;
     for _ in 0..2 {
-        desk.book(book(&ward(HOSPITAL))).await.expect("there is room");
+        desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
     }
-    let refused = desk.book(book(&ward(HOSPITAL))).await.expect_err("there is none");
+    let refused = desk.book(book(&ward(HOSPITAL))).await.expect_err("the ward is full");
     assert_eq!((refused.code(), reason(&refused).as_str()), (tonic::Code::Aborted, "TAKEN"));
 }
 
@@ -105,10 +106,10 @@ async fn request_outcome_can_be_looked_up() {
     let asked = book(&ward(HOSPITAL));
     let look_up = |request_id| v1::LookUpRequestRequest { request_id, sequence: 0 };
     let unknown = desk.look_up_request(look_up(asked.request_id.clone())).await;
-    assert_eq!(reason(&unknown.expect_err("it was not asked yet")), "UNKNOWN_REQUEST");
-    let booked = desk.book(asked.clone()).await.expect("there is room").into_inner();
-    let known = desk.look_up_request(look_up(asked.request_id)).await.expect("it is remembered");
-    let outcome = known.into_inner().outcome.expect("it has an outcome");
+    assert_eq!(reason(&unknown.expect_err("the request was not sent yet")), "UNKNOWN_REQUEST");
+    let booked = desk.book(asked.clone()).await.expect("book a bed").into_inner();
+    let known = desk.look_up_request(look_up(asked.request_id)).await.expect("look up the request");
+    let outcome = known.into_inner().outcome.expect("the response has an outcome");
     assert_eq!(outcome.commitment, Some(booked.grants[0].id));
     assert_eq!(outcome.revision, booked.revision);
 }
@@ -122,7 +123,7 @@ async fn extending_a_hold_changes_its_fencing_token() {
         request_id: request_id(),
         ..Default::default()
     };
-    let held = desk.create_hold(hold).await.expect("there is room").into_inner();
+    let held = desk.create_hold(hold).await.expect("hold a bed").into_inner();
     let name = held.grants[0].name.clone();
     let extend = v1::ExtendHoldRequest {
         name: name.clone(),
@@ -131,9 +132,10 @@ async fn extending_a_hold_changes_its_fencing_token() {
         request_id: request_id(),
         ..Default::default()
     };
-    let extended = desk.extend_hold(extend).await.expect("it is ours").into_inner();
+    let extended = desk.extend_hold(extend).await.expect("extend the hold").into_inner();
     assert!(extended.fencing > held.fencing);
-    let seconds = |time: Option<prost_types::Timestamp>| time.expect("it expires").seconds;
+    let seconds =
+        |time: Option<prost_types::Timestamp>| time.expect("the hold has an expiry").seconds;
     assert!(seconds(extended.expire_time) > seconds(held.expire_time));
     let release = |fencing| v1::ReleaseHoldRequest {
         name: name.clone(),
@@ -141,9 +143,10 @@ async fn extending_a_hold_changes_its_fencing_token() {
         request_id: request_id(),
         ..Default::default()
     };
-    let old = desk.release_hold(release(held.fencing)).await.expect_err("the number is old");
+    let old =
+        desk.release_hold(release(held.fencing)).await.expect_err("the fencing token is stale");
     assert_eq!(reason(&old), "FENCING_MISMATCH");
-    desk.release_hold(release(extended.fencing)).await.expect("it is ours");
+    desk.release_hold(release(extended.fencing)).await.expect("release the hold");
 }
 
 #[tokio::test]
@@ -153,18 +156,18 @@ async fn transfer_moves_a_booking_atomically() {
     world.hospital(OTHER, 1).await;
     world.report(OTHER, 1, 1).await;
     let mut desk = world.booking().await;
-    let booked = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let transfer = v1::TransferBookingRequest {
         name: booked.grants[0].name.clone(),
         candidates: leg(&ward(OTHER)).candidates,
         request_id: request_id(),
         ..Default::default()
     };
-    let moved = desk.transfer_booking(transfer).await.expect("there is room").into_inner();
+    let moved = desk.transfer_booking(transfer).await.expect("transfer the booking").into_inner();
     assert_eq!(moved.grants[0].place, ward(OTHER));
     let get = v1::GetBookingRequest { name: moved.grants[0].name.clone(), ..Default::default() };
-    let found = desk.get_booking(get).await.expect("it is live").into_inner();
-    let from = found.commitment.expect("it was found").transferred_from;
+    let found = desk.get_booking(get).await.expect("get the booking").into_inner();
+    let from = found.commitment.expect("the response has the booking").transferred_from;
     assert_eq!(from, booked.grants[0].name);
 }
 
@@ -177,12 +180,13 @@ async fn second_bed_needs_opt_in_and_reports_the_conflict() {
         let person = vec![7; 16].into();
         v1::BookRequest { person, another, ..book(&ward(HOSPITAL)) }
     };
-    let first = desk.book(asked(false)).await.expect("there is room").into_inner();
+    let first = desk.book(asked(false)).await.expect("book a bed").into_inner();
     assert!(first.in_the_way.is_empty());
-    let refused = desk.book(asked(false)).await.expect_err("there is a bed for them");
+    let refused = desk.book(asked(false)).await.expect_err("the patient already has a bed");
     assert_eq!(reason(&refused), "HAS_ANOTHER");
     assert!(refused.message().contains(&first.grants[0].id.to_string()), "{refused}");
-    let second = desk.book(asked(true)).await.expect("both are wanted").into_inner();
+    let second =
+        desk.book(asked(true)).await.expect("a second bed is requested explicitly").into_inner();
     assert_eq!(second.in_the_way, [first.grants[0].name.clone()]);
 }
 
@@ -196,12 +200,12 @@ async fn patients_in_full_wards_can_be_exchanged() {
     for clues in [HOSPITAL, OTHER] {
         world.hospital(clues, 1).await;
         world.report(clues, 1, 1).await;
-        let booked = desk.book(book(&ward(clues))).await.expect("there is room").into_inner();
+        let booked = desk.book(book(&ward(clues))).await.expect("book a bed").into_inner();
         let name = booked.grants[0].name.clone();
         names.push(name.clone());
         let arrival =
             v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
-        desk.record_arrival(arrival).await.expect("the patient is expected");
+        desk.record_arrival(arrival).await.expect("record the arrival");
     }
     let exchange = v1::ExchangeBookingsRequest {
         name: names[0].clone(),
@@ -209,11 +213,11 @@ async fn patients_in_full_wards_can_be_exchanged() {
         request_id: request_id(),
         ..Default::default()
     };
-    desk.exchange_bookings(exchange).await.expect("both may go");
+    desk.exchange_bookings(exchange).await.expect("exchange the bookings");
     for (name, clues) in names.iter().zip([OTHER, HOSPITAL]) {
         let get = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-        let found = desk.get_booking(get).await.expect("it stands").into_inner();
-        assert_eq!(found.commitment.expect("it was found").place, ward(clues));
+        let found = desk.get_booking(get).await.expect("get the booking").into_inner();
+        assert_eq!(found.commitment.expect("the response has the booking").place, ward(clues));
     }
 }
 
@@ -241,11 +245,13 @@ async fn early_arrival_error_shows_the_clinics_local_time() {
         request_id: request_id(),
         ..Default::default()
     };
-    let published = world.capacity().await.publish_agenda(publish).await.expect("it is new");
+    let published =
+        world.capacity().await.publish_agenda(publish).await.expect("publish the agenda");
     let slot = format!("facilities/OCIMB000010/slots/{}-0", published.into_inner().agenda);
     let mut desk = world.booking().await;
-    let name = desk.book(book(&slot)).await.expect("it is free").into_inner().grants.remove(0).name;
+    let name =
+        desk.book(book(&slot)).await.expect("book the slot").into_inner().grants.remove(0).name;
     let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
-    let refused = desk.record_arrival(arrival).await.expect_err("it is days ahead");
+    let refused = desk.record_arrival(arrival).await.expect_err("the appointment is days ahead");
     assert!(refused.message().contains("09:00 (America/Hermosillo)"), "{refused:?}");
 }

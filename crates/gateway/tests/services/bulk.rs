@@ -50,7 +50,7 @@ async fn messages_are_answered_in_order_and_applied_once() {
     let stream = request_id();
     let messages: Vec<_> =
         (0..40).map(|n| message(&stream, 1 + 3 * n, vec![book(WARD); 3])).collect();
-    let answers = send(&world, messages.clone()).await.expect("the stream holds");
+    let answers = send(&world, messages.clone()).await.expect("the stream has no error");
     assert_eq!(answers.len(), 40);
     let outcomes: Vec<_> = answers.iter().flat_map(|answer| &answer.outcomes).collect();
     let granted: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.commitment).collect();
@@ -60,7 +60,7 @@ async fn messages_are_answered_in_order_and_applied_once() {
     let firsts: Vec<_> = answers.iter().map(|answer| answer.first_sequence).collect();
     assert!(firsts.is_sorted());
 
-    let again = send(&world, messages).await.expect("the stream is known again");
+    let again = send(&world, messages).await.expect("the repeated stream has no error");
     assert_eq!(again, answers);
 }
 
@@ -75,7 +75,7 @@ async fn invalid_operation_gets_its_own_outcome() {
         book(WARD),
     ];
     let answers = send(&world, vec![message(&request_id(), 1, operations)]).await;
-    let outcomes = &answers.expect("the stream holds")[0].outcomes;
+    let outcomes = &answers.expect("the stream has no error")[0].outcomes;
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     use v1::ErrorReason::{InvalidArgument, UnknownCommitment, Unspecified};
     assert_eq!(
@@ -90,7 +90,7 @@ async fn invalid_operation_gets_its_own_outcome() {
 async fn invalid_message_ends_the_stream() {
     let world = ready(1).await;
     let check = async |message, expected: &str| {
-        let ended = send(&world, vec![message]).await.expect_err("it cannot be read");
+        let ended = send(&world, vec![message]).await.expect_err("the message is invalid");
         assert_eq!(reason(&ended), expected);
     };
     check(message("", 1, vec![book(WARD)]), "INVALID_ARGUMENT").await;
@@ -117,12 +117,16 @@ async fn streams_end_first_when_the_node_stops() {
     let stream = request_id();
     up.send(message(&stream, 1, vec![book(WARD)])).await.expect("the stream is open");
     let down = desk.stream_bookings(ReceiverStream::new(messages)).await;
-    let mut down = down.expect("it opens").into_inner();
-    let first = down.message().await.expect("it holds").expect("it is answered");
+    let mut down = down.expect("open the stream").into_inner();
+    let first = down
+        .message()
+        .await
+        .expect("the stream has no error")
+        .expect("the message gets a response");
     assert_eq!(first.outcomes.len(), 1);
     let begun = std::time::Instant::now();
     world.stop(0).await;
     let ended = down.message().await.expect_err("the stream ends");
     assert_eq!(reason(&ended), "STOPPING");
-    assert!(begun.elapsed() < std::time::Duration::from_secs(4), "it waited for the stream");
+    assert!(begun.elapsed() < std::time::Duration::from_secs(4), "shutdown waited for the stream");
 }

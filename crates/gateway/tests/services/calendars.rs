@@ -44,11 +44,12 @@ async fn booked(served: &Served, by: &Asked) -> String {
     });
     let (service, request_id) = (ROOM.into(), request_id());
     let asked = v1::PublishAgendaRequest { service, shape, request_id, ..Default::default() };
-    let agenda = served.world.capacity().await.publish_agenda(asked).await.expect("they are slots");
+    let agenda =
+        served.world.capacity().await.publish_agenda(asked).await.expect("publish the agenda");
     let slots = format!("facilities/{HOSPITAL}/slots/{}", agenda.get_ref().agenda);
     let slot = |index| format!("{slots}-{index}");
     for place in [ward(HOSPITAL), slot(0), slot(9)] {
-        BookingServiceClient::new(by.clone()).book(book(&place)).await.expect("there is room");
+        BookingServiceClient::new(by.clone()).book(book(&place)).await.expect("book the place");
     }
     slots
 }
@@ -64,17 +65,17 @@ async fn personal_calendar_url_ends_on_replacement_or_erasure() {
         assert_eq!(share(other, of("", ana.as_bytes())).await, Err(why.into()));
     }
     let asked = of("", &[]);
-    let first = share(&hers, asked.clone()).await.expect("it is hers");
-    assert_eq!(share(&hers, asked).await.as_ref(), Ok(&first), "a retry has the same answer");
+    let first = share(&hers, asked.clone()).await.expect("she shares her own calendar");
+    assert_eq!(share(&hers, asked).await.as_ref(), Ok(&first), "a retry returns the same secret");
     assert_eq!(shown(&served, &first).await, Ok(2));
-    let second = share(&hers, of("", &[])).await.expect("it is hers");
+    let second = share(&hers, of("", &[])).await.expect("she shares her own calendar");
     assert_eq!(shown(&served, &first).await, Err("UNKNOWN_CALENDAR".into()));
     assert_eq!(shown(&served, &second).await, Ok(2));
 
     let person = Some(v1::person_reference::Person::Number(ana.as_bytes().to_vec().into()));
     let person = Some(v1::PersonReference { person, ..Default::default() });
     let erase = v1::ErasePersonRequest { person, request_id: request_id(), ..Default::default() };
-    PeopleServiceClient::new(hers).erase_person(erase).await.expect("it is her right");
+    PeopleServiceClient::new(hers).erase_person(erase).await.expect("she erases her own record");
     assert_eq!(shown(&served, &second).await, Err("UNKNOWN_CALENDAR".into()));
 }
 
@@ -88,7 +89,7 @@ async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
     booked(&served, &own).await;
     assert_eq!(share(&other, of(ROOM, &[])).await, Err("NOT_YOUR_FACILITY".into()));
     assert_eq!(share(&own, of("", &[])).await, Err("INVALID_ARGUMENT".into()));
-    let secret = share(&own, of(ROOM, &[])).await.expect("it is theirs");
+    let secret = share(&own, of(ROOM, &[])).await.expect("the clinic shares its own calendar");
     assert_eq!(shown(&served, &secret).await, Ok(1));
     assert_eq!(readers(&served.world, 1).await, [4]);
     let end = v1::EndCalendarRequest {
@@ -96,14 +97,14 @@ async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
         request_id: request_id(),
         ..Default::default()
     };
-    Access::new(own).end_calendar(end).await.expect("it is theirs");
+    Access::new(own).end_calendar(end).await.expect("the clinic revokes its own calendar");
     assert_eq!(shown(&served, &secret).await, Err("UNKNOWN_CALENDAR".into()));
 }
 
 async fn entries(served: &Served, secret: &str) -> Vec<v1::CalendarEntry> {
     let request = v1::GetCalendarRequest { secret: secret.into() };
     let found = Access::new(served.nobody()).get_calendar(request).await;
-    found.expect("the address is valid").into_inner().entries
+    found.expect("the secret is valid").into_inner().entries
 }
 
 async fn entry(by: &Asked, id: u64) -> Result<Option<v1::CalendarEntry>, String> {
@@ -118,10 +119,14 @@ async fn moved_entry_keeps_its_uid_in_the_feed_and_the_download() {
     let (_, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
     let slots = booked(&served, &hers).await;
-    let secret = share(&hers, of("", &[])).await.expect("it is hers");
+    let secret = share(&hers, of("", &[])).await.expect("she shares her own calendar");
     let mut before = entries(&served, &secret).await.remove(0);
     let granted = wire::time::moment("", &before.grant_time.expect("a time")).expect("a time");
-    assert_eq!(before.uid, format!("cupo-{}-{}", before.id, granted.micros()), "as released");
+    assert_eq!(
+        before.uid,
+        format!("cupo-{}-{}", before.id, granted.micros()),
+        "the UID has the released format"
+    );
     for index in 1..4 {
         let request = v1::TransferBookingRequest {
             name: format!("bookings/{}", before.id),
@@ -150,20 +155,20 @@ async fn fulfilled_visit_stays_in_both_feeds_and_a_cancelled_one_leaves() {
     let clinic = Login { facility: Clues::parse(HOSPITAL).ok(), ..login(4, Role::Facility) };
     let clinic = served.signed_in(&clinic);
     booked(&served, &hers).await;
-    let personal = share(&hers, of("", &[])).await.expect("it is hers");
-    let service = share(&clinic, of(ROOM, &[])).await.expect("it is theirs");
+    let personal = share(&hers, of("", &[])).await.expect("she shares her own calendar");
+    let service = share(&clinic, of(ROOM, &[])).await.expect("the clinic shares its own calendar");
     let before = entries(&served, &personal).await;
     let [first, second] = [0, 1].map(|at| format!("bookings/{}", before[at].id));
     let mut bookings = BookingServiceClient::new(clinic);
     let name = first.clone();
     let arrive = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
-    bookings.record_arrival(arrive).await.expect("it starts within a day");
+    bookings.record_arrival(arrive).await.expect("the visit starts within a day");
     let fulfil =
         v1::RecordFulfilmentRequest { name: first, request_id: request_id(), ..Default::default() };
     bookings.record_fulfilment(fulfil).await.expect("the patient has arrived");
     let cancel =
         v1::CancelBookingRequest { name: second, request_id: request_id(), ..Default::default() };
-    bookings.cancel_booking(cancel).await.expect("it is booked");
+    bookings.cancel_booking(cancel).await.expect("cancel the booking");
     for secret in [personal, service] {
         let expected = v1::CalendarEntry { sequence: 1, ..before[0].clone() };
         assert_eq!(entries(&served, &secret).await, [expected]);

@@ -58,25 +58,25 @@ impl Served {
             world.hospital(clues, 4).await;
             world.report(clues, 1, 4).await;
         }
-        let issuer = Issuer::generate("three").expect("it is a name");
-        let folder = tempfile::tempdir().expect("there is room for a folder");
+        let issuer = Issuer::generate("three").expect("a valid cluster name");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
         let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
-        std::fs::write(&keys, issuer.published()).expect("it can be written");
+        std::fs::write(&keys, issuer.published()).expect("write the key file");
         let mut file = format!("[[issuer]]\nissuer = {:?}\nkeys = {keys:?}\n", issuer.name());
         file += &citizens(folder.path(), llave_mx);
-        std::fs::write(&callers, file).expect("it can be written");
-        let logins = Logins::open(&callers, "three").expect("it names keys that are there");
+        std::fs::write(&callers, file).expect("write the callers file");
+        let logins = Logins::open(&callers, "three").expect("a valid callers file");
         let (logins, credentials) = (Some(Arc::new(logins)), Some(crate::citizens::verifier()));
         let settings = Settings { logins, credentials, dispatch: false, ..crate::people::keys(1) };
         let (replica, clock) = (world.nodes[0].replica.clone(), Arc::new(SystemClock::default()));
         let gateway = Gateway::new(replica, clock, settings);
-        let (routes, _) = gateway.routes().expect("every method is listed");
+        let (routes, _) = gateway.routes().expect("every method has an access rule");
         Self { world, routes, issuer, _gateway: gateway }
     }
 
     /// Returns the services for a caller with a token for these claims.
     pub fn signed_in(&self, login: &Login) -> Asked {
-        self.bearing(&self.issuer.issue(login).expect("it may be issued"))
+        self.bearing(&self.issuer.issue(login).expect("issue a token"))
     }
 
     /// Returns the services for an anonymous caller.
@@ -96,7 +96,7 @@ impl Served {
 
     /// Returns the services for a caller with this certificate, which expires in `seconds` seconds.
     fn shown(&self, certified: Option<Certified>, seconds: u64) -> Asked {
-        let now = SystemTime::UNIX_EPOCH.elapsed().expect("it is later than 1970").as_secs();
+        let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
         let certificate = certified.map(|certified| {
             Arc::new(Certificate { certified, thumbprint: [7; 32], until: now + seconds })
         });
@@ -113,7 +113,7 @@ impl Served {
         let certified = match who {
             "nobody" => None,
             "facility" => Some(facility(HOSPITAL)),
-            role => Some(format!("cupo://three/{role}/17").parse().expect("a name")),
+            role => Some(format!("cupo://three/{role}/17").parse().expect("a valid subject")),
         };
         self.shown(certified, 3_600)
     }
@@ -123,12 +123,13 @@ impl Served {
 fn citizens(folder: &Path, llave_mx: &str) -> String {
     let [own, published, asked] =
         ["own.toml", "own.json", "llave-mx.toml"].map(|name| folder.join(name));
-    let issuer = Issuer::generate("three").expect("it is a name");
+    let issuer = Issuer::generate("three").expect("a valid cluster name");
     for (file, text) in
         [(&own, &**issuer.to_text()), (&published, &*issuer.published()), (&asked, llave_mx)]
     {
-        std::fs::write(file, text).expect("it can be written");
-        std::fs::set_permissions(file, Permissions::from_mode(0o600)).expect("it is ours");
+        std::fs::write(file, text).expect("write the file");
+        std::fs::set_permissions(file, Permissions::from_mode(0o600))
+            .expect("set the file's permissions");
     }
     let llave_mx =
         if llave_mx.is_empty() { String::new() } else { format!("llave_mx = {asked:?}\n") };
@@ -145,7 +146,8 @@ fn facility(clues: &str) -> Certified {
 
 /// Returns the path of every published method.
 fn methods() -> Vec<String> {
-    let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET).expect("they were generated");
+    let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET)
+        .expect("the generated descriptors are valid");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
     let services = files.flat_map(|file| &file.service);
     let methods = services.flat_map(|service| {
@@ -198,7 +200,8 @@ async fn facility_cannot_act_for_another_facility() {
     };
     let counts = vec![count(HOSPITAL), count(NEIGHBOUR)];
     let asked = v1::ReportCapacityRequest { counts, ..Default::default() };
-    let wards = ward_clerk.report_capacity(asked).await.expect("it is answered").into_inner().wards;
+    let wards =
+        ward_clerk.report_capacity(asked).await.expect("report the capacity").into_inner().wards;
     let said: Vec<_> = wards.iter().filter_map(|ward| ward.outcome.as_ref()).collect();
     assert_eq!(said[0].reason(), v1::ErrorReason::Unspecified, "{said:?}");
     assert_eq!(said[1].reason(), v1::ErrorReason::NotYourFacility);
@@ -209,7 +212,8 @@ async fn facility_cannot_act_for_another_facility() {
     let items = items.map(|(item, sequence)| v1::CapacityItem { sequence, ..item }).collect();
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
-    let down = ward_clerk.stream_capacity(tokio_stream::once(message)).await.expect("it opens");
+    let down =
+        ward_clerk.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
     let outcomes = down.into_inner().filter_map(async |message| match message.ok()?.message? {
         v1::stream_capacity_response::Message::Outcomes(said) => Some(said.outcomes),
         _ => None,
@@ -243,26 +247,31 @@ async fn facility_cannot_act_for_another_facility() {
 async fn authenticated_author_is_recorded_and_cannot_be_spoofed() {
     let served = Served::new().await;
     let mut desk = BookingServiceClient::new(served.by("desk"));
-    let booked = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let name = booked.grants[0].name.clone();
     let get = || v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-    let found = desk.get_booking(get()).await.expect("it took it").into_inner().commitment;
-    let author = found.and_then(|found| found.author).expect("it is known who booked");
+    let found = desk
+        .get_booking(get())
+        .await
+        .expect("the desk reads its own booking")
+        .into_inner()
+        .commitment;
+    let author = found.and_then(|found| found.author).expect("the booking has an author");
     assert_eq!((author.principal, author.role()), (17, v1::Role::Desk));
 
     let other = Some(v1::Author { principal: 18, role: v1::Role::Desk.into() });
     let named = v1::BookRequest { author: other, ..book(&ward(HOSPITAL)) };
-    let refused = desk.book(named).await.expect_err("it is another's name");
+    let refused = desk.book(named).await.expect_err("the author differs from the credentials");
     assert_eq!((refused.code(), &*reason(&refused)), (Code::PermissionDenied, "OTHER_AUTHOR"));
     let another = Certified::Author {
         cluster: "three".into(),
         author: Author { principal: 18, role: Role::Desk },
     };
     let mut another = BookingServiceClient::new(served.shown(Some(another), 3_600));
-    let refused = another.get_booking(get()).await.expect_err("it is not in their hands");
+    let refused = another.get_booking(get()).await.expect_err("another desk made the booking");
     assert_eq!(reason(&refused), "NOT_YOURS");
     let mut citizen = BookingServiceClient::new(served.by("citizen"));
-    let refused = citizen.get_booking(get()).await.expect_err("it is somebody else's");
+    let refused = citizen.get_booking(get()).await.expect_err("the booking is not the citizen's");
     assert_eq!(reason(&refused), "NOT_YOURSELF");
 }
 
@@ -282,34 +291,34 @@ async fn invalid_credentials_are_rejected_on_public_methods() {
         })
     };
     let wrong = |why: &str| Err((Code::Unauthenticated, why.to_owned()));
-    let another = Issuer::generate("another").expect("it is a name");
+    let another = Issuer::generate("another").expect("a valid cluster name");
     let desk = Certified::Author {
         cluster: "three".into(),
         author: Author { principal: 17, role: Role::Desk },
     };
     let token = |issuer: &Issuer, principal| {
         let login = login(principal, Role::Desk);
-        format!("Bearer {}", issuer.issue(&login).expect("it may be issued"))
+        format!("Bearer {}", issuer.issue(&login).expect("issue a token"))
     };
     let foreign = token(&another, 17);
     assert_eq!(caller(served.by("nobody"), Some(&foreign)).await, wrong("unknownIssuer"));
     let (own, other) = (token(&served.issuer, 17), token(&served.issuer, 18));
     let certified = || served.shown(Some(desk.clone()), 3_600);
-    let found = caller(certified(), Some(&own)).await.expect("it is one and the same");
+    let found = caller(certified(), Some(&own)).await.expect("the token and the certificate agree");
     assert_eq!(found.proof(), v1::CallerProof::Token);
     assert_eq!(caller(certified(), Some(&other)).await, wrong("otherCaller"));
     assert_eq!(caller(served.by("nobody"), Some("Basic eDp5")).await, wrong("malformed"));
     assert_eq!(caller(served.shown(Some(facility(HOSPITAL)), 0), None).await, wrong("expired"));
-    let found = caller(served.by("nobody"), Some("")).await.expect("everybody may ask");
+    let found = caller(served.by("nobody"), Some("")).await.expect("the method is public");
     assert_eq!((found.proof(), found.author), (v1::CallerProof::Nothing, None));
-    let found = caller(served.by("facility"), None).await.expect("it has a certificate");
+    let found = caller(served.by("facility"), None).await.expect("the certificate is valid");
     assert_eq!(found.proof(), v1::CallerProof::Certificate);
     assert_eq!((&*found.facility, &*found.institution_code), ("facilities/OCIMB000010", "IMB"));
     assert!(found.expire_time.is_some());
     // Localhost callers are trusted without authentication.
     let channel = served.world.channel(0).await;
     let here = AccessServiceClient::new(channel).get_caller(v1::GetCallerRequest {}).await;
-    assert_eq!(here.expect("it answers").into_inner().proof(), v1::CallerProof::Word);
+    assert_eq!(here.expect("get the caller").into_inner().proof(), v1::CallerProof::Word);
 }
 
 #[tokio::test]
@@ -318,16 +327,18 @@ async fn stream_ends_with_an_error_when_credentials_expire() {
     let mut cluster = ClusterServiceClient::new(served.shown(Some(facility(HOSPITAL)), 2));
     let watch =
         v1::WatchRequest { facility: format!("facilities/{HOSPITAL}"), ..Default::default() };
-    let mut told = cluster.watch(watch).await.expect("it is its own").into_inner();
+    let mut told = cluster.watch(watch).await.expect("the facility watches itself").into_inner();
     let ended = async {
         loop {
             match told.message().await {
                 Ok(Some(_)) => {}
-                Ok(None) => panic!("it ended without a word"),
+                Ok(None) => panic!("the stream ended without an error"),
                 Err(status) => return status,
             }
         }
     };
-    let ended = tokio::time::timeout(Duration::from_secs(10), ended).await.expect("it ends");
+    let ended = tokio::time::timeout(Duration::from_secs(10), ended)
+        .await
+        .expect("the stream ends in time");
     assert_eq!((ended.code(), &*reason(&ended)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
 }

@@ -19,8 +19,8 @@ use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
 fn llave_mx(curp: &str, level: &str) -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let address = listener.local_addr().expect("it listens");
+    let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
+    let address = listener.local_addr().expect("the listener is bound");
     let person =
         format!(r#"{{"accessToken":"a","idUsuario":1,"curp":"{curp}","level":"{level}"}}"#);
     std::thread::spawn(move || {
@@ -43,7 +43,7 @@ fn llave_mx(curp: &str, level: &str) -> String {
 
 /// Returns the day `ahead` days from now.
 fn day(ahead: i32) -> Day {
-    let now = SystemTime::UNIX_EPOCH.elapsed().expect("it is later than 1970").as_secs();
+    let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
     // Convert through the date text, as `cupo credential sign` does.
     let today = wire::time::day_text(ledger::model::Day::of(Moment::from_seconds(now)));
     Day(Day::parse(&today).expect("a date").0 + ahead)
@@ -55,8 +55,9 @@ fn signer(seed: u8) -> Issuer {
 
 /// Returns a verifier that trusts signer 1.
 pub fn verifier() -> Arc<Verifier> {
-    let key = PublishedKey::of(&signer(1), day(-2), day(9), day(9)).expect("its days are in order");
-    Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("it is one")))
+    let key =
+        PublishedKey::of(&signer(1), day(-2), day(9), day(9)).expect("the dates are in order");
+    Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("a valid key set")))
 }
 
 /// The scanned code of a credential. Only signer 1 is trusted.
@@ -64,7 +65,7 @@ pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> 
     let person =
         wire::convert::request::person("", holder.as_bytes()).ok().flatten().expect("a number");
     let card = Credential { person, generation, issued: day(-1), expires: day(1) };
-    signer(signer_seed).issue(card).expect("its days are in order").to_text()
+    signer(signer_seed).issue(card).expect("the dates are in order").to_text()
 }
 
 fn sign_in(proof: Proof) -> v1::SignInRequest {
@@ -77,22 +78,25 @@ async fn signed_in_citizen_needs_a_verified_account_to_consent() {
         let served = Served::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
         let mut anybody = AccessServiceClient::new(served.nobody());
         let page = v1::GetSignInPageRequest { state: "s 1".into() };
-        let page = anybody.get_sign_in_page(page).await.expect("it is offered").into_inner().uri;
+        let page =
+            anybody.get_sign_in_page(page).await.expect("Llave MX is configured").into_inner().uri;
         assert!(page.ends_with("response_type=code&state=s%201"), "{page}");
 
         let code = || sign_in(Proof::LlaveMxCode("code".into()));
-        let first = anybody.sign_in(code()).await.expect("they are known there").into_inner();
-        let again = anybody.sign_in(code()).await.expect("and here").into_inner();
+        let first = anybody.sign_in(code()).await.expect("the first sign-in succeeds").into_inner();
+        let again =
+            anybody.sign_in(code()).await.expect("the second sign-in succeeds").into_inner();
         assert_eq!((&first.person, first.verified), (&again.person, level == "full"));
 
         let mut own = AccessServiceClient::new(served.bearing(&first.token));
-        let caller = own.get_caller(v1::GetCallerRequest {}).await.expect("it holds").into_inner();
+        let caller =
+            own.get_caller(v1::GetCallerRequest {}).await.expect("the token is valid").into_inner();
         let role = caller.author.map(|author| author.role());
         assert_eq!((caller.person, role), (first.person, Some(v1::Role::Citizen)));
 
         let mut consents = ConsentServiceClient::new(served.bearing(&first.token));
         let grant = v1::GrantConsentRequest { request_id: request_id(), ..Default::default() };
-        let refused = consents.grant_consent(grant).await.expect_err("it names no purpose");
+        let refused = consents.grant_consent(grant).await.expect_err("the request has no purpose");
         assert_eq!(reason(&refused) == "ACCOUNT_UNVERIFIED", refusal.is_some(), "{refused:?}");
 
         let mut people = PeopleServiceClient::new(served.bearing(&first.token));
@@ -109,20 +113,20 @@ async fn counter_sign_in_needs_staff_and_a_valid_credential() {
     let desk = login(17, Role::Desk);
     let mut register_people = PeopleServiceClient::new(served.signed_in(&desk));
     let asked = v1::RegisterPersonRequest { author: None, ..register(&curp("XEXA400413MOCXXXA")) };
-    register_people.register_person(asked).await.expect("they are new");
+    register_people.register_person(asked).await.expect("register the person");
 
     let shown = || {
         let (person, generation, code) = (person.clone(), 1, String::new());
         sign_in(Proof::Credential(v1::ShownCredential { person, generation, code }))
     };
     let mut anybody = AccessServiceClient::new(served.nobody());
-    let refused = anybody.sign_in(shown()).await.expect_err("nobody compares a face");
+    let refused = anybody.sign_in(shown()).await.expect_err("the caller is not staff");
     assert_eq!((refused.code(), &*reason(&refused)), (Code::Unauthenticated, "LOGIN_MISSING"));
     let mut counter = AccessServiceClient::new(served.signed_in(&desk));
-    let refused = counter.sign_in(shown()).await.expect_err("they have no credential");
+    let refused = counter.sign_in(shown()).await.expect_err("the person has no credential");
     assert_eq!(&*reason(&refused), "LOGIN_UNPROVEN");
     let code = sign_in(Proof::LlaveMxCode("code".into()));
-    let refused = anybody.sign_in(code).await.expect_err("it is not offered");
+    let refused = anybody.sign_in(code).await.expect_err("Llave MX is not configured");
     assert_eq!(&*reason(&refused), "SIGN_IN_NOT_OFFERED");
 }
 
@@ -137,20 +141,21 @@ async fn signed_credential_signs_in_and_a_forged_one_does_not() {
         request_id: request_id(),
         ..Default::default()
     };
-    served.world.policies().await.put_policy(put).await.expect("everybody may enrol");
+    served.world.policies().await.put_policy(put).await.expect("open enrolment to all cohorts");
     let holder = curp("XEXA400413MOCXXXA");
     let mut people = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
     let asked = v1::RegisterPersonRequest { author: None, ..register(&holder) };
-    let number = people.register_person(asked).await.expect("they are new").into_inner().number;
+    let number =
+        people.register_person(asked).await.expect("register the person").into_inner().number;
     let issue = v1::ChangeCredentialRequest {
         person: by_curp(&holder),
         change: v1::change_credential_request::Change::Issue.into(),
         request_id: request_id(),
         ..Default::default()
     };
-    people.change_credential(issue).await.expect("it is their first");
+    people.change_credential(issue).await.expect("issue the first credential");
 
-    let person = uuid::Uuid::from_slice(&number).expect("it is a number");
+    let person = uuid::Uuid::from_slice(&number).expect("a valid person id");
     let shown = async |seed, generation| {
         let code = credential_code(seed, person, generation);
         let asked = sign_in(Proof::Credential(v1::ShownCredential { code, ..Default::default() }));
@@ -158,6 +163,6 @@ async fn signed_credential_signs_in_and_a_forged_one_does_not() {
         counter.sign_in(asked).await.map(|done| done.into_inner().person).map_err(|no| reason(&no))
     };
     assert_eq!(shown(1, 1).await, Ok(number.clone()));
-    assert_eq!(shown(2, 1).await, Err("LOGIN_UNPROVEN".into()), "nobody knows its key");
-    assert_eq!(shown(1, 2).await, Err("LOGIN_UNPROVEN".into()), "they have no second one");
+    assert_eq!(shown(2, 1).await, Err("LOGIN_UNPROVEN".into()), "the signing key is not trusted");
+    assert_eq!(shown(1, 2).await, Err("LOGIN_UNPROVEN".into()), "generation 2 was never issued");
 }

@@ -34,7 +34,7 @@ async fn refer(client: &mut Client, triage: v1::Triage) -> String {
         request_id: request_id(),
         ..Default::default()
     };
-    let created = client.create_referral(request).await.expect("it is taken").into_inner();
+    let created = client.create_referral(request).await.expect("create the referral").into_inner();
     created.name
 }
 
@@ -46,7 +46,11 @@ async fn story(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
             page_size: 100,
             page_token: String::new(),
         };
-        let told = client.list_referral_history(asked).await.expect("it is told").into_inner();
+        let told = client
+            .list_referral_history(asked)
+            .await
+            .expect("list the referral history")
+            .into_inner();
         assert!(told.next_page_token.is_empty());
         let changes = told.events.into_iter().filter_map(|event| match event.happening {
             Some(v1::event::Happening::Referral(change)) => Some(change),
@@ -58,15 +62,15 @@ async fn story(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    panic!("the history does not tell of {name}");
+    panic!("the history of {name} has no acceptance");
 }
 
 /// Waits for a referral to reach this stage and returns it.
 async fn at(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Referral {
     for _ in 0..200 {
         let asked = v1::GetReferralRequest { name: name.into(), consistency: None };
-        let found = client.get_referral(asked).await.expect("it is there").into_inner();
-        let found = found.referral.expect("it is told");
+        let found = client.get_referral(asked).await.expect("get the referral").into_inner();
+        let found = found.referral.expect("the response has the referral");
         if found.stage == stage as i32 {
             return found;
         }
@@ -80,11 +84,11 @@ async fn referral_gets_an_offer_with_an_explained_decision() {
     let (_world, mut client) = ready(2).await;
     let name = refer(&mut client, v1::Triage::Green).await;
     let offered = at(&mut client, &name, v1::ReferralStage::Offered).await;
-    assert_eq!(offered.offers.len(), 1, "one at a time");
-    let why = offered.decision.expect("it says why");
+    assert_eq!(offered.offers.len(), 1, "one offer at a time");
+    let why = offered.decision.expect("the referral has a decision");
     assert_eq!(why.check, v1::DecisionCheck::Holds as i32);
     assert_eq!(why.rows.len(), 1);
-    let cost = why.rows[0].cost.expect("it is computed again");
+    let cost = why.rows[0].cost.expect("the cost is recomputed");
     assert_eq!(cost.total_seconds, why.rows[0].total_seconds);
 
     let answer = v1::AnswerOfferRequest {
@@ -95,16 +99,16 @@ async fn referral_gets_an_offer_with_an_explained_decision() {
         request_id: request_id(),
         ..Default::default()
     };
-    client.answer_offer(answer).await.expect("it may be accepted");
+    client.answer_offer(answer).await.expect("accept the offer");
     at(&mut client, &name, v1::ReferralStage::Accepted).await;
     let story = story(&mut client, &name).await;
     let kinds: Vec<_> = story.iter().map(v1::ReferralChange::kind).collect();
     use v1::referral_change::Kind;
     let expected = [Kind::Requested, Kind::Triaged, Kind::Decided, Kind::Offered, Kind::Accepted];
     assert_eq!(kinds, expected);
-    let why = story[2].decision.clone().expect("it says why");
+    let why = story[2].decision.clone().expect("the event has a decision");
     assert_eq!(why.check, v1::DecisionCheck::Holds as i32);
-    assert!(why.rows.iter().all(|row| row.cost.is_some()), "computed again");
+    assert!(why.rows.iter().all(|row| row.cost.is_some()), "every cost is recomputed");
 }
 
 #[tokio::test]
@@ -121,7 +125,7 @@ async fn emergency_gets_a_bed_at_once_and_others_wait() {
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     };
-    let why = waiting.decision.expect("it was just there");
+    let why = waiting.decision.expect("the loop ended on a decision");
     assert_eq!(why.rows, []);
     let reasons: Vec<_> = why.exclusions.iter().map(|left| (left.reason, left.count)).collect();
     assert_eq!(reasons, [(v1::ExclusionReason::Full as i32, 1)]);

@@ -31,10 +31,10 @@ impl Facility {
             resume_after_revision,
             ..Default::default()
         };
-        up.send(first).await.expect("the receiver is here");
+        up.send(first).await.expect("the receiver is alive");
         let mut capacity = world.capacity().await;
         let down = capacity.stream_capacity(ReceiverStream::new(messages)).await;
-        Self { up, down: down.expect("it opens").into_inner(), heard: VecDeque::new() }
+        Self { up, down: down.expect("open the stream").into_inner(), heard: VecDeque::new() }
     }
 
     async fn say(&self, items: Vec<v1::CapacityItem>) {
@@ -43,8 +43,8 @@ impl Facility {
     }
 
     async fn hear(&mut self) -> Down {
-        let message = self.down.message().await.expect("nothing breaks");
-        message.expect("the stream goes on").message.expect("it says something")
+        let message = self.down.message().await.expect("the stream has no error");
+        message.expect("the stream is still open").message.expect("the response has a message")
     }
 
     /// Returns the next commitment change, skipping other messages.
@@ -83,9 +83,11 @@ async fn ready() -> World {
 async fn stream_accepts_reports_and_delivers_commitments() {
     let world = ready().await;
     let mut facility = Facility::open(&world, None).await;
-    let Down::Opened(opened) = facility.hear().await else { panic!("the opening comes first") };
+    let Down::Opened(opened) = facility.hear().await else {
+        panic!("expected the opening message")
+    };
     assert_eq!((opened.incarnation, opened.capacities.len()), (1, 1));
-    let Down::Live(live) = facility.hear().await else { panic!("what stands comes next") };
+    let Down::Live(live) = facility.hear().await else { panic!("expected the live commitments") };
     assert!(live.complete && live.commitments.is_empty());
 
     facility.say(vec![report(HOSPITAL, 1, 3)]).await;
@@ -93,7 +95,7 @@ async fn stream_accepts_reports_and_delivers_commitments() {
     assert_eq!((outcomes[0].sequence, outcomes[0].reason()), (1, v1::ErrorReason::Unspecified));
 
     let mut desk = world.booking().await;
-    let booked = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let (kind, change, _) = facility.change().await;
     assert_eq!(kind, v1::commitment_change::Kind::Granted);
     assert_eq!((change.id, change.number), (booked.grants[0].id, 1));
@@ -122,18 +124,18 @@ async fn disconnected_stream_resumes_at_its_revision() {
     world.report(HOSPITAL, 1, 3).await;
     let mut desk = world.booking().await;
     let mut facility = Facility::open(&world, None).await;
-    let first = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let first = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let (_, change, seen) = facility.change().await;
     assert_eq!(change.id, first.grants[0].id);
     drop(facility);
-    let second = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let second = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let mut facility = Facility::open(&world, Some(seen)).await;
     let (_, change, _) = facility.change().await;
-    assert_eq!(change.id, second.grants[0].id, "neither lost nor told twice");
+    assert_eq!(change.id, second.grants[0].id, "no change is lost or repeated");
 
     let mut facility = Facility::open(&world, None).await;
     facility.hear().await;
-    let Down::Live(live) = facility.hear().await else { panic!("what stands comes next") };
+    let Down::Live(live) = facility.hear().await else { panic!("expected the live commitments") };
     assert_eq!(live.commitments.len(), 2);
 }
 
@@ -165,11 +167,12 @@ async fn multi_facility_stream_gets_no_commitments() {
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
     let mut capacity = world.capacity().await;
-    let down = capacity.stream_capacity(tokio_stream::once(message)).await.expect("it opens");
+    let down =
+        capacity.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
     let mut down = down.into_inner();
     let mut heard = Vec::new();
-    while let Some(message) = down.message().await.expect("nothing breaks") {
-        heard.push(message.message.expect("it says something"));
+    while let Some(message) = down.message().await.expect("the stream has no error") {
+        heard.push(message.message.expect("the response has a message"));
     }
     assert!(
         matches!(&heard[..], [Down::Opened(_), Down::Outcomes(said)] if said.outcomes.len() == 2)
@@ -185,8 +188,9 @@ async fn stream_for_an_unknown_facility_is_rejected() {
         ..Default::default()
     };
     let mut capacity = world.capacity().await;
-    let down = capacity.stream_capacity(tokio_stream::once(message)).await.expect("it opens");
-    let refused = down.into_inner().message().await.expect_err("there is none");
+    let down =
+        capacity.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
+    let refused = down.into_inner().message().await.expect_err("the facility does not exist");
     assert_eq!(reason(&refused), "UNKNOWN_FACILITY");
 }
 
@@ -195,7 +199,7 @@ async fn bed_counts_need_no_sequence_numbers() {
     let world = ready().await;
     world.report(HOSPITAL, 7, 2).await;
     let mut desk = world.booking().await;
-    desk.book(book(&ward(HOSPITAL))).await.expect("there is room");
+    desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
     let mut capacity = world.capacity().await;
     let mut count = async |counts: Vec<v1::WardCount>| {
         let request = v1::ReportCapacityRequest { counts, ..Default::default() };
@@ -206,14 +210,14 @@ async fn bed_counts_need_no_sequence_numbers() {
         beds: Some(v1::BedCount { free, occupied, ..Default::default() }),
         ..Default::default()
     };
-    let refused = count(vec![beds(3, 1)]).await.expect_err("the level is not in force");
+    let refused = count(vec![beds(3, 1)]).await.expect_err("the feature level is too low");
     assert_eq!(reason(&refused), "UPGRADE_UNFINISHED");
     world.newest_level().await;
 
     let [nowhere, all] = ["facilities/OCIMB000099/services/ward", HOSPITAL]
         .map(|name| v1::WardCount { name: name.into(), as_before: true, ..Default::default() });
     let all = v1::WardCount { name: format!("facilities/{}", all.name), ..all };
-    let wards = count(vec![beds(3, 1), nowhere, beds(5, 1), all]).await.expect("it is answered");
+    let wards = count(vec![beds(3, 1), nowhere, beds(5, 1), all]).await.expect("report the counts");
     let told = |ward: &v1::CountedWard| {
         let free = ward.capacity.as_ref().map(|beds| beds.available);
         (ward.outcome.as_ref().map(v1::Outcome::reason), free)

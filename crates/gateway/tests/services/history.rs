@@ -21,12 +21,12 @@ async fn history_is_listed_by_person_facility_and_booking() {
     let mut last = None;
     for _ in 0..3 {
         let asked = v1::BookRequest { person: PERSON.to_vec().into(), ..book(&ward(HOSPITAL)) };
-        last = Some(desk.book(asked).await.expect("there is room").into_inner());
+        last = Some(desk.book(asked).await.expect("book a bed").into_inner());
     }
-    let last = last.expect("three were booked");
+    let last = last.expect("three beds were booked");
     let name = last.grants[0].name.clone();
     let cancel = v1::CancelBookingRequest { name, request_id: request_id(), ..Default::default() };
-    let cancelled = desk.cancel_booking(cancel).await.expect("it is live").into_inner();
+    let cancelled = desk.cancel_booking(cancel).await.expect("cancel the booking").into_inner();
 
     let by_name = ask(By::Name(last.grants[0].name.clone()));
     let begun = Instant::now();
@@ -35,7 +35,7 @@ async fn history_is_listed_by_person_facility_and_booking() {
         if page.revision >= cancelled.revision {
             break page;
         }
-        assert!(begun.elapsed() < Duration::from_secs(10), "the history does not follow");
+        assert!(begun.elapsed() < Duration::from_secs(10), "the index did not catch up");
         tokio::time::sleep(Duration::from_millis(20)).await;
     };
     assert_eq!(page.histories.len(), 1);
@@ -61,8 +61,9 @@ async fn history_is_listed_by_person_facility_and_booking() {
     assert_eq!(found.histories.len(), 3);
 
     let foreign = v1::ListBookingHistoryRequest { page_token: token, ..by_facility };
-    let refused = desk.list_booking_history(foreign).await.expect_err("another question's token");
+    let refused =
+        desk.list_booking_history(foreign).await.expect_err("the token is for another query");
     assert_eq!(reason(&refused), "PAGE_TOKEN_EXPIRED");
     let nobody = desk.list_booking_history(ask(By::Person(Vec::new().into()))).await;
-    assert_eq!(reason(&nobody.expect_err("nobody was named")), "INVALID_ARGUMENT");
+    assert_eq!(reason(&nobody.expect_err("the person id is empty")), "INVALID_ARGUMENT");
 }

@@ -27,7 +27,7 @@ struct Answer {
 
 impl Answer {
     fn json(&self) -> Value {
-        serde_json::from_slice(&self.body).unwrap_or_else(|_| panic!("no JSON: {}", self.text()))
+        serde_json::from_slice(&self.body).unwrap_or_else(|_| panic!("not JSON: {}", self.text()))
     }
 
     fn text(&self) -> String {
@@ -48,12 +48,12 @@ async fn open(world: &World, line: &str, headers: &str, body: &[u8]) -> BufReade
 }
 
 async fn open_at(node: SocketAddr, line: &str, headers: &str, body: &[u8]) -> BufReader<TcpStream> {
-    let mut stream = TcpStream::connect(node).await.expect("the node listens");
+    let mut stream = TcpStream::connect(node).await.expect("connect to the node");
     let length = body.len();
     let head = format!(
         "{line} HTTP/1.1\r\nhost: cupo\r\nconnection: close\r\n{headers}content-length: {length}\r\n\r\n"
     );
-    stream.write_all(&[head.as_bytes(), body].concat()).await.expect("it takes the request");
+    stream.write_all(&[head.as_bytes(), body].concat()).await.expect("send the request");
     BufReader::new(stream)
 }
 
@@ -63,11 +63,18 @@ async fn ask_with(world: &World, line: &str, headers: &str, body: &[u8]) -> Answ
 
 async fn response(mut stream: BufReader<TcpStream>) -> Answer {
     let mut all = Vec::new();
-    stream.read_to_end(&mut all).await.expect("it answers");
-    let end = all.windows(4).position(|four| four == b"\r\n\r\n").expect("an answer has a head");
+    stream.read_to_end(&mut all).await.expect("read the response");
+    let end = all
+        .windows(4)
+        .position(|four| four == b"\r\n\r\n")
+        .expect("the response has a header section");
     let head = String::from_utf8_lossy(&all[..end]).to_lowercase();
     let status = head.split(' ').nth(1).and_then(|status| status.parse().ok());
-    Answer { status: status.expect("it has a status"), head, body: all[end + 4..].to_vec() }
+    Answer {
+        status: status.expect("the response has a status"),
+        head,
+        body: all[end + 4..].to_vec(),
+    }
 }
 
 async fn ask(world: &World, line: &str, body: &Value) -> Answer {
@@ -97,11 +104,18 @@ async fn place_is_found_and_booked_over_json() {
     let first = ask_with(&world, "POST /v1/bookings", &key, text.as_bytes()).await;
     let again = ask_with(&world, "POST /v1/bookings", &key, text.as_bytes()).await;
     assert_eq!((first.status, first.text()), (200, again.text()), "one request, one booking");
-    let name = first.json()["grants"][0]["name"].as_str().expect("it is booked").to_owned();
+    let name = first.json()["grants"][0]["name"]
+        .as_str()
+        .expect("the response has a booking name")
+        .to_owned();
     let asked = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-    world.booking().await.get_booking(asked).await.expect("gRPC knows it");
+    world.booking().await.get_booking(asked).await.expect("the booking is visible over gRPC");
     let other = ask(&world, "POST /v1/bookings", &book).await;
-    assert_ne!(other.json()["grants"][0]["name"], name, "without a key it is another one");
+    assert_ne!(
+        other.json()["grants"][0]["name"],
+        name,
+        "a request without a key makes a new booking"
+    );
     let full = ask(&world, "POST /v1/bookings", &book).await;
     assert_eq!((full.status, full.detail("ErrorInfo")["reason"].clone()), (409, "TAKEN".into()));
     let cancelled = ask(&world, &format!("POST /v1/{name}:cancel"), &Value::Null).await;
@@ -147,7 +161,7 @@ async fn json_shares_the_grpc_rate_limit() {
     let settings = Settings { budget_per_caller: one, ..Settings::default() };
     let world = World::unfounded(1, settings).await;
     let asked = v1::GetStatusRequest {};
-    world.cluster().await.get_status(asked).await.expect("the first is within the budget");
+    world.cluster().await.get_status(asked).await.expect("the first call is within the limit");
     let refused = ask(&world, "GET /v1/cluster", &Value::Null).await;
     assert_eq!(refused.status, 429, "{}", refused.text());
     assert!(refused.head.contains("retry-after: 1"), "{}", refused.head);
@@ -172,10 +186,15 @@ async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
     loop {
         let mut line = String::new();
         let read = tokio::time::timeout(Duration::from_secs(15), stream.read_line(&mut line));
-        assert!(read.await.expect("it goes on").expect("nothing breaks") > 0, "it ended");
+        assert!(
+            read.await.expect("an event arrives in time").expect("the stream has no error") > 0,
+            "the stream ended"
+        );
         match line.trim_end().split_once(": ") {
             Some(("id", value)) => id = value.to_owned(),
-            Some(("data", value)) => said = serde_json::from_str(value).expect("data are JSON"),
+            Some(("data", value)) => {
+                said = serde_json::from_str(value).expect("the event data is JSON")
+            }
             _ if line.trim().is_empty() && !said.is_null() => return (id, said),
             _ => {}
         }
@@ -198,7 +217,7 @@ async fn watch_streams_resumable_server_sent_events() {
     assert!(next.parse::<u64>().expect("a revision") > seen.parse::<u64>().expect("a revision"));
     world.stop(0).await;
     let mut rest = String::new();
-    resumed.read_to_string(&mut rest).await.expect("it ends in order");
+    resumed.read_to_string(&mut rest).await.expect("the stream ends cleanly");
     assert!(rest.contains("event: error") && rest.contains("STOPPING"), "{rest}");
 }
 
@@ -239,10 +258,12 @@ async fn cors_allows_only_configured_origins() {
 async fn json_is_served_over_http_2() {
     let world = World::new(1).await;
     let uri = format!("http://{}/v1/institutions", world.nodes[0].address);
-    let request = Request::get(uri).body(Body::empty()).expect("it is a request");
+    let request = Request::get(uri).body(Body::empty()).expect("build the request");
     let mut channel = world.channel(0).await;
-    std::future::poll_fn(|context| channel.poll_ready(context)).await.expect("it is connected");
-    let told = channel.call(request).await.expect("it answers");
+    std::future::poll_fn(|context| channel.poll_ready(context))
+        .await
+        .expect("the channel is ready");
+    let told = channel.call(request).await.expect("the node responds");
     assert_eq!(
         (told.status().as_u16(), told.headers()["content-type"].as_bytes()),
         (200, &b"application/json"[..])
@@ -330,7 +351,9 @@ async fn oversized_headers_are_explained_over_http_2() {
     let (uri, large) = (format!("http://{}/livez", world.nodes[0].address), "x".repeat(100_000));
     let request = Request::get(uri).header("cookie", &large).body(Body::empty());
     let mut channel = world.channel(0).await;
-    std::future::poll_fn(|context| channel.poll_ready(context)).await.expect("it is connected");
+    std::future::poll_fn(|context| channel.poll_ready(context))
+        .await
+        .expect("the channel is ready");
     let rejected = channel.call(request.expect("a request")).await.expect("a response");
     assert_eq!(rejected.status(), 431);
     assert_eq!(rejected.headers()["content-type"], "application/json");

@@ -34,13 +34,14 @@ async fn import_reports_each_row_and_supports_dry_runs() {
         ..Default::default()
     };
     let mut catalogue = world.catalogue().await;
-    let tried = catalogue.import_facilities(trial.clone()).await.expect("it is read").into_inner();
+    let tried =
+        catalogue.import_facilities(trial.clone()).await.expect("validate the import").into_inner();
     let fields = |outcomes: &[v1::Outcome]| -> Vec<String> {
         outcomes.iter().map(|o| o.metadata.get("field").cloned().unwrap_or_default()).collect()
     };
     assert_eq!(fields(&tried.outcomes), ["", "clues", "time_zone", "", ""]);
     let real = v1::ImportFacilitiesRequest { validate_only: false, ..trial };
-    let done = catalogue.import_facilities(real.clone()).await.expect("it is carried out");
+    let done = catalogue.import_facilities(real.clone()).await.expect("apply the import");
     let done = done.into_inner();
     let reasons: Vec<_> = done.outcomes.iter().map(v1::Outcome::reason).collect();
     use v1::ErrorReason::{InvalidArgument, UnknownInstitution, Unspecified};
@@ -49,14 +50,15 @@ async fn import_reports_each_row_and_supports_dry_runs() {
         [Unspecified, InvalidArgument, InvalidArgument, UnknownInstitution, Unspecified]
     );
     assert!(done.outcomes.iter().map(|o| o.sequence).eq(1..=5));
-    let again = catalogue.import_facilities(real).await.expect("a retry has the first answer");
+    let again =
+        catalogue.import_facilities(real).await.expect("a retry returns the original response");
     assert_eq!(again.into_inner(), done);
     let many = v1::ImportFacilitiesRequest {
         facilities: vec![hospital("OCIMB000010", 3); 501],
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = catalogue.import_facilities(many).await.expect_err("too many at once");
+    let refused = catalogue.import_facilities(many).await.expect_err("the batch is too large");
     assert_eq!(reason(&refused), "BATCH_TOO_LARGE");
 }
 
@@ -76,7 +78,8 @@ async fn pagination_survives_concurrent_readers_and_changes() {
     for (mut token, mut listed) in readers {
         while !token.is_empty() {
             let next = v1::ListFacilitiesRequest { page_token: token, ..asked.clone() };
-            let page = catalogue.list_facilities(next).await.expect("it goes on").into_inner();
+            let page =
+                catalogue.list_facilities(next).await.expect("get the next page").into_inner();
             (token, _) = (page.next_page_token, listed.extend(page.facilities));
         }
         let names: Vec<_> = listed.into_iter().map(|facility| facility.name).collect();
@@ -85,7 +88,8 @@ async fn pagination_survives_concurrent_readers_and_changes() {
     let first = catalogue.list_facilities(asked.clone()).await.expect("a page").into_inner();
     let (page_token, state) = (first.next_page_token, "OC".to_owned());
     let other = v1::ListFacilitiesRequest { page_token, state, ..asked };
-    let refused = catalogue.list_facilities(other).await.expect_err("another filter");
+    let refused =
+        catalogue.list_facilities(other).await.expect_err("the token is for another filter");
     assert_eq!(reason(&refused), "PAGE_TOKEN_EXPIRED");
 }
 
@@ -113,8 +117,8 @@ async fn facilities_are_filtered_and_found_by_alias() {
     world.import(vec![renamed]).await;
     let get =
         v1::GetFacilityRequest { name: "facilities/OCSSA000999".into(), ..Default::default() };
-    let found = world.catalogue().await.get_facility(get).await.expect("the code leads there");
-    let found = found.into_inner().facility.expect("it was found");
+    let found = world.catalogue().await.get_facility(get).await.expect("the alias resolves");
+    let found = found.into_inner().facility.expect("the response has the facility");
     assert_eq!(found.name, format!("facilities/{}", codes(1)[0]));
     assert_eq!(found.services.len(), 2);
 }
@@ -148,14 +152,18 @@ async fn beds_slots_and_bookings_are_listed() {
             request_id: request_id(),
             ..Default::default()
         };
-        capacity.publish_agenda(publish).await.expect("it is published");
+        capacity.publish_agenda(publish).await.expect("publish the agenda");
     }
     let mut asked =
         v1::ListSlotsRequest { parent: service.clone(), page_size: 3, ..Default::default() };
     let mut starts = Vec::new();
     loop {
         let page = capacity.list_slots(asked.clone()).await.expect("a page").into_inner();
-        starts.extend(page.slots.iter().map(|slot| slot.start_time.expect("it begins").seconds));
+        starts.extend(
+            page.slots
+                .iter()
+                .map(|slot| slot.start_time.expect("the slot has a start time").seconds),
+        );
         if page.next_page_token.is_empty() {
             break;
         }
@@ -164,12 +172,12 @@ async fn beds_slots_and_bookings_are_listed() {
     let since: Vec<_> = starts.iter().map(|start| start - starts[0]).collect();
     let day = [0, 1_800, 7_200, 9_000];
     let expected: Vec<_> = [0, 86_400].iter().flat_map(|d| day.map(|at| d + at)).collect();
-    assert_eq!(since, expected, "both agendas, by time");
+    assert_eq!(since, expected, "slots of both agendas are sorted by time");
     days_are_chosen(&world, &service).await;
 
     let mut desk = world.booking().await;
     for _ in 0..3 {
-        desk.book(book(&ward(clues))).await.expect("there is room");
+        desk.book(book(&ward(clues))).await.expect("book a bed");
     }
     let mut asked = v1::ListBookingsRequest {
         parent: format!("facilities/{clues}"),
@@ -184,7 +192,7 @@ async fn beds_slots_and_bookings_are_listed() {
         request_id: request_id(),
         ..Default::default()
     };
-    desk.cancel_booking(cancel).await.expect("it is cancelled");
+    desk.cancel_booking(cancel).await.expect("cancel the booking");
     let second = desk.list_bookings(asked).await.expect("a page").into_inner();
     let numbers = |page: &[v1::Commitment]| page.iter().map(|c| c.number).collect::<Vec<_>>();
     assert_eq!(numbers(&first.commitments), [1, 2]);
@@ -212,7 +220,7 @@ async fn days_are_chosen(world: &World, service: &str) {
     }
     assert_eq!(days.iter().map(|day| day.free).sum::<u32>(), 8);
     assert!(days.windows(2).all(|pair| pair[0].date < pair[1].date), "{days:?}");
-    let last = days.last().expect("there are slots on it");
+    let last = days.last().expect("a day has free slots");
     let weekday = LocalDate::parse(&last.date).expect("a day").weekday() as i32 + 1;
     let hours = v1::Hours { weekdays: vec![weekday], ..Default::default() };
     let chosen =
@@ -233,8 +241,8 @@ async fn days_are_chosen(world: &World, service: &str) {
         ..Default::default()
     };
     let mut desk = world.booking().await;
-    let found = desk.search_places(search.clone()).await.expect("it is read").into_inner();
-    let [only] = &found.candidates[..] else { panic!("one clinic has room: {found:?}") };
+    let found = desk.search_places(search.clone()).await.expect("search for places").into_inner();
+    let [only] = &found.candidates[..] else { panic!("expected exactly one candidate: {found:?}") };
     assert_eq!((&only.place, only.free), (&last.place, last.free));
     assert_eq!(only.days, std::slice::from_ref(last));
     let refused = desk.search_places(v1::SearchPlacesRequest { days: 15, ..search }).await;

@@ -15,7 +15,7 @@ const ASKER: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as
 /// Completes a fictitious CURP with its check digit.
 pub fn curp(first: &str) -> String {
     let all = (0..10).map(|digit| format!("{first}{digit}"));
-    all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one digit fits")
+    all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one check digit is valid")
 }
 
 pub fn by_curp(curp: &str) -> Option<v1::PersonReference> {
@@ -31,7 +31,7 @@ fn keys_since(first: u8, current: u8) -> Settings {
     let key =
         |version: u8| format!("[[key]]\nversion = {version}\nsecret = \"{}\"\n", secret(version));
     let versions: String = (first..=current).map(key).collect();
-    let keys = Keys::parse(&format!("current = {current}\n{versions}")).expect("it is a key file");
+    let keys = Keys::parse(&format!("current = {current}\n{versions}")).expect("a valid key file");
     Settings { identity_keys: Some(Arc::new(keys)), ..Settings::default() }
 }
 
@@ -81,21 +81,26 @@ async fn identifier_always_resolves_to_the_same_person() {
     let mut people = world.people().await;
     let ana = curp("XEXA400413MOCXXXA");
     let nobodys = v1::RegisterPersonRequest { author: None, ..register(&ana) };
-    let refused = people.register_person(nobodys).await.expect_err("nobody answers for it");
+    let refused = people.register_person(nobodys).await.expect_err("the request has no author");
     assert_eq!(reason(&refused), "ROLE_MISSING");
     let asked = register(&ana);
-    let first = people.register_person(asked.clone()).await.expect("she is new").into_inner();
+    let first =
+        people.register_person(asked.clone()).await.expect("register the person").into_inner();
     assert_eq!(first.number.len(), 16);
-    let retried = people.register_person(asked).await.expect("it is the same").into_inner();
+    let retried = people.register_person(asked).await.expect("retry the registration").into_inner();
     assert_eq!(retried, first);
-    let again = people.register_person(register(&ana)).await.expect("she is known").into_inner();
+    let again = people
+        .register_person(register(&ana))
+        .await
+        .expect("register the same CURP again")
+        .into_inner();
     assert_eq!(again.number, first.number);
     let other = people.register_person(register(&curp("XEXA400413HOCXXXB"))).await;
-    assert_ne!(other.expect("he is new").into_inner().number, first.number);
+    assert_ne!(other.expect("register another person").into_inner().number, first.number);
 
     let get = show(by_curp(&ana));
-    let found = people.get_person(get).await.expect("she is known").into_inner();
-    let person = found.person.expect("it was found");
+    let found = people.get_person(get).await.expect("get the person").into_inner();
+    let person = found.person.expect("the response has the person");
     assert_eq!((person.standing(), person.links), (v1::Standing::Registered, 1));
 }
 
@@ -109,28 +114,35 @@ async fn key_rotation_migrates_people_to_the_new_key() {
     let all = [curp("XEXA400413MOCXXXA"), curp("XEXA400413HOCXXXB")];
     let number = async |world: &World, curp: &str| {
         let found = world.people().await.register_person(register(curp)).await;
-        found.expect("the same identifier leads to one person").into_inner().number
+        found.expect("register the CURP").into_inner().number
     };
     let known = [number(&old, &all[0]).await, number(&old, &all[1]).await];
 
     assert_eq!(number(&both, &all[0]).await, known[0]);
     let spoken_of = v1::FeedAffiliationsRequest { lines: vec![line(&all[1])], ..feed(1) };
-    let fed = both.people().await.feed_affiliations(spoken_of.clone()).await.expect("it is next");
+    let fed =
+        both.people().await.feed_affiliations(spoken_of.clone()).await.expect("apply the feed");
     assert_eq!((fed.get_ref().changed, fed.get_ref().unknown), (1, 0));
-    let again = both.people().await.feed_affiliations(spoken_of).await.expect("it is the same");
+    let again = both.people().await.feed_affiliations(spoken_of).await.expect("retry the feed");
     assert_eq!(again.into_inner(), fed.into_inner());
 
     assert_eq!([number(&new, &all[0]).await, number(&new, &all[1]).await], known);
     for curp in &all {
         let get = show(by_curp(curp));
-        let found = new.people().await.get_person(get.clone()).await.expect("they are known");
-        assert_eq!(found.into_inner().person.expect("it was found").links, 1);
-        let lost = old.people().await.get_person(get).await.expect_err("the old key is worthless");
+        let found =
+            new.people().await.get_person(get.clone()).await.expect("the new key finds the person");
+        assert_eq!(found.into_inner().person.expect("the response has the person").links, 1);
+        let lost = old
+            .people()
+            .await
+            .get_person(get)
+            .await
+            .expect_err("the old key no longer finds the person");
         assert_eq!(reason(&lost), "UNKNOWN_PERSON");
         let details = lost.get_error_details();
-        let said = details.localized_message().expect("it is said to people");
+        let said = details.localized_message().expect("the error has a localized message");
         assert!(said.message.starts_with("No existe esa persona"), "{said:?}");
-        assert!(details.resource_info().is_none(), "whom somebody means is not repeated");
+        assert!(details.resource_info().is_none(), "the identifier is not echoed");
     }
 }
 
@@ -140,7 +152,8 @@ async fn wrong_link_can_be_undone() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let (ana, eva) = (curp("XEXA400413MOCXXXA"), curp("XEXA400413MOCXXXB"));
-    let anas = people.register_person(register(&ana)).await.expect("she is new").into_inner();
+    let anas =
+        people.register_person(register(&ana)).await.expect("register the person").into_inner();
     let person = || {
         let number = Some(Named::Number(anas.number.clone()));
         Some(v1::PersonReference { person: number, ..Default::default() })
@@ -152,7 +165,7 @@ async fn wrong_link_can_be_undone() {
         request_id: request_id(),
         ..Default::default()
     };
-    people.link_person(link).await.expect("it leads to nobody yet");
+    people.link_person(link).await.expect("link an unused identifier");
     let unlink = v1::UnlinkPersonRequest {
         person: person(),
         identifier: by_curp(&eva),
@@ -160,8 +173,12 @@ async fn wrong_link_can_be_undone() {
         request_id: request_id(),
         ..Default::default()
     };
-    people.unlink_person(unlink).await.expect("it was a mistake");
-    let evas = people.register_person(register(&eva)).await.expect("she is new").into_inner();
+    people.unlink_person(unlink).await.expect("unlink the identifier");
+    let evas = people
+        .register_person(register(&eva))
+        .await
+        .expect("register the identifier's real owner")
+        .into_inner();
     assert_ne!(evas.number, anas.number);
 }
 
@@ -171,11 +188,11 @@ async fn invalid_curp_is_rejected_without_being_echoed() {
     let mut people = world.people().await;
     let good = curp("XEXA400413MOCXXXA");
     let mut check = async |text: &str, said: &str| {
-        let status = people.register_person(register(text)).await.expect_err("it is none");
+        let status = people.register_person(register(text)).await.expect_err("the CURP is invalid");
         assert_eq!(reason(&status), "INVALID_ARGUMENT", "{status:?}");
         assert!(field(&status).starts_with("person.curp"), "{status:?}");
         let all = format!("{status:?}");
-        assert!(text.len() < 4 || !all.contains(text), "it is repeated: {all}");
+        assert!(text.len() < 4 || !all.contains(text), "the error echoes the CURP: {all}");
         assert!(status.message().contains(said), "{}", status.message());
     };
     check("", "18").await;
@@ -191,9 +208,9 @@ async fn biometric_data_is_rejected_by_field_name() {
     let world = World::tuned(1, keys(1)).await;
     let mut people = world.people().await;
     let mut asked = register(&curp("XEXA400413MOCXXXA"));
-    let person = asked.person.as_mut().expect("it has one");
+    let person = asked.person.as_mut().expect("the request has a person");
     person.iris = vec![1, 2, 3].into();
-    let status = people.register_person(asked).await.expect_err("biometrics serve nothing");
+    let status = people.register_person(asked).await.expect_err("biometric data is not accepted");
     assert_eq!(
         (reason(&status), field(&status)),
         ("BIOMETRIC_REFUSED".into(), "person.iris".into())
@@ -205,14 +222,14 @@ async fn without_identity_keys_only_person_ids_work() {
     let world = World::new(1).await;
     let mut people = world.people().await;
     let asked = register(&curp("XEXA400413MOCXXXA"));
-    let status = people.register_person(asked).await.expect_err("there are no keys");
+    let status = people.register_person(asked).await.expect_err("no identity keys are configured");
     assert_eq!(reason(&status), "IDENTITY_KEYS_MISSING");
     let person = Some(v1::PersonReference {
         person: Some(Named::Number(vec![7; 16].into())),
         ..Default::default()
     });
     let get = show(person);
-    let status = people.get_person(get).await.expect_err("nobody has that number");
+    let status = people.get_person(get).await.expect_err("the person id is unknown");
     assert_eq!(reason(&status), "UNKNOWN_PERSON");
 }
 
@@ -225,26 +242,29 @@ async fn feed_parts_are_applied_in_sequence() {
         let lines = vec![v1::AffiliationLine { coverage: coverage.into(), ..line }];
         v1::FeedAffiliationsRequest { lines, ..feed(sequence) }
     };
-    let first = people.feed_affiliations(feed(1, v1::Coverage::Active)).await.expect("it is next");
+    let first = people
+        .feed_affiliations(feed(1, v1::Coverage::Active))
+        .await
+        .expect("apply the first part");
     let first = first.into_inner();
     assert_eq!((first.changed, first.unknown, first.newest_sequence), (1, 0, None));
     let repeated = people.feed_affiliations(feed(1, v1::Coverage::Active)).await;
-    assert_eq!(repeated.expect("it came before").into_inner().newest_sequence, Some(1));
+    assert_eq!(repeated.expect("repeat the first part").into_inner().newest_sequence, Some(1));
     let gap = people.feed_affiliations(feed(3, v1::Coverage::Active)).await;
-    assert_eq!(reason(&gap.expect_err("the second is missing")), "FEED_GAP");
+    assert_eq!(reason(&gap.expect_err("the second part is missing")), "FEED_GAP");
     let corrected = people.feed_affiliations(feed(2, v1::Coverage::Suspended)).await;
-    assert_eq!(corrected.expect("it is next").into_inner().changed, 1);
-    let feeds = people.get_feeds(v1::GetFeedsRequest::default()).await.expect("it reads");
+    assert_eq!(corrected.expect("apply the second part").into_inner().changed, 1);
+    let feeds = people.get_feeds(v1::GetFeedsRequest::default()).await.expect("get the feeds");
     assert_eq!(feeds.into_inner().feeds[0].sequence, 2);
 
     let mut wrong = feed(3, v1::Coverage::Active);
     wrong.lines[0].from_date = "13/04/2026".into();
-    let status = people.feed_affiliations(wrong).await.expect_err("it is no date");
+    let status = people.feed_affiliations(wrong).await.expect_err("the date is invalid");
     assert_eq!(field(&status), "lines[0].from_date");
     let mut many = feed(3, v1::Coverage::Active);
     many.lines = vec![many.lines[0].clone(); 257];
     assert_eq!(
-        reason(&people.feed_affiliations(many).await.expect_err("too many")),
+        reason(&people.feed_affiliations(many).await.expect_err("the part has too many lines")),
         "BATCH_TOO_LARGE"
     );
 }
@@ -257,19 +277,23 @@ async fn erased_person_is_unknown_at_a_counter() {
     world.put_institution("IMS").await;
     let mut people = world.people().await;
     let (ana, nobody) = (curp("XEXA400413MOCXXXA"), curp("XEXA400413HOCXXXB"));
-    let number =
-        people.register_person(register(&ana)).await.expect("she is new").into_inner().number;
+    let number = people
+        .register_person(register(&ana))
+        .await
+        .expect("register the person")
+        .into_inner()
+        .number;
     let erase = v1::ErasePersonRequest {
         person: by_curp(&ana),
         author: Some(ASKER),
         request_id: request_id(),
         ..Default::default()
     };
-    people.erase_person(erase).await.expect("nothing rests on her word");
+    people.erase_person(erase).await.expect("no booking depends on her consent");
     let mut ask = async |person: Option<v1::PersonReference>| {
         let asked =
             v1::VerifyRequest { person, institution_code: "IMS".into(), ..Default::default() };
-        let told = people.verify(asked).await.expect("it is answered").into_inner();
+        let told = people.verify(asked).await.expect("verify the person").into_inner();
         v1::VerifyResponse { staleness_milliseconds: 0, ..told }
     };
     let by_number = |bytes: Vec<u8>| {

@@ -66,12 +66,17 @@ pub async fn story() -> Story {
         request_id: request_id(),
         ..Default::default()
     };
-    let put = world.policies().await.put_policy(put).await.expect("it is the first").into_inner();
+    let put =
+        world.policies().await.put_policy(put).await.expect("set the first policy").into_inner();
     assert_eq!(put.version, 1);
     let ana = curp("XEXA400413MOCXXXA");
     let mut people = world.people().await;
-    let number =
-        people.register_person(register(&ana)).await.expect("she is new").into_inner().number;
+    let number = people
+        .register_person(register(&ana))
+        .await
+        .expect("register the person")
+        .into_inner()
+        .number;
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMS".into(),
         sequence: 1,
@@ -85,7 +90,7 @@ pub async fn story() -> Story {
         request_id: request_id(),
         ..Default::default()
     };
-    people.feed_affiliations(feed).await.expect("it is the first part");
+    people.feed_affiliations(feed).await.expect("apply the feed");
     Story { world, ana, number }
 }
 
@@ -112,14 +117,14 @@ impl Story {
             institution_code: institution.into(),
             ..Default::default()
         };
-        self.world.people().await.verify(asked).await.expect("it is answered").into_inner()
+        self.world.people().await.verify(asked).await.expect("verify the person").into_inner()
     }
 
     pub async fn permissions(&self) -> v1::GetPermissionsResponse {
         let (person, author) = (by_curp(&self.ana), Some(CITIZEN));
         let asked = v1::GetPermissionsRequest { person, author, ..Default::default() };
         let consents = self.world.consents().await.get_permissions(asked).await;
-        consents.expect("it reads").into_inner()
+        consents.expect("get the permissions").into_inner()
     }
 
     pub async fn confirm(&self, held: &v1::GrantResponse) -> Result<(), tonic::Status> {
@@ -149,17 +154,22 @@ impl Story {
             ..Default::default()
         };
         let granted = self.world.consents().await.grant_consent(grant).await;
-        granted.expect("before a witness").into_inner().id
+        granted.expect("grant a witnessed consent").into_inner().id
     }
 
     /// Waits for the first matching person event in the journal.
     pub async fn event(&self, wanted: impl Fn(&v1::Event) -> bool) -> v1::PersonChange {
         let mut auditor = AuditServiceClient::new(self.world.channel(0).await);
         let asked = v1::TailEventsRequest { follow: true, ..Default::default() };
-        let mut told = auditor.tail_events(asked).await.expect("it opens").into_inner();
+        let mut told = auditor.tail_events(asked).await.expect("open the stream").into_inner();
         let found = async {
             loop {
-                let events = told.message().await.expect("it holds").expect("it goes on").events;
+                let events = told
+                    .message()
+                    .await
+                    .expect("the stream has no error")
+                    .expect("the stream is still open")
+                    .events;
                 let found = events.into_iter().filter(|event| wanted(event));
                 let mut found = found.filter_map(|event| match event.happening {
                     Some(v1::event::Happening::Person(change)) => Some(change),
@@ -170,7 +180,7 @@ impl Story {
                 }
             }
         };
-        tokio::time::timeout(PATIENCE, found).await.expect("it is journalled")
+        tokio::time::timeout(PATIENCE, found).await.expect("the event is journalled in time")
     }
 
     pub async fn withdraws(&self, consent: u64) {
@@ -181,13 +191,19 @@ impl Story {
             request_id: request_id(),
             ..Default::default()
         };
-        self.world.consents().await.revoke_consent(revoke).await.expect("it stood");
+        self.world.consents().await.revoke_consent(revoke).await.expect("revoke the consent");
     }
 
     /// Holds a place with a consent request, which Ana then grants.
     pub async fn permitted(&self) -> v1::GrantResponse {
         let asking = v1::CreateHoldRequest { ask_person: true, ..self.hold() };
-        let held = self.world.booking().await.create_hold(asking).await.expect("it waits");
+        let held = self
+            .world
+            .booking()
+            .await
+            .create_hold(asking)
+            .await
+            .expect("hold the place pending consent");
         let asked = self.permissions().await.requests.remove(0);
         let yes = v1::AnswerConsentRequestRequest {
             id: asked.id,
@@ -199,7 +215,7 @@ impl Story {
             ..Default::default()
         };
         let answered = self.world.consents().await.answer_consent_request(yes).await;
-        let answered = answered.expect("she may").into_inner();
+        let answered = answered.expect("grant the consent request").into_inner();
         let held = held.into_inner();
         assert!(answered.consent_id.is_some());
         assert_eq!(answered.holds, [held.grants[0].name.clone()]);
@@ -213,8 +229,8 @@ fn app() -> v1::Utterance {
 
 pub fn later(seconds: i64) -> Timestamp {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    let now = now.expect("it is after 1970").as_secs();
-    Timestamp { seconds: i64::try_from(now).expect("it fits") + seconds, nanos: 0 }
+    let now = now.expect("the clock is after 1970").as_secs();
+    Timestamp { seconds: i64::try_from(now).expect("the time fits in i64") + seconds, nanos: 0 }
 }
 
 #[tokio::test]
@@ -235,7 +251,7 @@ async fn verification_discloses_nothing_without_a_legal_basis() {
         staleness_milliseconds: other.staleness_milliseconds,
         ..Default::default()
     };
-    assert_eq!(other, nothing, "who may not see her is told why, and no more");
+    assert_eq!(other, nothing, "a denied caller gets only the reason");
 }
 
 /// With consent, the start date is the day on which it was given.
@@ -243,7 +259,7 @@ async fn verification_discloses_nothing_without_a_legal_basis() {
 async fn verification_reports_the_start_date_of_a_consent() {
     let story = story().await;
     let today = || {
-        let now = u64::try_from(later(0).seconds).expect("it is after 1970");
+        let now = u64::try_from(later(0).seconds).expect("the clock is after 1970");
         wire::time::day_text(Day::of(Moment::from_seconds(now)))
     };
     let before = today();
@@ -255,7 +271,8 @@ async fn verification_reports_the_start_date_of_a_consent() {
         author: Some(DESK),
         ..Default::default()
     };
-    let told = story.world.people().await.verify(asked).await.expect("it is answered").into_inner();
+    let told =
+        story.world.people().await.verify(asked).await.expect("verify the person").into_inner();
     let kind = told.basis.as_ref().map(v1::Basis::kind);
     assert_eq!((told.permitted, kind), (true, Some(v1::BasisKind::Consent)), "{told:?}");
     assert!([before, today()].contains(&told.since_date), "{told:?}");
@@ -281,7 +298,7 @@ async fn failed_verification_does_not_fail_the_batch() {
         ask(&story.ana, "IMS"),
     ];
     let asked = v1::VerifyManyRequest { requests, consistency: None };
-    let room = story.world.people().await.verify_many(asked).await.expect("it is answered");
+    let room = story.world.people().await.verify_many(asked).await.expect("verify the batch");
     let room = room.into_inner().responses;
     let why: Vec<_> = room.iter().map(|one| (one.permitted, one.reason())).collect();
     use v1::ErrorReason::{InvalidArgument, RoleMissing, UnknownPerson, Unspecified};
@@ -299,12 +316,12 @@ async fn failed_verification_does_not_fail_the_batch() {
 async fn cross_institution_hold_waits_for_consent() {
     let story = story().await;
     let mut desk = story.world.booking().await;
-    let refused = desk.create_hold(story.hold()).await.expect_err("nothing permits it");
+    let refused = desk.create_hold(story.hold()).await.expect_err("there is no legal basis");
     assert_eq!(reason(&refused), "NEEDS_PERMISSION");
 
     let asking = v1::CreateHoldRequest { ask_person: true, ..story.hold() };
-    let held = desk.create_hold(asking).await.expect("it waits").into_inner();
-    let waiting = story.confirm(&held).await.expect_err("she has not answered");
+    let held = desk.create_hold(asking).await.expect("hold the place pending consent").into_inner();
+    let waiting = story.confirm(&held).await.expect_err("the consent request is unanswered");
     assert_eq!(reason(&waiting), "AWAITING_ANSWER");
     let asked = story.permissions().await.requests.remove(0);
     assert_eq!(asked.holds, [held.grants[0].name.clone()]);
@@ -316,15 +333,22 @@ async fn cross_institution_hold_waits_for_consent() {
         ..Default::default()
     };
     let answered = story.world.consents().await.answer_consent_request(no).await;
-    assert_eq!(answered.expect("she may refuse").into_inner().released, 1);
-    assert_eq!(reason(&story.confirm(&held).await.expect_err("it is gone")), "ALREADY_ENDED");
+    assert_eq!(answered.expect("decline the consent request").into_inner().released, 1);
+    assert_eq!(
+        reason(&story.confirm(&held).await.expect_err("the hold was released")),
+        "ALREADY_ENDED"
+    );
 
     let held = story.permitted().await;
-    story.confirm(&held).await.expect("she said yes");
+    story.confirm(&held).await.expect("confirm after consent");
     let name = held.grants[0].name.replace("holds", "bookings");
     let get = v1::GetBookingRequest { name, consistency: None };
-    let booked = desk.get_booking(get).await.expect("it is live").into_inner();
-    let basis = booked.commitment.expect("it was found").basis.expect("it crosses institutions");
+    let booked = desk.get_booking(get).await.expect("get the booking").into_inner();
+    let basis = booked
+        .commitment
+        .expect("the response has the booking")
+        .basis
+        .expect("a cross-institution booking has a basis");
     assert_eq!((basis.kind(), basis.policy_version), (v1::BasisKind::Consent, Some(1)));
 }
 
@@ -332,7 +356,7 @@ async fn cross_institution_hold_waits_for_consent() {
 async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     let story = story().await;
     let held = story.permitted().await;
-    story.confirm(&held).await.expect("she said yes");
+    story.confirm(&held).await.expect("confirm after consent");
     let consent = story.permissions().await.consents.remove(0);
     assert_eq!(consent.commitments.len(), 1);
     let revoke = v1::RevokeConsentRequest {
@@ -343,12 +367,13 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
         ..Default::default()
     };
     let mut consents = story.world.consents().await;
-    let withdrawn = consents.revoke_consent(revoke.clone()).await.expect("it is hers").into_inner();
+    let withdrawn =
+        consents.revoke_consent(revoke.clone()).await.expect("revoke the consent").into_inner();
     assert_eq!((withdrawn.kept, withdrawn.released, withdrawn.undecided), (0, 0, 1));
     let again = v1::RevokeConsentRequest { request_id: request_id(), ..revoke };
     assert_eq!(reason(&consents.revoke_consent(again).await.expect_err("once")), "CONSENT_OVER");
     let mut desk = story.world.booking().await;
-    let refused = desk.create_hold(story.hold()).await.expect_err("it is withdrawn");
+    let refused = desk.create_hold(story.hold()).await.expect_err("the consent is revoked");
     assert_eq!(reason(&refused), "NEEDS_PERMISSION");
 
     let waiting = story.permissions().await.undecided.remove(0);
@@ -361,7 +386,8 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
         request_id: request_id(),
         ..Default::default()
     };
-    let decided = consents.decide_booking(decide).await.expect("it waits").into_inner();
+    let decided =
+        consents.decide_booking(decide).await.expect("decide on the booking").into_inner();
     assert_eq!((decided.kept, decided.released), (1, 0));
     assert!(story.permissions().await.undecided.is_empty());
 }
@@ -372,23 +398,28 @@ async fn emergency_crosses_institutions_and_needs_justification() {
     let mut desk = story.world.booking().await;
     let yellow = v1::CreateHoldRequest { triage: v1::Triage::Yellow.into(), ..story.hold() };
     assert_eq!(
-        reason(&desk.create_hold(yellow).await.expect_err("it can wait")),
+        reason(&desk.create_hold(yellow).await.expect_err("yellow is not an emergency")),
         "NEEDS_PERMISSION"
     );
     let nobody =
         v1::CreateHoldRequest { triage: v1::Triage::Red.into(), author: None, ..story.hold() };
-    let refused = desk.create_hold(nobody).await.expect_err("nobody says so");
+    let refused = desk.create_hold(nobody).await.expect_err("an emergency needs an author");
     assert_eq!(reason(&refused), "NEEDS_PERMISSION");
     let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..story.hold() };
-    let held = desk.create_hold(red).await.expect("it cannot wait").into_inner();
-    story.confirm(&held).await.expect("it still cannot");
+    let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
+    story.confirm(&held).await.expect("confirm the emergency hold");
 
     let mut policies = story.world.policies().await;
     let list = v1::ListJustificationsRequest { author: Some(DESK), ..Default::default() };
     let nobodys = v1::ListJustificationsRequest::default();
-    let refused = policies.list_justifications(nobodys).await.expect_err("nobody asks");
+    let refused =
+        policies.list_justifications(nobodys).await.expect_err("the request has no author");
     assert_eq!(reason(&refused), "ROLE_MISSING");
-    let owed = policies.list_justifications(list.clone()).await.expect("it reads").into_inner();
+    let owed = policies
+        .list_justifications(list.clone())
+        .await
+        .expect("list the justifications")
+        .into_inner();
     let owed = owed.justifications[0].clone();
     assert_eq!((owed.commitment_id, owed.author), (held.grants[0].id, Some(DESK)));
     let justify = v1::JustifyRequest {
@@ -398,19 +429,24 @@ async fn emergency_crosses_institutions_and_needs_justification() {
         request_id: request_id(),
         ..Default::default()
     };
-    policies.justify(justify.clone()).await.expect("it is owed");
-    let owed = policies.list_justifications(list.clone()).await.expect("it reads").into_inner();
+    policies.justify(justify.clone()).await.expect("justify the emergency");
+    let owed = policies
+        .list_justifications(list.clone())
+        .await
+        .expect("list the justifications")
+        .into_inner();
     assert!(owed.justifications.is_empty());
 
     // After an emergency declared in error, the patient decides on the booking.
     let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..story.hold() };
-    let held = desk.create_hold(red).await.expect("it is said to be urgent").into_inner();
-    story.confirm(&held).await.expect("it still is");
-    let owed = policies.list_justifications(list).await.expect("it reads").into_inner();
+    let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
+    story.confirm(&held).await.expect("confirm the emergency hold");
+    let owed =
+        policies.list_justifications(list).await.expect("list the justifications").into_inner();
     let reason = v1::JustificationReason::DeclaredInError.into();
     let id = owed.justifications[0].id;
     let error = v1::JustifyRequest { id, reason, request_id: request_id(), ..justify };
-    policies.justify(error).await.expect("it is owed");
+    policies.justify(error).await.expect("report the declaration as an error");
     let waiting = story.permissions().await.undecided;
     let waiting: Vec<_> =
         waiting.iter().map(|one| (one.id, one.undecided_time.is_some())).collect();
@@ -430,22 +466,26 @@ async fn read_of_a_persons_history_is_journalled() {
         ..Default::default()
     };
     let mut desk = story.world.booking().await;
-    let refused = desk.list_booking_history(history(None, "")).await.expect_err("nobody asks");
+    let refused =
+        desk.list_booking_history(history(None, "")).await.expect_err("the request has no author");
     assert_eq!(reason(&refused), "ROLE_MISSING");
     for (institution, why) in [("", "ROLE_MISSING"), ("IMB", "NEEDS_PERMISSION")] {
         let asked = history(Some(DESK), institution);
-        let refused = desk.list_booking_history(asked).await.expect_err("it is not theirs to see");
+        let refused =
+            desk.list_booking_history(asked).await.expect_err("the desk has no legal basis");
         assert_eq!(reason(&refused), why);
     }
-    desk.list_booking_history(history(Some(DESK), "IMS")).await.expect("she is theirs");
+    desk.list_booking_history(history(Some(DESK), "IMS"))
+        .await
+        .expect("her own institution may read");
 
     let seen =
         |author| v1::WhoSawRequest { person: story.number.clone(), author, ..Default::default() };
     let mut auditor = AuditServiceClient::new(story.world.channel(0).await);
-    let refused = auditor.who_saw(seen(None)).await.expect_err("nobody asks");
+    let refused = auditor.who_saw(seen(None)).await.expect_err("the request has no author");
     assert_eq!(reason(&refused), "ROLE_MISSING");
     let told = v1::TailEventsRequest { person: story.number.clone(), ..Default::default() };
-    let refused = auditor.tail_events(told).await.expect_err("nobody asks");
+    let refused = auditor.tail_events(told).await.expect_err("the request has no author");
     assert_eq!(reason(&refused), "ROLE_MISSING");
     let begun = Instant::now();
     loop {
@@ -453,7 +493,7 @@ async fn read_of_a_persons_history_is_journalled() {
         if told.into_inner().events.iter().any(|event| event.author == Some(DESK)) {
             break;
         }
-        assert!(begun.elapsed() < PATIENCE, "the history does not follow");
+        assert!(begun.elapsed() < PATIENCE, "the index did not catch up");
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
     }
 }

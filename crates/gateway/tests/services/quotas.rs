@@ -13,9 +13,9 @@ const REMOTE: &str = "facilities/OCIMB000010/services/room";
 /// Wraps a message in a request from a desk at this service's facility.
 fn at<T>(service: &str, message: T) -> Request<T> {
     let mut request = Request::new(message);
-    let clues = service.split('/').nth(1).expect("it names a facility");
+    let clues = service.split('/').nth(1).expect("the service name includes a facility");
     for (key, value) in [("x-cupo-author", "desk:1"), ("x-cupo-facility", clues)] {
-        request.metadata_mut().insert(key, value.parse().expect("it is plain text"));
+        request.metadata_mut().insert(key, value.parse().expect("a valid header value"));
     }
     request
 }
@@ -32,7 +32,7 @@ async fn reserved_slots_are_hidden_from_other_callers() {
     hours.request_id = request_id();
     hours.shifts[0].until_minute = 660;
     hours.shifts[0].quotas = Some(v1::Quotas { walk_in: 1, desk: 1, ..Default::default() });
-    world.capacity().await.publish_schedule(hours).await.expect("they fit");
+    world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");
     let public = crate::schedules::slots(&world).await;
     assert!(public.len() > 350 && public.iter().all(|slot| hour(ZONE, slot.start_time) == 10));
 
@@ -47,7 +47,10 @@ async fn reserved_slots_are_hidden_from_other_callers() {
     }
     let kept = listed(&world, ROOM).await.remove(0);
     assert_eq!(kept.quota(), v1::Quota::Desk);
-    assert_eq!(reason(&booking.book(book(&kept.name)).await.expect_err("no desk")), "OTHER_QUOTA");
+    assert_eq!(
+        reason(&booking.book(book(&kept.name)).await.expect_err("the slot is reserved for desks")),
+        "OTHER_QUOTA"
+    );
 
     let citizen = Some(v1::Author { principal: 2, role: v1::Role::Citizen.into() });
     let join = asked!(JoinWaitingListRequest {
@@ -55,7 +58,7 @@ async fn reserved_slots_are_hidden_from_other_callers() {
         person: vec![1; 16].into(),
         author: citizen
     });
-    booking.join_waiting_list(join).await.expect("the list has room");
+    booking.join_waiting_list(join).await.expect("join the waiting list");
     let offer = soon(async || {
         let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
         booking.get_waiting_list(asked).await.expect("a list").into_inner().waiters.remove(0).offer
@@ -78,10 +81,10 @@ async fn counter_sees_slots_of_the_current_session() {
         ..Default::default()
     };
     let publish = asked!(PublishAgendaRequest { service: ROOM.into(), shape: Some(shape) });
-    world.capacity().await.publish_agenda(publish).await.expect("it is not over");
+    world.capacity().await.publish_agenda(publish).await.expect("the agenda has not ended");
     let own = listed(&world, ROOM).await;
     assert_eq!(own[2..], crate::schedules::slots(&world).await);
-    world.booking().await.book(at(ROOM, book(&own[0].name))).await.expect("there is room");
+    world.booking().await.book(at(ROOM, book(&own[0].name))).await.expect("book the slot");
 }
 
 /// Sets up a clinic and, in another time zone, a specialist whose day-long slots start in ten
@@ -109,7 +112,7 @@ async fn remote() -> (World, v1::PublishScheduleRequest) {
         video_link: Some("https://video.example/{room}".into()),
         telephone: Some("951 555 0100".into())
     });
-    world.capacity().await.publish_schedule(hours.clone()).await.expect("they are hours");
+    world.capacity().await.publish_schedule(hours.clone()).await.expect("publish the schedule");
     (world, hours)
 }
 
@@ -119,15 +122,16 @@ async fn video_link_is_unique_and_revealed_only_on_time() {
     let (mut desk, slots) = (world.booking().await, listed(&world, REMOTE).await);
     let room = listed(&world, ROOM).await.remove(0);
     let start = |slot: &v1::Slot| slot.start_time.map(|time| time.seconds);
-    let then = slots.iter().rfind(|slot| start(slot) <= start(&room)).expect("every day has one");
+    let then =
+        slots.iter().rfind(|slot| start(slot) <= start(&room)).expect("every day has a slot");
     let both = asked!(BookRequest { legs: vec![leg(&room.name), leg(&then.name)] });
     for asked in [book(&slots[0].name), book(&slots[0].name), both] {
-        desk.book(asked).await.expect("there is room");
+        desk.book(asked).await.expect("book the slots");
     }
     let told = async |id: u64| {
         let asked = v1::GetBookingRequest { name: format!("bookings/{id}"), consistency: None };
-        let found = world.booking().await.get_booking(asked).await.expect("it is known");
-        found.into_inner().teleconsultation.expect("it is one")
+        let found = world.booking().await.get_booking(asked).await.expect("get the booking");
+        found.into_inner().teleconsultation.expect("the booking is a teleconsultation")
     };
     let (one, other, later) = (told(0).await, told(1).await, told(2).await);
     assert!(
@@ -142,10 +146,10 @@ async fn video_link_is_unique_and_revealed_only_on_time() {
         modality: v1::Modality::Telephone.into(),
         author: DESK
     });
-    desk.set_modality(by_telephone).await.expect("it falls back");
+    desk.set_modality(by_telephone).await.expect("switch to telephone");
     desk.cancel_booking(asked!(CancelBookingRequest { name: "bookings/1".into() }))
         .await
-        .expect("it stood");
+        .expect("cancel the booking");
     let (one, other) = (told(0).await, told(1).await);
     assert_eq!([one.video_link, one.telephone, other.video_link], ["", "951 555 0100", ""]);
 }

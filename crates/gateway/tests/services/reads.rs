@@ -40,9 +40,9 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
     let ana = world.people().await.register_person(register(&curp("XEXA400413MOCXXXA"))).await;
-    let ana = ana.expect("she is new").into_inner().number;
+    let ana = ana.expect("register the person").into_inner().number;
     let booking = v1::BookRequest { person: ana.clone(), ..book(&ward(HOSPITAL)) };
-    world.booking().await.book(booking).await.expect("there is room");
+    world.booking().await.book(booking).await.expect("book a bed");
     let list = async |author: &str| {
         let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
         let asked = v1::ListBookingsRequest {
@@ -54,7 +54,7 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
         };
         let found =
             world.booking().await.list_bookings(by(&[("x-cupo-author", author)], asked)).await;
-        assert_eq!(found.expect("it is answered").into_inner().commitments.len(), 1);
+        assert_eq!(found.expect("list the bookings").into_inner().commitments.len(), 1);
     };
     list("facility:1").await;
     assert_eq!(readers(&world, 1).await, [1]);

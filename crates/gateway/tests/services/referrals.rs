@@ -42,7 +42,8 @@ fn facility(clues: &str) -> String {
 
 fn later(seconds: i64) -> Option<Timestamp> {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    let now = i64::try_from(now.expect("it is after 1970").as_secs()).expect("it fits");
+    let now = i64::try_from(now.expect("the clock is after 1970").as_secs())
+        .expect("the time fits in i64");
     Some(Timestamp { seconds: now + seconds, nanos: 0 })
 }
 
@@ -112,21 +113,22 @@ fn back(name: &str) -> v1::ReturnReferralRequest {
 
 pub(crate) async fn get(client: &mut Client, name: &str) -> v1::Referral {
     let asked = v1::GetReferralRequest { name: name.into(), consistency: None };
-    let found = client.get_referral(asked).await.expect("it is there").into_inner();
-    found.referral.expect("it is told")
+    let found = client.get_referral(asked).await.expect("get the referral").into_inner();
+    found.referral.expect("the response has the referral")
 }
 
 async fn list(client: &mut Client, asked: v1::ListReferralsRequest) -> Vec<u64> {
-    let page = client.list_referrals(asked).await.expect("it reads").into_inner();
+    let page = client.list_referrals(asked).await.expect("list the referrals").into_inner();
     page.referrals.iter().map(|referral| referral.id).collect()
 }
 
 fn service_of(world: &World, clues: &str) -> ServiceId {
     let view = world.nodes[0].replica.view();
-    let clues = Clues::parse(clues).expect("it is one");
-    let code = ServiceCode::parse("ward").expect("it is one");
-    let facility = view.resolve(&clues).and_then(|id| view.facility(id)).expect("it is there");
-    facility.service(&code).expect("it has a ward")
+    let clues = Clues::parse(clues).expect("a valid CLUES code");
+    let code = ServiceCode::parse("ward").expect("a valid service code");
+    let facility =
+        view.resolve(&clues).and_then(|id| view.facility(id)).expect("the facility exists");
+    facility.service(&code).expect("the facility has a ward")
 }
 
 /// Proposes an offer of a bed at a hospital, as the dispatcher would.
@@ -170,7 +172,8 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
     let request = RequestId::Unique(uuid::Uuid::now_v7().as_u128());
     let command = Command { request, ..Command::natural(act) };
     let until = tokio::time::Instant::now() + Duration::from_secs(5);
-    let applied = world.nodes[0].replica.propose(vec![command], until).await.expect("it is heard");
+    let applied =
+        world.nodes[0].replica.propose(vec![command], until).await.expect("propose the offer");
     let one = applied.into_iter().next().expect("one command has one outcome");
     assert!(matches!(one.outcome, Outcome::Done(_)), "{one:?}");
     one
@@ -195,15 +198,15 @@ async fn agenda(world: &World) -> String {
         ..Default::default()
     };
     let mut capacity = world.capacity().await;
-    let published = capacity.publish_agenda(asked).await.expect("it is published").into_inner();
+    let published = capacity.publish_agenda(asked).await.expect("publish the agenda").into_inner();
     format!("{}/slots/{}-0", facility(ORIGIN), published.agenda)
 }
 
 /// Creates a searching referral. It is triaged in a second step, so that no place is assigned
 /// immediately.
 async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
-    let made = client.create_referral(create()).await.expect("it is asked for").into_inner();
-    let triaged = client.triage_referral(triage(&made.name)).await.expect("it waits for that");
+    let made = client.create_referral(create()).await.expect("create the referral").into_inner();
+    let triaged = client.triage_referral(triage(&made.name)).await.expect("triage the referral");
     let triaged = triaged.into_inner();
     assert_eq!(triaged.stage(), v1::ReferralStage::Searching);
     triaged
@@ -223,13 +226,13 @@ async fn referral_created_with_triage_gets_a_place_at_once() {
         [(Triage::Red, "bookings/"), (Triage::Yellow, ""), (Triage::Green, "holds/")]
     {
         let asked = asked(triage);
-        let made = client.create_referral(asked.clone()).await.expect("there is room");
+        let made = client.create_referral(asked.clone()).await.expect("create the referral");
         let made = made.into_inner();
         assert!(made.commitment.starts_with(kept) && made.commitment.is_empty() == kept.is_empty());
         stages.push(made.stage());
         // The best place has changed, but a retry must still get the original response.
         world.report(HOSPITAL, 2 + u64::from(made.id as u32), 1).await;
-        let again = client.create_referral(asked).await.expect("it is a retry").into_inner();
+        let again = client.create_referral(asked).await.expect("retry the request").into_inner();
         assert_eq!(again, made);
     }
     assert_eq!(stages, [Stage::Accepted, Stage::Offered, Stage::Offered]);
@@ -239,7 +242,7 @@ async fn referral_created_with_triage_gets_a_place_at_once() {
 async fn referral_is_tracked_through_the_counter_referral() {
     use v1::{ReferralOwner as Owner, ReferralStage as Stage};
     let (world, mut client) = ready().await;
-    let made = client.create_referral(create()).await.expect("it is asked for").into_inner();
+    let made = client.create_referral(create()).await.expect("create the referral").into_inner();
     let name = made.name.clone();
     assert_eq!((made.stage(), made.round), (Stage::Requested, 0));
     let raised = v1::Suggestion {
@@ -249,7 +252,7 @@ async fn referral_is_tracked_through_the_counter_referral() {
         ..Default::default()
     };
     let asked = v1::TriageReferralRequest { suggestion: Some(raised.clone()), ..triage(&name) };
-    client.triage_referral(asked).await.expect("it is urgent");
+    client.triage_referral(asked).await.expect("triage the referral");
     let found = get(&mut client, &name).await;
     assert_eq!((found.stage(), found.owner()), (Stage::Searching, Owner::Search));
     assert_eq!((found.triage(), found.urgency()), (v1::Triage::Yellow, v1::Triage::Orange));
@@ -261,26 +264,38 @@ async fn referral_is_tracked_through_the_counter_referral() {
     let found = get(&mut client, &name).await;
     assert_eq!((found.stage(), found.owner()), (Stage::Offered, Owner::Asked));
     assert_eq!((found.owner_facility, found.queue_position), (facility(HOSPITAL), None));
-    let why = found.decision.expect("it is told why");
+    let why = found.decision.expect("the referral has a decision");
     assert_eq!((why.rows[0].service.clone(), why.rows[0].total_seconds), (ward(HOSPITAL), 346));
     let full = v1::Exclusion { reason: v1::ExclusionReason::Full.into(), count: 37 };
     assert_eq!(why.exclusions, [full]);
     let of = |clues: &str| v1::ListOffersRequest { parent: facility(clues), ..Default::default() };
-    let open = client.list_offers(of(HOSPITAL)).await.expect("it reads").into_inner().offers;
+    let open = client.list_offers(of(HOSPITAL)).await.expect("list the offers").into_inner().offers;
     assert_eq!(
         (open.len(), open[0].referral.clone(), open[0].need.clone()),
         (1, name.clone(), Some(need()))
     );
     assert_eq!(open[0].offer.as_ref().map(|offer| offer.kind()), Some(v1::OfferKind::Held));
-    assert!(client.list_offers(of(ORIGIN)).await.expect("it reads").into_inner().offers.is_empty());
+    assert!(
+        client
+            .list_offers(of(ORIGIN))
+            .await
+            .expect("list the offers")
+            .into_inner()
+            .offers
+            .is_empty()
+    );
 
     let yes = answer(&name, 1, v1::OfferRefusal::Unspecified);
-    let taken = client.answer_offer(yes.clone()).await.expect("there is room").into_inner();
+    let taken = client.answer_offer(yes.clone()).await.expect("accept the offer").into_inner();
     assert_eq!((taken.stage(), &taken.commitment[..9]), (Stage::Accepted, "bookings/"));
-    let again = client.answer_offer(yes).await.expect("a retry has the first answer").into_inner();
+    let again =
+        client.answer_offer(yes).await.expect("a retry returns the original response").into_inner();
     assert_eq!(again, taken);
     for stage in [Stage::TransportArranged, Stage::Departed] {
-        let moved = client.advance_referral(advance(&name, stage)).await.expect("it is next");
+        let moved = client
+            .advance_referral(advance(&name, stage))
+            .await
+            .expect("advance to the next stage");
         assert_eq!(moved.into_inner().stage(), stage);
     }
     let asked = v1::ListReferralsRequest { asked: facility(HOSPITAL), ..Default::default() };
@@ -293,17 +308,17 @@ async fn referral_is_tracked_through_the_counter_referral() {
         request_id: request_id(),
         ..Default::default()
     };
-    desk.record_arrival(arrival).await.expect("they are there");
+    desk.record_arrival(arrival).await.expect("record the arrival");
     let found = get(&mut client, &name).await;
     assert_eq!((found.stage(), found.owner_facility), (Stage::Arrived, facility(HOSPITAL)));
-    client.advance_referral(advance(&name, Stage::Admitted)).await.expect("they are taken in");
+    client.advance_referral(advance(&name, Stage::Admitted)).await.expect("record the admission");
     let discharge = v1::RecordDischargeRequest {
         name: taken.commitment,
         author: Some(FACILITY),
         request_id: request_id(),
         ..Default::default()
     };
-    desk.record_discharge(discharge).await.expect("they leave");
+    desk.record_discharge(discharge).await.expect("record the discharge");
     returned(&world, &mut client, &name).await;
     told(&world, made.id).await;
 }
@@ -317,18 +332,21 @@ async fn returned(world: &World, client: &mut Client, name: &str) {
         origin: facility(origin),
         ..Default::default()
     };
-    let due = client.list_returns(owed(HOSPITAL, ORIGIN)).await.expect("it reads").into_inner();
+    let due =
+        client.list_returns(owed(HOSPITAL, ORIGIN)).await.expect("list the returns").into_inner();
     assert_eq!((due.referrals.len(), due.referrals[0].stage()), (1, Stage::ReturnOwed));
-    let none = client.list_returns(owed(ORIGIN, ORIGIN)).await.expect("it reads").into_inner();
-    assert!(none.referrals.is_empty(), "the origin owes nothing");
+    let none =
+        client.list_returns(owed(ORIGIN, ORIGIN)).await.expect("list the returns").into_inner();
+    assert!(none.referrals.is_empty(), "the origin owes no counter-referral");
     let place = |name: String| v1::Place { place: Some(v1::place::Place::Name(name)) };
     let elsewhere =
         v1::ReturnReferralRequest { candidates: vec![place(ward(HOSPITAL))], ..back(name) };
-    let refused = client.return_referral(elsewhere).await.expect_err("it is not the origin");
+    let refused =
+        client.return_referral(elsewhere).await.expect_err("the place is not at the origin");
     assert_eq!(reason(&refused), "NOT_THE_ORIGIN");
     let slot = agenda(world).await;
     let visit = v1::ReturnReferralRequest { candidates: vec![place(slot)], ..back(name) };
-    let visit = client.return_referral(visit).await.expect("there is a slot").into_inner();
+    let visit = client.return_referral(visit).await.expect("book the return visit").into_inner();
     assert_eq!(visit.stage(), Stage::Returned);
     assert_eq!(get(client, name).await.owner_facility, facility(ORIGIN));
     let cancel = v1::CancelBookingRequest {
@@ -337,16 +355,17 @@ async fn returned(world: &World, client: &mut Client, name: &str) {
         request_id: request_id(),
         ..Default::default()
     };
-    world.booking().await.cancel_booking(cancel).await.expect("it is not over");
+    world.booking().await.cancel_booking(cancel).await.expect("cancel the return visit");
     let stated =
         v1::ReturnReferralRequest { reason: v1::ReturnReason::Declined.into(), ..back(name) };
-    let over = client.return_referral(stated.clone()).await.expect("it is owed again");
+    let over =
+        client.return_referral(stated.clone()).await.expect("the counter-referral is due again");
     assert_eq!(over.into_inner().stage(), Stage::Closed);
     let found = get(client, name).await;
     assert_eq!(found.close_reason(), v1::CloseReason::Returned);
     assert_eq!((found.owner(), found.deadline_time), (v1::ReferralOwner::Unspecified, None));
     let late = v1::ReturnReferralRequest { request_id: request_id(), ..stated };
-    let refused = client.return_referral(late).await.expect_err("it is over");
+    let refused = client.return_referral(late).await.expect_err("the referral is closed");
     assert_eq!(reason(&refused), "REFERRAL_CLOSED");
 }
 
@@ -375,8 +394,9 @@ async fn told(world: &World, id: u64) {
     let mut kinds = Vec::new();
     for _ in 0..100 {
         kinds.clear();
-        let mut down = auditor.tail_events(asked.clone()).await.expect("it opens").into_inner();
-        while let Some(message) = down.message().await.expect("it holds") {
+        let mut down =
+            auditor.tail_events(asked.clone()).await.expect("open the stream").into_inner();
+        while let Some(message) = down.message().await.expect("the stream has no error") {
             for event in message.events {
                 if let Some(v1::event::Happening::Referral(change)) = event.happening {
                     assert_eq!((change.id, change.person.to_vec()), (id, ANA.to_vec()));
@@ -398,7 +418,7 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let made = searching(&mut client).await;
     offer(&world, made.id, made.round, OfferMode::Invited, HOSPITAL).await;
     let second = v1::CreateReferralRequest { person: Vec::new().into(), ..create() };
-    let second = client.create_referral(second).await.expect("for nobody in particular");
+    let second = client.create_referral(second).await.expect("create a referral without a patient");
     let second = second.into_inner().id;
 
     let by = |stage: v1::ReferralStage| v1::ListReferralsRequest {
@@ -409,10 +429,10 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     assert_eq!(list(&mut client, by(v1::ReferralStage::Offered)).await, [made.id]);
     assert_eq!(list(&mut client, by(v1::ReferralStage::Requested)).await, [second]);
     let all = v1::ListReferralsRequest { page_size: 1, ..Default::default() };
-    let page = client.list_referrals(all.clone()).await.expect("it reads").into_inner();
+    let page = client.list_referrals(all.clone()).await.expect("list the referrals").into_inner();
     assert_eq!(page.referrals[0].id, made.id);
     let board = v1::ListReferralsRequest { without_people: true, ..all.clone() };
-    let board = client.list_referrals(board).await.expect("it reads").into_inner();
+    let board = client.list_referrals(board).await.expect("list the referrals").into_inner();
     assert_eq!([&page, &board].map(|page| page.referrals[0].person.len()), [16, 0]);
     let rest = v1::ListReferralsRequest { page_token: page.next_page_token, ..all };
     assert_eq!(list(&mut client, rest).await, [second]);
@@ -420,13 +440,16 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     assert!(list(&mut client, late).await.is_empty());
 
     let no = answer(&made.name, 1, v1::OfferRefusal::NoStaff);
-    let refused = client.answer_offer(no).await.expect("it may").into_inner();
+    let refused = client.answer_offer(no).await.expect("decline the offer").into_inner();
     assert_eq!(refused.stage(), v1::ReferralStage::Searching);
     let found = get(&mut client, &made.name).await;
     assert_eq!(found.passed_services, [ward(HOSPITAL)]);
     assert_eq!(found.offers[0].refusal(), v1::OfferRefusal::NoStaff);
     let again = answer(&made.name, 1, v1::OfferRefusal::Unspecified);
-    assert_eq!(reason(&client.answer_offer(again).await.expect_err("it is over")), "OFFER_OVER");
+    assert_eq!(
+        reason(&client.answer_offer(again).await.expect_err("the offer has ended")),
+        "OFFER_OVER"
+    );
 
     let close = v1::CloseReferralRequest {
         name: made.name.clone(),
@@ -435,7 +458,7 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
         request_id: request_id(),
         ..Default::default()
     };
-    client.close_referral(close).await.expect("they are better");
+    client.close_referral(close).await.expect("close the referral");
     assert_eq!(list(&mut client, v1::ListReferralsRequest::default()).await, [second]);
     assert_eq!(list(&mut client, by(v1::ReferralStage::Closed)).await, [made.id]);
 }
@@ -450,7 +473,7 @@ async fn merged_facility_keeps_its_outgoing_referrals() {
         request_id: request_id(),
         ..Default::default()
     };
-    world.catalogue().await.merge_facility(merged).await.expect("nothing is booked there");
+    world.catalogue().await.merge_facility(merged).await.expect("merge the facilities");
     for clues in [ORIGIN, HOSPITAL] {
         let sent = v1::ListReferralsRequest { origin: facility(clues), ..Default::default() };
         assert_eq!(list(&mut client, sent).await, [made.id], "{clues}");
@@ -461,9 +484,10 @@ async fn merged_facility_keeps_its_outgoing_referrals() {
 #[tokio::test]
 async fn referrals_are_filtered_by_state() {
     let (_world, mut client) = ready().await;
-    let sent = client.create_referral(create()).await.expect("it is asked for").into_inner().id;
+    let sent = client.create_referral(create()).await.expect("create the referral").into_inner().id;
     let alone = v1::CreateReferralRequest { origin: String::new(), ..create() };
-    let alone = client.create_referral(alone).await.expect("it is asked for").into_inner().id;
+    let alone =
+        client.create_referral(alone).await.expect("create the self-referral").into_inner().id;
     let of = |state: &str| v1::ListReferralsRequest { state: state.into(), ..Default::default() };
     assert_eq!(list(&mut client, of("oc")).await, [sent, alone]);
     assert!(list(&mut client, of("JC")).await.is_empty());
@@ -481,11 +505,15 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
         ..Default::default()
     };
     let desk = v1::SetIntakeRequest { author: Some(DESK), request_id: request_id(), ..set.clone() };
-    assert_eq!(reason(&client.set_intake(desk).await.expect_err("not a desk's")), "ROLE_MISSING");
-    client.set_intake(set).await.expect("it is theirs to say");
+    assert_eq!(
+        reason(&client.set_intake(desk).await.expect_err("a desk may not set the intake")),
+        "ROLE_MISSING"
+    );
+    client.set_intake(set).await.expect("the facility sets its intake");
     let asked = v1::GetFacilityRequest { name: facility(HOSPITAL), ..Default::default() };
-    let found = world.catalogue().await.get_facility(asked).await.expect("it reads").into_inner();
-    let services = found.facility.expect("it is told").services;
+    let found =
+        world.catalogue().await.get_facility(asked).await.expect("get the facility").into_inner();
+    let services = found.facility.expect("the response has the facility").services;
     assert!(services.iter().any(|service| service.intake == Some(automatic)), "{services:?}");
 
     let made = searching(&mut client).await;
@@ -513,9 +541,9 @@ async fn position_defaults_to_origin_and_homes_are_rounded() {
         (asked("", exact), at(17.06, -96.73)),
     ];
     for (asked, kept) in rows {
-        let made = client.create_referral(asked).await.expect("it is asked for").into_inner();
+        let made = client.create_referral(asked).await.expect("create the referral").into_inner();
         let found = get(&mut client, &made.name).await;
-        assert_eq!(found.need.expect("it is told").near, kept);
+        assert_eq!(found.need.expect("the referral has a need").near, kept);
     }
     assert_eq!(field(client.create_referral(asked("", None)).await), "need.near");
 }
@@ -523,10 +551,10 @@ async fn position_defaults_to_origin_and_homes_are_rounded() {
 /// Returns the field that an error names.
 #[track_caller]
 pub(crate) fn field<T>(answered: Result<T, Status>) -> String {
-    let status = answered.err().expect("it is wrong");
+    let status = answered.err().expect("the request is invalid");
     assert_eq!(status.code(), Code::InvalidArgument, "{status}");
     let details = status.get_error_details();
-    let wrong = details.bad_request().expect("it names a field");
+    let wrong = details.bad_request().expect("the error has BadRequest details");
     wrong.field_violations[0].field.clone()
 }
 
@@ -611,23 +639,27 @@ async fn invalid_referral_change_is_rejected_by_field() {
 async fn missing_resource_is_distinct_from_invalid_input() {
     let (_world, mut client) = ready().await;
     let asked = v1::GetReferralRequest { name: "referrals/99".into(), consistency: None };
-    let missing = client.get_referral(asked).await.expect_err("there is none");
+    let missing = client.get_referral(asked).await.expect_err("the referral does not exist");
     assert_eq!((missing.code(), reason(&missing).as_str()), (Code::NotFound, "UNKNOWN_REFERRAL"));
     let details = missing.get_error_details();
-    let resource = details.resource_info().expect("it is named");
+    let resource = details.resource_info().expect("the error has ResourceInfo");
     assert_eq!(resource.resource_type, "cupo.mx/Referral");
-    let missing = client.triage_referral(triage("referrals/99")).await.expect_err("there is none");
+    let missing = client
+        .triage_referral(triage("referrals/99"))
+        .await
+        .expect_err("the referral does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_REFERRAL");
     let nowhere = v1::CreateReferralRequest { origin: facility("OCIMB999990"), ..create() };
-    let missing = client.create_referral(nowhere).await.expect_err("there is none");
+    let missing = client.create_referral(nowhere).await.expect_err("the facility does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_FACILITY");
     let made = searching(&mut client).await;
     let yes = answer(&made.name, 3, v1::OfferRefusal::Unspecified);
-    let missing = client.answer_offer(yes).await.expect_err("nothing was offered");
+    let missing = client.answer_offer(yes).await.expect_err("the offer does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_OFFER");
     let citizen = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
     let own = v1::CreateReferralRequest { author: Some(citizen), ..create() };
-    let refused = client.create_referral(own).await.expect_err("a citizen sends nobody");
+    let refused =
+        client.create_referral(own).await.expect_err("a citizen may not refer from a facility");
     assert_eq!(reason(&refused), "ROLE_MISSING");
 }
 
@@ -638,16 +670,16 @@ async fn accepted_offer_is_no_longer_listed() {
     world.newest_level().await;
     world.report(HOSPITAL, 2, 1).await;
     let yellow = v1::CreateReferralRequest { triage: v1::Triage::Yellow.into(), ..create() };
-    let made = client.create_referral(yellow).await.expect("it is asked for").into_inner();
+    let made = client.create_referral(yellow).await.expect("create the referral").into_inner();
     let open = async || {
         let of = v1::ListOffersRequest { parent: facility(HOSPITAL), ..Default::default() };
-        let page = client.clone().list_offers(of).await.expect("it reads").into_inner();
+        let page = client.clone().list_offers(of).await.expect("list the offers").into_inner();
         page.offers.into_iter().filter_map(|asked| asked.offer).collect::<Vec<_>>()
     };
     let asked = open().await;
     assert_eq!(asked.len(), 1);
     let own = v1::BookRequest { author: Some(FACILITY), ..book(&ward(HOSPITAL)) };
-    world.booking().await.book(own).await.expect("a hospital knows whom it takes in");
+    world.booking().await.book(own).await.expect("a hospital may book its own bed");
     let yes = answer(&made.name, asked[0].number, v1::OfferRefusal::Unspecified);
     let late = client.clone().answer_offer(yes).await.expect_err("the bed is gone");
     assert_eq!(reason(&late), "TAKEN");
@@ -660,12 +692,12 @@ async fn emergency_referral_reports_a_conflicting_booking() {
     let (world, mut client) = ready().await;
     world.newest_level().await;
     let direct = v1::BookRequest { person: ANA.to_vec().into(), ..book(&ward(HOSPITAL)) };
-    let booked = world.booking().await.book(direct).await.expect("there is room").into_inner();
+    let booked = world.booking().await.book(direct).await.expect("book a bed").into_inner();
     let red = v1::CreateReferralRequest { triage: v1::Triage::Red.into(), ..create() };
-    let answer = client.create_referral(red).await.expect("it is taken").into_inner();
+    let answer = client.create_referral(red).await.expect("create the referral").into_inner();
     assert_eq!(answer.stage(), v1::ReferralStage::Accepted);
     assert_eq!(answer.in_the_way, [booked.grants[0].name.clone()]);
     let asked = v1::GetReferralRequest { name: answer.name, ..Default::default() };
-    let found = client.get_referral(asked).await.expect("it is there").into_inner().referral;
+    let found = client.get_referral(asked).await.expect("get the referral").into_inner().referral;
     assert_eq!(found.map(|found| found.in_the_way), Some(answer.in_the_way));
 }

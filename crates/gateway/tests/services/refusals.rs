@@ -12,7 +12,7 @@ const HOSPITAL: &str = "OCIMB000010";
 
 /// Returns the reason and the field with which a request is rejected.
 async fn refused(world: &World, asked: v1::BookRequest) -> (String, String) {
-    let status = world.booking().await.book(asked).await.expect_err("it is wrong");
+    let status = world.booking().await.book(asked).await.expect_err("the request is invalid");
     let details = status.get_error_details();
     let violations = details.bad_request().map(|bad| bad.field_violations.as_slice());
     let field = violations.unwrap_or_default().first().map(|violation| violation.field.clone());
@@ -65,17 +65,17 @@ async fn error_has_a_localized_message_and_a_reason() {
         if let Some(language) = language {
             asked.metadata_mut().insert("accept-language", language.parse().expect("ascii"));
         }
-        let status = desk.book(asked).await.expect_err("there is none");
+        let status = desk.book(asked).await.expect_err("the facility does not exist");
         let details = status.get_error_details();
-        let said = details.localized_message().expect("it is said to people");
+        let said = details.localized_message().expect("the error has a localized message");
         assert_eq!((said.locale.as_str(), said.message.contains(text)), (locale, true), "{said:?}");
         assert_eq!(status.code(), Code::NotFound);
-        let resource = details.resource_info().expect("it is named");
+        let resource = details.resource_info().expect("the error has ResourceInfo");
         assert_eq!(resource.resource_type, "cupo.mx/Facility");
-        assert_eq!(details.error_info().expect("it has a reason").domain, "cupo.mx");
+        assert_eq!(details.error_info().expect("the error has ErrorInfo").domain, "cupo.mx");
     };
     check(None, "es-MX", "No existe").await;
-    check(Some("en-US"), "en", "There is no").await;
+    check(Some("en-US"), "en", "does not exist").await;
     check(Some("fr"), "es-MX", "No existe").await;
 }
 
@@ -83,10 +83,12 @@ async fn error_has_a_localized_message_and_a_reason() {
 async fn deadline_has_a_default_a_maximum_and_can_be_required() {
     let world = World::new(1).await;
     let mut cluster = world.cluster().await;
-    let answer = cluster.get_status(v1::GetStatusRequest {}).await.expect("it answers");
-    let said = answer.metadata().get("x-cupo-deadline-default").expect("the default is said");
+    let answer = cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status");
+    let said =
+        answer.metadata().get("x-cupo-deadline-default").expect("the default deadline is reported");
     assert_eq!(said.to_str().expect("a number"), "10");
-    let answer = cluster.get_status(within(5, v1::GetStatusRequest {})).await.expect("it answers");
+    let answer =
+        cluster.get_status(within(5, v1::GetStatusRequest {})).await.expect("get the status");
     assert!(answer.metadata().get("x-cupo-deadline-default").is_none());
     let long = cluster.get_status(within(121, v1::GetStatusRequest {})).await;
     assert_eq!(reason(&long.expect_err("too long")), "DEADLINE_TOO_LONG");
@@ -94,7 +96,7 @@ async fn deadline_has_a_default_a_maximum_and_can_be_required() {
     let settings = Settings { deadline_required: true, ..Settings::default() };
     let world = World::unfounded(1, settings).await;
     let missing = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
-    assert_eq!(reason(&missing.expect_err("it is demanded")), "DEADLINE_MISSING");
+    assert_eq!(reason(&missing.expect_err("a deadline is required")), "DEADLINE_MISSING");
 }
 
 #[tokio::test]
@@ -110,12 +112,12 @@ async fn rate_limit_error_has_a_retry_delay() {
             refusal = Some(status);
         }
     }
-    let status = refusal.expect("ten calls are more than three");
+    let status = refusal.expect("ten calls exceed a limit of three");
     assert_eq!(
         (status.code(), reason(&status).as_str()),
         (Code::ResourceExhausted, "RATE_LIMITED")
     );
-    let retry = status.get_details_retry_info().expect("it says when");
+    let retry = status.get_details_retry_info().expect("the error has RetryInfo");
     assert!(retry.retry_delay.is_some_and(|after| after <= Duration::from_secs(1)));
 }
 
@@ -128,7 +130,8 @@ async fn write_without_a_quorum_is_unavailable() {
         request_id: request_id(),
         ..Default::default()
     };
-    let status = desk.cancel_booking(within(2, cancel())).await.expect_err("it is in no cluster");
+    let status =
+        desk.cancel_booking(within(2, cancel())).await.expect_err("the node is not in a cluster");
     assert_eq!((status.code(), reason(&status).as_str()), (Code::Unavailable, "NOT_READY"));
 
     let world = World::new(3).await;
@@ -137,7 +140,7 @@ async fn write_without_a_quorum_is_unavailable() {
         world.cut(node);
     }
     let mut desk = world.booking().await;
-    let status = desk.cancel_booking(within(2, cancel())).await.expect_err("nobody answers");
+    let status = desk.cancel_booking(within(2, cancel())).await.expect_err("there is no quorum");
     let said = reason(&status);
     assert!(said == "NO_QUORUM" || said == "OUTCOME_UNKNOWN", "{said}");
     assert_eq!(status.code(), Code::Unavailable);
@@ -148,17 +151,17 @@ async fn calls_and_streams_are_limited_but_health_is_not() {
     let settings = Settings { calls_max: 0, ..Settings::default() };
     let world = World::unfounded(1, settings).await;
     let full = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
-    let full = full.expect_err("no call is taken");
+    let full = full.expect_err("the call limit is zero");
     assert_eq!((full.code(), reason(&full).as_str()), (Code::Unavailable, "OVERLOADED"));
     assert!(full.get_details_retry_info().is_some());
     let mut health = tonic_health::pb::health_client::HealthClient::new(world.channel(0).await);
     let asked = tonic_health::pb::HealthCheckRequest { service: String::new() };
-    health.check(asked).await.expect("health answers when nothing else does");
+    health.check(asked).await.expect("health checks bypass admission");
 
     let settings = Settings { streams_max: 0, ..Settings::default() };
     let world = World::unfounded(1, settings).await;
     let full = world.cluster().await.watch(v1::WatchRequest::default()).await;
-    assert_eq!(reason(&full.expect_err("no stream is taken")), "TOO_MANY_OPEN_STREAMS");
+    assert_eq!(reason(&full.expect_err("the stream limit is zero")), "TOO_MANY_OPEN_STREAMS");
 }
 
 #[tokio::test]
@@ -169,12 +172,12 @@ async fn over_limit_connection_gets_an_error_until_one_closes() {
         cluster.get_status(v1::GetStatusRequest {}).await
     };
     let first = world.channel(0).await;
-    ask(first.clone()).await.expect("the first one has a seat");
-    let told = ask(world.channel(0).await).await.expect_err("there is only one seat");
+    ask(first.clone()).await.expect("the first connection is within the limit");
+    let told = ask(world.channel(0).await).await.expect_err("the connection limit is one");
     assert_eq!(reason(&told), "TOO_MANY_CONNECTIONS");
     assert_eq!(told.code(), Code::Unavailable);
     assert!(told.get_details_retry_info().is_some());
-    ask(first.clone()).await.expect("whoever sits is not disturbed");
+    ask(first.clone()).await.expect("the first connection still works");
     drop(first);
     let begun = std::time::Instant::now();
     while let Err(status) = ask(world.channel(0).await).await {

@@ -56,19 +56,30 @@ async fn helper_can_book_only_while_the_representation_lasts() {
         ..Default::default()
     };
     let operator = served.signed_in(&login(1, Role::Operator));
-    PeopleServiceClient::new(operator).feed_affiliations(feed).await.expect("operators feed");
+    PeopleServiceClient::new(operator).feed_affiliations(feed).await.expect("apply the feed");
     let mut bookings = BookingServiceClient::new(his.clone());
     let bed = || acting_for(mother, book(&ward(HOSPITAL)));
     assert_eq!(reason(&bookings.book(bed()).await.unwrap_err()), "NOT_YOURSELF");
     assert_eq!(add(his.clone(), son, Kind::Helper).await, Err("OTHER_ROLE".into()));
     assert_eq!(add(desk("IMS"), mother, Kind::Helper).await, Err("NOT_YOUR_INSTITUTION".into()));
-    add(desk("IMB"), mother, Kind::Parent).await.expect_err("she is of age");
-    add(desk("IMB"), mother, Kind::Helper).await.expect("she asks for it");
+    add(desk("IMB"), mother, Kind::Parent).await.expect_err("she is an adult");
+    add(desk("IMB"), mother, Kind::Helper).await.expect("her clinic records the helper");
 
-    let name = bookings.book(bed()).await.expect("he helps").into_inner().grants.remove(0).name;
+    let name = bookings
+        .book(bed())
+        .await
+        .expect("the helper books for her")
+        .into_inner()
+        .grants
+        .remove(0)
+        .name;
     let get = v1::GetBookingRequest { name, ..Default::default() };
     let seen = BookingServiceClient::new(hers.clone()).get_booking(get.clone()).await;
-    let seen = seen.expect("it is hers").into_inner().commitment.expect("it is there");
+    let seen = seen
+        .expect("she reads her own booking")
+        .into_inner()
+        .commitment
+        .expect("the response has the booking");
     assert_eq!(seen.author.map(|author| author.principal), Some(9));
     for (code, sees) in [("IMB", true), ("IMS", false)] {
         let mut desk = BookingServiceClient::new(desk(code));
@@ -85,7 +96,10 @@ async fn helper_can_book_only_while_the_representation_lasts() {
     let refused = PeopleServiceClient::new(desk("IMB")).add_representative(ageless).await;
     assert!(refused.unwrap_err().message().contains("CURP"));
     let past = acting_for(mother, v1::WhoSawRequest { person: seen.person, ..Default::default() });
-    let refused = AuditServiceClient::new(his).who_saw(past).await.expect_err("it is hers alone");
+    let refused = AuditServiceClient::new(his)
+        .who_saw(past)
+        .await
+        .expect_err("only she may read her access log");
     assert_eq!(reason(&refused), "ONLY_THE_PERSON");
 
     let end = v1::RemoveRepresentativeRequest {
@@ -97,7 +111,10 @@ async fn helper_can_book_only_while_the_representation_lasts() {
     let (_, stranger) = citizen(&served, 10, "XEXA800413HOCXXX0").await;
     let refused = PeopleServiceClient::new(stranger).remove_representative(end.clone()).await;
     assert_eq!(reason(&refused.unwrap_err()), "NOT_YOURSELF");
-    PeopleServiceClient::new(hers).remove_representative(end).await.expect("she may");
+    PeopleServiceClient::new(hers)
+        .remove_representative(end)
+        .await
+        .expect("she ends the representation");
     for asked in [acting_for(mother, get.clone()), Request::new(get)] {
         assert_eq!(reason(&bookings.get_booking(asked).await.unwrap_err()), "NOT_YOURSELF");
     }

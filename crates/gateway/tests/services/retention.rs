@@ -39,12 +39,12 @@ async fn live(disk: &MemoryDisk, late: Duration) -> Replica {
         Arc::new(disk.clone()),
         Box::new(MemoryRoom),
         Arc::new(crate::world::Mesh::default()),
-        Arc::new(|fatal| panic!("a node must not go on: {fatal}")),
+        Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
     );
     parts.clock = Arc::new(Late(SystemClock::default(), late));
     let mut settings = settings(1);
     settings.segment_bytes = 3_000;
-    Replica::start(settings, parts).await.expect("the disk is sound")
+    Replica::start(settings, parts).await.expect("start the replica")
 }
 
 async fn ask(replica: &Replica, author: Option<Author>, act: Act) {
@@ -54,14 +54,14 @@ async fn ask(replica: &Replica, author: Option<Author>, act: Act) {
     }
     let command = Command { author, ..Command::natural(act) };
     let until = Instant::now() + Duration::from_secs(10);
-    let applied = replica.propose(vec![command], until).await.expect("it is carried out");
+    let applied = replica.propose(vec![command], until).await.expect("the proposal succeeds");
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
 }
 
 async fn put(replica: &Replica, from: u32, count: u32) {
     let code = InstitutionCode::parse("IMS").expect("three letters");
     for number in from..from + count {
-        let name = Text::new(&format!("number {number}")).expect("it is short");
+        let name = Text::new(&format!("number {number}")).expect("the text fits the limit");
         let institution = Institution::named(name);
         ask(replica, None, Act::PutInstitution(PutInstitution { code, institution })).await;
     }
@@ -69,7 +69,7 @@ async fn put(replica: &Replica, from: u32, count: u32) {
 
 async fn keep_five_years(replica: &Replica) {
     let policy = Policy {
-        source: Text::new("NOM-004-SSA3-2012, 5.4").expect("it is short"),
+        source: Text::new("NOM-004-SSA3-2012, 5.4").expect("the text fits the limit"),
         rules: Vec::new(),
         unaffiliated: None,
         person_required: Moment::MAX,
@@ -96,19 +96,19 @@ async fn keep_five_years(replica: &Replica) {
 async fn aged() -> (World, u64) {
     let disk = MemoryDisk::new(1);
     let replica = live(&disk, SIX_YEARS).await;
-    replica.initialize(vec![member(1)]).await.expect("a new cluster is founded");
+    replica.initialize(vec![member(1)]).await.expect("bootstrap the cluster");
     put(&replica, 0, 60).await;
     replica.stop().await;
     let disk = disk.fork(2);
     let replica = live(&disk, Duration::ZERO).await;
     keep_five_years(&replica).await;
     put(&replica, 60, 30).await;
-    replica.checkpoint_now().await.expect("memory has room");
+    replica.checkpoint_now().await.expect("write a checkpoint");
     replica.stop().await;
     let replica = live(&disk.fork(3), Duration::ZERO).await;
     let until = Instant::now() + Duration::from_secs(20);
     while replica.first_kept().0 == 1 {
-        assert!(Instant::now() < until, "nothing leaves");
+        assert!(Instant::now() < until, "the journal was not pruned");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     // Several segments have expired, and they are pruned one at a time.
@@ -150,23 +150,23 @@ async fn pruned_revisions_are_rejected_and_the_rest_verify() {
             refused.push(("since", auditor.prove(prove(kept, Some(1))).await.err()));
         }
         for (what, refused) in refused {
-            let status = refused.unwrap_or_else(|| panic!("{what} from {first} is answered"));
+            let status = refused.unwrap_or_else(|| panic!("{what} from {first} was not rejected"));
             assert_eq!((status.code(), &*reason(&status)), (Code::OutOfRange, COMPACTED), "{what}");
             assert!(status.message().contains(&kept.to_string()), "{what}: {status}");
         }
     }
-    auditor.prove(prove(kept, None)).await.expect("it is kept");
+    auditor.prove(prove(kept, None)).await.expect("the revision is retained");
     let tail = v1::TailEventsRequest::default();
-    let mut events = auditor.tail_events(tail).await.expect("it opens").into_inner();
-    let told = events.message().await.expect("it holds").expect("there are events");
+    let mut events = auditor.tail_events(tail).await.expect("open the stream").into_inner();
+    let told = events.message().await.expect("the stream has no error").expect("there are events");
     assert_eq!(told.events[0].revision, kept);
     let export = v1::ExportRequest { first: 0, last: 0, jurisdiction: mx() };
-    let mut pieces = auditor.export(export).await.expect("it opens").into_inner();
+    let mut pieces = auditor.export(export).await.expect("open the export").into_inner();
     let mut file = Vec::new();
-    while let Some(piece) = pieces.message().await.expect("it holds") {
+    while let Some(piece) = pieces.message().await.expect("the stream has no error") {
         file.extend_from_slice(&piece.content);
     }
-    let report = verify(&file[..], &[]).expect("nobody changed it");
+    let report = verify(&file[..], &[]).expect("the export verifies");
     assert_eq!(report.header.base.revision + 1, kept);
     let whom = v1::WhoSawRequest { person: vec![7; 16].into(), page_size: 1, ..Default::default() };
     let seen = auditor.who_saw(whom).await.expect("the index is open").into_inner();

@@ -30,14 +30,14 @@ async fn slot(story: &Story) -> String {
         ..Default::default()
     };
     let published = story.world.capacity().await.publish_agenda(asked).await;
-    let agenda = published.expect("it is published").into_inner().agenda;
+    let agenda = published.expect("publish the agenda").into_inner().agenda;
     format!("facilities/{HOSPITAL}/slots/{agenda}-0")
 }
 
 #[tokio::test]
 async fn booking_after_coverage_ends_is_flagged_in_advance() {
     let story = story().await;
-    let tomorrow = u64::try_from(later(DAY).seconds).expect("it is after 1970");
+    let tomorrow = u64::try_from(later(DAY).seconds).expect("the clock is after 1970");
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
         sequence: 1,
@@ -51,13 +51,16 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
         request_id: request_id(),
         ..Default::default()
     };
-    story.world.people().await.feed_affiliations(feed).await.expect("it is the first part");
+    story.world.people().await.feed_affiliations(feed).await.expect("apply the feed");
     let place = slot(&story).await;
     let request =
         v1::BookRequest { person: story.number.clone(), author: Some(DESK), ..book(&place) };
-    let booked = story.world.booking().await.book(request).await.expect("she is theirs today");
+    let booked = story.world.booking().await.book(request).await.expect("she is covered today");
     let name = booked.into_inner().grants[0].name.clone();
-    assert!(story.permissions().await.undecided.is_empty(), "there is time yet");
+    assert!(
+        story.permissions().await.undecided.is_empty(),
+        "the appointment is beyond the review horizon"
+    );
 
     // With five days to decide, the patient is asked ten days ahead.
     let decide_within = Some(prost_types::Duration { seconds: 5 * DAY, nanos: 0 });
@@ -67,7 +70,7 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
         author: Some(OPERATOR),
         request_id: request_id(),
     };
-    story.world.policies().await.put_policy(put).await.expect("it is the second");
+    story.world.policies().await.put_policy(put).await.expect("replace the policy");
     let begun = Instant::now();
     loop {
         let undecided = story.permissions().await.undecided;
@@ -75,7 +78,7 @@ async fn booking_after_coverage_ends_is_flagged_in_advance() {
             assert_eq!((undecided.len(), &waiting.name), (1, &name));
             break;
         }
-        assert!(begun.elapsed() < PATIENCE, "nobody looked ahead");
+        assert!(begun.elapsed() < PATIENCE, "the worker did not review the booking");
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
 }

@@ -20,7 +20,7 @@ const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen a
 pub fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
     let mut request = Request::new(message);
     for (key, value) in said {
-        let value = MetadataValue::try_from(*value).expect("it is plain text");
+        let value = MetadataValue::try_from(*value).expect("a valid header value");
         request.metadata_mut().insert(*key, value);
     }
     request
@@ -34,10 +34,10 @@ async fn ready() -> (World, Uuid) {
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
     let upgrade = v1::UpgradeRequest { author: Some(OPERATOR), ..Default::default() };
-    world.cluster().await.upgrade(upgrade).await.expect("every member knows it");
+    world.cluster().await.upgrade(upgrade).await.expect("raise the feature level");
     let curp = crate::people::curp("XEXA400413MOCXXXA");
     let person = crate::people::register(&curp);
-    let person = world.people().await.register_person(person).await.expect("she is new");
+    let person = world.people().await.register_person(person).await.expect("register the person");
     let number = Uuid::from_slice(&person.into_inner().number).expect("16 bytes");
     (world, number)
 }
@@ -64,7 +64,7 @@ pub async fn seen(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    panic!("nobody is told who looked")
+    panic!("the read did not appear in the access log")
 }
 
 #[tokio::test]
@@ -74,12 +74,12 @@ async fn patient_sees_reads_and_cancels_a_desks_booking() {
     let person = ana.as_bytes().to_vec().into();
     let request = v1::BookRequest { person, author: Some(DESK), ..book(&ward(HOSPITAL)) };
     let mut bookings = world.booking().await;
-    let booked = bookings.book(request).await.expect("there is room").into_inner();
+    let booked = bookings.book(request).await.expect("book a bed").into_inner();
     let name = booked.grants[0].name.clone();
 
     let here = [("x-cupo-author", "desk:7"), ("x-cupo-facility", HOSPITAL)];
     let get = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-    bookings.get_booking(by(&here, get)).await.expect("it is there");
+    bookings.get_booking(by(&here, get)).await.expect("get the booking");
     let looked = seen(&world, ana, v1::Role::Desk).await;
     assert_eq!(looked.author_facility, format!("facilities/{HOSPITAL}"));
     assert_eq!(looked.author.map(|author| author.principal), Some(7));
@@ -90,13 +90,16 @@ async fn patient_sees_reads_and_cancels_a_desks_booking() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = bookings.cancel_booking(cancel()).await.expect_err("nobody knows who asks");
+    let refused = bookings
+        .cancel_booking(cancel())
+        .await
+        .expect_err("the call does not identify the patient");
     assert_eq!(reason(&refused), "NOT_YOURS");
     let other = Uuid::from_u128(ana.as_u128() ^ 1).to_string();
     let refused = bookings.cancel_booking(by(&[("x-cupo-person", &other)], cancel())).await;
-    assert_eq!(reason(&refused.expect_err("it is not theirs")), "OTHER_PERSON");
+    assert_eq!(reason(&refused.expect_err("the booking is another person's")), "OTHER_PERSON");
     let wrong = bookings.cancel_booking(by(&[("x-cupo-person", "Ana")], cancel())).await;
-    assert_eq!(reason(&wrong.expect_err("it is no number")), "INVALID_ARGUMENT");
+    assert_eq!(reason(&wrong.expect_err("the header is not a person id")), "INVALID_ARGUMENT");
     bookings.cancel_booking(by(&[("x-cupo-person", &number)], cancel())).await.expect("hers");
 }
 
@@ -110,21 +113,23 @@ async fn export_needs_an_auditor_and_is_journalled() {
         // The index may still be catching up.
         match auditor.export(by(&[("x-cupo-author", "auditor:3")], export())).await {
             Ok(answer) => {
-                handed = answer.into_inner().message().await.expect("it begins");
+                handed = answer.into_inner().message().await.expect("the export starts");
                 break;
             }
             Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
         }
     }
-    assert!(handed.is_some(), "an auditor has it");
+    assert!(handed.is_some(), "an auditor may export");
     for said in [&[][..], &[("x-cupo-author", "desk:7")]] {
-        let refused = auditor.export(by(said, export())).await.expect_err("who asks may not");
+        let refused =
+            auditor.export(by(said, export())).await.expect_err("the role may not export");
         assert_eq!(reason(&refused), "ROLE_MISSING");
     }
     let tail = v1::TailEventsRequest { asked_by: Some(OPERATOR), ..Default::default() };
-    let mut told = auditor.tail_events(tail).await.expect("an operator may").into_inner();
+    let mut told =
+        auditor.tail_events(tail).await.expect("an operator may read events").into_inner();
     let mut exported = 0;
-    while let Some(message) = told.message().await.expect("it goes on") {
+    while let Some(message) = told.message().await.expect("the stream has no error") {
         exported += message
             .events
             .iter()
@@ -140,5 +145,5 @@ async fn export_needs_an_auditor_and_is_journalled() {
     assert_eq!(exported, 1);
     let remove = v1::RemoveRequest { id: 1 };
     let refused = world.cluster().await.remove(by(&[("x-cupo-author", "desk:7")], remove)).await;
-    assert_eq!(reason(&refused.expect_err("servers are the operators'")), "ROLE_MISSING");
+    assert_eq!(reason(&refused.expect_err("only operators may remove nodes")), "ROLE_MISSING");
 }

@@ -17,7 +17,7 @@ async fn same_day_search_finds_the_first_day_on_which_both_fit() {
     // One slot a day, which ends when the room's first slot starts.
     (hours.service, hours.request_id) = (hours.service.replace("room", "teeth"), request_id());
     (hours.shifts[0].from_minute, hours.shifts[0].until_minute) = (420, 480);
-    world.capacity().await.publish_schedule(hours).await.expect("they are hours");
+    world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");
     let search = async |others: &[Specialty]| {
         let need = v1::need::Kind::Outpatient(v1::SlotNeed { specialty: 8, ..Default::default() });
         let asked = v1::SearchPlacesRequest {
@@ -33,12 +33,12 @@ async fn same_day_search_finds_the_first_day_on_which_both_fit() {
         let [one, other] = [&found, &found.same_day[0]].map(|one| one.start_time.expect("a slot"));
         assert_eq!((&found.place, hour(ZONE, Some(one))), (&at_nine.name, 9));
         assert_eq!(one.seconds - other.seconds, 2 * 3_600);
-        world.booking().await.book(book(&found.place)).await.expect("it is free");
+        world.booking().await.book(book(&found.place)).await.expect("book the slot");
     }
     assert_eq!(search(&[]).await.expect("a search").len(), 1, "8:00 is free");
     for others in [Specialty::Dentistry, Specialty::Paediatrics] {
         assert_eq!(search(&[others]).await.expect("a search"), []);
     }
-    let refused = search(&[Specialty::Dentistry; 4]).await.expect_err("they are too many");
+    let refused = search(&[Specialty::Dentistry; 4]).await.expect_err("too many same-day visits");
     assert_eq!(reason(&refused), "INVALID_ARGUMENT");
 }

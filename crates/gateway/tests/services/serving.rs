@@ -18,7 +18,7 @@ async fn health_follows_readiness() {
     let mut health = HealthClient::new(world.channel(0).await);
     let mut status = async |service: &str| {
         let asked = HealthCheckRequest { service: service.to_owned() };
-        health.check(asked).await.expect("health always answers").into_inner().status()
+        health.check(asked).await.expect("check health").into_inner().status()
     };
     tokio::time::sleep(std::time::Duration::from_millis(300)).await;
     assert_eq!(status("").await, ServingStatus::NotServing);
@@ -26,13 +26,14 @@ async fn health_follows_readiness() {
     let member = v1::Member { id: 1, address: "node-1".into(), voter: true };
     let mut cluster = world.cluster().await;
     let asked = v1::InitializeRequest { members: vec![member] };
-    let founded = cluster.initialize(asked.clone()).await.expect("it is founded").into_inner();
+    let founded =
+        cluster.initialize(asked.clone()).await.expect("bootstrap the cluster").into_inner();
     assert_eq!(founded.members.len(), 1);
-    let again = cluster.initialize(asked).await.expect_err("once is enough");
+    let again = cluster.initialize(asked).await.expect_err("the cluster is already initialized");
     assert_eq!(reason(&again), "MEMBERSHIP_REFUSED");
     let begun = std::time::Instant::now();
     while status("cupo.v1.BookingService").await != ServingStatus::Serving {
-        assert!(begun.elapsed() < std::time::Duration::from_secs(5), "it never became ready");
+        assert!(begun.elapsed() < std::time::Duration::from_secs(5), "the node never became ready");
         tokio::time::sleep(std::time::Duration::from_millis(50)).await;
     }
     assert_eq!(status("").await, ServingStatus::Serving);
@@ -49,10 +50,16 @@ async fn reflection_lists_only_public_services() {
         host: String::new(),
         message_request: Some(MessageRequest::ListServices(String::new())),
     };
-    let down = client.server_reflection_info(tokio_stream::once(asked)).await.expect("it answers");
-    let answer = down.into_inner().message().await.expect("it holds").expect("one answer");
+    let down =
+        client.server_reflection_info(tokio_stream::once(asked)).await.expect("call reflection");
+    let answer = down
+        .into_inner()
+        .message()
+        .await
+        .expect("the stream has no error")
+        .expect("there is a response");
     let Some(MessageResponse::ListServicesResponse(list)) = answer.message_response else {
-        panic!("it lists services")
+        panic!("expected a list of services")
     };
     let names: Vec<_> = list.service.into_iter().map(|service| service.name).collect();
     for name in ["Booking", "Capacity", "Catalogue", "Cluster"] {
@@ -77,23 +84,23 @@ async fn cluster_reports_status_and_verifies_its_data() {
     let world = World::new(1).await;
     world.hospital("OCIMB000010", 2).await;
     world.report("OCIMB000010", 1, 2).await;
-    world.booking().await.book(book(&ward("OCIMB000010"))).await.expect("there is room");
+    world.booking().await.book(book(&ward("OCIMB000010"))).await.expect("book a bed");
     let mut cluster = world.cluster().await;
-    let status = cluster.get_status(v1::GetStatusRequest {}).await.expect("it answers");
+    let status = cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status");
     let status = status.into_inner();
     assert_eq!((status.node_id, status.role()), (1, v1::NodeRole::Leader));
     assert_eq!((status.facility_count, status.live_commitment_count), (1, 1));
     assert!(status.ready);
     let members = cluster.list_members(v1::ListMembersRequest::default()).await;
-    assert_eq!(members.expect("it answers").into_inner().members.len(), 1);
+    assert_eq!(members.expect("list the members").into_inner().members.len(), 1);
     let verified = cluster.verify_snapshot(v1::VerifySnapshotRequest {}).await;
-    let verified = verified.expect("it is read").into_inner();
+    let verified = verified.expect("verify the snapshot").into_inner();
     assert!(verified.equal && verified.digest == verified.recomputed_digest);
-    let saved = cluster.save_snapshot(v1::SaveSnapshotRequest {}).await.expect("it is written");
+    let saved = cluster.save_snapshot(v1::SaveSnapshotRequest {}).await.expect("save a snapshot");
     let saved = saved.into_inner().revision;
     assert!(saved >= status.revision);
     let verified = cluster.verify_snapshot(v1::VerifySnapshotRequest {}).await;
-    let verified = verified.expect("it is read").into_inner();
+    let verified = verified.expect("verify the snapshot").into_inner();
     assert_eq!(verified.damage, "");
     assert_eq!(verified.journal_revision, saved);
     assert_eq!(verified.checkpoint_bytes > 0, saved > 0);
@@ -106,19 +113,22 @@ async fn snapshot_backup_is_complete() {
     let mut cluster = world.cluster().await;
     let to = |jurisdiction: &str| v1::CopySnapshotRequest { jurisdiction: jurisdiction.to_owned() };
     for (jurisdiction, code) in [("US", Code::FailedPrecondition), ("", Code::InvalidArgument)] {
-        let refused = cluster.copy_snapshot(to(jurisdiction)).await.expect_err("not there");
+        let refused = cluster
+            .copy_snapshot(to(jurisdiction))
+            .await
+            .expect_err("the jurisdiction is not allowed");
         assert_eq!(refused.code(), code);
     }
     let none = cluster.copy_snapshot(to("MX")).await;
-    assert_eq!(reason(&none.expect_err("nothing was written yet")), "SNAPSHOT_FAILED");
+    assert_eq!(reason(&none.expect_err("there is no checkpoint yet")), "SNAPSHOT_FAILED");
     world.hospital("OCIMB000010", 2).await;
-    let saved = cluster.save_snapshot(v1::SaveSnapshotRequest {}).await.expect("it is written");
+    let saved = cluster.save_snapshot(v1::SaveSnapshotRequest {}).await.expect("save a snapshot");
     let saved = saved.into_inner();
     let parts = cluster.copy_snapshot(to("MX")).await;
-    let mut parts = parts.expect("it is given out").into_inner();
+    let mut parts = parts.expect("open the backup stream").into_inner();
     let (mut bytes, mut remaining, mut end) = (0, None, None);
-    while let Some(part) = parts.message().await.expect("it goes on to its end") {
-        assert_eq!(end, None, "nothing follows the end");
+    while let Some(part) = parts.message().await.expect("the stream has no error") {
+        assert_eq!(end, None, "no part follows the end marker");
         match part.part.expect("a part") {
             Part::Chunk(chunk) => {
                 bytes += chunk.content.len() as u64;
@@ -127,11 +137,11 @@ async fn snapshot_backup_is_complete() {
             Part::End(told) => end = Some(told),
         }
     }
-    let end = end.expect("it has an end");
+    let end = end.expect("the stream has an end marker");
     assert_eq!((end.revision, end.digest), (saved.revision, saved.digest));
     assert_eq!(remaining, Some(0));
     let verified = cluster.verify_snapshot(v1::VerifySnapshotRequest {}).await;
-    assert_eq!(bytes, verified.expect("it is read").into_inner().checkpoint_bytes);
+    assert_eq!(bytes, verified.expect("verify the snapshot").into_inner().checkpoint_bytes);
 }
 
 #[tokio::test]
@@ -144,7 +154,7 @@ async fn any_node_accepts_and_deduplicates_a_request() {
     for node in 0..3 {
         let channel = world.channel(node).await;
         let mut desk = v1::booking_service_client::BookingServiceClient::new(channel);
-        answers.push(desk.book(asked.clone()).await.expect("any node answers").into_inner());
+        answers.push(desk.book(asked.clone()).await.expect("book through any node").into_inner());
         let own = v1::GetBookingRequest {
             name: answers[0].grants[0].name.clone(),
             consistency: Some(v1::Consistency {
@@ -155,7 +165,8 @@ async fn any_node_accepts_and_deduplicates_a_request() {
     }
     assert!(answers.iter().all(|answer| answer.revision == answers[0].revision));
     let reused = v1::BookRequest { arrival_seconds: 60, ..asked };
-    let status = world.booking().await.book(reused).await.expect_err("the id was used");
+    let status =
+        world.booking().await.book(reused).await.expect_err("the request id is already used");
     assert_eq!(reason(&status), "REQUEST_REUSED");
     assert_ne!(request_id(), request_id());
 }

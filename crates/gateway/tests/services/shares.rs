@@ -35,29 +35,38 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
     // Book through a different gateway than the one that enforces the quota.
     let author = Some(v1::Author { principal: 8, role: v1::Role::Citizen.into() });
     let elsewhere = v1::BookRequest { author, ..bed() };
-    served.world.booking().await.book(elsewhere).await.expect("there is room");
+    served.world.booking().await.book(elsewhere).await.expect("book a bed");
     let first = bed();
-    let name = booked(&app, first.clone()).await.expect("there is room");
-    booked(&app, bed()).await.expect("there is room");
+    let name = booked(&app, first.clone()).await.expect("book a bed");
+    booked(&app, bed()).await.expect("book a bed");
 
     let rush = join_all((0..max + 4).map(|_| booked(&app, bed()))).await;
     let refused: Vec<_> = rush.into_iter().filter_map(Result::err).collect();
     assert_eq!(refused, ["TOO_MANY_PLACES"; 7]);
-    assert_eq!(booked(&app, first).await.as_ref(), Ok(&name), "it is answered as before");
-    booked(&served.signed_in(&login(9, Role::Citizen)), bed()).await.expect("they have none");
+    assert_eq!(
+        booked(&app, first).await.as_ref(),
+        Ok(&name),
+        "a retry returns the original response"
+    );
+    booked(&served.signed_in(&login(9, Role::Citizen)), bed())
+        .await
+        .expect("another citizen has a separate quota");
 
     let cancel = v1::CancelBookingRequest { name, request_id: request_id(), ..Default::default() };
-    BookingServiceClient::new(app.clone()).cancel_booking(cancel).await.expect("it is theirs");
+    BookingServiceClient::new(app.clone())
+        .cancel_booking(cancel)
+        .await
+        .expect("cancel the booking");
     let two = v1::BookRequest { legs: vec![leg(&ward(LARGE)); 2], ..bed() };
     assert_eq!(booked(&app, two).await, Err("TOO_MANY_PLACES".into()));
-    booked(&app, bed()).await.expect("one was given back");
+    booked(&app, bed()).await.expect("the cancellation freed one place");
 }
 
 #[tokio::test]
 async fn rejected_booking_uses_no_quota() {
     let served = with_beds(1).await;
     let app = served.signed_in(&login(8, Role::Citizen));
-    booked(&app, book(&ward(LARGE))).await.expect("there is one");
+    booked(&app, book(&ward(LARGE))).await.expect("book the only bed");
     for _ in 0..=Settings::default().citizen_places_max {
         assert_eq!(booked(&app, book(&ward(LARGE))).await, Err("TAKEN".into()));
     }
@@ -76,19 +85,19 @@ async fn desk_at_its_hold_quota_can_still_book() {
     };
     let mut last = v1::GrantResponse::default();
     for _ in 0..Settings::default().caller_holds_max / 8 {
-        last = desk.create_hold(hold(8)).await.expect("it is within the share").into_inner();
+        last = desk.create_hold(hold(8)).await.expect("the hold is within the quota").into_inner();
     }
-    let refused = desk.create_hold(hold(1)).await.expect_err("it is beyond");
+    let refused = desk.create_hold(hold(1)).await.expect_err("the hold exceeds the quota");
     assert_eq!(reason(&refused), "TOO_MANY_PLACES");
     assert!(refused.message().contains("desk:17 you may have 1000 places"), "{refused:?}");
-    booked(&asked, book(&ward(LARGE))).await.expect("no patient waits for that");
+    booked(&asked, book(&ward(LARGE))).await.expect("bookings are not limited");
     let confirm = v1::ConfirmHoldRequest {
         name: last.grants.remove(0).name,
         fencing: last.fencing,
         request_id: request_id(),
         ..Default::default()
     };
-    desk.confirm_hold(confirm).await.expect("it is held");
+    desk.confirm_hold(confirm).await.expect("confirm the hold");
     desk.create_hold(hold(8)).await.expect("bookings do not count");
 }
 
@@ -96,10 +105,10 @@ async fn desk_at_its_hold_quota_can_still_book() {
 async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
     let served = with_beds(1).await;
     let [app, desk] = [Role::Citizen, Role::Desk].map(|role| served.signed_in(&login(8, role)));
-    booked(&desk, book(&ward(LARGE))).await.expect("there is one");
+    booked(&desk, book(&ward(LARGE))).await.expect("book the only bed");
     let beyond = || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE)) };
     assert_eq!(booked(&app, beyond()).await, Err("OTHER_ROLE".into()));
-    booked(&desk, beyond()).await.expect("it answers for that");
+    booked(&desk, beyond()).await.expect("a desk may book over capacity");
 }
 
 #[tokio::test]
@@ -115,7 +124,7 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
         request_id: request_id(),
         ..Default::default()
     };
-    served.world.capacity().await.publish_agenda(publish).await.expect("it is a slot");
+    served.world.capacity().await.publish_agenda(publish).await.expect("publish the agenda");
     for (clues, refusal) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
         let facility = Clues::parse(clues).ok();
         let desk = served.signed_in(&auth::Login { facility, ..login(8, Role::Desk) });

@@ -32,11 +32,11 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
         ..Default::default()
     };
     let agenda =
-        capacity.publish_agenda(publish).await.expect("it is published").into_inner().agenda;
+        capacity.publish_agenda(publish).await.expect("publish the agenda").into_inner().agenda;
     let slot = |index: u32| format!("facilities/{CLINIC}/slots/{agenda}-{index}");
     let mut booked = Vec::new();
     for index in 0..2 {
-        let answer = desk.book(book(&slot(index))).await.expect("there is room").into_inner();
+        let answer = desk.book(book(&slot(index))).await.expect("book the slot").into_inner();
         booked.push(answer.grants[0].name.clone());
     }
 
@@ -55,9 +55,9 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
         answer.stranded.into_iter().map(|one| (one.name, one.stranded)).collect()
     };
     let both = |stranded| booked.iter().map(|name| (name.clone(), stranded)).collect::<Vec<_>>();
-    let asked = capacity.block_slots(close(true, true)).await.expect("it is only asked");
+    let asked = capacity.block_slots(close(true, true)).await.expect("preview the block");
     assert_eq!(names(asked.into_inner()), both(false));
-    let closed = capacity.block_slots(close(true, false)).await.expect("it is closed");
+    let closed = capacity.block_slots(close(true, false)).await.expect("block the slots");
     assert_eq!(names(closed.into_inner()), both(true));
 
     let of = |parent: &str| v1::GetStrandedBookingsRequest {
@@ -67,7 +67,11 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
     let clinic = of(&format!("facilities/{CLINIC}"));
     let found = desk.get_stranded_bookings(clinic.clone()).await.expect("a list").into_inner();
     let next = found.bookings.iter().map(|one| one.places[0].name.clone());
-    assert_eq!(next.collect::<Vec<_>>(), [slot(2), slot(3)], "each has a place of their own");
+    assert_eq!(
+        next.collect::<Vec<_>>(),
+        [slot(2), slot(3)],
+        "each booking gets a different alternative"
+    );
 
     let place = |name: String| v1::Place { place: Some(v1::place::Place::Name(name)) };
     let transfer = v1::TransferBookingRequest {
@@ -76,11 +80,11 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
         request_id: request_id(),
         ..Default::default()
     };
-    desk.transfer_booking(transfer).await.expect("there is room");
+    desk.transfer_booking(transfer).await.expect("transfer the booking");
     let found = desk.get_stranded_bookings(clinic.clone()).await.expect("a list").into_inner();
     assert_eq!((found.total, found.bookings[0].places.len()), (1, 1));
 
-    let opened = capacity.block_slots(close(false, false)).await.expect("it is opened");
+    let opened = capacity.block_slots(close(false, false)).await.expect("unblock the slots");
     assert_eq!(names(opened.into_inner()), []);
     let found = desk.get_stranded_bookings(clinic).await.expect("a list").into_inner();
     assert_eq!(found.total, 0);
@@ -97,7 +101,7 @@ async fn stranded_visits_of_a_patient_get_different_days() {
     let all = slots(&world).await;
     for at in [0, 2, 6] {
         let asked = v1::BookRequest { person: vec![7; 16].into(), ..book(&all[at].name) };
-        desk.book(asked).await.expect("there is room");
+        desk.book(asked).await.expect("book the slot");
     }
     let (start_time, end_time) = (all[0].start_time, all[4].start_time);
     let window = v1::SlotWindow { service: ROOM.to_owned(), start_time, end_time, blocked: true };
@@ -106,7 +110,7 @@ async fn stranded_visits_of_a_patient_get_different_days() {
         request_id: request_id(),
         ..Default::default()
     };
-    capacity.block_slots(close).await.expect("two days are closed");
+    capacity.block_slots(close).await.expect("block two days");
 
     let parent = ROOM.replace("/services/room", "");
     let asked = v1::GetStrandedBookingsRequest { parent, ..Default::default() };

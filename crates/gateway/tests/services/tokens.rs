@@ -46,7 +46,8 @@ pub fn accepting(issuer: &Issuer) -> Settings {
 pub async fn citizen(served: &Served, principal: u64, first: &str) -> (Uuid, Asked) {
     let mut registrar = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
     let asked = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
-    let number = registrar.register_person(asked).await.expect("they are new").into_inner().number;
+    let number =
+        registrar.register_person(asked).await.expect("register the person").into_inner().number;
     let number = Uuid::from_slice(&number).expect("16 bytes");
     let person = NonZeroU128::new(number.as_u128()).map(PersonId);
     (number, served.signed_in(&Login { person, ..login(principal, Role::Citizen) }))
@@ -60,11 +61,11 @@ async fn citizen_accesses_only_their_own_bookings() {
     let (mut hers, mut his) = (BookingServiceClient::new(hers), BookingServiceClient::new(his));
 
     // The patient defaults to the calling citizen.
-    let own = hers.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let own = hers.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let person = ana.as_bytes().to_vec();
     let (person_bytes, another) = (person.clone().into(), true);
     let for_her = v1::BookRequest { person: person_bytes, another, ..book(&ward(HOSPITAL)) };
-    let refused = his.book(for_her.clone()).await.expect_err("she is somebody else");
+    let refused = his.book(for_her.clone()).await.expect_err("he may not book for her");
     assert_eq!((refused.code(), &*reason(&refused)), (Code::PermissionDenied, "NOT_YOURSELF"));
     let mut desk = BookingServiceClient::new(served.signed_in(&login(17, Role::Desk)));
     let by_desk = desk.book(for_her).await.expect("desks book for others").into_inner();
@@ -80,11 +81,13 @@ async fn citizen_accesses_only_their_own_bookings() {
         for refused in
             [his.get_booking(get()).await.map(drop), his.cancel_booking(cancel()).await.map(drop)]
         {
-            assert_eq!(reason(&refused.expect_err("it is hers")), "NOT_YOURSELF");
+            assert_eq!(reason(&refused.expect_err("the booking is hers")), "NOT_YOURSELF");
         }
-        let found = hers.get_booking(get()).await.expect("it is hers").into_inner();
+        let found = hers.get_booking(get()).await.expect("she reads her own booking").into_inner();
         assert_eq!(found.commitment.map(|found| found.person.to_vec()), Some(person.clone()));
-        hers.cancel_booking(cancel()).await.expect("it is hers, whoever booked");
+        hers.cancel_booking(cancel())
+            .await
+            .expect("she cancels her booking, even if a desk made it");
     }
 }
 
@@ -108,18 +111,20 @@ async fn staff_read_for_their_own_institution_by_default() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = desk.feed_affiliations(feed("IMS")).await.expect_err("it is another's list");
+    let refused =
+        desk.feed_affiliations(feed("IMS")).await.expect_err("the feed is another institution's");
     assert_eq!(reason(&refused), "NOT_YOUR_INSTITUTION");
     let mut operator = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
-    operator.feed_affiliations(feed("IMB")).await.expect("operators feed");
+    operator.feed_affiliations(feed("IMB")).await.expect("apply the feed");
     let show = |institution: &str| v1::GetPersonRequest {
         person: person.clone(),
         institution_code: institution.into(),
         ..Default::default()
     };
-    desk.get_person(show("")).await.expect("she is theirs");
-    desk.get_person(show("IMB")).await.expect("and they may say so");
-    let refused = desk.get_person(show("IMS")).await.expect_err("it is another's");
+    desk.get_person(show("")).await.expect("the institution covers her");
+    desk.get_person(show("IMB")).await.expect("the institution may be explicit");
+    let refused =
+        desk.get_person(show("IMS")).await.expect_err("the institution is not the caller's");
     assert_eq!(reason(&refused), "NOT_YOUR_INSTITUTION");
 }
 
@@ -133,22 +138,22 @@ async fn revoked_token_is_rejected_and_a_new_one_works() {
     };
     let (lost, other) =
         (served.signed_in(&login(17, Role::Desk)), served.signed_in(&login(18, Role::Desk)));
-    assert_eq!(who(&lost).await.expect("it holds"), Some(17));
+    assert_eq!(who(&lost).await.expect("the token is valid"), Some(17));
     let end = |principal| v1::EndLoginsRequest {
         whose: Some(v1::Author { principal, role: v1::Role::Desk.into() }),
         request_id: request_id(),
         ..Default::default()
     };
     let refused = AccessServiceClient::new(other.clone()).end_logins(end(17)).await;
-    assert_eq!(reason(&refused.expect_err("it is not theirs")), "OTHER_ROLE");
+    assert_eq!(reason(&refused.expect_err("a desk may not revoke another's tokens")), "OTHER_ROLE");
     let mut operator = AccessServiceClient::new(served.signed_in(&login(1, Role::Operator)));
-    operator.end_logins(end(17)).await.expect("an operator may");
-    let refused = who(&lost).await.expect_err("it was ended");
+    operator.end_logins(end(17)).await.expect("an operator may revoke tokens");
+    let refused = who(&lost).await.expect_err("the token is revoked");
     assert_eq!((refused.code(), &*reason(&refused)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
-    assert!(refused.message().contains("it was ended"), "{refused:?}");
-    assert_eq!(who(&other).await.expect("nobody ended it"), Some(18));
+    assert!(refused.message().contains("the token is revoked"), "{refused:?}");
+    assert_eq!(who(&other).await.expect("the other token is not revoked"), Some(18));
     // Issue times have a resolution of one second.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
     let again = served.signed_in(&login(17, Role::Desk));
-    assert_eq!(who(&again).await.expect("it is a new one"), Some(17));
+    assert_eq!(who(&again).await.expect("a newer token is valid"), Some(17));
 }

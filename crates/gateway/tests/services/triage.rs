@@ -21,7 +21,7 @@ fn sign(sign: v1::Sign) -> v1::Findings {
 
 async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Suggestion> {
     let asked = v1::SuggestTriageRequest { findings: Some(findings) };
-    let answer = client.suggest_triage(asked).await.expect("it is well said").into_inner();
+    let answer = client.suggest_triage(asked).await.expect("valid findings").into_inner();
     assert_eq!(answer.rules_version, wire::convert::findings::rules_version());
     answer.suggestion
 }
@@ -30,7 +30,7 @@ async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Sugg
 async fn suggestion_has_reasons_and_writes_nothing() {
     let (world, mut client) = ready().await;
     let before = world.nodes[0].replica.view().revision();
-    let suggestion = suggest(&mut client, found()).await.expect("much speaks");
+    let suggestion = suggest(&mut client, found()).await.expect("the findings match a rule");
     assert_eq!(suggestion.triage(), Orange);
     let reasons: Vec<_> = suggestion.reasons.iter().map(|rule| rule.number).collect();
     assert_eq!((reasons.len(), &reasons), (2, &suggestion.rules));
@@ -47,14 +47,15 @@ async fn suggestion_raises_urgency_until_new_findings_replace_it() {
     let (_world, mut client) = ready().await;
     let asked =
         v1::CreateReferralRequest { triage: Green.into(), findings: Some(found()), ..create() };
-    let made = client.create_referral(asked).await.expect("it is asked for").into_inner();
-    let told = made.suggestion.expect("the answer says what is suggested");
+    let made = client.create_referral(asked).await.expect("create the referral").into_inner();
+    let told = made.suggestion.expect("the response has a suggestion");
     assert_eq!((told.triage(), told.reasons.len()), (Orange, 2));
     let name = made.name;
     let mut check = async |request: v1::TriageReferralRequest, levels: [v1::Triage; 3]| {
-        let answered = client.triage_referral(request).await.expect("it is triaged").into_inner();
+        let answered =
+            client.triage_referral(request).await.expect("triage the referral").into_inner();
         let found = get(&mut client, &name).await;
-        let suggestion = found.suggestion.clone().expect("there is one");
+        let suggestion = found.suggestion.clone().expect("the referral has a suggestion");
         assert_eq!([found.triage(), suggestion.triage(), found.urgency()], levels);
         assert_eq!(suggestion.rules.len(), suggestion.reasons.len());
         answered
@@ -85,14 +86,14 @@ async fn suggestion_raises_urgency_until_new_findings_replace_it() {
 async fn suggestion_alone_does_not_start_the_search() {
     let (_world, mut client) = ready().await;
     let asked = v1::CreateReferralRequest { findings: Some(found()), ..create() };
-    let made = client.create_referral(asked).await.expect("it is asked for").into_inner();
+    let made = client.create_referral(asked).await.expect("create the referral").into_inner();
     assert_eq!(made.stage(), v1::ReferralStage::Requested);
     let waits = get(&mut client, &made.name).await;
     assert_eq!(
         (waits.triage(), waits.urgency()),
         (v1::Triage::Unspecified, v1::Triage::Unspecified)
     );
-    client.triage_referral(triage(&made.name)).await.expect("it is triaged");
+    client.triage_referral(triage(&made.name)).await.expect("triage the referral");
     let found = get(&mut client, &made.name).await;
     assert_eq!((found.stage(), found.urgency()), (v1::ReferralStage::Searching, Orange));
 }

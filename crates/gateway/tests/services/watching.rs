@@ -18,7 +18,7 @@ async fn ready() -> World {
 }
 
 fn kinds(events: &v1::Events) -> Vec<String> {
-    let kind = |event: &v1::Event| match event.happening.as_ref().expect("something happened") {
+    let kind = |event: &v1::Event| match event.happening.as_ref().expect("the event has a kind") {
         v1::event::Happening::Catalogue(change) => change.kind().as_str_name(),
         v1::event::Happening::Capacity(change) => change.kind().as_str_name(),
         v1::event::Happening::Agenda(change) => change.kind().as_str_name(),
@@ -36,23 +36,28 @@ async fn capacity_watch_starts_with_the_current_state() {
     let mut capacity = world.capacity().await;
     let asked =
         v1::WatchCapacityRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
-    let mut down = capacity.watch_capacity(asked).await.expect("it opens").into_inner();
+    let mut down = capacity.watch_capacity(asked).await.expect("open the watch").into_inner();
     let mut next = async || {
-        down.message().await.expect("it holds").expect("it goes on").message.expect("said")
+        down.message()
+            .await
+            .expect("the stream has no error")
+            .expect("the stream is still open")
+            .message
+            .expect("said")
     };
-    let Capacity::Current(current) = next().await else { panic!("what stands comes first") };
+    let Capacity::Current(current) = next().await else { panic!("expected the current state") };
     assert!(current.complete);
     assert_eq!(current.capacities.len(), 1);
     let mut desk = world.booking().await;
-    desk.book(book(&ward(HOSPITAL))).await.expect("there is room");
+    desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
     let person = v1::BookRequest { person: vec![7; 16].into(), ..book(&ward(OTHER)) };
-    desk.book(person).await.expect("there is room");
-    let Capacity::Events(events) = next().await else { panic!("what happens comes next") };
-    assert_eq!(kinds(&events), ["KIND_GRANTED"], "only of the facility asked for");
+    desk.book(person).await.expect("book a bed");
+    let Capacity::Events(events) = next().await else { panic!("expected events") };
+    assert_eq!(kinds(&events), ["KIND_GRANTED"], "only the requested facility's events");
     let Some(v1::event::Happening::Commitment(change)) = &events.events[0].happening else {
-        panic!("a place was taken")
+        panic!("expected a commitment event")
     };
-    assert!(change.person.is_empty(), "whose room it is stays untold");
+    assert!(change.person.is_empty(), "the patient is not disclosed");
 }
 
 #[tokio::test]
@@ -60,15 +65,20 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
     let world = ready().await;
     let mut cluster = world.cluster().await;
     let mut desk = world.booking().await;
-    let first = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
-    let second = desk.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
+    let first = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
+    let second = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let after =
         |revision| v1::WatchRequest { resume_after_revision: Some(revision), ..Default::default() };
-    let down = cluster.watch(after(first.revision - 1)).await.expect("it opens");
+    let down = cluster.watch(after(first.revision - 1)).await.expect("open the watch");
     let mut down = down.into_inner();
     let mut revisions = Vec::new();
     while revisions.last() != Some(&second.revision) {
-        let message = down.message().await.expect("it holds").expect("it goes on").message;
+        let message = down
+            .message()
+            .await
+            .expect("the stream has no error")
+            .expect("the stream is still open")
+            .message;
         if let Some(Anything::Events(events)) = message {
             assert_eq!(kinds(&events), ["KIND_GRANTED"]);
             revisions.push(events.revision);
@@ -77,14 +87,19 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
     assert_eq!(revisions, [first.revision, second.revision]);
     let mut asked = tonic::Request::new(after(u64::MAX));
     asked.set_timeout(std::time::Duration::from_millis(500));
-    let ahead = cluster.watch(asked).await.expect_err("that has not happened");
+    let ahead = cluster.watch(asked).await.expect_err("the revision is in the future");
     assert_eq!(
         (ahead.code(), reason(&ahead).as_str()),
         (tonic::Code::OutOfRange, "REVISION_AHEAD")
     );
     let from = v1::WatchRequest { resume_after_revision: Some(0), ..Default::default() };
-    let mut down = cluster.watch(from).await.expect("the journal reaches back").into_inner();
-    let message = down.message().await.expect("it holds").expect("it goes on").message;
-    let Some(Anything::Events(events)) = message else { panic!("something happened") };
+    let mut down = cluster.watch(from).await.expect("the journal covers revision 0").into_inner();
+    let message = down
+        .message()
+        .await
+        .expect("the stream has no error")
+        .expect("the stream is still open")
+        .message;
+    let Some(Anything::Events(events)) = message else { panic!("expected events") };
     assert_eq!(kinds(&events), ["KIND_INSTITUTION_PUT"]);
 }

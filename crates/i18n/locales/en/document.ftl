@@ -1,14 +1,14 @@
 ### Printed documents.
 
-document-beds-room = Beds with room
+document-beds-room = Available beds
 document-read = Read
 document-revision = revision
-document-wards-room = wards with room
+document-wards-room = wards with free beds
 document-without = without
-document-nothing-known = of which nothing is known
-document-red-orange = Red and orange: to the nearest facility that can care for them, of any institution (LGS, art. 55); it is told, not asked. All others: call and ask before sending anybody. This sheet grows old: what counts is what the one who receives answers. With an asterisk: silent for long.
-document-no-bed-room = There is no bed with room.
-document-sent-telephone = Sent by telephone: enter them as soon as the network is back
+document-nothing-known = not reporting
+document-red-orange = Red and orange: send the patient to the nearest facility that can treat them, of any institution (LGS, art. 55); notify it by phone before leaving, it does not need to accept. All others: call and confirm before sending the patient. This list goes out of date: the receiving facility's answer is what counts. An asterisk marks an old report.
+document-no-bed-room = There are no available beds.
+document-sent-telephone = Patients sent by phone: enter them as soon as the network is back
 document-free = Free
 document-facility = Facility
 document-telephone = Telephone
@@ -22,5 +22,5 @@ document-age-sex = Age and sex
 document-clues = From (CLUES)
 document-clues-ward = To (CLUES and ward)
 document-accepted = Who accepted
-document-right = By what right
+document-right = Legal basis
 document-entered = Entered

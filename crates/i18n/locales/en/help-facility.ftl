@@ -1,33 +1,33 @@
 ### Help of `cupo facility`.
 
-help-facility-clues-present = The facility's CLUES, present or former
+help-facility-clues-present = The facility's current or former CLUES
 help-facility-secret-key = The facility's secret key
 
 help-facility-import = Import the CLUES catalogue as published (xlsx or CSV)
 help-facility-list = List the facilities
 help-facility-get = Show a facility and its services
-help-facility-watch = Show changes of its free places
-help-facility-add = Add a ward, or a service for visits or teleconsultations
+help-facility-watch = Stream changes in a facility's availability
+help-facility-add = Add a ward, or an outpatient or teleconsultation service
 help-facility-confirm = Confirm how many beds a service has
 help-facility-confirm-beds = How many beds
-help-facility-merge = Merge a duplicate into the record that stays, which takes over its codes
+help-facility-merge = Merge a duplicate into the surviving record, which takes over its codes
 help-facility-merge-duplicate = CLUES of the duplicate
-help-facility-merge-into = CLUES of the record that stays
+help-facility-merge-into = CLUES of the surviving record
 help-facility-close = Close a facility or a service, if it has no bookings
 help-facility-reopen = Reopen a facility or a service
-help-facility-intake = Set whom a service admits
-help-facility-intake-sex = Only people of this sex
+help-facility-intake = Set a service's admission criteria
+help-facility-intake-sex = Only patients of this sex
 help-facility-intake-reserved = Beds reserved for its own institution's patients
-help-facility-intake-automatic = Accept suitable patients without asking
+help-facility-intake-automatic = Accept matching patients automatically
 
 help-facility-part-service = Only this service, by its code
 help-facility-new-service-service = Its code: lower-case letters, digits and hyphens
 help-facility-new-service-specialty = Specialty, by name or number
-help-facility-new-service-teleconsultation = It is remote: a specialist's hours, or a station
-help-facility-new-service-beds = It is a ward with this many beds
+help-facility-new-service-teleconsultation = A teleconsultation service: a specialist's schedule or a station
+help-facility-new-service-beds = Create a ward with this many beds
 help-facility-new-service-area = The ward's area [default: general]
 help-facility-new-service-age = The ward's age group [default: all]
-help-facility-new-service-isolation = Its beds are isolated
+help-facility-new-service-isolation = Its beds have isolation
 help-facility-new-service-ventilator = Its beds have ventilators
 
 help-facility-import-file = The catalogue, .xlsx or CSV; - for stdin
@@ -35,4 +35,4 @@ help-facility-import-dry-run = Check without changing anything
 
 help-facility-list-closed = Include closed and merged ones
 
-help-facility-about = The facilities
+help-facility-about = Facilities

@@ -1,20 +1,20 @@
 ### Phrases inside tables and error reports.
 
 output-no-cluster-yet = there is no cluster yet: cupo cluster init
-output-disk-nearly-full = its disk is nearly full
-output-clock-wrong = its clock is wrong
-output-state-differs = its state differs
-output-no-majority = there is no majority
+output-disk-nearly-full = disk nearly full
+output-clock-wrong = clock skew
+output-state-differs = state has diverged
+output-no-majority = no quorum
 output-stalled = is stalled
 output-failed = failed
 output-failed-item = failed on { $item }
 output-task-failures = task { $task } { $state } (failures: { $count })
 output-removed-cluster = was removed from the cluster: stop it
-output-no-member = is no member: cupo cluster join
+output-no-member = is not a member: cupo cluster join
 
-output-person-permission = the person's permission
-output-more-distance = more distance
-output-more-time = more time
+output-person-permission = the person's consent
+output-more-distance = a larger radius
+output-more-time = a later date
 output-no-isolation = no isolation
 output-neither-isolation-nor = neither isolation nor ventilator
 output-no-ventilator = no ventilator

@@ -1,9 +1,9 @@
 ### Web UI: operator pages.
 
-web-operator-days-rest = Days of rest
-web-operator-ley-federal-del-trabajo = Those of the Ley Federal del Trabajo, art. 74, count already. These are its own.
-web-operator-own-days = Its own days
-web-operator-days-whose-slots-open = Days whose slots are open change when the hours are computed again: on each clinic's page, or by this command, which only shows it with --preview.
+web-operator-days-rest = Holidays
+web-operator-ley-federal-del-trabajo = Those of the Ley Federal del Trabajo, art. 74, are already included. These are the institution's own.
+web-operator-own-days = The institution's own days
+web-operator-days-whose-slots-open = Days whose slots are already open change when the schedules are recomputed, on each clinic's page or with this command. With --preview it only shows the changes.
 web-operator-date = Date
 web-operator-name = Name
 web-operator-source-contract-circular = Source: a contract or circular
@@ -11,24 +11,24 @@ web-operator-add-day = Add the day
 web-operator-remove = Remove
 
 web-operator-whole-country = The whole country
-web-operator-referrals-out-time = Referrals out of time
+web-operator-referrals-out-time = Overdue referrals
 web-operator-referred = Referred by:
 web-operator-all-beds = All beds
 web-operator-free-beds-state = Free beds by state
 web-operator-fewer-bed-ten-free = ⚠ fewer than one bed in ten is free · ▼ ▲ change in the last { $duration }
 web-operator-institution = By institution
-web-operator-hospitals-fullest-first = Hospitals, the fullest first
+web-operator-hospitals-fullest-first = Hospitals, fullest first
 web-operator-name-2 = Name
 web-operator-free = Free
 web-operator-beds = Beds
 web-operator-late-reports = Late reports
 web-operator-bookings-without-bed = Bookings without a bed
-web-operator-system-takes-bookings = The system takes bookings · server { $leader } of { $members_count } leads · revision { $revision }
-web-operator-server-not-answer = Server { $id } does not answer. Tell who runs it.
-web-operator-server-task-failed = On server { $node_id }, task { $task } failed (failures: { $count }). Tell the system administrators.
-web-operator-server-task-stalled = On server { $node_id }, task { $task } is stalled. Tell the system administrators.
+web-operator-system-takes-bookings = The system is taking bookings · leader: server { $leader } of { $members_count } · revision { $revision }
+web-operator-server-not-answer = Server { $id } is not responding. Notify the system administrators.
+web-operator-server-task-failed = On server { $node_id }, task { $task } failed (failures: { $count }). Notify the system administrators.
+web-operator-server-task-stalled = On server { $node_id }, task { $task } is stalled. Notify the system administrators.
 web-operator-see-all = See all
-web-operator-server-cannot-book = Server { $node_id } cannot book: this is the last that it knew. Tell who runs it.
+web-operator-server-cannot-book = Server { $node_id } cannot take bookings: its last known data is shown. Notify the system administrators.
 
 web-operator-add-service = Add a service
 web-operator-facility-clues = The facility's CLUES

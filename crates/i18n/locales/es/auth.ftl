@@ -1,52 +1,52 @@
 ### Errors about certificates, tokens and sign-in.
 
-auth-valid-days-not = vale de { $least } a { $most } días, no { $days }
+auth-valid-days-not = la vigencia debe ser de { $least } a { $most } días, no de { $days }
 auth-no-certificate-revoke = no hay certificado de { $certified } por revocar
 
 auth-mode-lets-others-read = con permisos { $mode } otros lo pueden leer o cambiar (chmod 600 o 440)
-auth-not-hold-should-pem = no contiene lo que debe, en PEM
-auth-key-another-certificate = la llave es de otro certificado
-auth-found-should-wanted = es de { $found }, y debe ser de { $wanted }
+auth-not-hold-should-pem = no tiene el contenido PEM esperado
+auth-key-another-certificate = la llave no corresponde al certificado
+auth-found-should-wanted = se emitió para { $found }, no para { $wanted }
 
-auth-line-issuer-key-file = no se entiende la línea { $line }; el archivo del emisor lleva `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
-auth-issuer-1-keys-each = un emisor tiene de 1 a { $own_keys_max } llaves, cada una con su versión de 1 a 255 y 32 bytes al azar en base64 (`openssl rand -base64 32`)
-auth-version-255-last = la versión 255 fue la última; crea otro emisor
-auth-cluster-name-1-64 = el nombre de un clúster tiene de 1 a 64 letras, dígitos y guiones
-auth-token-holds-second-hours = un token vale de un segundo a { $hours } horas
-auth-numbers-people-below = los números de las personas son menores que { $named_elsewhere }
-auth-system-gives-no-random = el sistema no da bytes al azar
+auth-line-issuer-key-file = no se puede interpretar la línea { $line }; el archivo del emisor debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
+auth-issuer-1-keys-each = un emisor necesita de 1 a { $own_keys_max } llaves, cada una con una versión única de 1 a 255 y 32 bytes aleatorios en base64 (`openssl rand -base64 32`)
+auth-version-255-last = la versión 255 es la última; crea otro emisor
+auth-cluster-name-1-64 = el nombre de un clúster debe tener de 1 a 64 letras, dígitos y guiones
+auth-token-holds-second-hours = la vigencia de un token debe ser de un segundo a { $hours } horas
+auth-numbers-people-below = los números de usuario deben ser menores que { $named_elsewhere }
+auth-system-gives-no-random = falló el generador de números aleatorios del sistema
 
-auth-mail-server-smtp-host = un servidor de correo es smtp://HOST:PUERTO o smtps://HOST:PUERTO, sin contraseña
-auth-secret-mail-line-user = el secreto del correo es una línea USUARIO:CONTRASEÑA
+auth-mail-server-smtp-host = el servidor de correo debe ser smtp://HOST:PUERTO o smtps://HOST:PUERTO, sin contraseña
+auth-secret-mail-line-user = el secreto del correo debe ser una línea USUARIO:CONTRASEÑA
 auth-sender-not-mail-address = el remitente no es una dirección de correo
 
 auth-damaged = está dañado
 auth-expired = ya venció
-auth-not-valid-yet = todavía no vale
+auth-not-valid-yet = todavía no es válido
 auth-revoked = fue revocado
 auth-unknown-authority-issued = lo expidió una autoridad desconocida
-auth-not-use = no es para este uso
-auth-another-address = es de otra dirección
-auth-names-nobody-cluster = no nombra a nadie de este clúster
-auth-none = no lo hay
+auth-not-use = no es válido para este uso
+auth-another-address = no es válido para esta dirección
+auth-names-nobody-cluster = su titular no pertenece a este clúster
+auth-none = no se presentó ninguno
 
 auth-first-certificate-no-dns = su primer certificado no incluye ningún nombre DNS (subjectAltName)
 
-auth-offers-no-sign-code = { $issuer } no permite entrar con un código (RFC 8628)
-auth-offers-no-sign-page = { $issuer } no ofrece una página de acceso (authorization_endpoint)
-auth-issuer-says-error = { $issuer } responde { $error }
+auth-offers-no-sign-code = { $issuer } no permite iniciar sesión con un código (RFC 8628)
+auth-offers-no-sign-page = { $issuer } no ofrece una página de inicio de sesión (authorization_endpoint)
+auth-issuer-says-error = { $issuer } respondió { $error }
 auth-code-not-confirmed-time = el código no se confirmó a tiempo
 
-auth-certificate-refused = se rechaza su certificado: { $detail }
-auth-refuses-certificate-shown = rechaza el certificado que se le presenta: { $detail }
-auth-speaks-no-tls = no habla TLS
+auth-certificate-refused = se rechazó su certificado: { $detail }
+auth-refuses-certificate-shown = rechazó el certificado presentado: { $detail }
+auth-speaks-no-tls = no usa TLS
 auth-not-node = ahí está { $found }, no el nodo { $wanted }
 
 auth-cannot-connect-other-nodes = no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
-auth-not-valid-node-address = no vale para la dirección del nodo: expídelo con --address { $ip }
+auth-not-valid-node-address = no es válido para la dirección del nodo: expídelo con --address { $ip }
 
-auth-webhook-https-address-http = un webhook es una dirección https://, o http:// en esta máquina
-auth-secret-bytes-base64 = el secreto tiene de { $least } a { $most } bytes en base64: { $make }
+auth-webhook-https-address-http = el webhook debe ser una dirección https://, o http:// en esta máquina
+auth-secret-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64: { $make }
 
 auth-institution-three-letters = una institución son tres letras: IMS
 auth-audience-must-non-empty = audience debe ser un texto no vacío, o una lista de ellos

@@ -2,45 +2,45 @@
 
 config-mx-iso-3166 = ["MX", …]: ISO 3166-1, A-Z, en orden, sin repetir
 config-node-1-each-once = node ≥ 1, sin repetir
-config-address-others-reach = la dirección por la que otros lo alcanzan
+config-address-others-reach = la dirección en la que los demás nodos lo contactan
 
-config-cannot-read = no puedo leer { $file }
+config-cannot-read = no se puede leer { $file }
 config-check-path-permissions = revisa la ruta y los permisos; cluster/three tiene un ejemplo
 config-syntax-error = { $file } tiene un error de sintaxis
 config-correct-file = corrige el archivo; es TOML, y cluster/three tiene un ejemplo
-config-unknown-key = no conozco la clave { $key } ({ $origin })
-config-unknown-variable = no conozco la variable { $name }
-config-not-take = { $key } ({ $origin }) no lleva { $found }
+config-unknown-key = clave desconocida: { $key } ({ $origin })
+config-unknown-variable = variable desconocida: { $name }
+config-not-take = { $key } ({ $origin }) no admite { $found }
 config-expected = se esperaba { $expected }
 config-key-cannot-value = { $key } no puede ser { $value }
-config-takes-bound = admite { $bound }
-config-misspelt-no-effect-refused = mal escrita no tendría efecto, así que se rechaza
+config-takes-bound = valores permitidos: { $bound }
+config-misspelt-no-effect-refused = se rechaza porque un nombre mal escrito no tendría efecto
 config-mean-nearest = ¿quisiste decir { $nearest }?
 config-node-must-not-keep = un nodo en { $here } no puede guardar los datos de este clúster
 config-cluster-toml-allows-only = cluster.toml solo admite { $allowed }
 config-move-node-jurisdictions = lleva el nodo a una de esas jurisdicciones e indícala en node.toml (jurisdiction)
 config-nodes-both-need-address = los nodos { $one } y { $other } necesitan la misma dirección { $address }
-config-each-node-listens-port = cada nodo escucha en su puerto y, para sus pares, en ese más peer_port_offset
-config-give-each-ports-own = da a cada uno puertos propios
+config-each-node-listens-port = cada nodo escucha a los clientes en su puerto y a los demás nodos en ese puerto más peer_port_offset
+config-give-each-ports-own = asigna puertos distintos a cada nodo
 config-node-listen-not = el nodo { $node } escucharía en { $listen }, no en { $member }
-config-others-look-where-cluster = los demás lo buscan donde dice cluster.toml
-config-make-listen-equal-node = iguala listen y la dirección de este nodo en cluster.toml
-config-not-loopback-address = { $address } no es una dirección de esta máquina
+config-others-look-where-cluster = los demás nodos se conectan a la dirección indicada en cluster.toml
+config-make-listen-equal-node = usa en listen la misma dirección que tiene este nodo en cluster.toml
+config-not-loopback-address = { $address } no es una dirección de loopback
 config-missing-another-machine = falta { $missing }: desde otra máquina, cualquiera podría leer y reservar
 config-set-node-file-cluster = indica { $missing } en el archivo del nodo, como en cluster/machines, o usa 127.0.0.1
-config-correct-value = corrige el valor; cupo config check dice de dónde viene cada uno
+config-correct-value = corrige el valor; cupo config check muestra el origen de cada uno
 
 config-file-pem = un archivo (PEM)
 config-directory = un directorio
 
-config-pages-cannot-use = las páginas no pueden usar { $file }
-config-fix-see-crates = corrígelo; crates/pages/README.md lo explica
-config-colour-written-1f3a4d-dark = colour se escribe #1f3a4d, y es oscuro: contraste de 5 o más con el blanco
-config-logo-svg-most-bytes = logo es un SVG de hasta { $logo_bytes_max } bytes
+config-pages-cannot-use = la interfaz web no puede usar { $file }
+config-fix-see-crates = corrígelo; consulta crates/pages/README.md
+config-colour-written-1f3a4d-dark = colour debe ser un color oscuro como #1f3a4d, con un contraste de 5 o más con el blanco
+config-logo-svg-most-bytes = logo debe ser un SVG de hasta { $logo_bytes_max } bytes
 
-config-tag-bcp-47-code = tag es un código BCP 47 como nah, ni es ni en, y name no queda vacío
+config-tag-bcp-47-code = tag debe ser un código BCP 47 como nah, distinto de es y en, y name no puede estar vacío
 config-translation-empty-other = la traducción de «{ $text }» está vacía o no tiene los mismos { "{" }{ "}" }
-config-months-twelve-words = los meses son doce palabras; une con guion las de un mismo mes
+config-months-twelve-words = los meses deben ser doce palabras; une con guion las de un mismo mes
 config-message-no-variable = el mensaje { $id } no tiene la variable ${ $name }
 config-line-not-valid-fluent = la línea { $line } no es Fluent válido
 config-message-defined-twice = el mensaje { $id } aparece dos veces

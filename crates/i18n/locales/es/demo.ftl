@@ -1,14 +1,14 @@
 ### Output of `cupo demo`.
 
-demo-bookings-acknowledged-not = bookings/{ $id } fue confirmada y no está
-demo-bookings-another-place = bookings/{ $id } está en otro lugar que el confirmado
-demo-request-made-several = una sola solicitud hizo varias reservas: { $ids }
-demo-bookings-came-request = bookings/{ $id } viene de una solicitud rechazada
-demo-bookings-cancelled-lives = bookings/{ $id } fue cancelada y sigue viva
-demo-bookings-answer-two = bookings/{ $id } fue la respuesta a dos solicitudes
-demo-commitments-room = { $place } tiene { $live } compromisos y lugar para { $room }
+demo-bookings-acknowledged-not = bookings/{ $id } se confirmó, pero no existe
+demo-bookings-another-place = bookings/{ $id } está en un lugar distinto del confirmado
+demo-request-made-several = una sola solicitud creó varias reservas: { $ids }
+demo-bookings-came-request = bookings/{ $id } proviene de una solicitud rechazada
+demo-bookings-cancelled-lives = bookings/{ $id } se canceló, pero sigue vigente
+demo-bookings-answer-two = bookings/{ $id } se asignó a dos solicitudes
+demo-commitments-room = { $place } tiene { $live } apartados o reservas y su capacidad es de { $room }
 
-demo-data-stay-beside = los datos quedan junto a { $kept }
+demo-data-stay-beside = los datos se conservan en el directorio de { $kept }
 demo-facilities-beds-slots-open =
     { $facilities } establecimientos, { $beds } camas, { $slots } citas.
 
@@ -18,15 +18,15 @@ demo-facilities-beds-slots-open =
     { $commands }  kill -9 PID   # { $pids }
     También se puede iniciar sesión: desk, ward, citizen, operator, auditor.
     { $logins }
-demo-kill-9-leader-node = kill -9 al líder, nodo { $leader }
-demo-requests-bookings-acknowledged = { $asked } solicitudes, { $booked } reservas confirmadas y vigentes, { $unknown } sin respuesta, { $kills } caídas del líder: { $broken_count } promesas rotas
+demo-kill-9-leader-node = deteniendo al líder (nodo { $leader }) con kill -9
+demo-requests-bookings-acknowledged = { $asked } solicitudes, { $booked } reservas confirmadas y vigentes, { $unknown } sin respuesta, { $kills } caídas del líder: { $broken_count } inconsistencias
 
-demo-demo-cannot-go = la demostración no puede seguir
-demo-look-files-node-n = mira los archivos node-N.log de su directorio (--data DIR --keep los conserva)
-demo-another-demo-uses-pid = la usa otra demostración, pid { $process }; no cambié nada
-demo-servers-demo-killed-still = siguen vivos servidores de una demostración que terminó mal; no cambié nada
-demo-end-kill-use-another = termínala (kill { $process }) o usa otro directorio con --data
-demo-end-pgrep-f-shows = termínalos (los muestra pgrep -f { $directory }) o usa otro --data
+demo-demo-cannot-go = la demostración no puede continuar
+demo-look-files-node-n = revisa los archivos node-N.log de su directorio (--data DIR --keep los conserva)
+demo-another-demo-uses-pid = lo está usando otra demostración (pid { $process }); no se modificó nada
+demo-servers-demo-killed-still = lo siguen usando los servidores de una demostración interrumpida; no se modificó nada
+demo-end-kill-use-another = detenla (kill { $process }) o usa otro directorio con --data
+demo-end-pgrep-f-shows = detenlos (pgrep -f { $directory } los muestra) o usa otro directorio con --data
 demo-directory-use = { $directory } está en uso
 
 demo-none = ninguno
@@ -37,8 +37,8 @@ demo-bookings = reservas/s
 demo-made = hechas
 demo-no-room = sin lugar
 demo-no-answer = sin respuesta
-demo-node-ended = el nodo { $node } terminó ({ $how }); lo arranco de nuevo
-demo-node-started-again-pid = el nodo { $node } arrancó de nuevo, pid { $process }
-demo-node-not-start = el nodo { $node } no arranca: { $why }
+demo-node-ended = el nodo { $node } se detuvo ({ $how }); reiniciándolo
+demo-node-started-again-pid = el nodo { $node } se reinició, pid { $process }
+demo-node-not-start = no se pudo iniciar el nodo { $node }: { $why }
 demo-reports = reportes/s
 demo-beds-free = camas libres

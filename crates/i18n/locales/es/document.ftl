@@ -1,13 +1,13 @@
 ### Printed documents.
 
-document-beds-room = Camas con lugar
+document-beds-room = Camas disponibles
 document-read = Leído
 document-revision = revisión
-document-wards-room = servicios con lugar
-document-without = sin lugar
-document-nothing-known = sin noticias
-document-red-orange = Rojo y naranja: al establecimiento más cercano que pueda atender, de cualquier institución (LGS, art. 55); avísale por teléfono antes de salir, no hace falta que acepte. Los demás: llama y pregunta antes de mandar a nadie. Esta hoja envejece: lo que vale es lo que responde quien recibe. Con asterisco: hace mucho que no reporta.
-document-no-bed-room = No hay ninguna cama con lugar.
+document-wards-room = servicios con camas libres
+document-without = llenos
+document-nothing-known = sin reporte
+document-red-orange = Rojo y naranja: envía al paciente a la unidad más cercana que pueda atenderlo, de cualquier institución (LGS, art. 55); avisa por teléfono antes de salir, no hace falta que acepte. Los demás: llama y confirma antes de enviar al paciente. Esta hoja pierde vigencia: lo que vale es la respuesta de la unidad receptora. Un asterisco indica un reporte antiguo.
+document-no-bed-room = No hay camas disponibles.
 document-sent-telephone = Pacientes enviados por teléfono: captúralos en cuanto vuelva la red
 document-free = Libres
 document-facility = Establecimiento

@@ -1,31 +1,31 @@
 ### Help of `cupo credential`.
 
-help-credential-key = Las llaves con que se firman
+help-credential-key = Llaves de firma de credenciales
 help-credential-sign = Firma una credencial y escribe su texto (CUPO1)
 help-credential-verify = Verifica una credencial, sin servidor
-help-credential-picture = Dibuja una credencial
-help-credential-list = Firma la lista de credenciales anuladas
+help-credential-picture = Genera la imagen de una credencial
+help-credential-list = Firma la lista de credenciales revocadas
 help-credential-list-next = Cuándo saldrá la siguiente lista
-help-credential-issue = Expide la primera credencial, según el calendario
+help-credential-issue = Expide la primera credencial, según el calendario de registro
 help-credential-issue-birth-year = Año de nacimiento, si se identifica por número; no se guarda
-help-credential-renew = Expide una nueva porque la última vence
-help-credential-replace = Expide una nueva porque la última se perdió
+help-credential-renew = Renueva una credencial por vencimiento
+help-credential-replace = Repone una credencial extraviada
 help-credential-suspend = Suspende una credencial
 help-credential-reinstate = Reactiva una credencial suspendida
-help-credential-revoke = Anula una credencial
+help-credential-revoke = Revoca una credencial
 
-help-credential-verify-keys = Archivo de las llaves públicas
-help-credential-verify-list = Lista firmada de credenciales anuladas
-help-credential-verify-on = Día en que se muestra [si falta: hoy]
+help-credential-verify-keys = Archivo de llaves públicas
+help-credential-verify-list = Lista firmada de credenciales revocadas
+help-credential-verify-on = Día en que se presenta [predeterminado: hoy]
 help-credential-sign-issued = Salida de `credential issue -o json`; - para stdin
-help-credential-sign-from = Primer día de validez [si falta: hoy]
+help-credential-sign-from = Primer día de vigencia [predeterminado: hoy]
 help-credential-sign-for-others = Para verificadores ajenos a cupo: vence cuando su último día termina en todo México
 help-credential-key-new = Crea una llave secreta
 help-credential-key-publish = Agrega esta llave a la lista de llaves públicas
 help-credential-publish-with = Lista anterior de llaves públicas, que se conservan
-help-credential-publish-from = Primer día en que firma [si falta: hoy]
-help-credential-publish-until = Último día en que firma
-help-credential-publish-honoured-until = Hasta qué día es válido lo que firmó
+help-credential-publish-from = Primer día en que puede firmar [predeterminado: hoy]
+help-credential-publish-until = Último día en que puede firmar
+help-credential-publish-honoured-until = Último día en que sus firmas son válidas
 help-credential-pictures-svg = La tarjeta, en SVG
 help-credential-pictures-png = El código QR, en PNG
 help-credential-pictures-pdf = La tarjeta en una hoja, en PDF

@@ -2,10 +2,10 @@
 
 reminder-text-reminder = Tienes cita el { $when }.{ $how } Faltar { $cost }. Si no puedes { $go }, { $call }.
 reminder-text-confirm = Tienes cita el { $when }.{ $how } Faltar { $cost }. Para confirmar o cancelar, { $call }.
-reminder-text-offer = Hay lugar el { $when }.{ $how } Confírmalo antes de las { $until }, o { $call }.
+reminder-text-offer = Hay un lugar disponible el { $when }.{ $how } Confírmalo antes de las { $until }, o { $call }.
 reminder-text-booked = Tienes una cita nueva el { $when }.{ $how } Si no puedes { $go }, { $call }.
-reminder-text-closed = Tu cita del { $when } debe cambiarse. { $first }, { $call }.
-reminder-text-moved-and-closed = Tu cita del { $was } pasó al { $when }, pero debe cambiarse. { $first }, { $call }.
+reminder-text-closed = Tu cita del { $when } debe reprogramarse. { $first }, { $call }.
+reminder-text-moved-and-closed = Tu cita del { $was } pasó al { $when }, pero debe reprogramarse. { $first }, { $call }.
 reminder-text-stands = Tu cita del { $when } sí se mantiene.{ $how } Si no puedes { $go }, { $call }.
 reminder-text-moved = Tu cita cambió: ahora es el { $when }.{ $how } Si no puedes { $go }, { $call }.
 reminder-text-other-mode = Tu cita del { $when } cambió de modalidad.{ $how } Si no puedes { $go }, { $call }.

@@ -1,26 +1,26 @@
 ### Web UI: auditor pages.
 
-web-auditor-search-journal = Buscar en el registro
-web-auditor-person-booking-facility = Persona, reserva, establecimiento o personal
+web-auditor-search-journal = Buscar en la bitácora
+web-auditor-person-booking-facility = Persona, reserva, unidad médica o personal
 web-auditor-curp-credential-booking = Una CURP o credencial, un folio, una CLUES, o desk:17. Tu búsqueda queda registrada.
 web-auditor-search = Buscar
-web-auditor-no-booking-clues-clerk = No es un folio, una CLUES ni personal; y como persona: { $problem }
-web-auditor-address-not-say-whom = Una dirección no dice de quién se trata: busca a la persona otra vez.
+web-auditor-no-booking-clues-clerk = No es un folio, una CLUES ni un integrante del personal. Tampoco identifica a una persona: { $problem }
+web-auditor-address-not-say-whom = Por privacidad, el enlace no identifica a la persona. Búscala de nuevo.
 web-auditor-emergencies-owe = Urgencias sin justificar
-web-auditor-disputed-permissions = Permisos no reconocidos
-web-auditor-permission-recorded = Permiso { $id }. Registró:
+web-auditor-disputed-permissions = Consentimientos no reconocidos
+web-auditor-permission-recorded = Consentimiento { $id }. Registró:
 web-auditor-witness = testigo { $witness }
 web-auditor-countersigned = Refrendó:
 web-auditor-mark-examined = Marcar como atendido
 web-auditor-due-when = vence el { $when }
 web-auditor-overdue = atrasada
-web-auditor-permissions-withdrawn = Permisos retirados
-web-auditor-person-mark = Una persona · { $mark }
+web-auditor-permissions-withdrawn = Consentimientos revocados
+web-auditor-person-mark = Persona · { $mark }
 web-auditor-booking-id = Folio { $id }
 web-auditor-newest-first = Lo más reciente primero
-web-auditor-nothing-found = No se encontró nada.
+web-auditor-nothing-found = No se encontraron resultados.
 web-auditor-until-mexico-city-time = Hasta (hora de la Ciudad de México)
-web-auditor-see-older-ones = Ver lo anterior
+web-auditor-see-older-ones = Ver anteriores
 web-auditor-see-more = Ver más
 web-auditor-when = Cuándo
 web-auditor-who = Quién

@@ -1,9 +1,9 @@
 ### Web UI: operator pages.
 
 web-operator-days-rest = Días de descanso
-web-operator-ley-federal-del-trabajo = Los de la Ley Federal del Trabajo, art. 74, ya cuentan. Aquí van los propios.
-web-operator-own-days = Días propios
-web-operator-days-whose-slots-open = Los días que ya tienen citas abiertas cambian al recalcular las horas: en la página de cada clínica, o con este comando, que con --preview solo lo muestra.
+web-operator-ley-federal-del-trabajo = Los del art. 74 de la Ley Federal del Trabajo ya están incluidos. Aquí van los propios de la institución.
+web-operator-own-days = Días propios de la institución
+web-operator-days-whose-slots-open = Los días que ya tienen citas abiertas cambian al recalcular los horarios, desde la página de cada clínica o con este comando. Con --preview solo muestra los cambios.
 web-operator-date = Fecha
 web-operator-name = Nombre
 web-operator-source-contract-circular = Fuente: contrato o circular
@@ -11,7 +11,7 @@ web-operator-add-day = Agregar el día
 web-operator-remove = Quitar
 
 web-operator-whole-country = Todo el país
-web-operator-referrals-out-time = Referencias fuera de tiempo
+web-operator-referrals-out-time = Referencias con plazo vencido
 web-operator-referred = Refiere:
 web-operator-all-beds = Todas las camas
 web-operator-free-beds-state = Camas libres por estado
@@ -23,15 +23,15 @@ web-operator-free = Libres
 web-operator-beds = Camas
 web-operator-late-reports = Reportes atrasados
 web-operator-bookings-without-bed = Reservas sin cama
-web-operator-system-takes-bookings = El sistema reserva · dirige el servidor { $leader } de { $members_count } · revisión { $revision }
+web-operator-system-takes-bookings = El sistema acepta reservas · líder: servidor { $leader } de { $members_count } · revisión { $revision }
 web-operator-server-not-answer = El servidor { $id } no responde. Avisa a sistemas.
 web-operator-server-task-failed = En el servidor { $node_id } falló la tarea { $task } (fallas: { $count }). Avisa a sistemas.
-web-operator-server-task-stalled = En el servidor { $node_id }, la tarea { $task } no logra continuar. Avisa a sistemas.
+web-operator-server-task-stalled = En el servidor { $node_id }, la tarea { $task } está detenida. Avisa a sistemas.
 web-operator-see-all = Ver todas
-web-operator-server-cannot-book = El servidor { $node_id } no puede reservar: esto es lo último que supo. Avisa a sistemas.
+web-operator-server-cannot-book = El servidor { $node_id } no puede reservar: se muestran sus últimos datos. Avisa a sistemas.
 
 web-operator-add-service = Agregar un servicio
-web-operator-facility-clues = CLUES del establecimiento
+web-operator-facility-clues = CLUES de la unidad médica
 web-operator-five-letters-six-digits = Cinco letras y seis dígitos, como OCIMB000123.
 web-operator-open = Abrir
 web-operator-services = Servicios
@@ -40,7 +40,7 @@ web-operator-service-added = Se agregó el servicio { $code }.
 web-operator-new-ward = Nueva sala con camas
 web-operator-beds-offered-once-ward = Sus camas se ofrecen en cuanto la sala reporte cuántas están libres.
 web-operator-new-service-appointments = Nuevo servicio de consulta
-web-operator-appointments-once-facility = Tendrá citas en cuanto el establecimiento publique su horario.
+web-operator-appointments-once-facility = Tendrá citas en cuanto la unidad publique su horario.
 web-operator-code-lower-case = Clave: minúsculas, dígitos y guiones
 web-operator-number-beds = Número de camas
 web-operator-number-beds-enter = Número de camas: escribe un número de 1 a { $beds_per_service_max }.

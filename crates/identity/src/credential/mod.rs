@@ -70,7 +70,10 @@ pub struct SignedCredential(Vec<u8>);
 
 impl SignedCredential {
     pub(crate) fn new(bytes: Vec<u8>) -> Self {
-        assert!(bytes.len() <= CREDENTIAL_BYTES_MAX, "every part of it has a bounded length");
+        assert!(
+            bytes.len() <= CREDENTIAL_BYTES_MAX,
+            "every part of a credential has a bounded length"
+        );
         Self(bytes)
     }
 
@@ -144,7 +147,7 @@ impl Credential {
             (CwtClaimName::Cti, Value::Bytes(name)),
         ];
         let claims = claims.map(|(label, value)| (Value::from(label.to_i64()), value));
-        Value::Map(claims.into()).to_vec().expect("claims of numbers and bytes are written")
+        Value::Map(claims.into()).to_vec().expect("integers and bytes always encode as CBOR")
     }
 
     /// Decodes CWT claims, which must be exactly a credential's, in the expected order.

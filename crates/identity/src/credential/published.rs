@@ -144,7 +144,7 @@ impl PublishedKeys {
                 "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{from}\"\nuntil = \"{until}\"\n\
                  honoured_until = \"{honoured_until}\"\n\n"
             )
-            .expect("a string takes what is written to it");
+            .expect("writing to a String cannot fail");
         }
         text
     }

@@ -45,7 +45,7 @@ impl Signed {
             .payload(payload)
             .create_signature(&[], |bytes| key.sign(bytes).to_bytes().to_vec())
             .build();
-        message.to_tagged_vec().expect("a header without duplicates can be written")
+        message.to_tagged_vec().expect("a header without duplicates always encodes")
     }
 
     /// Parses a message without verifying it. Only the canonical encoding is accepted, because

@@ -25,7 +25,7 @@ honoured_until = "2034-12-31"
 "#;
 
 fn day(text: &str) -> Day {
-    Day::parse(text).expect("a date of the test")
+    Day::parse(text).expect("a valid date")
 }
 
 fn issuer(seed: u8) -> Issuer {
@@ -35,7 +35,7 @@ fn issuer(seed: u8) -> Issuer {
 fn credential() -> Credential {
     let person = 0x0011_2233_4455_6677_8899_aabb_ccdd_eeff;
     Credential {
-        person: PersonId(NonZeroU128::new(person).expect("it is not zero")),
+        person: PersonId(NonZeroU128::new(person).expect("the person id is not zero")),
         generation: 1,
         issued: day("2026-04-13"),
         expires: day("2036-04-12"),
@@ -44,7 +44,7 @@ fn credential() -> Credential {
 
 fn published(issuer: &Issuer) -> PublishedKey {
     PublishedKey::of(issuer, day("2026-01-01"), day("2027-12-31"), day("2034-12-31"))
-        .expect("its days are in order")
+        .expect("the dates are in order")
 }
 
 fn verifier() -> Verifier {
@@ -58,16 +58,16 @@ fn on(text: &str) -> Presented {
 }
 
 fn signed() -> SignedCredential {
-    issuer(1).issue(credential()).expect("its days are in order")
+    issuer(1).issue(credential()).expect("the dates are in order")
 }
 
 #[test]
 fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     let card = Credential { expires: day("2027-01-15"), ..credential() };
-    let said = claims(&card.to_claims(Midnight::Mexico)).expect("they are claims");
+    let said = claims(&card.to_claims(Midnight::Mexico)).expect("valid claims");
     // 2027-01-16T00:00:00-08:00.
     assert_eq!(integer(&said[0].1), Some(1_800_086_400));
-    let signed = issuer(1).issue_until(card, Midnight::Mexico).expect("its days are in order");
+    let signed = issuer(1).issue_until(card, Midnight::Mexico).expect("the dates are in order");
     let shown = |day| verifier().verify(&signed, on(day)).map(|held| held.credential);
     assert_eq!(shown("2027-01-15"), Ok(card));
     assert_eq!(shown("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
@@ -103,7 +103,7 @@ fn largest_credential_fits_the_size_limit() {
         issued: day("9990-01-01"),
         expires: day("9999-12-31"),
     };
-    let signed = issuer(1).issue(most).expect("ten years are taken");
+    let signed = issuer(1).issue(most).expect("ten years are allowed");
     assert!(signed.as_bytes().len() <= CREDENTIAL_BYTES_MAX, "{signed:?}");
     assert_eq!(SignedCredential::from_text(&signed.to_text()), Ok(signed));
 }
@@ -127,7 +127,7 @@ fn credential_is_valid_from_first_through_last_day() {
     check("2035-01-01", Err(VerifyError::KeyRetired { id, since: day("2034-12-31") }));
 
     let short = Credential { expires: day("2026-04-14"), ..credential() };
-    let short = issuer(1).issue(short).expect("its days are in order");
+    let short = issuer(1).issue(short).expect("the dates are in order");
     assert!(verifier().verify(&short, on("2026-04-14")).is_ok());
     let expired = verifier().verify(&short, on("2026-04-15"));
     assert_eq!(expired, Err(VerifyError::Expired { on: day("2026-04-14") }));
@@ -139,20 +139,20 @@ fn each_verification_failure_has_its_own_error() {
     let id = issuer(1).key_id();
     let verify = |signed: &SignedCredential| verifier().verify(signed, on).map(drop);
 
-    let stranger = issuer(9).issue(credential()).expect("its days are in order");
+    let stranger = issuer(9).issue(credential()).expect("the dates are in order");
     let unknown = VerifyError::UnknownKey { id: issuer(9).key_id() };
     assert_eq!(verify(&stranger), Err(unknown));
 
     // Use a signature by another published key.
     let mut borrowed = signed().as_bytes().to_vec();
-    let other = issuer(2).issue(credential()).expect("its days are in order");
+    let other = issuer(2).issue(credential()).expect("the dates are in order");
     let from = borrowed.len() - 64;
     borrowed[from..].copy_from_slice(&other.as_bytes()[from..]);
     assert_eq!(verify(&borrowed.into()), Err(VerifyError::Signature { id }));
 
     let early = Credential { issued: day("2025-12-31"), ..credential() };
     let early = Credential { expires: day("2030-01-01"), ..early };
-    let early = issuer(1).issue(early).expect("its days are in order");
+    let early = issuer(1).issue(early).expect("the dates are in order");
     let (issued, from, until) = (day("2025-12-31"), day("2026-01-01"), day("2027-12-31"));
     assert_eq!(verify(&early), Err(VerifyError::KeyNotInUse { id, issued, from, until }));
 
@@ -170,7 +170,8 @@ fn each_verification_failure_has_its_own_error() {
 
 #[test]
 fn revocation_list_and_credential_are_not_interchangeable() {
-    let list = RevocationList::new(1_776_000_000, 1_776_086_400, []).expect("in order");
+    let list =
+        RevocationList::new(1_776_000_000, 1_776_086_400, []).expect("the times are in order");
     let list = SignedCredential::from(list.sign(&issuer(1)));
     let bytes = list.as_bytes().len();
     let found = verifier().verify(&list, on("2026-05-01"));
@@ -183,8 +184,9 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let mut verifier = verifier();
     let at_seconds = on("2026-05-01").at_seconds;
     let revoked = [(credential().person, 1)];
-    let list = RevocationList::new(at_seconds, at_seconds + 86_400, revoked).expect("in order");
-    verifier.take_list(&list.sign(&issuer(2))).expect("a published key signed it");
+    let list = RevocationList::new(at_seconds, at_seconds + 86_400, revoked)
+        .expect("the times are in order");
+    verifier.take_list(&list.sign(&issuer(2))).expect("the list is signed by a published key");
 
     let found = verifier.verify(&signed(), on("2026-05-02"));
     let revoked = VerifyError::Revoked { as_of_seconds: at_seconds };
@@ -192,7 +194,7 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
     assert_eq!(found, Err(revoked));
 
     let next = Credential { generation: 2, ..credential() };
-    let next = issuer(1).issue(next).expect("its days are in order");
+    let next = issuer(1).issue(next).expect("the dates are in order");
     #[track_caller]
     fn check(found: Result<Verified, VerifyError>, age_seconds: u64, overdue: bool) {
         let expected = RevocationsKnown::List { age_seconds, overdue };
@@ -223,10 +225,10 @@ fn issuing_rejects_invalid_dates() {
 #[test]
 fn signing_key_round_trips_and_is_redacted() {
     let issuer = issuer(7);
-    assert!(Issuer::parse(&issuer.to_text()).is_err(), "a key of one byte repeated is not drawn");
+    assert!(Issuer::parse(&issuer.to_text()).is_err(), "a key of one repeated byte is rejected");
     let drawn = Issuer::generate(&Fresh::new(std::array::from_fn(|at| at as u8)));
     let text = drawn.to_text();
-    let again = Issuer::parse(&text).expect("it was written so");
+    let again = Issuer::parse(&text).expect("parse the key file");
     assert_eq!(again.key_id(), drawn.key_id());
     assert!(!format!("{drawn:?}").contains("000102"));
     assert!(Issuer::parse("secret = 1").is_err());
@@ -245,7 +247,7 @@ fn published_keys_are_parsed_and_validated() {
     fn check(text: &str, expected: PublishedKeysError) {
         assert_eq!(PublishedKeys::parse(text), Err(expected), "{text}");
     }
-    let id = verifier().keys().iter().map(PublishedKey::id).next().expect("there are two");
+    let id = verifier().keys().iter().map(PublishedKey::id).next().expect("there are two keys");
     check(&text.replacen("public = \"", "public = \"0", 1), PublishedKeysError::Key { place: 1 });
     check(&text.replace("2027-12-31", "2027-12-32"), PublishedKeysError::Day { place: 1 });
     check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::Order { id });
@@ -254,7 +256,10 @@ fn published_keys_are_parsed_and_validated() {
     check(&text.replace("until", "untill"), PublishedKeysError::Malformed { line: 6 });
     // A small-order point, for which one signature verifies for every message.
     let weak = format!("01{}", "00".repeat(31));
-    let line = text.lines().find(|line| line.starts_with("public")).expect("a key has a line");
+    let line = text
+        .lines()
+        .find(|line| line.starts_with("public"))
+        .expect("the file has a public key line");
     let weak = text.replace(line, &format!("public = \"{weak}\""));
     check(&weak, PublishedKeysError::Key { place: 1 });
 }
@@ -302,7 +307,7 @@ fn non_canonical_encodings_are_rejected() {
     // Without the tag, with trailing data, and with an entry in the unprotected header.
     let untagged = bytes[1..].to_vec();
     let longer = [&bytes[..], &[0]].concat();
-    let header = bytes.iter().position(|b| *b == 0xa0).expect("an empty unsigned header");
+    let header = bytes.iter().position(|b| *b == 0xa0).expect("an empty unprotected header");
     let worded = [&bytes[..header], &[0xa1, 0x03, 0x00], &bytes[header + 1..]].concat();
     for (other, name) in [(untagged, "tag"), (longer, "longer"), (worded, "header")] {
         let length = other.len();
@@ -336,7 +341,7 @@ proptest! {
         from in 0..2_900_000_i32,
         days in 0..=3_653_i32,
     ) {
-        let person = PersonId(NonZeroU128::new(person).expect("it is not zero"));
+        let person = PersonId(NonZeroU128::new(person).expect("the person id is not zero"));
         let (issued, expires) = (Day(from), Day(from + days));
         let credential = Credential { person, generation, issued, expires };
         for ends in [Midnight::Utc, Midnight::Mexico] {

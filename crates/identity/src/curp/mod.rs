@@ -55,7 +55,7 @@ impl Curp {
     /// in the 2000s if it is a letter.
     #[must_use]
     pub fn birth(&self) -> Day {
-        birth(&self.0).expect("parsing refuses what is no date")
+        birth(&self.0).expect("the date was validated by parsing")
     }
 
     pub(crate) fn as_bytes(&self) -> &[u8; CURP_CHARACTERS] {
@@ -139,7 +139,7 @@ fn check_digit(code: &[u8; CURP_CHARACTERS]) -> u8 {
     };
     let sum: u32 =
         code[..17].iter().zip((2..=18).rev()).map(|(b, weight)| value(*b) * weight).sum();
-    let digit = u8::try_from((10 - sum % 10) % 10).expect("a remainder by ten is a digit");
+    let digit = u8::try_from((10 - sum % 10) % 10).expect("a remainder modulo ten is a digit");
     b'0' + digit
 }
 

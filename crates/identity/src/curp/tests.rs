@@ -49,10 +49,10 @@ fn state_codes_are_sorted_unique_and_accepted() {
 
 #[test]
 fn curp_is_redacted_in_output_and_errors() {
-    let curp = Curp::parse("AAAA991231HASBBB94").expect("its check digit holds");
+    let curp = Curp::parse("AAAA991231HASBBB94").expect("a valid CURP");
     assert_eq!(format!("{curp:?} {curp}"), "Curp(…) …");
     for bad in ["AAAA991231HASBBB95", "AAAA991331HASBBB94", "AAAA991231HXXBBB94"] {
-        let refusal = Curp::parse(bad).expect_err("one part is wrong");
+        let refusal = Curp::parse(bad).expect_err("one part is invalid");
         let shown = format!("{refusal} {refusal:?}");
         assert!(!shown.contains("AAAA") && !shown.contains("991"), "{shown}");
     }
@@ -68,7 +68,10 @@ fn curp() -> impl Strategy<Value = String> {
             let body =
                 format!("{initials}{year:02}{month:02}{day:02}{sex}{state}{consonants}{homonym}");
             let whole = (0..10).map(|digit| format!("{body}{digit}"));
-            whole.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one digit fits")
+            whole
+                .into_iter()
+                .find(|text| Curp::parse(text).is_ok())
+                .expect("one check digit is valid")
         })
 }
 
@@ -79,7 +82,7 @@ proptest! {
         at in 0..CURP_CHARACTERS,
         by in "[A-ZÑ0-9 é]",
     ) {
-        let right = Curp::parse(&text).expect("it was made to fit");
+        let right = Curp::parse(&text).expect("the generated CURP is valid");
         let by = by.chars().next().expect("one character");
         let changed: String =
             text.chars().enumerate().map(|(i, c)| if i == at { by } else { c }).collect();

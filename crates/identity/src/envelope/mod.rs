@@ -75,7 +75,7 @@ pub fn seal(
     let (encapsulated, wrapped) =
         suite::wrap(to.as_bytes(), &context, &context, content_key.as_bytes(), wrapping)
             .ok_or(SealError::Key)?;
-    let wrapped = wrapped.try_into().expect("a key of 32 bytes and a tag of 16 are 48");
+    let wrapped = wrapped.try_into().expect("a 32-byte key and a 16-byte tag are 48 bytes");
     let key = WrappedKey { facility_key: to.fingerprint(), encapsulated, wrapped };
     Ok(Envelope { key, content })
 }
@@ -187,7 +187,7 @@ impl fmt::Debug for Envelope {
 }
 
 fn written(parts: Vec<Value>) -> Vec<u8> {
-    Value::Array(parts).to_vec().expect("an array of numbers and bytes is written")
+    Value::Array(parts).to_vec().expect("integers and bytes always encode as CBOR")
 }
 
 fn parts<const COUNT: usize>(bytes: &[u8]) -> Option<[Value; COUNT]> {

@@ -117,7 +117,7 @@ mod tests {
         let (private, found) = pair(&Fresh::new(key(receiver_seed)));
         assert_eq!(hexadecimal(&found), public);
         let wrapped = wrap(&found, info, b"Count-0", plaintext, Fresh::new(key(seed)));
-        let (found, content) = wrapped.expect("the key is a good one");
+        let (found, content) = wrapped.expect("a valid key");
         assert_eq!(
             (hexadecimal(&found), hexadecimal(&content)),
             (encapsulated.into(), sealed.into())

@@ -21,7 +21,7 @@ fn destination() -> Destination {
     Destination {
         commitment: CommitmentId(42),
         facility: clues("OCIMB001234"),
-        person: PersonId(NonZeroU128::new(7).expect("it is not zero")),
+        person: PersonId(NonZeroU128::new(7).expect("the person id is not zero")),
     }
 }
 
@@ -35,7 +35,7 @@ fn fresh() -> Fresh<64> {
 }
 
 fn sealed() -> Envelope {
-    seal(b"a name", &key(1).public(), &destination(), fresh()).expect("the key is a good one")
+    seal(b"a name", &key(1).public(), &destination(), fresh()).expect("a valid key")
 }
 
 #[test]
@@ -53,9 +53,9 @@ fn envelope_encoding_is_stable() {
         hexadecimal(&sealed.hash()),
         "de3c5e189851ccf656110a3699609f74e11f7c568b6278afc7c1440cbd2b7f8b"
     );
-    let read = Envelope::from_bytes(&sealed.to_bytes()).expect("it was written so");
+    let read = Envelope::from_bytes(&sealed.to_bytes()).expect("parse the envelope");
     assert_eq!(read, sealed);
-    let opened = open(&read, &key(1), &destination()).expect("it is for this booking");
+    let opened = open(&read, &key(1), &destination()).expect("open the envelope");
     assert_eq!(opened.as_slice(), b"a name");
 }
 
@@ -70,7 +70,7 @@ fn envelope_does_not_open_for_another_destination_or_key() {
     check(&Destination { commitment, ..right }, &key(1), OpenError::Sealed);
     let facility = clues("OCIMB001235");
     check(&Destination { facility, ..right }, &key(1), OpenError::Sealed);
-    let person = PersonId(NonZeroU128::new(8).expect("it is not zero"));
+    let person = PersonId(NonZeroU128::new(8).expect("the person id is not zero"));
     check(&Destination { person, ..right }, &key(1), OpenError::Sealed);
     let sealed_to = key(1).public().fingerprint();
     let held = key(2).public().fingerprint();
@@ -82,7 +82,8 @@ fn sealing_rejects_oversized_input_and_a_foreign_key() {
     let seal = |bytes: usize, destination: &Destination| {
         seal(&vec![7; bytes], &key(1).public(), destination, fresh())
     };
-    let most = seal(ENVELOPE_PLAINTEXT_BYTES_MAX, &destination()).expect("it just fits");
+    let most =
+        seal(ENVELOPE_PLAINTEXT_BYTES_MAX, &destination()).expect("the maximum size is allowed");
     let bytes = most.to_bytes();
     assert!(bytes.len() <= ENVELOPE_BYTES_MAX, "{}", bytes.len());
     assert_eq!(Envelope::from_bytes(&bytes).as_ref(), Ok(&most));
@@ -99,7 +100,7 @@ fn content_is_unreadable_without_its_wrapped_key() {
     // Another envelope's key does not open it, even for the same booking.
     let other = std::array::from_fn(|at| at as u8 + 1);
     let other = seal(b"a name", &key(1).public(), &destination(), Fresh::new(other));
-    let mixed = Envelope { key: other.expect("the key is a good one").key, ..sealed() };
+    let mixed = Envelope { key: other.expect("a valid key").key, ..sealed() };
     assert_eq!(open(&mixed, &key(1), &destination()).map(drop), Err(OpenError::Sealed));
 }
 
@@ -114,7 +115,7 @@ fn plaintext_and_secrets_are_not_exposed() {
 #[test]
 fn facility_keys_are_parsed_and_validated() {
     let key = key(1);
-    let again = FacilityKey::parse(&key.to_text()).expect("it was written so");
+    let again = FacilityKey::parse(&key.to_text()).expect("parse the key file");
     assert_eq!(again.public(), key.public());
     let public = key.public().to_text();
     assert_eq!(public, PUBLISHED);

@@ -49,24 +49,24 @@ impl Spanish for CurpError {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum NssError {
     /// The length is wrong.
-    #[error("an NSS has 11 digits, not {characters} characters; copy it whole, without hyphens")]
+    #[error("an NSS has 11 digits, not {characters} characters; enter all of it, without hyphens")]
     Length {
         /// Actual length in characters.
         characters: usize,
     },
     /// A character is not a digit.
-    #[error("character {position} of an NSS must be a digit 0-9; compare it")]
+    #[error("character {position} of an NSS must be a digit 0-9; check it")]
     Digit {
         /// One-based position of the character.
         position: usize,
     },
     /// All digits are zero.
-    #[error("an NSS is not eleven zeros; leave it out when there is none")]
+    #[error("an NSS cannot be all zeros; omit it if the person has none")]
     Zeros,
     /// The Luhn check failed.
     #[error(
-        "the last digit of this NSS is not the one the first ten ask for: one was mistaken; copy \
-         it again"
+        "the check digit of this NSS does not match its first ten digits; check for a typo \
+         and enter it again"
     )]
     CheckDigit,
 }

@@ -115,7 +115,7 @@ impl Keys {
         }
         secrets.sort_by_key(|(version, _)| std::cmp::Reverse(*version));
         let keyed = |secret: &[u8]| {
-            Hmac::new_from_slice(secret).expect("HMAC takes a key of any length (RFC 2104)")
+            Hmac::new_from_slice(secret).expect("HMAC accepts keys of any length (RFC 2104)")
         };
         let keys = secrets.iter().map(|(version, secret)| (*version, keyed(&secret[..]))).collect();
         Ok(Self { keys, current: file.current })
@@ -144,7 +144,7 @@ impl Keys {
 
     fn current_key(&self) -> &Hmac<Sha256> {
         let found = self.keys.iter().find(|(version, _)| *version == self.current);
-        &found.expect("parsing refuses a file without its current key").1
+        &found.expect("parse rejects files without the current key").1
     }
 
     /// Returns the version of the key used for new tokens.

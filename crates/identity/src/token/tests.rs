@@ -21,13 +21,13 @@ fn file(current: u8, keys: &[(u8, &str)]) -> String {
 }
 
 fn identifiers() -> Vec<Identifier> {
-    let facility = |code| Clues::parse(code).expect("five letters and six digits");
+    let facility = |code| Clues::parse(code).expect("valid CLUES");
     let temporary = |kind, code, label| {
-        Temporary::new(kind, facility(code), label).expect("the label is a plain one").into()
+        Temporary::new(kind, facility(code), label).expect("valid label").into()
     };
     vec![
-        Curp::parse("AAAA991231HASBBB94").expect("its check digit holds").into(),
-        Nss::parse("12345678903").expect("its check digit holds").into(),
+        Curp::parse("AAAA991231HASBBB94").expect("valid check digit").into(),
+        Nss::parse("12345678903").expect("valid check digit").into(),
         temporary(TemporaryKind::Newborn, "OCIMB001234", "RN-7"),
         temporary(TemporaryKind::Foreigner, "OCIMB001234", "RN-7"),
         temporary(TemporaryKind::Unidentified, "OCIMB001234", "RN-7"),
@@ -75,17 +75,17 @@ fn errors_do_not_leak_secrets() {
         file(1, &[(1, ONE)]).replace("version = 1", &format!("version = \"{ONE}\"")),
     ];
     for text in spoilt {
-        let refusal = Keys::parse(&text).expect_err("the file is spoilt");
+        let refusal = Keys::parse(&text).expect_err("the file is invalid");
         let shown = format!("{refusal} {refusal:?}");
         assert!(!shown.contains(&ONE[..8]), "{shown}");
     }
-    let keys = Keys::parse(&file(1, &[(1, ONE)])).expect("the file is right");
+    let keys = Keys::parse(&file(1, &[(1, ONE)])).expect("valid key file");
     assert_eq!(format!("{keys:?}"), "Keys(current 1, of [1], …)");
 }
 
 #[test]
 fn tokens_match_reference_vectors() {
-    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("the file is right");
+    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("valid key file");
     let expected = [
         ("7b5c15bcf4d3462e14360a69e518fe37", "58d921fb03a35a16835326e53b681623"),
         ("53b1d04e816874cff21960dc2e3ce0b0", "c561b5a360c2e4703c72c8c0b25eb385"),
@@ -105,7 +105,7 @@ fn tokens_match_reference_vectors() {
 
 #[test]
 fn tokens_differ_across_identifiers_and_keys() {
-    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("the file is right");
+    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("valid key file");
     let identifiers = identifiers();
     let tokens: BTreeSet<_> =
         identifiers.iter().flat_map(|i| keys.all(i)).map(|token| token.bytes).collect();

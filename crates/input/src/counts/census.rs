@@ -113,10 +113,10 @@ mod tests {
             (numbers[0], numbers[1], numbers[6]) = (Some(vacant), Some(occupied), Some(blocked));
             let census = Census { numbers, out_of_service, total: has_total.then_some(total) };
             let ward = count(String::new(), census.reconcile().0).expect("consistent counts");
-            let available = ward.available.expect("it is computed");
+            let available = ward.available.expect("availability is always computed");
             prop_assert!(available <= usable);
             if has_total {
-                let beds = ward.beds.expect("they were counted");
+                let beds = ward.beds.expect("the row has counts");
                 prop_assert_eq!(available, usable);
                 prop_assert_eq!(beds.free + beds.occupied + beds.out_of_order, total);
             }

@@ -396,7 +396,7 @@ mod tests {
         let mut warnings = Warnings::default();
         let counts = super::read_counts(text.as_bytes(), Clues::parse(WARD).ok(), &mut warnings);
         let counted = capacity::counted(&counts.expect(text)[0].said);
-        let (beds, available) = counted.ok().flatten().expect("it has counts");
+        let (beds, available) = counted.ok().flatten().expect("the row has counts");
         ([beds.free, beds.out_of_order, beds.blocked, available], warnings.english())
     }
 
@@ -427,7 +427,8 @@ mod tests {
 
     #[test]
     fn total_alone_is_rejected_but_checks_available() {
-        let error = read_counts(b"servicio,total,ocpadas\nicu,12,9", None).expect_err("a typo");
+        let error = read_counts(b"servicio,total,ocpadas\nicu,12,9", None)
+            .expect_err("a heading is mistyped");
         assert!(error.to_string().contains("no column `occupied`"), "{error}");
         let row = |available| {
             let heading = "servicio,total,ocupadas,libres,bloqueadas,disponibles";
@@ -453,7 +454,7 @@ mod tests {
         assert_eq!(counted("Fecha,Hora", "13/01/2027,7:00"), time::time("2027-01-13 7:00").ok());
         let (_, warnings) = census("servicio,libres,ocupadas,fecha\nicu,1,2,2027-01-13");
         assert!(warnings.contains("has a date but no time"), "{warnings}");
-        let today = LocalDate::parse("2027-02-04").expect("a date");
+        let today = LocalDate::parse("2027-02-04").expect("valid date");
         assert_eq!(
             recent_day("03/02/2027", today),
             LocalDate::parse("2027-02-03").map_err(|_| date::NO_DAY)
@@ -467,7 +468,8 @@ mod tests {
         let heading = ["servicio", "libres", "ocupadas"].map(Value::Text);
         let rows = [["icu", "3", "7"].map(Value::Text), ["er", "", "2"].map(Value::Text)];
         let book = xlsx(&[&heading, &rows[0], &rows[1]], &["B2:B3"]);
-        let error = read_counts(&book, Clues::parse(WARD).ok()).expect_err("it would count twice");
+        let error = read_counts(&book, Clues::parse(WARD).ok())
+            .expect_err("a merged cell would count twice");
         assert!(error.to_string().contains("line 3: free: is merged"), "{error}");
     }
 
@@ -480,8 +482,11 @@ mod tests {
             let counts = read_counts(text.as_bytes(), Clues::parse(WARD).ok())?;
             known(counts, &wards, &mut Warnings::default())
         };
-        assert_eq!(read("Terapia Intensiva,1,2").expect("it is the ICU")[0].said.name, name);
-        let error = read("Terapia Intensiva,1,2\nUCI,3,4").expect_err("it is there twice");
+        assert_eq!(
+            read("Terapia Intensiva,1,2").expect("the name resolves to the ICU")[0].said.name,
+            name
+        );
+        let error = read("Terapia Intensiva,1,2\nUCI,3,4").expect_err("the ward appears twice");
         assert!(error.to_string().contains("line 3: the same service is on line 2"), "{error}");
     }
 
@@ -501,7 +506,7 @@ mod tests {
         };
         let rows = ["icu,3,7,10:45", "icu,2,8,10:45", "icu,igual,,10:45", "icu,3,7,"];
         assert_eq!(rows.map(|row| is_old(row).ok()), [true, false, false, false].map(Some));
-        let told = is_old("icu,3,7,\nicy,1,1,").expect_err("it is mistyped").to_string();
+        let told = is_old("icu,3,7,\nicy,1,1,").expect_err("the ward is mistyped").to_string();
         assert!(told.contains("line 3: service: that facility has no such beds"), "{told}");
     }
 
@@ -517,20 +522,22 @@ mod tests {
             "Censo de camas;;;\r\nCLUES;Servicio;Libres;Ocupadas;Disponibles;Contadas\r\n\
              {WARD};icu;3;17.0;2;2027-01-13 8:00\r\n{WARD};er;igual;;;\r\n{WARD};ward;;;;\r\n"
         );
-        let counts = read_counts(text.as_bytes(), None).expect("it is a table of counts");
+        let counts = read_counts(text.as_bytes(), None).expect("valid table of counts");
         assert_eq!(names(&counts), ["icu", "er"]);
-        let beds = counts[0].said.beds.expect("they were counted");
+        let beds = counts[0].said.beds.expect("the row has counts");
         assert_eq!((beds.free, beds.occupied, counts[0].said.available), (3, 17, Some(2)));
         assert!(counts[1].said.as_before && counts[1].said.beds.is_none());
-        let clues = Clues::parse(WARD).expect("it is one");
+        let clues = Clues::parse(WARD).expect("valid CLUES");
         assert_eq!(clocks(&counts), BTreeSet::from([clues]));
-        let zone = Zone::parse("America/Mexico_City").expect("it is one");
-        let said = timed(counts, &BTreeMap::from([(clues, zone)])).expect("clocks show it once");
+        let zone = Zone::parse("America/Mexico_City").expect("valid time zone");
+        let said =
+            timed(counts, &BTreeMap::from([(clues, zone)])).expect("the local time is unambiguous");
         let seconds = said.iter().map(|one| one.counted_time.as_ref().map(|time| time.seconds));
         assert_eq!(seconds.collect::<Vec<_>>(), [Some(1_799_848_800), None]);
         // The facility can be given once for all rows.
         let clues = Some(clues);
-        let counts = read_counts(b"service,free,occupied\nicu,1,2\n", clues).expect("it is one");
+        let counts =
+            read_counts(b"service,free,occupied\nicu,1,2\n", clues).expect("valid table of counts");
         assert_eq!(counts[0].said.name, format!("facilities/{WARD}/services/icu"));
     }
 
@@ -551,12 +558,12 @@ mod tests {
         let text: String = rows.iter().map(|(row, _)| format!("{WARD},{row}\n")).collect();
         let text = format!("clues,service,free,occupied,blocked,available\n{text}");
         let told =
-            read_counts(text.as_bytes(), None).expect_err("nearly all are wrong").to_string();
+            read_counts(text.as_bytes(), None).expect_err("most rows are invalid").to_string();
         for ((_, problem), line) in rows.iter().zip(2..) {
             let told = told.lines().find(|told| told.contains(&format!("line {line}: ")));
             assert_eq!(told.is_some(), !problem.is_empty(), "{line}");
             assert!(told.unwrap_or_default().contains(problem), "{told:?}");
         }
-        assert!(read_counts(b"service,free\nicu,1\n", None).is_err(), "of which facility?");
+        assert!(read_counts(b"service,free\nicu,1\n", None).is_err(), "the facility is required");
     }
 }

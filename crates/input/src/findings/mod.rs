@@ -20,7 +20,7 @@ const SHOWN_MAX: usize = 80;
 #[derive(Debug, thiserror::Error)]
 pub enum FindingsError {
     /// The file is not valid TOML with the expected keys.
-    #[error("line {line}, {text:?}: {said}; cupo referral findings-sample prints one")]
+    #[error("line {line}, {text:?}: {said}; cupo referral findings-sample prints an example")]
     Malformed {
         /// One-based line number.
         line: usize,
@@ -30,7 +30,7 @@ pub enum FindingsError {
         said: String,
     },
     /// A value is not one of those allowed.
-    #[error("{key} = {given:?} is none of its words; cupo referral findings-sample lists them")]
+    #[error("{key} = {given:?} is not an allowed value; cupo referral findings-sample lists them")]
     Word {
         /// The key with the invalid value.
         key: &'static str,
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn sample_has_every_field_and_lists_every_sign() {
-        let found = read(SAMPLE).expect("the sample is one");
+        let found = read(SAMPLE).expect("the sample is valid");
         assert_eq!(found.signs, [v1::Sign::ChestPain as i32]);
         assert_eq!((found.age_months, found.temperature_tenths), (Some(480), Some(384)));
         assert_eq!(found.consciousness(), v1::Consciousness::Alert);
@@ -143,8 +143,8 @@ mod tests {
             let name = sign.as_str_name().trim_start_matches("SIGN_").to_lowercase();
             let name = name.replace('_', "-");
             let line = format!("\n#   {name} ");
-            assert!(SAMPLE.contains(&line), "the sample does not name {name}");
-            let only = read(&format!("signs = [{name:?}]")).expect("it is a sign");
+            assert!(SAMPLE.contains(&line), "the sample does not list {name}");
+            let only = read(&format!("signs = [{name:?}]")).expect("valid sign");
             assert_eq!(only.signs, [number]);
         }
     }
@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn invalid_finding_names_its_key() {
         let check = |text: &str, told: &str| {
-            let error = read(text).expect_err("it is wrong").to_string();
+            let error = read(text).expect_err("the file is invalid").to_string();
             assert!(error.contains(told), "{error}");
         };
         check("signs = [\"bad-luck\"]", "signs = \"bad-luck\"");
@@ -160,6 +160,6 @@ mod tests {
         check("pregnancy = \"perhaps\"", "pregnancy = \"perhaps\"");
         check("age_months = -1", "age_months");
         check("diagnosis = \"x\"", "diagnosis");
-        assert_eq!(read("").expect("nothing is well said"), v1::Findings::default());
+        assert_eq!(read("").expect("an empty file is valid"), v1::Findings::default());
     }
 }

@@ -211,8 +211,11 @@ mod tests {
     #[test]
     fn out_of_range_dates_are_handled_per_line() {
         let read = |from| read_feed(format!("curp,coverage,from\n{CURP},active,{from}").as_bytes());
-        assert_eq!(read("05/03/1994").expect("it is in force")[0].from_date, "2000-01-01");
-        let error = read("9999-12-31").expect_err("it never starts").to_string();
+        assert_eq!(
+            read("05/03/1994").expect("an early start date is accepted")[0].from_date,
+            "2000-01-01"
+        );
+        let error = read("9999-12-31").expect_err("the start date is too far ahead").to_string();
         assert!(error.contains("line 2: from: is too far ahead"), "{error}");
     }
 
@@ -233,7 +236,7 @@ mod tests {
             "\u{feff}CURP;número;cobertura;desde;hasta\r\n{CURP};;activa;2026-01-01;\r\n;{NUMBER}; \
              suspended ;2026-01-01 00:00:00;2027-01-01\r\n;;;;\r\n"
         );
-        let lines = read_feed(text.as_bytes()).expect("both lines are good");
+        let lines = read_feed(text.as_bytes()).expect("both lines are valid");
         assert_eq!(lines.len(), 2);
         assert_eq!(
             (lines[0].coverage(), lines[1].coverage()),
@@ -295,7 +298,8 @@ mod tests {
             let lines = read_feed(format!("curp,coverage,from\n{lines}").as_bytes())?;
             Ok(lines.into_iter().map(|line| line.from_date).collect::<Vec<_>>())
         };
-        let told = |read: Result<_, TableError>| read.expect_err("nobody can tell").to_string();
+        let told =
+            |read: Result<_, TableError>| read.expect_err("the date is ambiguous").to_string();
         assert_eq!(
             feed(&["05/01/2026", "31/01/2026"]).ok(),
             Some(vec!["2026-01-05".into(), "2026-01-31".into()])

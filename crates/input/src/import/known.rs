@@ -220,8 +220,8 @@ mod tests {
     fn closed_and_merged_facilities_are_reported() {
         let nation = Nation { seed: 3, facilities: 100 };
         let mut rows = nation.establishments().map(|one| one.record);
-        let row = rows.find(|row| !row.services.is_empty()).expect("a place with a service");
-        let other = rows.next().expect("another place");
+        let row = rows.find(|row| !row.services.is_empty()).expect("a facility with a service");
+        let other = rows.next().expect("a second facility");
         let mut known = told(&row);
         known.services[0].status = ServiceStatus::Closed.into();
         let name = known.services[0].name.clone();

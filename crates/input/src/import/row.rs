@@ -80,7 +80,7 @@ impl Unit<'_> {
             level,
             position,
             municipality,
-            zone: Text::new(zone.name()).expect("names of Mexican zones are short"),
+            zone: Text::new(zone.name()).expect("Mexican time zone names fit the limit"),
             telephone: Added(telephone(
                 self.of(Column::Telephone),
                 self.of(Column::Extension),

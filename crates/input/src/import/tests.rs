@@ -41,7 +41,7 @@ fn row(changes: &[(usize, &str)]) -> String {
 
 fn read(rows: &[String]) -> Catalogue {
     let text = format!("{HEADING}\n{}\n", rows.join("\n"));
-    Catalogue::read(text.as_bytes(), SINCE).expect("a good heading")
+    Catalogue::read(text.as_bytes(), SINCE).expect("valid heading")
 }
 
 fn findings(catalogue: &Catalogue) -> Vec<Finding> {
@@ -56,14 +56,14 @@ fn line_numbers_match_spreadsheet_rows() {
             .iter()
             .chain(&rows)
             .fold(String::new(), |text, line| text + line + end);
-        let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("a good heading");
+        let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
         let lines: Vec<u64> = catalogue.remarks.iter().map(|remark| remark.line).collect();
         assert_eq!(catalogue.facilities[0].0, 2, "{end:?}");
         assert_eq!(lines[lines.len() - 2..], [4, 5], "{end:?}");
     }
     // A field may contain a line break.
     let text = format!("{HEADING}\r\n{}\r\nwrong\r\n", row(&[(4, "\"Centro\r\nde Salud\"")]));
-    let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("a good heading");
+    let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
     assert_eq!(catalogue.remarks.last().map(|remark| remark.line), Some(3));
     assert_eq!(&*catalogue.facilities[0].1.profile.name, "Centro de Salud");
 }
@@ -226,7 +226,7 @@ fn encodings_and_delimiters_are_detected() {
     let listed = b"clues,display_name,service_count\nOCIMS000124,'=1+1,1\nOCIMS000136,HGZ 2,1\n";
     let listed = Catalogue::read(listed, SINCE).expect("readable").facilities;
     assert_eq!(&*listed[0].1.profile.name, "=1+1");
-    assert!(listed[1].1.services.is_empty(), "which ones it has is not said");
+    assert!(listed[1].1.services.is_empty(), "the list does not name its services");
 }
 
 #[test]
@@ -317,7 +317,8 @@ fn synthetic_country_round_trips() {
 #[test]
 #[ignore = "needs the published data"]
 fn published_list_is_imported() {
-    let folder = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA names its folder");
+    let folder = std::env::var_os("TEST_SHARED_DATA")
+        .expect("TEST_SHARED_DATA must point to the data directory");
     let file = PathBuf::from(folder).join("clues_imss_bienestar.csv.gz");
     let unpacked = std::process::Command::new("zcat").arg(&file).output().expect("zcat");
     let catalogue = Catalogue::read(&unpacked.stdout, SINCE).expect("good");
@@ -341,7 +342,7 @@ fn published_list_is_imported() {
 fn address_is_read_whole_or_from_parts() {
     let address = |heading: &str, cells: &str| {
         let text = format!("{HEADING},{heading}\n{},{cells}\n", row(&[]));
-        let read = Catalogue::read(text.as_bytes(), SINCE).expect("a good heading");
+        let read = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
         read.facilities[0].1.profile.address.0.as_ref().map(ToString::to_string)
     };
     let parts = "TIPO DE VIALIDAD,VIALIDAD,NUMERO EXTERIOR,ASENTAMIENTO,CODIGO POSTAL,MUNICIPIO";

@@ -365,9 +365,11 @@ mod tests {
     #[test]
     fn default_policy_is_valid_and_round_trips() {
         let policy = shipped();
-        let known = wire::convert::policy::read(Some(&policy)).expect("the cluster takes it");
-        assert_eq!(wire::convert::policy::message(&known), policy, "nothing is lost on the way");
-        let again = read(&text(&policy).expect("it can be written")).expect("it can be read");
+        let known = wire::convert::policy::read(Some(&policy))
+            .expect("the policy passes server validation");
+        assert_eq!(wire::convert::policy::message(&known), policy, "the conversion is lossless");
+        let again =
+            read(&text(&policy).expect("the policy serialises")).expect("the policy parses");
         assert_eq!(again, policy);
     }
 
@@ -377,10 +379,10 @@ mod tests {
         let mut policy = shipped();
         let rules = &mut policy.rules;
         let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
-        let at = at.expect("it has one for emergencies");
+        let at = at.expect("the policy has an emergency rule");
         rules[at].deeds.push(v1::Deed::Disclose.into());
-        let refused =
-            wire::convert::policy::read(Some(&policy)).expect_err("the cluster does not take it");
+        let refused = wire::convert::policy::read(Some(&policy))
+            .expect_err("the policy fails server validation");
         assert_eq!(refused.field, format!("policy.rules[{at}].deeds"));
     }
 
@@ -400,12 +402,12 @@ mod tests {
         let opens = |cohort: &v1::Cohort| cohort.open_time.as_ref().expect("a date").seconds;
         assert_eq!(
             calendar::rfc3339::format(Moment::from_seconds(
-                u64::try_from(opens(&cohorts[0])).expect("it is after 1970"),
+                u64::try_from(opens(&cohorts[0])).expect("the date is after 1970"),
             )),
             "2026-04-13T06:00:00Z",
             "midnight in central Mexico"
         );
-        assert_eq!(cohorts[0].born_through, 1941, "85 years and more in 2026");
+        assert_eq!(cohorts[0].born_through, 1941, "aged 85 or older in 2026");
         for pair in cohorts.windows(2) {
             assert_eq!(pair[0].born_through + 1, pair[1].born_from);
             assert_eq!(opens(&pair[1]) - opens(&pair[0]), 14 * 86_400);

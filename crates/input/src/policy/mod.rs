@@ -15,5 +15,5 @@ pub const SHIPPED: &str = include_str!("shipped.toml");
 /// Returns the built-in default policy.
 #[must_use]
 pub fn shipped() -> v1::Policy {
-    read(SHIPPED).expect("a test reads the shipped policy")
+    read(SHIPPED).expect("the default policy is valid, as a test verifies")
 }

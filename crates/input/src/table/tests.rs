@@ -123,7 +123,7 @@ fn line_numbers_match_the_spreadsheet() {
 fn malformed_lines_are_reported() {
     let text = "clave,nombre,camas\n1,Uno\n2,Dos,tres,4\n3,Ñandú,\n4,Camar\u{f3}n,5\n";
     let mut bytes = text.replace('\u{f3}', "!").into_bytes();
-    let at = bytes.iter().position(|byte| *byte == b'!').expect("it is there");
+    let at = bytes.iter().position(|byte| *byte == b'!').expect("the marker byte is present");
     bytes[at] = 0xf3;
     let damaged = "5 nombre has damaged letters, `Camar\u{fffd}n`; write it again";
     let expected = [
@@ -141,7 +141,7 @@ fn malformed_lines_are_reported() {
 
 #[test]
 fn file_without_the_table_is_rejected() {
-    let missing = told(b"Unidades\nclave;camas\n1;2\n").expect_err("nothing has a name");
+    let missing = told(b"Unidades\nclave;camas\n1;2\n").expect_err("the name column is missing");
     assert_eq!(missing.to_string(), "there is no column `nombre`; the heading has: clave, camas");
     assert!(matches!(told(b" \r\n"), Err(TableError::Empty)));
     assert!(matches!(told(b"PK\x03\x04 notes.txt"), Err(TableError::Packed { .. })));
@@ -152,10 +152,10 @@ fn file_without_the_table_is_rejected() {
 #[test]
 fn unbounded_line_is_rejected_early() {
     let (begin, endless) = (&b"clave,nombre\n1,"[..], io::repeat(b'x'));
-    let error = load(begin.chain(endless)).expect_err("it is endless");
+    let error = load(begin.chain(endless)).expect_err("the line is unbounded");
     assert!(matches!(error, TableError::LineTooLong { line: 2, .. }), "{error}");
     let line = [vec![b'x'; LINE_BYTES_MAX - 1], vec![b'\n']].concat().repeat(3);
-    assert_eq!(load(&line[..]).expect("none is too long").len(), line.len());
+    assert_eq!(load(&line[..]).expect("no line is too long").len(), line.len());
 }
 
 #[test]

@@ -173,7 +173,7 @@ mod tests {
     fn labels_and_synonyms_are_accepted() {
         #[track_caller]
         fn check(read: fn(&str) -> Result<i32, ValueError>, published: &str, written: &[&str]) {
-            let number = read(published).expect("it is published");
+            let number = read(published).expect("the code is valid");
             for text in written {
                 assert_eq!(read(text), Ok(number), "{text}");
             }
@@ -192,7 +192,7 @@ mod tests {
 
     #[test]
     fn ambiguous_text_is_rejected_with_all_matches() {
-        let told = values::specialty("cirugía").expect_err("there are seven").texts();
+        let told = values::specialty("cirugía").expect_err("several specialties match").texts();
         assert!(told.es.contains("cirugía general o ") && told.en.contains("plastic surgery"));
         for text in ["", "purpura", "unspecified", "o", "sin decir"] {
             assert!(triage(text).is_err(), "{text}");

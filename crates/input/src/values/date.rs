@@ -186,7 +186,7 @@ mod tests {
     #[test]
     fn relative_dates_count_from_today() {
         // A Tuesday.
-        let today = LocalDate::parse("2027-01-05").expect("a day");
+        let today = LocalDate::parse("2027-01-05").expect("valid date");
         let said = |text| said_from(text, today).map_or(String::new(), |day| day.to_string());
         for (text, expected) in [
             ("hoy", "2027-01-05"),

@@ -242,8 +242,9 @@ mod tests {
 
     #[test]
     fn bare_time_of_day_is_its_latest_occurrence() {
-        let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a moment");
-        let day = |text| last(clock(text).expect("an hour"), Zone::CAPITAL, now).to_string();
+        let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a valid timestamp");
+        let day =
+            |text| last(clock(text).expect("a valid time of day"), Zone::CAPITAL, now).to_string();
         assert_eq!(
             [day("12:19"), day("12:23"), day("12:40")],
             ["2027-01-13", "2027-01-13", "2027-01-12"]
@@ -263,14 +264,14 @@ mod tests {
         assert_eq!(told(until(day), Some(TIJUANA)).as_deref(), Ok("2027-01-06T08:00:00Z"));
         assert_eq!(told(from("5 de enero de 2027"), None).as_deref(), Ok("2027-01-05T06:00:00Z"));
         assert_eq!(until("2027-01-05 9:00"), time("2027-01-05 9:00"));
-        assert!(from("05/01/2027").is_err(), "it has two readings");
+        assert!(from("05/01/2027").is_err(), "the date is ambiguous");
     }
 
     #[test]
     fn ambiguous_time_error_lists_both_readings() {
         #[track_caller]
         fn check(said: Result<Moment, ValueError>, expected: [&str; 2]) {
-            let told = said.expect_err("it has two readings").texts().es;
+            let told = said.expect_err("the time is ambiguous").texts().es;
             assert!(expected.iter().all(|reading| told.contains(reading)), "{told}");
         }
         let both = ["2027-01-05", "2027-05-01"];

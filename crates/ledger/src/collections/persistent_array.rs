@@ -117,7 +117,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
                 }
                 Node::Leaf(records) => {
                     let was = records[leaf::<LEAF>(number)].replace(record);
-                    assert!(was.is_none(), "record number {number} was given twice");
+                    assert!(was.is_none(), "record {number} already exists");
                     return;
                 }
             }

@@ -209,7 +209,7 @@ fn insert<T: Clone>(tree: &mut Tree<T>, key: u128, entry: Entry<T>, depth: u32) 
             insert(&mut Arc::make_mut(children)[digit(key, depth)], key, entry, depth + 1);
         }
         Tree::Leaf(entries) => match position(entries, key, depth) {
-            Ok(_) => unreachable!("a record was put under a key that has one"),
+            Ok(_) => unreachable!("inserted a key that already exists"),
             Err(_) if entries.len() >= LEAF_MAX => {
                 *tree = Tree::Branch(Arc::new(split(entries, depth)));
                 insert(tree, key, entry, depth);

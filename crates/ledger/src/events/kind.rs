@@ -94,7 +94,7 @@ pub enum Happening {
         /// `true` if they were blocked, `false` if unblocked.
         blocked: bool,
     } = 21,
-    #[allow(missing_docs, reason = "its field is that of the act `WithdrawAgenda`")]
+    #[allow(missing_docs, reason = "the field is documented on the operation `WithdrawAgenda`")]
     /// An agenda was withdrawn.
     AgendaWithdrawn { agenda: AgendaId } = 22,
     /// A service's admission rules were set.
@@ -327,10 +327,10 @@ pub enum Happening {
         evidence: Added<Evidence>,
     } = 60,
     /// A consent was countersigned or disputed, or its dispute was closed.
-    #[allow(missing_docs, reason = "the field names say it all")]
+    #[allow(missing_docs, reason = "the field names are self-explanatory")]
     ConsentReviewed { consent: ConsentId, person: PersonId, review: ConsentReview } = 130,
     /// A person revoked a consent.
-    #[allow(missing_docs, reason = "the field names say it all")]
+    #[allow(missing_docs, reason = "the field names are self-explanatory")]
     ConsentRevoked { consent: ConsentId, person: PersonId } = 61,
     /// A person's consent was requested.
     ConsentRequested {
@@ -488,7 +488,7 @@ pub enum Happening {
         basis: Option<Basis>,
     } = 83,
     /// A bulk export with data about all patients was made.
-    #[allow(missing_docs, reason = "its fields are those of the act `HandOut`")]
+    #[allow(missing_docs, reason = "the fields are documented on the operation `RecordExport`")]
     HandedOut { extract: Extract, first: Revision, last: Revision, to: Text<2> } = 84,
     /// A list of bookings was read, or a reader was given access to it.
     Shown(Shown) = 85,

@@ -61,26 +61,40 @@ pub enum Violation {
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::WardMiscounts(id) => write!(f, "the ward of service {id} miscounts"),
-            Self::AgendaMiscounts(id) => write!(f, "agenda {id} miscounts"),
-            Self::VacancyMisfiled(id) => write!(f, "the vacancy of service {id} is misfiled"),
-            Self::Homeless(id) => write!(f, "the place of commitment {id} does not know it"),
-            Self::DeadlineLost(Some(id)) => write!(f, "the deadline of commitment {id} is lost"),
-            Self::DeadlineLost(None) => f.write_str("a deadline belongs to nothing"),
-            Self::HoldsMisfiled => f.write_str("a hold is misfiled"),
-            Self::EndedMiscounted => f.write_str("ended commitments are miscounted"),
-            Self::DirectoryWrong(clues) => write!(f, "code {clues} leads astray"),
-            Self::PeopleMisfiled => f.write_str("a link leads astray"),
-            Self::PapersMisfiled => f.write_str("a paper is misfiled"),
-            Self::EnvelopesMisfiled => f.write_str("an envelope is misfiled"),
-            Self::Baseless(id) => write!(f, "commitment {id} rests on no right"),
-            Self::ReferralStuck(id) => write!(f, "referral {id} has no clock"),
-            Self::OffersWrong(id) => write!(f, "the offers of referral {id} cannot be"),
-            Self::ReferralAstray(id) => write!(f, "referral {id} and its place disagree"),
-            Self::ReferralsMisfiled => f.write_str("a referral is misfiled"),
-            Self::LoginsMisfiled => f.write_str("ended tokens are misfiled"),
+            Self::WardMiscounts(id) => {
+                write!(f, "the ward of service {id} does not match its commitments")
+            }
+            Self::AgendaMiscounts(id) => write!(f, "agenda {id} does not match its commitments"),
+            Self::VacancyMisfiled(id) => {
+                write!(f, "the availability summary of service {id} is wrong")
+            }
+            Self::Homeless(id) => write!(f, "commitment {id} is missing from its ward or agenda"),
+            Self::DeadlineLost(Some(id)) => {
+                write!(f, "commitment {id} is missing from the deadline index")
+            }
+            Self::DeadlineLost(None) => {
+                f.write_str("the deadline index has an orphaned or missing entry")
+            }
+            Self::HoldsMisfiled => {
+                f.write_str("the index of commitments by person is inconsistent")
+            }
+            Self::EndedMiscounted => {
+                f.write_str("the eviction queue does not match the ended commitments")
+            }
+            Self::DirectoryWrong(clues) => {
+                write!(f, "the directory entry of facility code {clues} is wrong")
+            }
+            Self::PeopleMisfiled => f.write_str("the index of identifier tokens is inconsistent"),
+            Self::PapersMisfiled => f.write_str("the index of legal bases is inconsistent"),
+            Self::EnvelopesMisfiled => f.write_str("the index of envelopes is inconsistent"),
+            Self::Baseless(id) => write!(f, "commitment {id} has no valid legal basis"),
+            Self::ReferralStuck(id) => write!(f, "referral {id} has no timer"),
+            Self::OffersWrong(id) => write!(f, "the offers of referral {id} are inconsistent"),
+            Self::ReferralAstray(id) => write!(f, "referral {id} and its commitment disagree"),
+            Self::ReferralsMisfiled => f.write_str("the index of referrals is inconsistent"),
+            Self::LoginsMisfiled => f.write_str("the index of token revocations is inconsistent"),
             Self::DigestDrifted { kept, records } => {
-                write!(f, "the digest is {:x}, but {:x} of the records", kept.0, records.0)
+                write!(f, "the digest is {:x}, but recomputing it gives {:x}", kept.0, records.0)
             }
         }
     }

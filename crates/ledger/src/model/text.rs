@@ -28,7 +28,7 @@ impl fmt::Display for TextError {
             Self::TooLong { bytes, bytes_max } => {
                 write!(f, "has {bytes} bytes; at most {bytes_max} are allowed")
             }
-            Self::ControlCharacter => f.write_str("holds a control character; remove it"),
+            Self::ControlCharacter => f.write_str("contains a control character; remove it"),
         }
     }
 }

@@ -25,7 +25,10 @@ impl RaiseLevel {
         if self.to <= step.state.level {
             return Ok(Done::Plain);
         }
-        assert!(self.to <= FeatureLevel::NEWEST, "this program knows the level that is raised");
+        assert!(
+            self.to <= FeatureLevel::NEWEST,
+            "this binary must support the raised feature level"
+        );
 
         step.state.level = self.to;
         step.happened(None, Happening::LevelRaised { level: self.to });

@@ -60,8 +60,8 @@ impl Ledger {
     /// # Panics
     /// If the incarnation does not increase, or `first` may already have been assigned.
     pub fn begin_incarnation(&mut self, incarnation: u64, first: u64, now: Moment) {
-        assert!(incarnation > self.incarnation(), "a new incarnation has a greater number");
-        assert!(first > self.greatest_number().saturating_add(1), "numbers are never given twice");
+        assert!(incarnation > self.incarnation(), "the incarnation number must increase");
+        assert!(first > self.greatest_number().saturating_add(1), "IDs must never be reused");
         let state = self.state_mut();
         let restoration = Restoration {
             incarnation,

@@ -90,7 +90,7 @@ impl Step<'_> {
 
     fn commitment_due(&mut self, id: CommitmentId) {
         let Some(commitment) = self.state.commitments.get(id.0) else {
-            unreachable!("a deadline belongs to a commitment that is remembered")
+            unreachable!("a commitment with a timer must exist")
         };
         match (commitment.status, commitment.place) {
             (Status::Held, _) => self.expire_hold(id),
@@ -108,7 +108,7 @@ impl Step<'_> {
                 self.happened(facility, Happening::Overdue { commitment: id });
             }
             (Status::Arrived | Status::Ended(_), _) | (Status::Booked, Place::Slot(_)) => {
-                unreachable!("nothing falls due for an appointment, a patient in bed, or an end")
+                unreachable!("booked slots, arrived patients and ended commitments have no timer")
             }
         }
     }
@@ -125,7 +125,7 @@ impl Step<'_> {
     /// and it is checked on the day of the visit.
     fn undecided_due(&mut self, id: CommitmentId) {
         let Some(booking) = self.state.commitments.get(id.0) else {
-            unreachable!("a question belongs to a booking that is remembered")
+            unreachable!("a booking with a decision timer must exist")
         };
         let Some(lost) = booking.basis().copied() else {
             let right = self.state.right_then(booking).unwrap_or(None);

@@ -188,9 +188,12 @@ impl Step<'_> {
             Place::Bed(_) => {
                 let number = self.state.services.update(u64::from(service.0), |service| {
                     let Some(ward) = &mut service.ward else {
-                        unreachable!("a bed was granted where there are none")
+                        unreachable!("a granted bed's service must have a ward")
                     };
-                    assert!(beyond || ward.available() > 0, "a bed was granted without room");
+                    assert!(
+                        beyond || ward.available() > 0,
+                        "a bed was granted without free capacity"
+                    );
                     ward.last_number += 1;
                     Arc::make_mut(&mut ward.live).insert(ward.last_number, id);
                     // No report includes it yet, so it is subtracted from the reported free beds.
@@ -204,7 +207,10 @@ impl Step<'_> {
                 let is_staffed = self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
                     let has_room = agenda.taken.at(slot.index) < agenda.capacity(slot.index);
                     let counted = agenda.taken.add(id, slot.index);
-                    assert!(counted && (beyond || has_room), "a slot was granted without room");
+                    assert!(
+                        counted && (beyond || has_room),
+                        "a slot was granted without free capacity"
+                    );
                     agenda.staffing.0.is_some()
                 });
                 if is_staffed == Some(true) {
@@ -251,7 +257,7 @@ impl Step<'_> {
         self.decided(id);
         let moment = self.moment;
         let ended = self.state.commitments.update(id.0, |commitment| {
-            assert!(commitment.status.is_live(), "a commitment ended twice");
+            assert!(commitment.status.is_live(), "a commitment must not end twice");
             // Clone the previous state only for the few commitments that have a referral.
             let referred = commitment.referral().map(|_| commitment.clone());
             commitment.status = Status::Ended(ending);
@@ -261,7 +267,7 @@ impl Step<'_> {
             (place, number, person, commitment.basis().copied(), referred)
         });
         let Some((place, number, person, basis, referred)) = ended else {
-            unreachable!("only a commitment that is remembered ends")
+            unreachable!("a commitment must exist to be ended")
         };
         self.state.file(id);
         if let Some(basis) = &basis {
@@ -289,10 +295,10 @@ impl Step<'_> {
     fn leave_bed(&mut self, service: ServiceId, number: u64) {
         self.state.services.update(u64::from(service.0), |service| {
             let Some(ward) = &mut service.ward else {
-                unreachable!("a bed was committed where there are none")
+                unreachable!("a bed commitment's service must have a ward")
             };
             let was = Arc::make_mut(&mut ward.live).remove(&number);
-            assert!(was.is_some(), "a ward did not know its own commitment");
+            assert!(was.is_some(), "the commitment is missing from its ward");
             if ward.accounts_for(number) {
                 ward.awaiting_return.insert(number);
             } else {
@@ -305,7 +311,7 @@ impl Step<'_> {
     fn leave_slot(&mut self, slot: SlotId, id: CommitmentId) {
         let is_staffed = self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
             let known = agenda.taken.remove(id, slot.index);
-            assert!(known, "an agenda did not know its own commitment");
+            assert!(known, "the commitment is missing from its agenda");
             agenda.staffing.0.is_some()
         });
         if is_staffed == Some(true) {
@@ -327,7 +333,7 @@ impl Step<'_> {
         };
         match known {
             Some(known) => known,
-            None => unreachable!("a live commitment's place outlives it"),
+            None => unreachable!("a live commitment's place must exist"),
         }
     }
 }

@@ -119,7 +119,7 @@ impl Requests {
             RequestId::Unique(uuid) => {
                 self.digest = self.digest.plus(unique_stamp(*uuid, &receipt));
                 let was = self.unique.insert(*uuid, receipt);
-                assert!(was.is_none(), "a request was carried out twice");
+                assert!(was.is_none(), "a request must not be applied twice");
             }
             RequestId::Stream { stream, sequence } => {
                 self.remember_in_stream(*stream, *sequence, receipt, now);

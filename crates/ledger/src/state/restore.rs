@@ -78,10 +78,10 @@ impl fmt::Display for RestoreError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Misplaced { table, number } => {
-                write!(f, "record {number} of {table} comes twice or belongs to nothing")
+                write!(f, "record {number} of {table} is a duplicate or refers to a missing record")
             }
             Self::DigestDiffers { expected, found } => {
-                write!(f, "the records' digest is {:x}, not {:x}", found.0, expected.0)
+                write!(f, "the digest of the records is {:x}, expected {:x}", found.0, expected.0)
             }
         }
     }

@@ -59,5 +59,5 @@ fn operation_is_rejected_until_its_level_is_enabled() {
 fn unsupported_level_stops_the_node() {
     let stopped = std::panic::catch_unwind(|| check("0 o1 level 9999 => ok"));
     let said = stopped.err().and_then(|said| said.downcast_ref::<&str>().copied());
-    assert_eq!(said, Some("this program knows the level that is raised"));
+    assert_eq!(said, Some("this binary must support the raised feature level"));
 }

@@ -196,7 +196,7 @@ fn undecided_booking_is_rejected_as_awaiting_decision() {
         let denied = |event: &&crate::Event| matches!(event.happening, Happening::Denied { .. });
         script.events.iter().filter(denied).count()
     };
-    assert_eq!(denied(&script), 1, "that somebody tried is remembered");
+    assert_eq!(denied(&script), 1, "the denied attempt must be journalled");
     assert_eq!(script.line("2 c9 decide 0 keep named=1"), "kept 1 released 0 undecided 0");
     assert_eq!(script.line("3 f3 arrive 0"), "ok");
 }

@@ -121,7 +121,7 @@ impl Waiting {
             match answers.message().await {
                 Ok(Some(answer)) => self.hand_out(answer),
                 Ok(None) => {
-                    let reason = String::from("the peer ended the conversation");
+                    let reason = String::from("the peer closed the stream");
                     return Unreachable::Unknown { reason };
                 }
                 Err(status) => return unreachable(&status),
@@ -134,7 +134,7 @@ impl Waiting {
         let answer = match response.outcome {
             Some(Outcome::Body(body)) => Ok(body),
             Some(Outcome::Refusal(reason)) => Err(Unreachable::NotSent { reason }),
-            None => Err(Unreachable::Unknown { reason: String::from("the deadline passed") }),
+            None => Err(Unreachable::Unknown { reason: String::from("deadline exceeded") }),
         };
         if let Some(waiter) = waiter {
             // The caller may have given up.

@@ -88,14 +88,14 @@ impl Lane {
     ) -> Result<Bytes, Unreachable> {
         let permit = Arc::clone(&self.0.permits).acquire_owned();
         let Ok(Ok(permit)) = tokio::time::timeout_at(until, permit).await else {
-            let reason = String::from("too many calls are under way");
+            let reason = String::from("too many calls in flight");
             return Err(Unreachable::NotSent { reason });
         };
         let answer = self.conversation().ask(call, body, until, permit);
         match tokio::time::timeout_at(until, answer).await {
             Ok(Ok(answer)) => answer,
             Ok(Err(_)) | Err(_) => {
-                Err(Unreachable::Unknown { reason: String::from("the deadline passed") })
+                Err(Unreachable::Unknown { reason: String::from("deadline exceeded") })
             }
         }
     }

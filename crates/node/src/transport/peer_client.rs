@@ -90,7 +90,8 @@ impl PeerClient {
             let port: u16 = port.parse().ok()?;
             Some(format!("{host}:{}", port.checked_add(self.port_offset)?))
         });
-        let address = address.ok_or_else(|| not_sent(format!("{} is no host:port", to.address)))?;
+        let address = address
+            .ok_or_else(|| not_sent(format!("{} is not of the form host:port", to.address)))?;
         let lane = |kind| {
             let lane = Lane::new(&address, &self.passport, to.id.0, kind, self.tls.clone());
             lane.map_err(|error| not_sent(error.to_string()))

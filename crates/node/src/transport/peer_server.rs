@@ -76,7 +76,7 @@ impl PeerServer {
             return Err(format!("node {node} is at this address, not node {}", caller.to));
         }
         if caller.from == *node {
-            return Err(format!("the caller has this node's own number, {node}"));
+            return Err(format!("the caller has this node's own id, {node}"));
         }
         Ok(())
     }
@@ -89,7 +89,7 @@ impl PeerServer {
         admitted: Result<(), String>,
     ) -> Result<ConverseResponse, Status> {
         let ConverseRequest { number, kind, wait_micros, body, .. } = request;
-        let unknown = || String::from("this call is unknown here: upgrade this node");
+        let unknown = || String::from("unknown peer call: upgrade this node");
         let call = PeerCall::from_number(kind).ok_or_else(unknown);
         // Rejected peers still get a handshake response, so that they learn why they were rejected.
         let call = call.and_then(|call| match call {
@@ -115,7 +115,7 @@ impl PeerServer {
 fn prove(certified: &Certified, from: u64) -> Result<(), String> {
     match certified {
         Certified::Node { node, .. } if *node == from => Ok(()),
-        other => Err(format!("the certificate is that of {other}, not of node {from}")),
+        other => Err(format!("the certificate belongs to {other}, not to node {from}")),
     }
 }
 
@@ -130,7 +130,8 @@ impl PeerService for PeerServer {
         let proven = visitor.and_then(|visitor| visitor.certificate.clone());
         let mut calls = request.into_inner();
         let greeting = calls.message().await?.and_then(|first| first.passport);
-        let nobody = || Status::invalid_argument("a conversation begins with who calls whom");
+        let nobody =
+            || Status::invalid_argument("a peer stream must start with the identity header");
         let greeting = greeting.ok_or_else(nobody)?;
         if let Some(proven) = proven {
             prove(&proven.certified, greeting.from).map_err(Status::permission_denied)?;

@@ -28,8 +28,8 @@ fn passport(node: u64) -> Passport {
 /// offset.
 async fn node(number: u64) -> (Replica, Member) {
     const OFFSET: u16 = 1;
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-    let port = listener.local_addr().expect("it is bound").port();
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+    let port = listener.local_addr().expect("the listener is bound").port();
     let pact = Pact { cluster: 5, fingerprint: FINGERPRINT };
     let settings = Settings::new(NodeId(number), pact, 1, u128::from(number));
     let parts = Parts::new(
@@ -38,7 +38,7 @@ async fn node(number: u64) -> (Replica, Member) {
         Arc::new(PeerClient::new(passport(number), OFFSET, BTreeMap::new())),
         Arc::new(|fatal| panic!("{fatal}")),
     );
-    let replica = Replica::start(settings, parts).await.expect("an empty disk is good");
+    let replica = Replica::start(settings, parts).await.expect("start on an empty disk");
     let server = PeerServer::new(passport(number), replica.clone(), CancellationToken::new());
     tokio::spawn(server.serve(listener));
     let address = format!("127.0.0.1:{}", port - OFFSET);
@@ -56,10 +56,12 @@ async fn three_nodes_reach_consensus_over_sockets() {
         nodes.push(node(number).await);
     }
     let members = nodes.iter().map(|(_, member)| member.clone()).collect();
-    nodes[0].0.initialize(members).await.expect("all three are there");
+    nodes[0].0.initialize(members).await.expect("bootstrap the cluster");
     let act = Act::PutInstitution(PutInstitution {
         code: InstitutionCode::parse("IMB").expect("three letters"),
-        institution: Institution::named(Text::new("IMSS-Bienestar").expect("it is short")),
+        institution: Institution::named(
+            Text::new("IMSS-Bienestar").expect("the text fits the limit"),
+        ),
     });
     for (replica, member) in &nodes {
         let command = Command::natural(act.clone());
@@ -91,26 +93,29 @@ async fn mismatched_peer_is_rejected_before_dispatch() {
     let changed = Passport { fingerprint: "0".repeat(64), ..passport(2) };
     refused(call(changed, 1, PeerCall::Pulse).await, "configuration");
     refused(call(passport(2), 3, PeerCall::Pulse).await, "node 1 is at this address");
-    refused(call(passport(1), 1, PeerCall::Pulse).await, "own number");
+    refused(call(passport(1), 1, PeerCall::Pulse).await, "own id");
     refused(call(passport(2), 1, PeerCall::Pulse).await, "cannot be read");
-    call(stranger, 1, PeerCall::Hello).await.expect("a greeting is answered to strangers too");
+    call(stranger, 1, PeerCall::Hello)
+        .await
+        .expect("a rejected peer still gets a handshake response");
     replica.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tls_peer_must_match_its_certificate() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
-    let authority = Authority::make(folder.path(), "three").expect("the directory is empty");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
+    let authority = Authority::make(folder.path(), "three").expect("create the CA");
     let tls = |node| {
         let certified = Certified::Node { cluster: "three".to_owned(), node };
-        let certificate = authority.issue(certified.clone(), &[], 30).expect("it is written").file;
+        let certificate =
+            authority.issue(certified.clone(), &[], 30).expect("issue a certificate").file;
         let (key, authorities) = (certificate.with_extension("key"), authority.file());
         let files = TlsFiles { certificate, key, authorities, revoked: authority.revoked_file() };
-        Tls::open(files, certified).expect("the files are good")
+        Tls::open(files, certified).expect("load the TLS files")
     };
     let (replica, _) = node(1).await;
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-    let port = listener.local_addr().expect("it is bound").port();
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+    let port = listener.local_addr().expect("the listener is bound").port();
     let server = PeerServer::new(passport(1), replica.clone(), CancellationToken::new());
     tokio::spawn(server.secured(Some(tls(1).for_peers(false))).serve(listener));
     let call = async |says: u64, is: u64, to: u64| {
@@ -124,7 +129,7 @@ async fn tls_peer_must_match_its_certificate() {
     };
     assert_eq!(call(2, 2, 1).await, "");
     let refused = call(2, 3, 1).await;
-    assert_eq!(refused, "the certificate is that of cupo://three/node/3, not of node 2");
+    assert_eq!(refused, "the certificate belongs to cupo://three/node/3, not to node 2");
     let elsewhere = call(2, 2, 3).await;
     assert_eq!(elsewhere, "cupo://three/node/1 is there, not node 3");
     replica.stop().await;
@@ -142,7 +147,10 @@ async fn moved_peer_is_reached_at_its_configured_address() {
     assert!(missed(PeerCall::Pulse).await);
     for _ in 0..2 {
         assert!(!missed(PeerCall::Pulse).await);
-        assert!(missed(PeerCall::Hello).await, "who is let in must be where it is said to be");
+        assert!(
+            missed(PeerCall::Hello).await,
+            "a handshake never falls back to the configured address"
+        );
     }
 }
 
@@ -153,8 +161,8 @@ async fn call_to_a_down_or_silent_peer_fails_by_its_deadline() {
     let answer = client.call(&gone, PeerCall::Vote, Bytes::new(), within(5)).await;
     assert!(matches!(answer, Err(Unreachable::NotSent { .. })), "{answer:?}");
 
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-    let port = listener.local_addr().expect("it is bound").port();
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+    let port = listener.local_addr().expect("the listener is bound").port();
     let mute = Member { id: NodeId(2), address: format!("127.0.0.1:{}", port - 1) };
     let start = Instant::now();
     let until = start + Duration::from_millis(200);

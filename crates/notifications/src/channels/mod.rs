@@ -32,7 +32,7 @@ impl Channel {
     /// Sends a reminder. The inner error is a delivery failure; the outer error, an unwritable
     /// file, is fatal.
     pub fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
-        let body = serde_json::to_string(reminder).expect("texts are JSON");
+        let body = serde_json::to_string(reminder).expect("a reminder serialises to JSON");
         match self {
             Self::Webhook(webhook) => Ok(webhook.send(&reminder.id, &body)),
             Self::Mail(mail, to) => {
@@ -66,10 +66,10 @@ mod tests {
     #[test]
     fn partial_line_does_not_corrupt_later_lines() {
         let file = tempfile::NamedTempFile::new().expect("a temporary file");
-        std::fs::write(&file, "{\"id").expect("it is ours");
+        std::fs::write(&file, "{\"id").expect("the file is writable");
         for line in ["1", "2"] {
-            append(file.path(), line).expect("it is ours");
+            append(file.path(), line).expect("the file is writable");
         }
-        assert_eq!(std::fs::read(&file).expect("it is there"), b"{\"id\n1\n2\n");
+        assert_eq!(std::fs::read(&file).expect("the file exists"), b"{\"id\n1\n2\n");
     }
 }

@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn signature_matches_openssl() {
-        let webhook = Webhook::new(HERE, SECRET).expect("both are good");
+        let webhook = Webhook::new(HERE, SECRET).expect("a valid URL and secret");
         let expected = "v1,1mER3A3A4JXdrJxZgEKlyDHhJ+iY5QDYCRJBbwPPTHg=";
         assert_eq!(webhook.signature("7-48", 1_800_000_000, "{}"), expected);
     }
@@ -175,7 +175,7 @@ mod tests {
             (HERE, "c2hvcnQ=", "24 to 64 bytes"),
             (HERE, "no base64", "24 to 64 bytes"),
         ] {
-            let told = Webhook::new(address, secret).expect_err("it is wrong").en;
+            let told = Webhook::new(address, secret).expect_err("an argument is invalid").en;
             assert!(told.contains(expected), "{address}: {told}");
         }
     }

@@ -89,7 +89,7 @@ impl Outbox {
 
     /// Writes the outbox to disk.
     pub fn save(&self) -> Result<(), PeopleError> {
-        let bytes = serde_json::to_vec(&self.stored).expect("numbers and texts are JSON");
+        let bytes = serde_json::to_vec(&self.stored).expect("the outbox serialises to JSON");
         files::replace(&self.file, &bytes).map_err(|error| unwritable(&self.file, error))
     }
 

@@ -103,7 +103,9 @@ impl World {
                 self.fake.set_modality(*specialist, all[self.random.random_range(0..3)]);
             }
             _ => {
-                let slot = self.fake.bookings[ids.choose(&mut self.random).expect("a side")].slot;
+                let slot = self.fake.bookings
+                    [ids.choose(&mut self.random).expect("a visit has at least one booking")]
+                .slot;
                 self.fake.set_closed(slot, !self.fake.closed.contains(&slot));
             }
         }

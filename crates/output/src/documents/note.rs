@@ -112,25 +112,25 @@ pub static FORM: [Part; 19] = [
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoteError {
     /// The text is not valid TOML.
-    #[error("line {line} is no TOML; cupo envelope note-sample prints a note")]
+    #[error("line {line} is not valid TOML; cupo envelope note-sample prints a sample note")]
     Malformed {
         /// The 1-based line number.
         line: usize,
     },
     /// A key is not a field of the form.
-    #[error("a key is none of the form; it has {known}")]
+    #[error("unknown key; the form has {known}")]
     Unknown {
         /// The valid keys.
         known: String,
     },
     /// A field is not a string.
-    #[error("{key} must be a text in quotes")]
+    #[error("{key} must be a quoted string")]
     NoText {
         /// The field's key.
         key: &'static str,
     },
     /// A required field is missing or empty.
-    #[error("{key} is missing, and NOM-004-SSA3-2012 asks for it; give it")]
+    #[error("{key} is missing, and NOM-004-SSA3-2012 requires it")]
     Missing {
         /// The field's key.
         key: &'static str,
@@ -146,7 +146,7 @@ pub enum NoteError {
         characters_max: usize,
     },
     /// A character cannot be printed.
-    #[error("{key} holds U+{code:04X}, which cannot be printed; write it in other words")]
+    #[error("{key} contains U+{code:04X}, which cannot be printed; rephrase it")]
     Unprintable {
         /// The field's key.
         key: &'static str,
@@ -243,9 +243,9 @@ fn check(part: &Part, given: Option<&toml::Value>) -> Result<(), NoteError> {
         return Err(NoteError::Unprintable { key, code: character.into() });
     }
     let form = match key {
-        "date" if identity::Day::parse(text).is_none() => "a day as YYYY-MM-DD",
+        "date" if identity::Day::parse(text).is_none() => "a date as YYYY-MM-DD",
         "time" if !is_time(text) => "a time as HH:MM, from 00:00 to 23:59",
-        "physician_licence" if !text.bytes().all(|byte| byte.is_ascii_digit()) => "digits alone",
+        "physician_licence" if !text.bytes().all(|byte| byte.is_ascii_digit()) => "digits only",
         _ => return Ok(()),
     };
     Err(NoteError::Form { key, form })
@@ -279,7 +279,7 @@ pub fn sample() -> String {
         let (label, max, key) = (part.label, part.characters_max, part.key);
         let example = part.example;
         write!(text, "\n# {label}: {required}, {max}\n{key} = \"{example}\"\n")
-            .expect("a string takes what is written to it");
+            .expect("writing to a string cannot fail");
     }
     text
 }
@@ -290,7 +290,7 @@ mod tests {
 
     #[test]
     fn sample_is_valid_and_fits_an_envelope() {
-        let note = Note::parse(&sample()).expect("the sample is one");
+        let note = Note::parse(&sample()).expect("the sample is valid");
         assert_eq!((note.says("patient_age"), note.says("studies")), ("EJEMPLO: 54 años", ""));
         assert!(sample().len() < Note::BYTES_MAX);
     }

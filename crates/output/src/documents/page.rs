@@ -186,7 +186,7 @@ impl Paper {
     }
 
     fn page(&mut self) -> &mut Drawing {
-        self.pages.last_mut().expect("paper has a page")
+        self.pages.last_mut().expect("a document has at least one page")
     }
 }
 

@@ -181,9 +181,9 @@ mod tests {
         let page = list.html(Language::Es);
         assert!(page.starts_with("<!DOCTYPE html><html lang=\"es-MX\">"));
         assert!(page.contains("&lt;b&gt;Ñandú &amp; Hija&lt;/b&gt;"), "{page}");
-        assert!(page.contains("1 servicios con lugar, 4 sin lugar, 5 sin noticias"));
+        assert!(page.contains("1 servicios con camas libres, 4 llenos, 5 sin reporte"));
         assert!(page.contains("04:05 *") && page.contains("951 515 3181"));
-        assert!(!page.contains(">km<"), "nobody said from where");
+        assert!(!page.contains(">km<"), "no origin was given");
         assert_eq!(page.matches("<tr>").count(), 2 + 1 + BLANK_ROWS);
         let empty = Regional { areas: Vec::new(), ..list };
         assert!(empty.html(Language::En).contains("There is no bed with room."));

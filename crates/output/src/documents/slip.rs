@@ -18,7 +18,7 @@ pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Dr
     let mut paper = Paper::new(format!("Folio {folio}"));
     let (title, label, time) = match booking.slot_start_time {
         Some(start) => ("Comprobante de cita", "Fecha y hora", Some(start)),
-        None => ("Comprobante de cama", "Le esperan hasta", booking.deadline_time),
+        None => ("Comprobante de cama", "Te esperan hasta", booking.deadline_time),
     };
     let held = read(&tables::schedules::modality(booking.modality));
     let remote = format!("Teleconsulta {held}");
@@ -38,7 +38,7 @@ pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Dr
     let clues = wire::names::code(&facility.name);
     paper.row(&[field("Teléfono", &facility.telephone, 9), field("CLUES", clues, 3)]);
     paper.text("Qué llevar", "Tu credencial o tu CURP, y este comprobante.", 0);
-    paper.text("Si no puedes ir", "Cancela con tu folio: alguien usará tu lugar.", 0);
+    paper.text("Si no puedes ir", "Cancela con tu folio para que otra persona use tu lugar.", 0);
     paper.finish(&format!("Folio {folio}"))
 }
 

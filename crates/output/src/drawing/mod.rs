@@ -41,7 +41,8 @@ impl Picture {
         }
         let code = QrCode::with_error_correction_level(text, EcLevel::M)
             .map_err(|_| PictureError::Malformed { bytes })?;
-        let modules = u32::try_from(code.width()).expect("a QR code has at most 177 a side");
+        let modules =
+            u32::try_from(code.width()).expect("a QR code has at most 177 modules per side");
         let dark = code.to_colors().into_iter().map(|color| color == Color::Dark).collect();
         Ok(Self { modules, dark })
     }
@@ -96,7 +97,7 @@ impl Picture {
         encoder.set_color(png::ColorType::Grayscale);
         encoder.set_depth(png::BitDepth::One);
         let written = encoder.write_header().and_then(|mut w| w.write_image_data(&pixels));
-        written.expect("memory takes a picture of the size it says");
+        written.expect("encoding a correctly sized PNG in memory cannot fail");
         Ok(file)
     }
 

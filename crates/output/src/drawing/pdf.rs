@@ -16,12 +16,12 @@ const SYMBOLS: Name<'static> = Name(b"Symbols");
 #[must_use]
 pub fn pdf(drawings: &[Drawing]) -> Vec<u8> {
     let mut next = 1..;
-    let mut id = || Ref::new(next.next().expect("a document has fewer parts than numbers"));
+    let mut id = || Ref::new(next.next().expect("the PDF object count fits in i32"));
     let (catalog, tree, plain, bold, symbols) = (id(), id(), id(), id(), id());
     let pages: Vec<(Ref, Ref)> = drawings.iter().map(|_| (id(), id())).collect();
     let mut file = Pdf::new();
     file.catalog(catalog).pages(tree);
-    let count = i32::try_from(pages.len()).expect("a document has fewer pages than numbers");
+    let count = i32::try_from(pages.len()).expect("the page count fits in i32");
     file.pages(tree).kids(pages.iter().map(|(page, _)| *page)).count(count);
     for (font, name) in [(plain, Name(b"Helvetica")), (bold, Name(b"Helvetica-Bold"))] {
         file.type1_font(font).base_font(name).encoding_predefined(Name(b"WinAnsiEncoding"));

@@ -18,7 +18,7 @@ impl Drawing {
     #[must_use]
     pub fn svg(&self) -> String {
         let mut text = String::new();
-        self.write_svg(&mut text).expect("a string takes what is written to it");
+        self.write_svg(&mut text).expect("writing to a String cannot fail");
         text
     }
 

@@ -9,11 +9,11 @@ use ledger::model::PersonId;
 use std::num::NonZeroU128;
 
 fn signed(generation: u16) -> SignedCredential {
-    let day = |text| Day::parse(text).expect("a date of the test");
-    let person = PersonId(NonZeroU128::new(7 << 100).expect("it is not zero"));
+    let day = |text| Day::parse(text).expect("valid test date");
+    let person = PersonId(NonZeroU128::new(7 << 100).expect("nonzero ID"));
     let (issued, expires) = (day("2026-04-13"), day("2036-04-12"));
     let issuer = Issuer::generate(&Fresh::new([1; 32]));
-    issuer.issue(Credential { person, generation, issued, expires }).expect("days in order")
+    issuer.issue(Credential { person, generation, issued, expires }).expect("dates are in order")
 }
 
 /// Decodes the only QR code in a square bitmap.
@@ -21,18 +21,19 @@ fn scanned(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
     let light = |x, y| if is_dark(x, y) { 0 } else { 255 };
     let mut image = rqrr::PreparedImage::prepare_from_greyscale(side, side, light);
     let grids = image.detect_grids();
-    assert_eq!(grids.len(), 1, "one code is seen");
+    assert_eq!(grids.len(), 1, "expected exactly one QR code");
     grids[0].decode().expect("the code is readable").1
 }
 
 #[test]
 fn png_qr_code_can_be_scanned() {
     let signed = signed(1);
-    let picture = Picture::of(&signed).expect("an issuer signed it");
-    let file = picture.png(4).expect("four pixels a module");
-    let mut reader = png::Decoder::new(std::io::Cursor::new(file)).read_info().expect("a PNG");
-    let mut pixels = vec![0; reader.output_buffer_size().expect("it fits memory")];
-    let info = reader.next_frame(&mut pixels).expect("a picture");
+    let picture = Picture::of(&signed).expect("valid credential");
+    let file = picture.png(4).expect("valid module size");
+    let mut reader =
+        png::Decoder::new(std::io::Cursor::new(file)).read_info().expect("valid PNG header");
+    let mut pixels = vec![0; reader.output_buffer_size().expect("the image fits in memory")];
+    let info = reader.next_frame(&mut pixels).expect("valid PNG frame");
     let side = info.width as usize;
     assert_eq!((info.width, info.height), (picture.side_modules() * 4, info.width));
     let is_dark = |x: usize, y: usize| pixels[y * info.line_size + x / 8] & (0x80 >> (x % 8)) == 0;
@@ -42,7 +43,7 @@ fn png_qr_code_can_be_scanned() {
 #[test]
 fn card_has_id1_size_and_can_be_scanned() {
     let signed = signed(3);
-    let drawing = card(&signed).expect("an issuer signed it");
+    let drawing = card(&signed).expect("valid credential");
     assert_eq!((drawing.width_um(), drawing.height_um()), (85_600, 53_980));
     let svg = drawing.svg();
     assert!(svg.contains("width=\"85.600mm\" height=\"53.980mm\" viewBox=\"0 0 85.600 53.980\""));
@@ -66,7 +67,7 @@ fn card_has_id1_size_and_can_be_scanned() {
 
 #[test]
 fn card_text_does_not_overlap_qr_code() {
-    let drawing = card(&signed(u16::MAX)).expect("an issuer signed it");
+    let drawing = card(&signed(u16::MAX)).expect("valid credential");
     let fills = drawing.shapes().iter().filter_map(|shape| match shape {
         Shape::Fill { x, .. } => Some(*x),
         Shape::Cut { .. } | Shape::Text { .. } => None,
@@ -83,7 +84,7 @@ fn card_text_does_not_overlap_qr_code() {
 #[test]
 fn sheet_is_letter_sized() {
     let cards: Vec<_> = (1..=8).map(signed).collect();
-    let drawing = sheet(&cards).expect("eight fit");
+    let drawing = sheet(&cards).expect("eight cards fit");
     let cuts = drawing.shapes().iter().filter(|shape| matches!(shape, Shape::Cut { .. }));
     assert_eq!(cuts.count(), SHEET_CARDS_MAX);
     assert!(drawing.svg().starts_with(
@@ -93,13 +94,13 @@ fn sheet_is_letter_sized() {
     let nine: Vec<_> = (1..=9).map(signed).collect();
     assert_eq!(sheet(&nine), Err(PictureError::Cards { cards: 9 }));
 
-    let file = pdf(&[drawing.clone(), card(&cards[0]).expect("an issuer signed it")]);
+    let file = pdf(&[drawing.clone(), card(&cards[0]).expect("valid credential")]);
     let shown = String::from_utf8_lossy(&file);
     assert!(shown.starts_with("%PDF-1.7") && shown.trim_end().ends_with("%%EOF"));
     // A letter page is 612 by 792 points.
     assert!(shown.contains("/MediaBox [0 0 612 792]"), "{shown}");
     assert!(shown.contains("/Count 2"));
-    assert_eq!(file, pdf(&[drawing, card(&cards[0]).expect("an issuer signed it")]));
+    assert_eq!(file, pdf(&[drawing, card(&cards[0]).expect("valid credential")]));
 }
 
 #[test]
@@ -108,7 +109,7 @@ fn invalid_credential_or_scale_is_rejected() {
     assert_eq!(card(&none), Err(PictureError::Malformed { bytes: 20 }));
     let long = SignedCredential::from(vec![7; 5_000]);
     assert_eq!(Picture::of(&long), Err(PictureError::Malformed { bytes: 5_000 }));
-    let picture = Picture::of(&signed(1)).expect("an issuer signed it");
+    let picture = Picture::of(&signed(1)).expect("valid credential");
     assert_eq!(picture.png(0), Err(PictureError::Pixels { module_pixels: 0 }));
     assert_eq!(picture.png(65), Err(PictureError::Pixels { module_pixels: 65 }));
 }

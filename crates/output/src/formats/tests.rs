@@ -43,7 +43,7 @@ fn printed(format: Format, language: Language) -> String {
     let mut out = Vec::new();
     Printer::new(&mut out, format, language)
         .records(&WARD, &rows())
-        .expect("memory takes what is written");
+        .expect("writing to memory cannot fail");
     let text = String::from_utf8(out).expect("the printer writes UTF-8");
     text.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
 }
@@ -70,7 +70,7 @@ fn single_record_is_printed_vertically() {
     let row = rows().remove(0);
     Printer::new(&mut out, Format::Table, Language::Es)
         .thing(&WARD, &row)
-        .expect("memory takes what is written");
+        .expect("writing to memory cannot fail");
     insta::assert_snapshot!(String::from_utf8_lossy(&out));
 }
 
@@ -80,7 +80,7 @@ fn table_wider_than_terminal_is_printed_vertically() {
         let mut out = Vec::new();
         let rows = [pair("A", Cell::Whole(1)), pair("B", Cell::Whole(2))];
         let mut printer = Printer::new(&mut out, Format::Table, Language::En).within(width);
-        printer.records(&PAIR, &rows).expect("memory takes what is written");
+        printer.records(&PAIR, &rows).expect("writing to memory cannot fail");
         String::from_utf8(out).expect("the printer writes UTF-8")
     };
     assert_eq!(told(Some(80)), told(None));
@@ -97,8 +97,8 @@ fn streamed_rows_are_printed_one_per_line() {
     ] {
         let mut out = Vec::new();
         let mut printer = Printer::new(&mut out, format, Language::En);
-        printer.header(&PAIR).expect("memory takes what is written");
-        printer.line(&PAIR, &pair("A", Cell::text(""))).expect("memory takes what is written");
+        printer.header(&PAIR).expect("writing to memory cannot fail");
+        printer.line(&PAIR, &pair("A", Cell::text(""))).expect("writing to memory cannot fail");
         assert_eq!(String::from_utf8_lossy(&out), expected, "{format:?}");
     }
 }
@@ -111,7 +111,9 @@ fn formulas_are_escaped_only_in_csv() {
         (Format::Ndjson, "{\"name\":\"=1+1\",\"other\":-99.13}\n"),
     ] {
         let mut out = Vec::new();
-        Printer::new(&mut out, format, Language::Es).line(&PAIR, &row).expect("memory takes it");
+        Printer::new(&mut out, format, Language::Es)
+            .line(&PAIR, &row)
+            .expect("writing to memory cannot fail");
         assert_eq!(String::from_utf8_lossy(&out), expected);
     }
 }

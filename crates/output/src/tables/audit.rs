@@ -130,7 +130,7 @@ mod tests {
         let expected = [json!("institutions/IMB"), json!(["referral-documents"])];
         assert_eq!((&told[2], &told[6..8]), (&json!("desk"), &expected[..]));
         assert_eq!(told[8], json!("consent:7"));
-        assert_eq!(told[10], json!("OCIMB000011"), "of which hospital the desk is");
+        assert_eq!(told[10], json!("OCIMB000011"), "the author's facility");
         // Registry staff access data without an institution or a legal basis.
         let told = row(&shown("", None));
         assert_eq!((&told[6], &told[8]), (&json!(null), &json!(null)));

@@ -52,11 +52,8 @@ fn bed_counts_appear_under_their_keys() {
     let facility = v1::Facility { services: vec![ward, visits], ..Default::default() };
     let rows = offers(&facility, &[beds], Moment::ZERO);
     let told = |row: usize, key: &str| {
-        let at = OFFER
-            .columns()
-            .iter()
-            .position(|column| column.key == key)
-            .expect("there is such a column");
+        let at =
+            OFFER.columns().iter().position(|column| column.key == key).expect("the column exists");
         rows[row][at].field()
     };
     let numbers = ["available", "committed", "registered", "reserved_beds", "automatic"];
@@ -100,7 +97,7 @@ fn every_table_shows_facility_local_time() {
     fn check(row: &[Cell]) {
         let times = row.iter().filter(|cell| matches!(cell, Cell::Time { .. }));
         let told: Vec<_> = times.map(|cell| cell.human(Language::En)).collect();
-        assert!(!told.is_empty(), "it has a time");
+        assert!(!told.is_empty(), "the row has a time");
         for time in told {
             assert_eq!(time, "2027-05-06 23:30:00 America/Tijuana");
         }

@@ -21,13 +21,13 @@ pub fn run<const CLUSTERS: usize, F: Future<Output = ()>>(
         .worker_threads(2)
         .enable_all()
         .build()
-        .expect("a runtime");
+        .expect("build the runtime");
     let parent = std::env::var_os("CUPO_BENCH_DIR");
     let directory = match parent {
         Some(parent) => tempfile::tempdir_in(parent),
         None => tempfile::tempdir(),
     };
-    let directory = directory.expect("a directory to write to");
+    let directory = directory.expect("create a temporary directory");
     runtime.block_on(async {
         let mut clusters = [const { Vec::new() }; CLUSTERS];
         for (number, replicas) in clusters.iter_mut().enumerate() {
@@ -56,7 +56,7 @@ async fn cluster(directory: &Path) -> Vec<Replica> {
     let member = |id| Member { id: NodeId(id), address: format!("{id}") };
     let mut replicas = Vec::new();
     for id in 1..=3 {
-        let disk = RealDisk::open(&directory.join(format!("{id}"))).expect("a disk");
+        let disk = RealDisk::open(&directory.join(format!("{id}"))).expect("open the disk");
         let settings =
             Settings::new(NodeId(id), Pact { cluster: 1, fingerprint: [0; 32] }, 1, u128::from(id));
         let parts = Parts::new(
@@ -65,11 +65,11 @@ async fn cluster(directory: &Path) -> Vec<Replica> {
             Arc::new(mesh.clone()),
             Arc::new(|fatal| panic!("{fatal}")),
         );
-        let replica = Replica::start(settings, parts).await.expect("it starts");
-        mesh.0.lock().expect("nobody panics").insert(id, replica.clone());
+        let replica = Replica::start(settings, parts).await.expect("start the replica");
+        mesh.0.lock().expect("the lock is not poisoned").insert(id, replica.clone());
         replicas.push(replica);
     }
-    replicas[0].initialize((1..=3).map(member).collect()).await.expect("it begins");
+    replicas[0].initialize((1..=3).map(member).collect()).await.expect("bootstrap the cluster");
     replicas
 }
 
@@ -85,7 +85,7 @@ impl Network for Mesh {
         body: Bytes,
         until: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let peer = self.0.lock().expect("nobody panics").get(&to.id.0).cloned();
+        let peer = self.0.lock().expect("the lock is not poisoned").get(&to.id.0).cloned();
         let peer = peer.ok_or_else(|| Unreachable::NotSent { reason: String::from("down") })?;
         let answer = tokio::time::timeout_at(until, peer.answer(call, body)).await;
         let answer = answer.map_err(|_| Unreachable::Unknown { reason: String::from("late") })?;

@@ -285,7 +285,7 @@ pub enum RestorationError {
     #[error("the checkpoint cannot be read: {0}")]
     Unreadable(#[from] DecodeError),
     /// The records do not reproduce the ledger that was written.
-    #[error("the checkpoint's records do not fit together: {0}; take an older or a peer's one")]
+    #[error("the checkpoint's records are inconsistent: {0}; use an older checkpoint or a peer's")]
     Unfit(#[from] RestoreError),
 }
 

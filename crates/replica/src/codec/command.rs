@@ -126,7 +126,10 @@ fn write_head(moment: Moment, out: &mut Vec<u8>) {
 
 fn assert_count(commands: usize) {
     assert!(commands > 0, "an entry has at least one command");
-    assert!(commands <= COMMANDS_PER_ENTRY_MAX, "an entry has a bounded number of commands");
+    assert!(
+        commands <= COMMANDS_PER_ENTRY_MAX,
+        "an entry has at most COMMANDS_PER_ENTRY_MAX commands"
+    );
 }
 
 /// The position of a command in a bulk stream.

@@ -35,19 +35,19 @@ pub enum DecodeError {
         number: u64,
     },
     /// The bytes are not valid protobuf, or are a message of another type.
-    #[error("{field} is cut short or is no such field; the bytes are damaged")]
+    #[error("{field} is truncated or has the wrong type; the data is corrupt")]
     Malformed {
         /// The malformed field.
         field: FieldPath,
     },
     /// A required field is missing.
-    #[error("{field} is missing; the bytes are damaged or are another message")]
+    #[error("{field} is missing; the data is corrupt or is another message type")]
     Missing {
         /// The missing field.
         field: FieldPath,
     },
     /// A number or text is not valid for its type.
-    #[error("{field} holds a value outside its bounds; the bytes are damaged")]
+    #[error("{field} has a value out of range; the data is corrupt")]
     OutOfBounds {
         /// The field with the invalid value.
         field: FieldPath,

@@ -27,7 +27,7 @@ impl Inner {
     /// Handles a peer's call and returns the encoded response.
     pub(crate) async fn answer(&self, call: PeerCall, body: Bytes) -> Result<Bytes, PeerError> {
         if body.len() > PEER_BODY_BYTES_MAX {
-            let reason = format!("{} bytes, {PEER_BODY_BYTES_MAX} are possible", body.len());
+            let reason = format!("{} bytes exceed the limit of {PEER_BODY_BYTES_MAX}", body.len());
             return Err(PeerError::Malformed { reason });
         }
         if call == PeerCall::Hello {
@@ -38,7 +38,9 @@ impl Inner {
         let (heading, body) = unwrap(&self.settings.pact, body)?;
         self.check_store(call, heading)?;
         if call.is_of_agreement() && !self.core.gate.is_introduced() {
-            return Err(unavailable("this node still asks the others what it had"));
+            return Err(unavailable(
+                "this node is still checking its previous state with its peers",
+            ));
         }
         let from = heading.from;
         match call {
@@ -74,7 +76,9 @@ impl Inner {
             }
             PeerCall::Membership => {
                 let word: ChangeWord = read(body)?;
-                let change = word.change().ok_or_else(|| malformed("it asks for no change"))?;
+                let change = word
+                    .change()
+                    .ok_or_else(|| malformed("the request specifies no membership change"))?;
                 let result = self.registrar.carry_out(change).await;
                 Ok(encode(&ChangedWord::from(result)))
             }
@@ -97,7 +101,7 @@ impl Inner {
         if !call.is_of_agreement() || heading.store == self.settings.store {
             return Ok(());
         }
-        tracing::error!(from = %heading.from, ?call, "a call was for other data of this node");
+        tracing::error!(from = %heading.from, ?call, "peer call rejected: it is addressed to a different store of this node");
         // If this store is initialised, the caller may not know yet that it replaced an older one.
         // An empty store is unknown to every peer, so this node must have lost its data.
         if !self.has_begun() {
@@ -107,12 +111,12 @@ impl Inner {
     }
 
     async fn vote(&self, word: AskVoteWord) -> Result<VotedWord, PeerError> {
-        let request = word.request().ok_or_else(|| malformed("a part is missing"))?;
+        let request = word.request().ok_or_else(|| malformed("a required field is missing"))?;
         self.core.raft.vote(request).await.map(Into::into).map_err(unavailable)
     }
 
     async fn append(&self, word: AppendWord) -> Result<AppendedWord, PeerError> {
-        let request = word.request().ok_or_else(|| malformed("a part is missing"))?;
+        let request = word.request().ok_or_else(|| malformed("a required field is missing"))?;
         // Heartbeats are still accepted, because a node with a full disk is not dead.
         if !request.entries.is_empty() && self.core.gate.is_out_of_space() {
             return Err(unavailable("the disk is full"));
@@ -131,14 +135,14 @@ impl Inner {
     }
 
     async fn chunk(&self, word: ChunkWord) -> Result<DoneWord, PeerError> {
-        let hash = word.hash[..].try_into().map_err(|_| malformed("a hash has 32 bytes"))?;
+        let hash = word.hash[..].try_into().map_err(|_| malformed("a hash must have 32 bytes"))?;
         self.incoming.accept(hash, word.bytes).await.map_err(unavailable)?;
         Ok(DoneWord {})
     }
 
     async fn install(&self, from: NodeId, word: OfferWord) -> Result<InstalledWord, PeerError> {
         let (Some(vote), Some(place)) = (word.vote, word.place) else {
-            return Err(malformed("a part is missing"));
+            return Err(malformed("a required field is missing"));
         };
         if word.leader_address.is_empty() {
             return Err(malformed("the sender's address is missing"));

@@ -109,7 +109,7 @@ impl Inner {
     pub async fn end(&self) {
         self.stopping.send_replace(true);
         if self.core.raft.shutdown().await.is_err() {
-            tracing::error!("agreement had ended before it was stopped");
+            tracing::error!("raft had already stopped before shutdown");
         }
         let (done, synced) = oneshot::channel();
         if self.log.send(writer::Order::Finish(done)).await.is_err() || synced.await.is_err() {

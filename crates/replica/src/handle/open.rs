@@ -134,6 +134,6 @@ fn rewind(journal: &mut Journal, ledger: &Ledger) -> Result<(), StartError> {
     Err(StartError::Store(StoreError::Damaged {
         file: String::from("journal"),
         offset: 0,
-        reason: "it does not lead to the checkpoint",
+        reason: "the journal does not match the checkpoint",
     }))
 }

@@ -188,7 +188,7 @@ async fn agree(
     let known = network.metrics.clone();
     let raft = Raft::new(node.0, config, network, log, machine).await;
     let raft = raft.map_err(|error| StartError::Agreement { reason: error.to_string() })?;
-    known.set(raft.metrics()).expect("agreement begins once");
+    known.set(raft.metrics()).expect("raft starts only once");
     // Elections stay disabled until the peers have reported their last known state of this node.
     raft.runtime_config().elect(false);
     Ok(Core {

@@ -8,15 +8,15 @@ use store::index::IndexError;
 #[derive(Debug, thiserror::Error)]
 pub enum HistoryError {
     /// The index is not open yet, or is being replaced.
-    #[error("the history is not open yet; ask again in a moment")]
+    #[error("the history is not ready yet; try again in a moment")]
     NotReady,
     /// A page token belongs to another query.
-    #[error("the page token belongs to another query; begin again without one")]
+    #[error("the page token belongs to another query; start again without one")]
     ForeignToken,
     /// The index is behind the revision of a page token, because it is being rebuilt.
     #[error(
-        "the history stands at revision {revision} and the page token at {wanted}; \
-         ask again when it has caught up"
+        "the history is at revision {revision} and the page token at {wanted}; try again \
+         when it has caught up"
     )]
     Behind {
         /// The revision that the index has reached.
@@ -25,15 +25,15 @@ pub enum HistoryError {
         wanted: u64,
     },
     /// The requested revisions have been pruned.
-    #[error("the journal is kept from revision {first} on")]
+    #[error("the journal is retained only from revision {first}")]
     Removed {
         /// The first retained revision.
         first: u64,
     },
     /// This node's journal starts after the next revision that the index needs.
     #[error(
-        "the journal begins at revision {first} and the history stands at {revision}; \
-         replace this node, so that it fetches all of it from a peer"
+        "the journal starts at revision {first} but the history is at {revision}; replace \
+         this node, so that it fetches the whole journal from a peer"
     )]
     JournalBegins {
         /// The journal's first revision.

@@ -76,14 +76,14 @@ impl Follower {
     /// Fails if the journal cannot be read or an index operation fails. The next step retries.
     pub fn step(&mut self, journal: &JournalReader) -> Result<Step, HistoryError> {
         if self.history.suspect.load(Ordering::Relaxed) {
-            tracing::warn!("the history's index could not be read and is thrown away");
+            tracing::warn!("history: index is unreadable; rebuilding it");
             return self.rebuild(journal);
         }
         match self.advance(journal) {
             Ok(Some(step)) => Ok(step),
             Ok(None) => self.rebuild(journal),
             Err(HistoryError::Index(error @ IndexError::Unusable { .. })) => {
-                tracing::warn!(%error, "the history's index is thrown away");
+                tracing::warn!(%error, "history: index is unusable; rebuilding it");
                 self.rebuild(journal)
             }
             Err(HistoryError::Index(error @ IndexError::Store(StoreError::Full { .. }))) => {

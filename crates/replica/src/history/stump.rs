@@ -34,7 +34,8 @@ impl Stump {
         let Some(value) = index.value(&key::stump())? else {
             return Ok(Self::genesis());
         };
-        let unusable = || IndexError::Unusable { reason: String::from("the tree has no foot") };
+        let unusable =
+            || IndexError::Unusable { reason: String::from("the tree's pruned prefix is invalid") };
         Self::decode(&value).ok_or_else(unusable)
     }
 

@@ -121,8 +121,10 @@ impl World {
     fn write(&mut self) {
         let events = std::mem::take(&mut self.nation.events);
         let (first, last) = (self.journal.end().revision + 1, self.nation.ledger.revision().0);
-        self.journal.append(first, last, &encode_events(&events)).expect("memory has room");
-        self.journal.sync().expect("memory syncs");
+        self.journal
+            .append(first, last, &encode_events(&events))
+            .expect("the in-memory write succeeds");
+        self.journal.sync().expect("the in-memory sync succeeds");
         self.events.extend(events);
     }
 
@@ -143,7 +145,8 @@ impl World {
 
 fn journal() -> Journal {
     let options = JournalOptions { segment_bytes: 64 << 10 };
-    Journal::open(Arc::new(MemoryDisk::new(1)), "journal", &options).expect("memory has room")
+    Journal::open(Arc::new(MemoryDisk::new(1)), "journal", &options)
+        .expect("the in-memory write succeeds")
 }
 
 const fn granted_in(event: &Event) -> Option<CommitmentId> {
@@ -170,12 +173,12 @@ pub(super) fn open(room: impl IndexRoom + 'static) -> (Arc<History>, Follower) {
 pub(super) fn catch_up(follower: &mut Follower, journal: &JournalReader) -> Vec<Step> {
     let mut steps = Vec::new();
     loop {
-        let step = follower.step(journal).expect("the journal is whole");
+        let step = follower.step(journal).expect("the journal is readable");
         steps.push(step);
         if step.behind == 0 {
             return steps;
         }
-        assert!(steps.len() < 1_000, "the follower does not arrive: {step:?}");
+        assert!(steps.len() < 1_000, "the follower did not catch up: {step:?}");
     }
 }
 
@@ -189,7 +192,7 @@ fn all(history: &History, by: By, limit: usize) -> Vec<HistoryEntry> {
     let (mut entries, mut after) = (Vec::new(), None);
     loop {
         let query = HistoryQuery { after, ..query(by, limit) };
-        let page = history.query(&query).expect("the index is whole");
+        let page = history.query(&query).expect("the index is readable");
         assert!(page.entries.len() <= limit);
         entries.extend(page.entries);
         let Some(next) = page.next else { return entries };
@@ -205,15 +208,15 @@ fn ids(entries: &[HistoryEntry]) -> Vec<u64> {
 /// Returns every key and value of the index, and its mark.
 fn contents(history: &History) -> (BTreeMap<Vec<u8>, Vec<u8>>, Mark) {
     let index = history.index();
-    let index = index.as_deref().expect("it is open");
+    let index = index.as_deref().expect("the index is open");
     let (mut pairs, mut after) = (BTreeMap::new(), None::<Vec<u8>>);
     loop {
-        let read = index.range(&[], after.as_deref(), 1_000).expect("the index is whole");
+        let read = index.range(&[], after.as_deref(), 1_000).expect("the index is readable");
         let Some((last, _)) = read.last() else { break };
         after = Some(last.clone());
         pairs.extend(read);
     }
-    (pairs, index.mark().expect("the index is whole"))
+    (pairs, index.mark().expect("the index is readable"))
 }
 
 fn someone(world: &World) -> PersonId {
@@ -221,7 +224,7 @@ fn someone(world: &World) -> PersonId {
         Happening::Granted { person, .. } => person,
         _ => None,
     });
-    person.expect("somebody has a booking")
+    person.expect("a person has a booking")
 }
 
 #[test]
@@ -271,7 +274,7 @@ fn facility_query_returns_bookings_in_a_time_range() {
         for limit in [7, PAGE_ENTRIES_MAX] {
             let found = all(&history, By::Facility { facility, from, until }, limit);
             let times: Vec<_> = found.iter().filter_map(|entry| when(&entry.events[0])).collect();
-            assert!(times.is_sorted(), "in the order of time");
+            assert!(times.is_sorted(), "sorted by time");
             assert_eq!(ids(&found).into_iter().collect::<BTreeSet<_>>(), expected);
             assert_eq!(found.len(), expected.len());
         }
@@ -285,7 +288,7 @@ fn commitment_query_pages_through_its_events() {
     catch_up(&mut follower, &world.reader());
     let ended =
         world.events.iter().find(|event| matches!(event.happening, Happening::Ended { .. }));
-    let id = ended.and_then(about).expect("somebody cancelled");
+    let id = ended.and_then(about).expect("a booking was cancelled");
     let expected = world.events_of(id);
     assert_eq!(expected.len(), 2);
     for limit in [1, 2, 3] {
@@ -294,7 +297,7 @@ fn commitment_query_pages_through_its_events() {
         assert_eq!(events, expected);
     }
     let unknown = By::Commitment(CommitmentId(u64::MAX));
-    let page = history.query(&query(unknown, 5)).expect("the index is whole");
+    let page = history.query(&query(unknown, 5)).expect("the index is readable");
     let revision = world.nation.ledger.revision();
     assert_eq!(page, HistoryPage { entries: vec![], next: None, revision });
 }
@@ -307,7 +310,7 @@ fn page_token_pins_its_revision_and_query() {
     let everything =
         By::Facility { facility: FacilityId(3), from: Moment::ZERO, until: Moment::MAX };
     let before = all(&history, everything, PAGE_ENTRIES_MAX);
-    let first = history.query(&query(everything, 5)).expect("the index is whole");
+    let first = history.query(&query(everything, 5)).expect("the index is readable");
     assert_eq!(first.revision, world.nation.ledger.revision());
 
     world.book(300);
@@ -316,7 +319,7 @@ fn page_token_pins_its_revision_and_query() {
     let (mut pinned, mut after) = (first.entries, first.next.clone());
     while let Some(token) = after {
         let next = HistoryQuery { after: Some(token), ..query(everything, 5) };
-        let page = history.query(&next).expect("the index is whole");
+        let page = history.query(&next).expect("the index is readable");
         assert_eq!(page.revision, first.revision);
         pinned.extend(page.entries);
         after = page.next;
@@ -332,7 +335,7 @@ fn page_token_pins_its_revision_and_query() {
     assert!(matches!(history.query(&early), Err(HistoryError::ForeignToken)));
     assert_eq!(HistoryToken::from_bytes(&[0; 7]), None);
 
-    follower.rebuild(&world.reader()).expect("memory has room");
+    follower.rebuild(&world.reader()).expect("the in-memory write succeeds");
     let again = HistoryQuery { after: first.next, ..query(everything, 5) };
     assert!(matches!(history.query(&again), Err(HistoryError::Behind { revision: 0, .. })));
 }
@@ -356,9 +359,9 @@ fn steps_are_bounded_and_report_their_lag() {
     }
     let events: usize = steps.iter().map(|step| step.events).sum();
     assert_eq!(events, world.events.len());
-    assert_eq!(history.revision().expect("it is open"), Revision(end));
+    assert_eq!(history.revision().expect("the index is open"), Revision(end));
     let idle = Step { events: 0, revision: end, behind: 0, renewed: false };
-    assert_eq!(follower.step(&world.reader()).expect("it is whole"), idle);
+    assert_eq!(follower.step(&world.reader()).expect("the journal is readable"), idle);
 
     assert_eq!(PACE.rest(0), Duration::ZERO);
     assert_eq!(PACE.rest(20_000), Duration::from_secs(1));
@@ -375,7 +378,7 @@ fn rebuilt_index_equals_incrementally_built_one() {
     }
     let original = contents(&history);
     assert!(original.0.len() > 1_000);
-    let step = follower.rebuild(&world.reader()).expect("memory has room");
+    let step = follower.rebuild(&world.reader()).expect("the in-memory write succeeds");
     assert_eq!((step.revision, step.behind, step.renewed), (0, world.journal.end().revision, true));
     assert_eq!(contents(&history), (BTreeMap::new(), Mark::GENESIS));
     catch_up(&mut follower, &world.reader());
@@ -418,7 +421,7 @@ impl IndexRoom for Narrow {
     }
 
     fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
-        panic!("what was taken in is not thrown away")
+        panic!("the index must not be discarded")
     }
 }
 
@@ -463,7 +466,7 @@ fn indexing_resumes_after_a_full_disk() {
     world.book(100);
     room.full.store(true, Ordering::Relaxed);
     for _ in 0..2 {
-        let error = follower.step(&world.reader()).expect_err("there is no room");
+        let error = follower.step(&world.reader()).expect_err("the disk is full");
         assert!(error.to_string().contains("no space left"), "{error}");
     }
     room.full.store(false, Ordering::Relaxed);
@@ -478,8 +481,11 @@ fn index_with_a_mismatched_mark_is_rebuilt() {
     let (expected, mut first) = open(MemoryRoom);
     catch_up(&mut first, &world.reader());
     let end = world.journal.end();
-    let revisions: Vec<u64> =
-        world.reader().read_from(1).map(|batch| batch.expect("it is whole").last).collect();
+    let revisions: Vec<u64> = world
+        .reader()
+        .read_from(1)
+        .map(|batch| batch.expect("the journal is readable").last)
+        .collect();
     for mark in [
         Mark { revision: revisions[2], head: [7; 32] },
         Mark { revision: revisions[2] - 1, head: [7; 32] },
@@ -496,17 +502,20 @@ fn index_with_a_mismatched_mark_is_rebuilt() {
 fn index_is_rebuilt_after_a_reader_finds_corruption() {
     let world = World::busy();
     let first = world.reader().read_from(1).next().expect("there are events");
-    let first = first.expect("it is whole");
+    let first = first.expect("the journal is readable");
     let (history, mut follower) = open(Prepared(Mark { revision: first.last, head: first.head }));
     let steps = catch_up(&mut follower, &world.reader());
-    assert!(steps.iter().all(|step| !step.renewed), "the follower does not look behind: {steps:?}");
+    assert!(
+        steps.iter().all(|step| !step.renewed),
+        "the follower does not recheck indexed data: {steps:?}"
+    );
 
     let damaged = query(By::Commitment(CommitmentId(9)), 5);
     assert!(matches!(history.query(&damaged), Err(HistoryError::Unreadable { .. })));
     let steps = catch_up(&mut follower, &world.reader());
     assert!(steps[0].renewed);
     assert!(steps[1..].iter().all(|step| !step.renewed));
-    let page = history.query(&damaged).expect("it was filled again");
+    let page = history.query(&damaged).expect("the index was rebuilt");
     assert_eq!(page.entries[0].events, world.events_of(CommitmentId(9)));
 }
 
@@ -514,15 +523,16 @@ fn index_is_rebuilt_after_a_reader_finds_corruption() {
 fn index_ahead_of_a_rewound_journal_waits_for_it() {
     let mut world = World::busy();
     let ahead = world.reader();
-    let heads: Vec<_> = ahead.read_from(1).map(|batch| batch.expect("it is whole")).collect();
+    let heads: Vec<_> =
+        ahead.read_from(1).map(|batch| batch.expect("the journal is readable")).collect();
     let mark = Mark { revision: heads[4].last, head: heads[4].head };
     let payloads: Vec<_> = heads.iter().map(|b| (b.first, b.last, b.payload.clone())).collect();
     world.journal = journal();
     let (history, mut follower) = open(Prepared(mark));
     for (place, (first, last, payload)) in payloads.iter().enumerate() {
-        world.journal.append(*first, *last, payload).expect("memory has room");
-        world.journal.sync().expect("memory syncs");
-        let step = follower.step(&world.reader()).expect("it is whole");
+        world.journal.append(*first, *last, payload).expect("the in-memory write succeeds");
+        world.journal.sync().expect("the in-memory sync succeeds");
+        let step = follower.step(&world.reader()).expect("the journal is readable");
         let revision = mark.revision.max(*last);
         assert_eq!((step.revision, step.renewed), (revision, false), "batch {place}");
     }
@@ -534,7 +544,7 @@ fn lost_or_corrupt_index_directory_is_rebuilt() {
     let world = World::busy();
     let (expected, mut first) = open(MemoryRoom);
     catch_up(&mut first, &world.reader());
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("a temporary directory is created");
     let room = DirectoryRoom { path: folder.path().join("history") };
 
     let (history, mut follower) = open(room.clone());
@@ -556,7 +566,7 @@ fn lost_or_corrupt_index_directory_is_rebuilt() {
     assert_eq!(contents(&history), contents(&expected));
     drop((history, follower));
 
-    std::fs::remove_dir_all(&room.path).expect("the directory is there");
+    std::fs::remove_dir_all(&room.path).expect("the directory exists");
     let (history, mut follower) = open(room);
     catch_up(&mut follower, &world.reader());
     assert_eq!(contents(&history), contents(&expected));
@@ -566,8 +576,8 @@ fn lost_or_corrupt_index_directory_is_rebuilt() {
 fn undecodable_events_stop_indexing_with_their_revision() {
     let mut world = World::new();
     let last = world.journal.end().revision;
-    world.journal.append(last + 1, last + 2, b"\x08\x02").expect("memory has room");
-    world.journal.sync().expect("memory syncs");
+    world.journal.append(last + 1, last + 2, b"\x08\x02").expect("the in-memory write succeeds");
+    world.journal.sync().expect("the in-memory sync succeeds");
     let (_, mut follower) = open(MemoryRoom);
     let mut results = (0..10).map(|_| follower.step(&world.reader()));
     let error = results.find_map(Result::err).expect("the last entry is not readable");

@@ -105,12 +105,12 @@ impl JournalWriter {
     fn remove(&mut self, through: u64, note: Vec<u8>) -> Result<(), StoreError> {
         match self.journal.remove_through(through, note) {
             Ok(()) => {
-                tracing::info!(through, "the journal's oldest segments were removed");
+                tracing::info!(through, "journal: pruned the oldest segments");
                 Ok(())
             }
             Err(StoreError::OutOfOrder { .. }) => Ok(()),
             Err(error @ StoreError::Full { .. }) => {
-                tracing::warn!(%error, "the journal's oldest segments stay for now");
+                tracing::warn!(%error, "journal: failed to prune the oldest segments; will retry");
                 Ok(())
             }
             Err(error) => Err(error),
@@ -127,7 +127,10 @@ impl JournalWriter {
             Order::Tidy => self.journal.sync()?,
             Order::Remove(through, note) => self.remove(through, note)?,
             Order::BeginAnew(beginning) => {
-                tracing::info!(revision = beginning.base.revision, "the journal begins anew");
+                tracing::info!(
+                    revision = beginning.base.revision,
+                    "journal: resetting to the start of the leader's journal"
+                );
                 self.journal.begin_anew(beginning)?;
             }
             Order::Sync(done) => {
@@ -158,7 +161,7 @@ impl Worker for JournalWriter {
             }
             if let Err(error) = self.carry_out(order, announcements) {
                 let reason = error.to_string();
-                tracing::error!(%reason, "the journal cannot be written");
+                tracing::error!(%reason, "journal: write failed");
                 self.failed = Some(reason.clone());
                 (self.fatal)(Fatal::Disk { reason });
             }

@@ -187,7 +187,7 @@ impl Incoming {
         *state = match prepared {
             Ok(ledger) => State::Ready(manifest, ledger),
             Err(reason) => {
-                tracing::warn!(%reason, "a checkpoint could not be taken in");
+                tracing::warn!(%reason, "checkpoint: failed to prepare the leader's checkpoint for install");
                 State::Failed(manifest, reason)
             }
         };
@@ -202,7 +202,7 @@ impl Incoming {
             let (end, head) = self.sync_journal().await?;
             if end >= wanted {
                 if end == wanted && head != ledger.journal().head {
-                    return Err(String::from("the journal fetched is not the checkpoint's"));
+                    return Err(String::from("the fetched journal does not match the checkpoint"));
                 }
                 return Ok(ledger);
             }
@@ -221,7 +221,8 @@ impl Incoming {
         if let Some(beginning) = &page.beginning {
             let sound =
                 beginning.read().filter(|one| (after + 1..=wanted).contains(&one.base.revision));
-            let beginning = sound.ok_or("the leader's journal begins where no checkpoint can")?;
+            let beginning =
+                sound.ok_or("the start of the leader's journal is invalid for this checkpoint")?;
             after = beginning.base.revision;
             let sent = self.journal.send(journal::Order::BeginAnew(beginning)).await;
             sent.map_err(|error| error.to_string())?;
@@ -230,7 +231,7 @@ impl Incoming {
             }
         }
         if page.batches.first().is_none_or(|batch| batch.first != after + 1) {
-            return Err(format!("the leader's journal has nothing right after revision {after}"));
+            return Err(format!("the leader's journal has no batch right after revision {after}"));
         }
         let mut end = after;
         for batch in page.batches {

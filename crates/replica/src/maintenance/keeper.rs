@@ -101,13 +101,13 @@ async fn guard(
     let reason = match &failed {
         Ok(metrics) => match &metrics.running_state {
             Err(error) => error.to_string(),
-            Ok(()) => String::from("it says that it runs"),
+            Ok(()) => String::from("raft reports that it is running"),
         },
-        Err(_) => String::from("its task has ended"),
+        Err(_) => String::from("the raft task has ended"),
     };
     drop(failed);
     if !*stopping.borrow() {
-        tracing::error!(%reason, "agreement has stopped");
+        tracing::error!(%reason, "raft stopped unexpectedly");
         fatal(Fatal::Agreement { reason });
     }
 }

@@ -115,7 +115,7 @@ mod tests {
         disk.corrupt(pack, disk.size(pack).unwrap() / 2, 4).unwrap();
         let damage = look().damage.unwrap_or_default();
         assert!(damage.contains(pack), "{damage}");
-        assert!(!damage.contains("node"), "a copy is no node's: {damage}");
+        assert!(!damage.contains("node"), "a backup's error must not mention a node: {damage}");
     }
 
     /// A flipped bit is detected in either store, and its file is named.

@@ -149,10 +149,10 @@ mod tests {
             (4, pact, "MX", 2, ""),
             (5, pact, "MX", 2, "is 5, not 4"),
             (4, Pact { cluster: 9, ..pact }, "MX", 2, "another cluster"),
-            (4, Pact { fingerprint: [3; 32], ..pact }, "MX", 2, "another cluster configuration"),
+            (4, Pact { fingerprint: [3; 32], ..pact }, "MX", 2, "different cluster configuration"),
             (4, pact, "US", 2, "is in US, and this cluster's data may only be in MX"),
-            (4, pact, "MX", 0, "node 4 knows feature level 1, and 2 is in force"),
-            (4, pact, "MX", 3, "node 4 has another identity key 1"),
+            (4, pact, "MX", 0, "node 4 supports feature level 1, but the cluster is at 2"),
+            (4, pact, "MX", 3, "node 4 has a different identity key 1"),
         ];
         for (node, theirs, place, level, expected) in rows {
             let mut settings = Settings::new(NodeId(node), theirs, 1, 6);

@@ -62,10 +62,11 @@ mod tests {
             (&[Ok(1)], "1"),
             (
                 &[Ok(2), Ok(1), Ok(3)],
-                "level 3 needs every member, and node 1 knows 2, node 2 knows 1",
+                "level 3 must be supported by every member, but node 1 supports 2, node 2 \
+                 supports 1",
             ),
-            (&[Ok(2), Err("node 2 does not answer")], "and node 2 does not answer: upgrade"),
-            (&[], "in no cluster yet"),
+            (&[Ok(2), Err("node 2 does not answer")], "but node 2 does not answer: upgrade"),
+            (&[], "not in a cluster yet"),
         ];
         for (known, expected) in rows {
             let members: Vec<_> = (1..)
@@ -79,7 +80,7 @@ mod tests {
                 Ok(level) => level.to_string(),
                 Err(error) => error.to_string(),
             };
-            assert!(found.contains(expected), "{found} does not say {expected}");
+            assert!(found.contains(expected), "{found} does not contain {expected}");
         }
     }
 
@@ -91,6 +92,9 @@ mod tests {
         assert_eq!(waited_for(&commands, FeatureLevel(0)), Some(FeatureLevel::FIRST));
         assert_eq!(check(&commands, FeatureLevel(2)), Ok(()));
         let refused = check(&commands, FeatureLevel::FIRST).unwrap_err();
-        assert!(refused.contains("needs feature level 2, and this program knows 1"), "{refused}");
+        assert!(
+            refused.contains("needs feature level 2, but this version supports 1"),
+            "{refused}"
+        );
     }
 }

@@ -172,7 +172,7 @@ impl Registrar {
         }
         let members = members::members(&self.core.metrics.borrow());
         if members.len() >= MEMBERS_MAX && !members.contains(member) {
-            let reason = format!("there are {MEMBERS_MAX} members");
+            let reason = format!("the cluster already has {MEMBERS_MAX} members");
             return Err(MembershipError::Members { reason });
         }
         if !members.contains(member) {
@@ -249,7 +249,7 @@ fn refused(error: ClientWriteError<u64, Node>) -> MembershipError {
             MembershipError::Unknown { id: NodeId(error.node_id) }
         }
         ClientWriteError::ChangeMembershipError(ChangeMembershipError::InProgress(_)) => {
-            let reason = String::from("another change is under way");
+            let reason = String::from("another change is in progress");
             MembershipError::Incomplete { reason }
         }
         ClientWriteError::ChangeMembershipError(error) => {
@@ -262,11 +262,11 @@ fn check_members(members: &[Member], own: NodeId) -> Result<(), MembershipError>
     let ids: BTreeSet<NodeId> = members.iter().map(|m| m.id).collect();
     let addresses: BTreeSet<&str> = members.iter().map(|m| m.address.as_str()).collect();
     let reason = if members.is_empty() || members.len() > MEMBERS_MAX {
-        format!("{} of them, 1 to {MEMBERS_MAX} are possible", members.len())
+        format!("{} members given, but 1 to {MEMBERS_MAX} are allowed", members.len())
     } else if ids.len() < members.len() || addresses.len() < members.len() {
-        String::from("an id or an address comes twice")
+        String::from("an id or an address appears twice")
     } else if !ids.contains(&own) {
-        String::from("the node that is asked is not among them")
+        String::from("the node that received the request is not among them")
     } else if members.iter().any(|m| m.address.len() > ADDRESS_BYTES_MAX) {
         format!("an address is longer than {ADDRESS_BYTES_MAX} bytes")
     } else {
@@ -443,7 +443,7 @@ mod tests {
         let long = "x".repeat(ADDRESS_BYTES_MAX + 1);
         let rows = [
             (vec![member(1, "a"), member(2, "b")], ""),
-            (vec![], "0 of them"),
+            (vec![], "0 members given"),
             (vec![member(1, "a"), member(1, "b")], "twice"),
             (vec![member(1, "a"), member(2, "a")], "twice"),
             (vec![member(2, "a")], "not among them"),

@@ -41,10 +41,10 @@ pub(crate) fn wrap(pact: &Pact, from: NodeId, store: u128, message: &impl Messag
 pub(crate) fn unwrap(pact: &Pact, mut body: Bytes) -> Result<(Heading, Bytes), PeerError> {
     let malformed = |reason: &str| PeerError::Malformed { reason: reason.to_owned() };
     if body.len() < BYTES {
-        return Err(malformed("it is shorter than its wrapping"));
+        return Err(malformed("it is shorter than the header"));
     }
     if body.get_u8() != FORMAT {
-        return Err(malformed("its format is unknown here: upgrade this node"));
+        return Err(malformed("unknown header format: upgrade this node"));
     }
     if body.get_u128() != pact.cluster {
         return Err(PeerError::OtherCluster);
@@ -84,7 +84,7 @@ mod tests {
         ];
         for (pact, bytes, expected) in rows {
             let error = unwrap(&pact, bytes).unwrap_err().to_string();
-            assert!(error.contains(expected), "{error} does not say {expected}");
+            assert!(error.contains(expected), "{error} does not contain {expected}");
         }
     }
 }

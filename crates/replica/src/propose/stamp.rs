@@ -33,7 +33,7 @@ impl Stamper {
         let by_elapsed = plus(plus(self.base, elapsed), CLOCK_AHEAD_MAX);
         let by_quorum = clocks.quorum(voters).map_or(by_elapsed, |q| plus(q, CLOCK_AHEAD_MAX));
         let moment = clocks.own().min(by_elapsed).min(by_quorum).max(self.last);
-        assert!(moment >= self.last, "stamps never go back");
+        assert!(moment >= self.last, "timestamps never go backwards");
         self.last = moment;
         moment
     }

@@ -70,7 +70,9 @@ impl CheckpointWorker {
         let revision = ledger.revision().0;
         if ledger.recomputed_digest() != ledger.digest() {
             (self.fatal)(Fatal::Diverged { revision });
-            return Err(Failure::Other(String::from("the ledger's digest is not its records'")));
+            return Err(Failure::Other(String::from(
+                "the ledger's digest does not match its records",
+            )));
         }
         let mut writer = self.checkpoints.write()?;
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
@@ -84,7 +86,7 @@ impl CheckpointWorker {
     /// checkpoint retries.
     fn tidy(&mut self) {
         if let Err(error) = self.checkpoints.collect() {
-            tracing::warn!(%error, "old checkpoints stay for now");
+            tracing::warn!(%error, "checkpoint: failed to remove old checkpoints; will retry");
             if let Some(fatal) = Fatal::of_reading(&error) {
                 (self.fatal)(fatal);
             }
@@ -123,7 +125,7 @@ impl CheckpointWorker {
         let (meta, chunks) = self
             .checkpoints
             .installing()
-            .ok_or_else(|| Failure::Other(String::from("nothing is being taken in")))?;
+            .ok_or_else(|| Failure::Other(String::from("no install is in progress")))?;
         let about = AboutWord::decode(meta).map_err(Failure::other)?;
         let reader = self.checkpoints.reader();
         restore(&reader, &about, chunks).map(Box::new).map_err(|error| {
@@ -230,7 +232,7 @@ mod tests {
     fn worker(disk: &MemoryDisk) -> CheckpointWorker {
         let shared: Arc<dyn Disk> = Arc::new(disk.clone());
         let checkpoints = Checkpoints::open(shared, "checkpoints").unwrap();
-        CheckpointWorker::new(checkpoints, Arc::new(|_| panic!("the disk is sound")))
+        CheckpointWorker::new(checkpoints, Arc::new(|_| panic!("unexpected fatal error")))
     }
 
     fn ask<T>(

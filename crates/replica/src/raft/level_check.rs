@@ -25,6 +25,6 @@ pub(crate) fn check_one(level: FeatureLevel, known: FeatureLevel) -> Result<(), 
         return Ok(());
     }
     Err(format!(
-        "it needs feature level {level}, and this program knows {known}: upgrade this node"
+        "it needs feature level {level}, but this version supports {known}: upgrade this node"
     ))
 }

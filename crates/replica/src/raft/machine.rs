@@ -94,7 +94,7 @@ impl Machine {
                     Some((applied, self.record(ledger, commands.len(), events)))
                 });
                 let (applied, pages) =
-                    carried_out.ok_or_else(|| machine_error("an entry was not applied"))?;
+                    carried_out.ok_or_else(|| machine_error("failed to apply an entry"))?;
                 for page in pages {
                     let append = journal::Order::Append(page);
                     self.around.journal.send(append).await.map_err(machine_error)?;
@@ -144,7 +144,7 @@ impl Machine {
 
     /// Stops this node because it cannot apply an entry.
     fn end(&self, at: &LogId, reason: &str) {
-        tracing::error!(index = at.index, reason, "an entry could not be applied");
+        tracing::error!(index = at.index, reason, "state machine: failed to apply an entry");
         (self.around.fatal)(Fatal::Apply { index: at.index, reason: reason.to_owned() });
     }
 }
@@ -235,7 +235,7 @@ impl RaftStateMachine<Types> for Machine {
         snapshot: Box<SnapshotHandle>,
     ) -> Result<(), RaftStorageError> {
         let SnapshotHandle::Received(manifest, ledger) = *snapshot else {
-            return Err(machine_error("a checkpoint is installed that was not received"));
+            return Err(machine_error("cannot install a checkpoint that was not received"));
         };
         let (done, answer) = oneshot::channel();
         self.around

@@ -135,7 +135,7 @@ fn unreachable(error: &Unreachable) -> CallError {
 }
 
 fn senseless() -> CallError {
-    let error = AnyError::error("the peer's answer makes no sense");
+    let error = AnyError::error("the peer's response is invalid");
     RPCError::Network(NetworkError::new(&error))
 }
 
@@ -244,7 +244,8 @@ impl RaftClient {
 
     async fn send_chunk(&self, hash: Bytes) -> Result<(), Unreachable> {
         let not_sent = |reason: String| Unreachable::NotSent { reason };
-        let key = hash[..].try_into().map_err(|_| not_sent(String::from("a hash has 32 bytes")))?;
+        let key =
+            hash[..].try_into().map_err(|_| not_sent(String::from("a hash must have 32 bytes")))?;
         let bytes = self.checkpoints.chunk(&key).map_err(|error| {
             // A corrupt checkpoint would be offered forever and never be installed.
             if let Some(fatal) = Fatal::of_reading(&error) {

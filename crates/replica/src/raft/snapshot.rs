@@ -117,7 +117,7 @@ impl Builder {
         let expected = self.view.revision().0;
         assert!(revision >= expected, "the journal holds every entry that was applied");
         if revision == expected {
-            assert!(head == self.view.journal().head, "the journal is the ledger's");
+            assert!(head == self.view.journal().head, "the journal's head matches the ledger's");
         }
         Ok(())
     }

@@ -182,7 +182,7 @@ mod tests {
         assert!(submission.set_out());
         submission.doubt();
         submission.came_back();
-        assert!(!stage.abandon(), "an earlier attempt may have been carried out");
+        assert!(!stage.abandon(), "an earlier attempt may have been applied");
         submission.tell(Err(ProposeError::Full));
         assert_eq!(answer.await, Ok(Err(ProposeError::OutcomeUnknown)));
     }

@@ -51,7 +51,7 @@ impl Waiting {
             return;
         }
         let former = self.lock().places.insert(log_id.index, (*log_id, ticket));
-        assert!(former.is_none(), "a place is free again only after a truncation or a purge");
+        assert!(former.is_none(), "a log index is reused only after a truncation or a purge");
     }
 
     /// Removes and returns the group that waits for the entry just applied, if any.
@@ -195,6 +195,6 @@ mod tests {
         waiting.placed(ticket, &place(1, 5));
         waiting.truncated(5);
         assert_eq!(answer.await, Ok(Err(ProposeError::OutcomeUnknown)));
-        assert!(back.try_recv().is_err(), "the ledger would not know it again");
+        assert!(back.try_recv().is_err(), "commands without IDs are not proposed again");
     }
 }

@@ -130,7 +130,7 @@ impl Worker for Writer {
             after.waiting.extend(orders.into_iter().map(Order::waiting));
         } else if let Err(error) = self.write(orders, &mut after) {
             let reason = error.to_string();
-            tracing::error!(%reason, "the log cannot be written");
+            tracing::error!(%reason, "raft log: write failed");
             self.failed = Some(reason.clone());
             (self.fatal)(Fatal::Disk { reason });
         }

@@ -67,7 +67,7 @@ impl Recovery {
         journal.sync()?;
         self.write_checkpoint(disk, founding)?;
         let restoration = self.ledger.restorations().last().copied();
-        Ok(restoration.unwrap_or_else(|| unreachable!("it was restored just now")))
+        Ok(restoration.unwrap_or_else(|| unreachable!("a restoration was just recorded")))
     }
 
     /// Copies the journal up to the initial checkpoint, or starts a new one there.
@@ -75,7 +75,7 @@ impl Recovery {
         if let Some(history) = &self.history {
             match copy(history, self.base.revision, journal) {
                 Err(error @ StoreError::Damaged { .. }) => {
-                    tracing::warn!(%error, "the journal of what was before is left out");
+                    tracing::warn!(%error, "restore: the earlier journal is corrupt and is left out");
                 }
                 copied => return copied,
             }
@@ -131,7 +131,7 @@ fn copy(from: &JournalReader, through: u64, to: &mut Journal) -> Result<(), Stor
         let head = to.append(batch.first, batch.last, &batch.payload)?;
         if head != batch.head {
             let (file, offset) = (String::from("journal"), 0);
-            let reason = "a batch whose hash does not continue the chain";
+            let reason = "a batch's hash does not continue the chain";
             return Err(StoreError::Damaged { file, offset, reason });
         }
     }

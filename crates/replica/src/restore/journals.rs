@@ -67,7 +67,7 @@ impl Recovery {
         let events = codec::decode_events(&payload).map_err(|error| unread(name, &error))?;
         let mut ledger = self.ledger.clone();
         let Some(left) = attempt(|| ledger.redo(&events, Revision(last))) else {
-            return Ok(Err(format!("revision {first} cannot be done again")));
+            return Ok(Err(format!("revision {first} cannot be replayed")));
         };
         for event in left {
             match event.happening {

@@ -67,7 +67,8 @@ impl Recovery {
                     let (moment, commands) = decoded.map_err(|error| unread(&one.name, &error))?;
                     if !self.apply(moment, &commands) {
                         let index = entry.log_id.index;
-                        let problem = format!("{}/log: entry {index} is not applied", one.name);
+                        let problem =
+                            format!("{}/log: entry {index} could not be applied", one.name);
                         self.found.problems.push(problem);
                         return Ok(());
                     }

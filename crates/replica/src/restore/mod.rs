@@ -58,7 +58,7 @@ pub enum RemainsKind {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecoveryError {
     /// A backup is corrupt.
-    #[error("{name} is damaged: {reason}")]
+    #[error("{name} is corrupt: {reason}")]
     Damaged {
         /// The source's name.
         name: String,
@@ -80,7 +80,7 @@ pub enum RecoveryError {
         name: String,
     },
     /// No source contains a usable state.
-    #[error("there is no state to begin with: {}", problems.join("; "))]
+    #[error("there is no state to restore from: {}", problems.join("; "))]
     Nothing {
         /// The problems found in the sources.
         problems: Vec<String>,
@@ -215,7 +215,7 @@ fn open_copy(
     let checkpoints = Checkpoints::open(disk, folder).map_err(|error| damaged(error.finding()))?;
     let reader = checkpoints.reader();
     reader.verify().map_err(|error| damaged(error.finding()))?;
-    let newest = reader.latest().ok_or_else(|| damaged(String::from("there is no copy in it")))?;
+    let newest = reader.latest().ok_or_else(|| damaged(String::from("it contains no backup")))?;
     let about = AboutWord::of(&newest).map_err(damaged)?;
     let numbers = checkpoint::meta(&about.ledger).map_err(|error| unread(&name, &error))?;
     let expected = cluster_of(numbers.incarnation).to_be_bytes();

@@ -14,7 +14,7 @@ pub enum Fatal {
         reason: String,
     },
     /// Data on disk is corrupt. Other nodes serve in this one's place.
-    #[error("the disk holds something else than was written: {reason}")]
+    #[error("data on disk is corrupt: {reason}")]
     Damaged {
         /// A description of the corruption and its location.
         reason: String,
@@ -31,7 +31,7 @@ pub enum Fatal {
     /// This node has lost the store that the cluster has on record. Its votes are lost, so it must
     /// not vote again under its ID.
     #[error(
-        "node {node} lost its disk: its cluster knows it by other data; \
+        "node {node} lost its disk: the cluster has a different store on record for it; \
          rejoin under a new id with `cupo cluster replace`"
     )]
     Lost {
@@ -41,8 +41,9 @@ pub enum Fatal {
     /// This node's disk was rolled back to an older state than its peers have seen. It has
     /// forgotten entries that it acknowledged, and its votes.
     #[error(
-        "node {node} had entry {had} before it started, and now ends at {holds}: its disk was put \
-         back to an older copy; rejoin under a new id with `cupo cluster replace`"
+        "node {node} had entry {had} before it started, but its log now ends at {holds}: its \
+         disk was rolled back to an older copy; rejoin under a new id with `cupo cluster \
+         replace`"
     )]
     WentBack {
         /// This node's ID.
@@ -55,7 +56,8 @@ pub enum Fatal {
     /// This node's identity keys differ from the members', so it would derive different tokens from
     /// people's identifiers.
     #[error(
-        "its identity key {version} is not that of node {other}: one CURP would become two people"
+        "this node's identity key {version} differs from that of node {other}: one CURP \
+         would map to two people"
     )]
     OtherIdentityKeys {
         /// The key's version.
@@ -72,7 +74,7 @@ pub enum Fatal {
         reason: String,
     },
     /// Raft stopped unexpectedly.
-    #[error("agreement stopped: {reason}; the process must be started again")]
+    #[error("raft stopped: {reason}; the process must be restarted")]
     Agreement {
         /// The error that raft reported.
         reason: String,

@@ -86,7 +86,7 @@ impl House {
 
 impl fmt::Debug for House {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a house of {} tasks", self.rooms().tasks.len())
+        write!(f, "a group of {} tasks", self.rooms().tasks.len())
     }
 }
 

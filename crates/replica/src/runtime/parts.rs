@@ -128,13 +128,13 @@ pub trait Network: Send + Sync {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unreachable {
     /// The request was never sent, or was rejected without any effect.
-    #[error("not reached: {reason}")]
+    #[error("request not delivered: {reason}")]
     NotSent {
         /// The cause of the failure.
         reason: String,
     },
     /// The request may have arrived, and its outcome is unknown.
-    #[error("no answer: {reason}")]
+    #[error("no response: {reason}")]
     Unknown {
         /// The cause of the failure.
         reason: String,

@@ -58,7 +58,7 @@ impl Ring {
     /// Adds the next entry's events. `bytes` is their encoded size.
     pub fn push(&self, happenings: Happenings, bytes: usize) {
         let mut state = self.lock();
-        assert!(happenings.through > state.newest, "revisions only grow");
+        assert!(happenings.through > state.newest, "revisions increase");
         state.newest = happenings.through;
         state.events += happenings.events.len();
         state.bytes += bytes;

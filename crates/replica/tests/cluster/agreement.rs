@@ -129,7 +129,7 @@ async fn graceful_leader_stop_fails_no_proposal() {
     let stopping = begun.elapsed();
     let slowest = load.await.unwrap();
     assert!(stopping < Duration::from_secs(2), "stopping took {stopping:?}");
-    assert!(slowest < Duration::from_millis(1_200), "somebody waited {slowest:?}");
+    assert!(slowest < Duration::from_millis(1_200), "a proposal waited {slowest:?}");
     world.start(leader).await;
     world.converge().await;
     assert_eq!(world.node(leader).view().revision(), Revision(300));

@@ -63,7 +63,7 @@ async fn rolling_upgrade_is_reversible_until_level_is_raised() {
     world.start_with(3, settings).await;
     let follower = world.follower().await;
     for _ in 0..2 {
-        assert_eq!(raise(&world.node(follower)).await, Ok(NEW), "it may be asked again");
+        assert_eq!(raise(&world.node(follower)).await, Ok(NEW), "raising is idempotent");
     }
     for id in 1..=3 {
         world.put(id).await;
@@ -94,11 +94,12 @@ async fn older_binary_rejects_newer_data_without_changing_it() {
         let before = content(&world.disks[&2]);
         let mut old = world.settings(2);
         old.level = OLD;
-        let error = world.try_start_with(2, old).await.err().expect("it is too old");
+        let error =
+            world.try_start_with(2, old).await.err().expect("the binary is too old to start");
         assert!(matches!(error, StartError::Newer { .. }), "{error:?}");
         let text = error.to_string();
         assert!(text.contains(place) && text.contains(&format!("feature level {NEW}")), "{text}");
-        assert!(content(&world.disks[&2]) == before, "something was changed: {text}");
+        assert!(content(&world.disks[&2]) == before, "the data changed: {text}");
         world.start(2).await;
         pause(1_000).await;
         world.put(2).await;

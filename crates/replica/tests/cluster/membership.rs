@@ -254,7 +254,7 @@ async fn node_with_other_identity_keys_stops_even_if_started_first() {
         if node == 1 {
             let command = world.command();
             let refused = propose(&world.node(3), vec![command]).await;
-            assert_eq!(refused, Err(ProposeError::Diverged), "one against one");
+            assert_eq!(refused, Err(ProposeError::Diverged), "no majority for either key");
         }
     }
     let fatal = world.fatal.lock().unwrap().clone();

@@ -124,7 +124,7 @@ async fn backup_alone_restores_its_own_revision() {
     let recovery = recover(vec![copy(&copies)], &cluster_of).unwrap();
     let found = recovery.found_in().clone();
     assert_eq!((found.revision, found.source.as_str()), (Revision(30), "copies"));
-    assert!(!found.has_history, "a copy has no journal");
+    assert!(!found.has_history, "a backup has no journal");
     goes_on(world, recovery, Revision(50)).await;
 }
 

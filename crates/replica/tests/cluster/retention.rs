@@ -107,11 +107,11 @@ async fn expired_journal_is_pruned_on_every_node() {
     sleep_for(&mut world, 1_900).await;
     fill(&mut world, 60).await;
     pause(130_000).await;
-    assert_eq!(first(&world, leader), Revision(1), "nothing leaves without a policy");
+    assert_eq!(first(&world, leader), Revision(1), "nothing is pruned without a policy");
     keep(&mut world, 1_901, None).await;
     fill(&mut world, 1).await;
     pause(130_000).await;
-    assert_eq!(first(&world, leader), Revision(1), "a day is left");
+    assert_eq!(first(&world, leader), Revision(1), "one day of retention remains");
 
     keep(&mut world, 1_827, Some(1)).await;
     fill(&mut world, 1).await;

@@ -72,7 +72,10 @@ async fn lagging_node_receives_a_checkpoint_and_the_journal() {
         world.put(leader).await;
     }
     let purged = world.node(leader).status().log.purged;
-    assert!(purged > world.node(behind).status().log.last, "the log still holds what is missing");
+    assert!(
+        purged > world.node(behind).status().log.last,
+        "the log still holds the missing entries"
+    );
     world.mesh.set_cut(behind, false);
     world.converge().await;
     assert!(world.mesh.count(PeerCall::Install) > 0);
@@ -144,10 +147,11 @@ async fn leader_with_a_full_disk_transfers_leadership() {
     fill(&world, first);
     pause(3_000).await;
     let second = world.leader().await;
-    assert_ne!(second, first, "it leads on");
+    assert_ne!(second, first, "the node with the full disk is still leader");
     world.put(second).await;
     // It also does not run for election while a node with free space can.
-    let third = (1..=3).find(|id| ![first, second].contains(id)).expect("there are three");
+    let third =
+        (1..=3).find(|id| ![first, second].contains(id)).expect("the cluster has three nodes");
     world.crash(second).await;
     pause(3_000).await;
     assert_eq!(world.leader().await, third);
@@ -178,7 +182,7 @@ async fn node_that_diverges_from_the_majority_stops() {
     }
     pause(3_000).await;
     let fatal = world.fatal.lock().unwrap().clone();
-    assert!(!fatal.is_empty(), "nobody has noticed");
+    assert!(!fatal.is_empty(), "the divergence was not detected");
     assert!(
         fatal.iter().all(|(id, fatal)| *id == 3 && matches!(fatal, Fatal::Diverged { .. })),
         "{fatal:?}"

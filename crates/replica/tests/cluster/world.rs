@@ -71,7 +71,7 @@ impl Network for Link {
         let peer = self.mesh.nodes.lock().unwrap().get(&to.id.0).cloned();
         let own = self.mesh.nodes.lock().unwrap().get(&self.from).map(|(epoch, _)| *epoch);
         let Some((_, peer)) = peer else {
-            return Err(not_sent("it is down"));
+            return Err(not_sent("the peer is down"));
         };
         let dead = own.is_some_and(|epoch| epoch != self.epoch);
         if dead || self.mesh.is_cut(self.from) || self.mesh.is_cut(to.id.0) {
@@ -86,7 +86,7 @@ impl Network for Link {
         match answer {
             Ok(Ok(answer)) => Ok(answer),
             Ok(Err(error)) => Err(not_sent(&error.to_string())),
-            Err(_) => Err(Unreachable::Unknown { reason: String::from("too late") }),
+            Err(_) => Err(Unreachable::Unknown { reason: String::from("timed out") }),
         }
     }
 }

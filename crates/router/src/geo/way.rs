@@ -173,7 +173,7 @@ mod tests {
     #[test]
     fn night_follows_solar_time() {
         let night: Vec<u64> = (0..24).filter(|hour| is_night(MEXICO_CITY, at(*hour))).collect();
-        assert_eq!(night, (3..=12).collect::<Vec<_>>(), "20:23 to 5:23 by the sun");
+        assert_eq!(night, (3..=12).collect::<Vec<_>>(), "20:23 to 5:23 solar time");
     }
 
     proptest! {

@@ -73,10 +73,10 @@ impl Checkpoints {
         }
         if install.pack.is_none() {
             let pack = self.new_pack()?;
-            install = self.install.as_mut().expect("it was just there");
+            install = self.install.as_mut().expect("an install is in progress");
             install.pack = Some(pack);
         }
-        let pack = install.pack.as_mut().expect("it was just made");
+        let pack = install.pack.as_mut().expect("the pack was just created");
         let added = pack.add(*hash, bytes);
         if added.is_ok() {
             install.missing.remove(hash);
@@ -98,7 +98,7 @@ impl Checkpoints {
         if missing > 0 {
             return Err(InstallError::Incomplete { missing });
         }
-        let mut install = self.install.take().expect("it was just there");
+        let mut install = self.install.take().expect("an install is in progress");
         if let Some(pack) = &mut install.pack
             && let Err(error) = self.seal(pack)
         {

@@ -52,7 +52,7 @@ pub(super) struct Manifest {
 
 impl Manifest {
     pub(super) fn check_bounds(&self) -> Result<(), StoreError> {
-        StoreError::check_bound("a checkpoint's meta", self.meta.len() as u64, META_BYTES_MAX)?;
+        StoreError::check_bound("a checkpoint's metadata", self.meta.len() as u64, META_BYTES_MAX)?;
         let count = self.chunks.len() as u64;
         StoreError::check_bound("the number of chunks", count, CHUNKS_MAX)
     }
@@ -78,16 +78,16 @@ impl Manifest {
 
     /// Decodes a manifest. The error describes what is invalid.
     pub(super) fn decode(bytes: &[u8]) -> Result<Self, &'static str> {
-        let (body, seal) = bytes.split_last_chunk::<32>().ok_or("the manifest is cut short")?;
+        let (body, seal) = bytes.split_last_chunk::<32>().ok_or("the manifest is truncated")?;
         if Sha256::digest(body)[..] != seal[..] {
             return Err("the manifest does not match its hash");
         }
         let mut cursor = Cursor { rest: body };
         if cursor.take(8)? != MAGIC {
-            return Err("it does not begin as a manifest");
+            return Err("the manifest has an invalid magic number");
         }
         if cursor.number()? != FORMAT {
-            return Err("the manifest was written in a format this program does not know");
+            return Err("the manifest's format is not supported by this version");
         }
         let meta_length = cursor.bounded(META_BYTES_MAX)?;
         let meta = cursor.take(meta_length)?.to_vec();
@@ -96,13 +96,13 @@ impl Manifest {
         for _ in 0..count {
             let name_length = cursor.bounded(CHUNK_NAME_BYTES_MAX)?;
             let name = String::from_utf8(cursor.take(name_length)?.to_vec());
-            let name = name.map_err(|_| "a chunk's name is not text")?;
+            let name = name.map_err(|_| "a chunk's name is not valid UTF-8")?;
             let hash = array(cursor.take(32)?, 0);
             let length = cursor.bounded(CHUNK_BYTES_MAX)? as u32;
             chunks.push(Chunk { name, hash, length });
         }
         if !cursor.rest.is_empty() {
-            return Err("the manifest has bytes behind its end");
+            return Err("the manifest has trailing bytes");
         }
         Ok(Self { meta, chunks })
     }
@@ -122,7 +122,7 @@ struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     fn take(&mut self, count: usize) -> Result<&'a [u8], &'static str> {
-        let (taken, rest) = self.rest.split_at_checked(count).ok_or("the manifest is cut short")?;
+        let (taken, rest) = self.rest.split_at_checked(count).ok_or("the manifest is truncated")?;
         self.rest = rest;
         Ok(taken)
     }
@@ -134,7 +134,7 @@ impl<'a> Cursor<'a> {
     fn bounded(&mut self, bound: u64) -> Result<usize, &'static str> {
         let number = self.number()?;
         if u64::from(number) > bound {
-            return Err("the manifest holds a number above its bound");
+            return Err("a length or count in the manifest exceeds its limit");
         }
         Ok(number as usize)
     }

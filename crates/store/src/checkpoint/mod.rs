@@ -76,7 +76,7 @@ impl Checkpoints {
                 state.add_pack(number, salvage(&*disk, directory, number)?);
                 next_pack = next_pack.max(number + 1);
             } else {
-                tracing::warn!(directory, %name, "neither manifest nor pack: left alone");
+                tracing::warn!(directory, %name, "checkpoint: ignoring a file that is neither a manifest nor a pack");
             }
         }
         disk.sync_directory(directory)?;
@@ -84,7 +84,7 @@ impl Checkpoints {
         for (number, file) in manifests {
             let checkpoint = read_manifest(&*disk, directory, number)?;
             if !checkpoint.chunks.iter().all(|chunk| state.holds(chunk)) {
-                let reason = "the manifest refers to a chunk that is not here";
+                let reason = "the manifest refers to a missing chunk";
                 return Err(StoreError::damaged(&file, 0, reason));
             }
             state.checkpoints.push(Arc::new(checkpoint));

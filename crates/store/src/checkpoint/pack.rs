@@ -51,7 +51,7 @@ impl PackWriter {
 
     /// Adds a chunk. On a disk error, the chunk is not added.
     pub(super) fn add(&mut self, hash: Hash, bytes: &[u8]) -> Result<(), StoreError> {
-        assert!(bytes.len() as u64 <= CHUNK_BYTES_MAX, "callers bound their chunks");
+        assert!(bytes.len() as u64 <= CHUNK_BYTES_MAX, "callers enforce the chunk size limit");
         if self.buffer.len() >= BUFFER_BYTES {
             self.write()?;
         }
@@ -107,7 +107,7 @@ pub(super) fn scan_pack(
     let size = disk.size(file)?;
     let (frames, end) = scan(disk, file, number, size, false)?;
     if end != size {
-        return Err(StoreError::damaged(file, end, "a chunk's header does not verify"));
+        return Err(StoreError::damaged(file, end, "a chunk's header is invalid"));
     }
     Ok(frames)
 }
@@ -133,7 +133,7 @@ pub(super) fn salvage(
     match write_anew(disk, &file, end, &temporary) {
         Ok(()) => {}
         Err(StoreError::Full { .. }) => {
-            tracing::info!(%file, "no room to keep what an interrupted install had received");
+            tracing::info!(%file, "checkpoint: not enough disk space to salvage an interrupted install");
             disk.remove(&temporary)?;
             disk.remove(&file)?;
             return Ok(Vec::new());
@@ -143,7 +143,7 @@ pub(super) fn salvage(
     disk.rename(&temporary, &pack_file(directory, number))?;
     disk.remove(&file)?;
     disk.sync_directory(directory)?;
-    tracing::info!(%file, chunks = frames.len(), "kept what an interrupted install had received");
+    tracing::info!(%file, chunks = frames.len(), "checkpoint: salvaged chunks of an interrupted install");
     Ok(frames)
 }
 

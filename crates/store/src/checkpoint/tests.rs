@@ -30,14 +30,14 @@ fn content(checkpoints: &Checkpoints, checkpoint: &Checkpoint) -> Vec<Vec<u8>> {
 }
 
 fn expect_latest(checkpoints: &Checkpoints, chunks: &[u64]) {
-    let latest = checkpoints.reader().latest().expect("there is one");
+    let latest = checkpoints.reader().latest().expect("a checkpoint exists");
     assert_eq!(&latest.meta[..], format!("{chunks:?}").as_bytes());
     let expected: Vec<Vec<u8>> = chunks.iter().map(|number| chunk(*number)).collect();
     assert_eq!(content(checkpoints, &latest), expected);
 }
 
 fn files(disk: &MemoryDisk, suffix: &str) -> usize {
-    let names = disk.list("checkpoint").expect("it is there");
+    let names = disk.list("checkpoint").expect("the path exists");
     names.iter().filter(|name| name.ends_with(suffix)).count()
 }
 
@@ -46,12 +46,12 @@ fn unchanged_chunks_are_not_rewritten() {
     let disk = MemoryDisk::new(1);
     let mut checkpoints = open(&disk).expect("an empty disk opens");
     assert!(checkpoints.reader().latest().is_none());
-    write(&mut checkpoints, &[1, 2, 3, 2]).expect("there is room");
+    write(&mut checkpoints, &[1, 2, 3, 2]).expect("the disk has free space");
     let used = disk.used_bytes();
-    write(&mut checkpoints, &[3, 1, 2]).expect("there is room");
+    write(&mut checkpoints, &[3, 1, 2]).expect("the disk has free space");
     assert_eq!(files(&disk, ".pack"), 1);
     assert!(disk.used_bytes() - used < 300, "only a manifest was written");
-    write(&mut checkpoints, &[1, 4]).expect("there is room");
+    write(&mut checkpoints, &[1, 4]).expect("the disk has free space");
     assert_eq!(files(&disk, ".pack"), 2);
     disk.power_cut();
     expect_latest(&open(&disk).expect("sound"), &[1, 4]);
@@ -61,12 +61,12 @@ fn unchanged_chunks_are_not_rewritten() {
 fn unfinished_checkpoint_leaves_no_files() {
     let disk = MemoryDisk::new(1);
     let mut checkpoints = open(&disk).expect("an empty disk opens");
-    write(&mut checkpoints, &[1]).expect("there is room");
+    write(&mut checkpoints, &[1]).expect("the disk has free space");
     let used = disk.used_bytes();
     let mut writer = checkpoints.write().expect("usable");
-    writer.add("chunk", &chunk(9)).expect("there is room");
+    writer.add("chunk", &chunk(9)).expect("the disk has free space");
     drop(writer);
-    assert_eq!(disk.list("checkpoint").expect("it is there").len(), 2);
+    assert_eq!(disk.list("checkpoint").expect("the path exists").len(), 2);
     assert!(disk.used_bytes() <= used);
     expect_latest(&checkpoints, &[1]);
 }
@@ -75,15 +75,15 @@ fn unfinished_checkpoint_leaves_no_files() {
 fn gc_keeps_two_checkpoints_and_rewrites_sparse_packs() {
     let disk = MemoryDisk::new(1);
     let mut checkpoints = open(&disk).expect("an empty disk opens");
-    write(&mut checkpoints, &[1, 2, 3, 4, 5]).expect("there is room");
-    let held = checkpoints.reader().latest().expect("there is one");
-    write(&mut checkpoints, &[1, 6]).expect("there is room");
-    write(&mut checkpoints, &[1, 7]).expect("there is room");
-    checkpoints.collect().expect("the disk works");
+    write(&mut checkpoints, &[1, 2, 3, 4, 5]).expect("the disk has free space");
+    let held = checkpoints.reader().latest().expect("a checkpoint exists");
+    write(&mut checkpoints, &[1, 6]).expect("the disk has free space");
+    write(&mut checkpoints, &[1, 7]).expect("the disk has free space");
+    checkpoints.collect().expect("garbage collection succeeds");
     assert_eq!(files(&disk, ".manifest"), 2);
     assert_eq!(content(&checkpoints, &held).len(), 5, "a held checkpoint stays readable");
     drop(held);
-    assert!(checkpoints.collect().expect("the disk works") > 1_000);
+    assert!(checkpoints.collect().expect("garbage collection succeeds") > 1_000);
     expect_latest(&checkpoints, &[1, 7]);
     disk.power_cut();
     let checkpoints = open(&disk).expect("sound");
@@ -95,17 +95,17 @@ fn gc_keeps_two_checkpoints_and_rewrites_sparse_packs() {
 fn received(source: &Checkpoints, target: &mut Checkpoints, missing: &[Hash]) {
     for hash in missing {
         let bytes = source.reader().chunk(hash).expect("sound");
-        target.accept_chunk(hash, &bytes).expect("it was missing");
+        target.accept_chunk(hash, &bytes).expect("the chunk is expected");
     }
 }
 
 #[test]
 fn install_fetches_only_missing_chunks_and_resumes() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2, 3, 4]).expect("there is room");
+    let wanted = write(&mut source, &[1, 2, 3, 4]).expect("the disk has free space");
     let disk = MemoryDisk::new(2);
     let mut target = open(&disk).expect("an empty disk opens");
-    write(&mut target, &[2, 9]).expect("there is room");
+    write(&mut target, &[2, 9]).expect("the disk has free space");
     let missing = target.begin_install(&wanted.manifest).expect("sound");
     assert_eq!(missing.len(), 3);
     received(&source, &mut target, &missing[..1]);
@@ -114,7 +114,7 @@ fn install_fetches_only_missing_chunks_and_resumes() {
     // Restarting the install in the same process keeps the chunks already received.
     let missing = target.begin_install(&wanted.manifest).expect("sound");
     assert_eq!(missing.len(), 2);
-    target.collect().expect("the disk works");
+    target.collect().expect("garbage collection succeeds");
     received(&source, &mut target, &missing);
     let installed = target.finish_install().expect("complete");
     assert_eq!(installed.manifest, wanted.manifest);
@@ -126,7 +126,7 @@ fn install_fetches_only_missing_chunks_and_resumes() {
 fn install_resumes_after_a_crash() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let numbers: Vec<u64> = (0..200).collect();
-    let wanted = write(&mut source, &numbers).expect("there is room");
+    let wanted = write(&mut source, &numbers).expect("the disk has free space");
     for cut in [false, true] {
         let disk = MemoryDisk::new(2);
         let mut target = open(&disk).expect("an empty disk opens");
@@ -141,7 +141,7 @@ fn install_resumes_after_a_crash() {
         }
         let mut target = open(&disk).expect("sound");
         let left = target.begin_install(&wanted.manifest).expect("sound");
-        assert!(left.len() <= 50 && left.len() >= 10, "{} are left", left.len());
+        assert!(left.len() <= 50 && left.len() >= 10, "{} chunks are missing", left.len());
         received(&source, &mut target, &left);
         target.finish_install().expect("complete");
         expect_latest(&target, &numbers);
@@ -151,19 +151,21 @@ fn install_resumes_after_a_crash() {
 #[test]
 fn unfinished_pack_keeps_only_intact_chunks() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2, 3]).expect("there is room");
+    let wanted = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
     // (offset to corrupt, chunks missing afterwards). The header has 24 bytes, and each chunk is
     // preceded by 40.
     let rows = [(None, 0), (Some(900), 1), (Some(500), 2), (Some(100), 3), (Some(30), 3)];
     for (offset, missing) in rows {
         let disk = MemoryDisk::new(1);
-        write(&mut open(&disk).expect("an empty disk opens"), &[1, 2, 3]).expect("there is room");
-        disk.remove("checkpoint/00000001.manifest").expect("it is there");
-        disk.rename("checkpoint/00000001.pack", "checkpoint/00000001.part").expect("it is there");
+        write(&mut open(&disk).expect("an empty disk opens"), &[1, 2, 3])
+            .expect("the disk has free space");
+        disk.remove("checkpoint/00000001.manifest").expect("the path exists");
+        disk.rename("checkpoint/00000001.pack", "checkpoint/00000001.part")
+            .expect("the path exists");
         if let Some(offset) = offset {
-            disk.corrupt("checkpoint/00000001.part", offset, 1).expect("it is there");
+            disk.corrupt("checkpoint/00000001.part", offset, 1).expect("the path exists");
         }
-        let mut target = open(&disk).expect("an unfinished pack is no damage");
+        let mut target = open(&disk).expect("an unfinished pack is not corruption");
         let found = target.begin_install(&wanted.manifest).expect("sound");
         assert_eq!(found.len(), missing, "byte {offset:?}");
         received(&source, &mut target, &found);
@@ -178,7 +180,7 @@ fn unfinished_pack_keeps_only_intact_chunks() {
 #[test]
 fn salvage_after_failed_sync_is_durable_or_refetched() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2, 3]).expect("there is room");
+    let wanted = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
     for (seed, full) in (0..50).map(|seed| (seed, seed % 2 == 1)) {
         let disk = MemoryDisk::new(seed);
         let mut target = open(&disk).expect("an empty disk opens");
@@ -188,7 +190,7 @@ fn salvage_after_failed_sync_is_durable_or_refetched() {
         assert!(target.finish_install().is_err(), "the sync failed");
         disk.process_restart();
         disk.set_capacity(full.then_some(disk.used_bytes()));
-        let mut target = open(&disk).expect("an unfinished pack is no damage");
+        let mut target = open(&disk).expect("an unfinished pack is not corruption");
         disk.set_capacity(None);
         let missing = target.begin_install(&wanted.manifest).expect("sound");
         assert_eq!(missing.len(), if full { 3 } else { 0 }, "seed {seed}");
@@ -202,7 +204,7 @@ fn salvage_after_failed_sync_is_durable_or_refetched() {
 #[test]
 fn data_from_a_peer_is_verified() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2]).expect("there is room");
+    let wanted = write(&mut source, &[1, 2]).expect("the disk has free space");
     let mut target = open(&MemoryDisk::new(2)).expect("an empty disk opens");
     let hash = wanted.chunks[0].hash;
     let unasked = target.accept_chunk(&hash, &chunk(1)).err();
@@ -233,17 +235,17 @@ fn corruption_is_detected() {
     for (name, file, offset, on_open) in rows {
         let disk = MemoryDisk::new(1);
         let mut checkpoints = open(&disk).expect("an empty disk opens");
-        write(&mut checkpoints, &[1, 2]).expect("there is room");
+        write(&mut checkpoints, &[1, 2]).expect("the disk has free space");
         assert_eq!(checkpoints.reader().verify().expect("sound"), 603);
-        disk.corrupt(file, offset, 1).expect("it is there");
+        disk.corrupt(file, offset, 1).expect("the path exists");
         let opened = open(&disk);
         assert_eq!(opened.is_err(), on_open, "{name}");
         let found = opened.and_then(|opened| opened.reader().verify());
         assert!(matches!(found, Err(StoreError::Damaged { .. })), "{name}");
     }
     let disk = MemoryDisk::new(1);
-    write(&mut open(&disk).expect("an empty disk opens"), &[1]).expect("there is room");
-    disk.remove("checkpoint/00000001.pack").expect("it is there");
+    write(&mut open(&disk).expect("an empty disk opens"), &[1]).expect("the disk has free space");
+    disk.remove("checkpoint/00000001.pack").expect("the path exists");
     assert!(matches!(open(&disk).err(), Some(StoreError::Damaged { .. })), "a missing pack");
 }
 
@@ -252,13 +254,13 @@ fn full_disk_rejects_checkpoint_and_keeps_previous() {
     for spare in [0, 100, 700, 760] {
         let disk = MemoryDisk::new(1);
         let mut checkpoints = open(&disk).expect("an empty disk opens");
-        write(&mut checkpoints, &[1]).expect("there is room");
+        write(&mut checkpoints, &[1]).expect("the disk has free space");
         disk.set_capacity(Some(disk.used_bytes() + spare));
         let refused = write(&mut checkpoints, &[2, 3]);
         assert!(matches!(refused, Err(StoreError::Full { .. })), "{spare}");
         expect_latest(&checkpoints, &[1]);
         disk.set_capacity(None);
-        write(&mut checkpoints, &[2, 4]).expect("there is room again");
+        write(&mut checkpoints, &[2, 4]).expect("the disk has free space again");
         disk.power_cut();
         expect_latest(&open(&disk).expect("sound"), &[2, 4]);
     }
@@ -289,9 +291,9 @@ proptest! {
         let disk = MemoryDisk::new(5);
         let mut checkpoints = open(&disk).expect("an empty disk opens");
         for (chunks, collect, reopen) in history {
-            write(&mut checkpoints, &chunks).expect("there is room");
+            write(&mut checkpoints, &chunks).expect("the disk has free space");
             if collect {
-                checkpoints.collect().expect("the disk works");
+                checkpoints.collect().expect("garbage collection succeeds");
             }
             if reopen {
                 disk.power_cut();
@@ -309,14 +311,14 @@ proptest! {
         unfinished in any::<bool>(),
     ) {
         let disk = MemoryDisk::new(1);
-        write(&mut open(&disk).expect("an empty disk opens"), &[1, 2]).expect("there is room");
+        write(&mut open(&disk).expect("an empty disk opens"), &[1, 2]).expect("the disk has free space");
         for (index, mask) in noise.iter().enumerate() {
             disk.corrupt("checkpoint/00000001.pack", offset + index as u64, *mask)
-                .expect("it is there");
+                .expect("the path exists");
         }
         if unfinished {
             disk.rename("checkpoint/00000001.pack", "checkpoint/00000001.part")
-                .expect("it is there");
+                .expect("the path exists");
         }
         if let Ok(checkpoints) = open(&disk) && checkpoints.reader().verify().is_ok() {
             expect_latest(&checkpoints, &[1, 2]);

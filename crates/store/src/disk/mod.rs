@@ -80,7 +80,7 @@ pub(crate) fn read_whole(
     bytes_max: u64,
 ) -> Result<Vec<u8>, StoreError> {
     let size = disk.size(file)?;
-    StoreError::check_bound("a file read whole", size, bytes_max)?;
+    StoreError::check_bound("a file loaded into memory", size, bytes_max)?;
     let mut bytes = vec![0; usize::try_from(size).expect("bounded by bytes_max")];
     let read = disk.read_at(file, 0, &mut bytes)?;
     bytes.truncate(read);
@@ -101,7 +101,7 @@ pub(crate) fn write_atomically(
         drop(handle);
         // A leftover temporary file only wastes space, and is removed on the next open.
         disk.remove(&temporary).unwrap_or_else(|error| {
-            tracing::warn!(%error, "a temporary file stays behind until the next start");
+            tracing::warn!(%error, "store: failed to remove a temporary file; it stays until the next start");
         });
         return Err(error);
     }

@@ -132,7 +132,7 @@ impl DiskFile for RealFile {
 
     fn sync(&mut self) -> Result<(), StoreError> {
         self.handle.sync_data().map_err(|error| {
-            tracing::error!(file = %self.shown, %error, "the disk refused a sync");
+            tracing::error!(file = %self.shown, %error, "store: fsync failed");
             StoreError::SyncFailed { file: self.shown.clone() }
         })
     }

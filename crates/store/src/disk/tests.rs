@@ -10,54 +10,58 @@ use std::sync::{Arc, Mutex};
 /// Runs `check` against every implementation.
 fn every_house(check: impl Fn(&dyn Disk)) {
     let directory = tempfile::tempdir().expect("a temporary directory");
-    check(&RealDisk::open(&directory.path().join("root")).expect("it is created"));
+    check(&RealDisk::open(&directory.path().join("root")).expect("the root directory is created"));
     check(&MemoryDisk::new(1));
     check(&RecordingDisk::new(Arc::new(MemoryDisk::new(1))));
 }
 
 fn write(disk: &dyn Disk, file: &str, bytes: &[u8]) {
-    let mut handle = disk.create(file).expect("its directory is there");
-    handle.append(bytes).expect("there is room");
+    let mut handle = disk.create(file).expect("the parent directory exists");
+    handle.append(bytes).expect("the disk has free space");
 }
 
 #[test]
 fn all_disks_handle_files_identically() {
     every_house(|disk| {
         disk.create_directory("a/b").expect("writable");
-        disk.create_directory("a/b").expect("twice is once");
+        disk.create_directory("a/b").expect("creating a directory is idempotent");
         write(disk, "a/b/two", b"0123456789");
         write(disk, "a/b/one", b"former");
         write(disk, "a/b/one", b"");
         write(disk, "a/other", b"x");
-        assert_eq!(disk.list("a/b").expect("it is there"), ["one", "two"]);
-        assert_eq!(disk.list("a").expect("it is there"), ["other"]);
-        assert_eq!(disk.size("a/b/one").expect("it is there"), 0, "created means empty");
+        assert_eq!(disk.list("a/b").expect("the path exists"), ["one", "two"]);
+        assert_eq!(disk.list("a").expect("the path exists"), ["other"]);
+        assert_eq!(
+            disk.size("a/b/one").expect("the path exists"),
+            0,
+            "create truncates an existing file"
+        );
 
-        let mut handle = disk.open("a/b/two").expect("it is there");
+        let mut handle = disk.open("a/b/two").expect("the path exists");
         handle.truncate(4).expect("writable");
-        handle.append(b"AB").expect("there is room");
-        handle.sync().expect("no fault is set");
-        disk.sync_directory("a/b").expect("no fault is set");
+        handle.append(b"AB").expect("the disk has free space");
+        handle.sync().expect("no fault is injected");
+        disk.sync_directory("a/b").expect("no fault is injected");
         let mut buffer = [0; 4];
         for (offset, expected) in [(0, &b"0123"[..]), (3, b"3AB"), (6, b""), (99, b"")] {
-            let read = disk.read_at("a/b/two", offset, &mut buffer).expect("it is there");
+            let read = disk.read_at("a/b/two", offset, &mut buffer).expect("the path exists");
             assert_eq!(&buffer[..read], expected, "from {offset}");
         }
 
-        disk.rename("a/b/two", "a/b/one").expect("it is there");
-        handle.append(b"C").expect("a handle follows its file");
-        assert_eq!(read_whole(disk, "a/b/one", 100).expect("it is there"), b"0123ABC");
+        disk.rename("a/b/two", "a/b/one").expect("the path exists");
+        handle.append(b"C").expect("a handle stays valid after a rename");
+        assert_eq!(read_whole(disk, "a/b/one", 100).expect("the path exists"), b"0123ABC");
         for (offset, bytes, expected) in
             [(1, &b"xy"[..], &b"0xy3ABC"[..]), (6, b"zD", b"0xy3ABzD"), (8, b"E", b"0xy3ABzDE")]
         {
-            handle.write_at(offset, bytes).expect("there is room");
-            assert_eq!(read_whole(disk, "a/b/one", 100).expect("it is there"), expected);
+            handle.write_at(offset, bytes).expect("the disk has free space");
+            assert_eq!(read_whole(disk, "a/b/one", 100).expect("the path exists"), expected);
         }
-        handle.append(b"F").expect("there is room");
-        assert_eq!(read_whole(disk, "a/b/one", 100).expect("it is there"), b"0xy3ABzDEF");
-        disk.remove("a/b/one").expect("it is there");
-        assert!(disk.list("a/b").expect("it is there").is_empty());
-        assert!(disk.free_bytes().expect("it can be measured") > 0);
+        handle.append(b"F").expect("the disk has free space");
+        assert_eq!(read_whole(disk, "a/b/one", 100).expect("the path exists"), b"0xy3ABzDEF");
+        disk.remove("a/b/one").expect("the path exists");
+        assert!(disk.list("a/b").expect("the path exists").is_empty());
+        assert!(disk.free_bytes().expect("free space is readable") > 0);
     });
 }
 
@@ -92,15 +96,15 @@ fn power_cut_keeps_synced_and_some_unsynced_data() {
     let (mut shorter, mut whole, mut unnamed) = (0, 0, 0);
     for seed in 0..100 {
         let disk = MemoryDisk::new(seed);
-        let mut handle = disk.create("file").expect("memory has room");
-        handle.append(&[1; 1_000]).expect("memory has room");
-        handle.sync().expect("no fault is set");
-        disk.sync_directory("").expect("no fault is set");
-        handle.append(&[2; 9_000]).expect("memory has room");
+        let mut handle = disk.create("file").expect("the disk has free space");
+        handle.append(&[1; 1_000]).expect("the disk has free space");
+        handle.sync().expect("no fault is injected");
+        disk.sync_directory("").expect("no fault is injected");
+        handle.append(&[2; 9_000]).expect("the disk has free space");
         write(&disk, "unsynced", b"");
         disk.power_cut();
-        assert!(handle.append(b"late").is_err(), "a handle dies with its process");
-        let bytes = read_whole(&disk, "file", 100_000).expect("its name was synced");
+        assert!(handle.append(b"late").is_err(), "a restart invalidates handles");
+        let bytes = read_whole(&disk, "file", 100_000).expect("the directory entry was synced");
         assert!(bytes.len() >= 1_000 && bytes[..1_000].iter().all(|byte| *byte == 1));
         let all = bytes.len() == 10_000 && bytes[1_000..].iter().all(|byte| *byte == 2);
         shorter += u64::from(!all);
@@ -108,7 +112,7 @@ fn power_cut_keeps_synced_and_some_unsynced_data() {
         unnamed += u64::from(disk.size("unsynced").is_err());
     }
     assert!(shorter > 30 && whole > 10, "{shorter} torn, {whole} whole");
-    assert!((20..80).contains(&unnamed), "{unnamed} names were lost");
+    assert!((20..80).contains(&unnamed), "{unnamed} directory entries were lost");
 }
 
 #[test]
@@ -116,13 +120,13 @@ fn power_cut_tears_unsynced_overwrites() {
     let (mut none, mut some, mut all) = (0, 0, 0);
     for seed in 0..100 {
         let recorder = RecordingDisk::new(Arc::new(MemoryDisk::new(0)));
-        let mut handle = recorder.create("file").expect("memory has room");
-        handle.append(&[0; 10_000]).expect("memory has room");
-        handle.sync().expect("no fault is set");
-        recorder.sync_directory("").expect("no fault is set");
-        handle.write_at(1_000, &[2; 8_000]).expect("it is there");
-        let image = recorder.image(recorder.steps(), seed).expect("it repeats");
-        let bytes = read_whole(&image, "file", 100_000).expect("its name was synced");
+        let mut handle = recorder.create("file").expect("the disk has free space");
+        handle.append(&[0; 10_000]).expect("the disk has free space");
+        handle.sync().expect("no fault is injected");
+        recorder.sync_directory("").expect("no fault is injected");
+        handle.write_at(1_000, &[2; 8_000]).expect("the path exists");
+        let image = recorder.image(recorder.steps(), seed).expect("the recording replays");
+        let bytes = read_whole(&image, "file", 100_000).expect("the directory entry was synced");
         assert_eq!(bytes.len(), 10_000, "the length was durable");
         assert!(bytes[..1_000].iter().chain(&bytes[9_000..]).all(|byte| *byte == 0));
         match bytes.iter().filter(|byte| **byte == 2).count() {
@@ -131,24 +135,28 @@ fn power_cut_tears_unsynced_overwrites() {
             _ => some += 1,
         }
     }
-    assert!(none > 10 && some > 10 && all > 10, "{none} without, {some} in part, {all} whole");
+    assert!(none > 10 && some > 10 && all > 10, "{none} lost, {some} torn, {all} intact");
 }
 
 #[test]
 fn data_of_a_failed_sync_never_becomes_durable() {
     for seed in 0..20 {
         let disk = MemoryDisk::new(seed);
-        disk.sync_directory("").expect("no fault is set");
-        let mut handle = disk.create("file").expect("memory has room");
-        disk.sync_directory("").expect("no fault is set");
-        handle.append(&[1; 600]).expect("memory has room");
+        disk.sync_directory("").expect("no fault is injected");
+        let mut handle = disk.create("file").expect("the disk has free space");
+        disk.sync_directory("").expect("no fault is injected");
+        handle.append(&[1; 600]).expect("the disk has free space");
         disk.fail_sync_after(0);
         assert!(matches!(handle.sync(), Err(StoreError::SyncFailed { .. })));
-        handle.append(&[2; 600]).expect("memory has room");
-        handle.sync().expect("the fault was for one sync");
-        assert_eq!(read_whole(&disk, "file", 2_000).expect("it is there")[0], 1, "still cached");
+        handle.append(&[2; 600]).expect("the disk has free space");
+        handle.sync().expect("the fault affects only one sync");
+        assert_eq!(
+            read_whole(&disk, "file", 2_000).expect("the path exists")[0],
+            1,
+            "still cached"
+        );
         disk.power_cut();
-        let bytes = read_whole(&disk, "file", 2_000).expect("it is there");
+        let bytes = read_whole(&disk, "file", 2_000).expect("the path exists");
         assert_eq!((bytes[0], bytes[599], bytes[600]), (0, 0, 2), "a hole is left");
     }
 }
@@ -159,10 +167,10 @@ fn injected_faults_return_matching_errors() {
     write(&disk, "file", &[1; 10]);
     disk.set_capacity(Some(15));
     assert_eq!(disk.free_bytes().expect("memory"), 5);
-    let mut handle = disk.open("file").expect("it is there");
+    let mut handle = disk.open("file").expect("the path exists");
     assert!(matches!(handle.append(&[2; 6]), Err(StoreError::Full { .. })));
-    assert_eq!(disk.used_bytes(), 15, "what fits is written, as a real disk does");
-    handle.write_at(5, &[3; 10]).expect("what is there needs no room");
+    assert_eq!(disk.used_bytes(), 15, "a partial write fills the disk, as on a real one");
+    handle.write_at(5, &[3; 10]).expect("overwriting needs no free space");
     assert!(matches!(handle.write_at(14, &[4; 2]), Err(StoreError::Full { .. })));
     disk.set_read_only(true);
     assert!(matches!(handle.append(&[2; 1]), Err(StoreError::ReadOnly { .. })));
@@ -180,10 +188,10 @@ fn hook_is_called_for_every_write_and_sync() {
     let disk = MemoryDisk::new(1);
     let ear = heard.clone();
     disk.set_hook(Some(Arc::new(move |operation, file: &str| {
-        ear.lock().expect("no panic").push((operation, file.to_owned()));
+        ear.lock().expect("the lock is not poisoned").push((operation, file.to_owned()));
     })));
-    write_atomically(&disk, "", "name", b"four").expect("memory has room");
-    let heard = heard.lock().expect("no panic").clone();
+    write_atomically(&disk, "", "name", b"four").expect("the disk has free space");
+    let heard = heard.lock().expect("the lock is not poisoned").clone();
     let operations: Vec<Operation> = heard.into_iter().map(|(operation, _)| operation).collect();
     assert_eq!(operations, [Operation::Append(4), Operation::Sync, Operation::SyncDirectory]);
 }
@@ -191,13 +199,13 @@ fn hook_is_called_for_every_write_and_sync() {
 #[test]
 fn failed_atomic_write_keeps_the_previous_file() {
     let disk = MemoryDisk::new(1);
-    write_atomically(&disk, "", "name", b"former").expect("memory has room");
+    write_atomically(&disk, "", "name", b"former").expect("the disk has free space");
     disk.set_capacity(Some(disk.used_bytes() + 3));
     let refused = write_atomically(&disk, "", "name", b"later");
     assert!(matches!(refused, Err(StoreError::Full { .. })));
     assert_eq!(disk.list("").expect("memory"), ["name"]);
     disk.power_cut();
-    assert_eq!(read_whole(&disk, "name", 10).expect("it is there"), b"former");
+    assert_eq!(read_whole(&disk, "name", 10).expect("the path exists"), b"former");
 }
 
 proptest! {
@@ -208,25 +216,25 @@ proptest! {
         seed in any::<u64>(),
     ) {
         let disk = RecordingDisk::new(Arc::new(MemoryDisk::new(0)));
-        let mut handle = disk.create("file").expect("memory has room");
-        disk.sync_directory("").expect("no fault is set");
+        let mut handle = disk.create("file").expect("the disk has free space");
+        disk.sync_directory("").expect("no fault is injected");
         let mut confirmed = vec![(0, 0)];
         let mut total = 0;
         for size in sizes {
-            handle.append(&vec![total as u8; size]).expect("memory has room");
-            handle.sync().expect("no fault is set");
+            handle.append(&vec![total as u8; size]).expect("the disk has free space");
+            handle.sync().expect("no fault is injected");
             total += size;
             confirmed.push((disk.steps(), total));
         }
         let cut = cut.min(disk.steps());
-        let image = disk.image(cut, seed).expect("it repeats");
+        let image = disk.image(cut, seed).expect("the recording replays");
         let promised = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
-        let whole = read_whole(&disk, "file", 100_000).expect("it is there");
+        let whole = read_whole(&disk, "file", 100_000).expect("the path exists");
         let found = read_whole(&image, "file", 100_000).unwrap_or_default();
         prop_assert!(found.len() >= promised);
         prop_assert_eq!(&found[..promised], &whole[..promised]);
-        let again = disk.image(cut, seed).expect("it repeats");
+        let again = disk.image(cut, seed).expect("the recording replays");
         let found_again = read_whole(&again, "file", 100_000).unwrap_or_default();
-        prop_assert_eq!(found, found_again, "one seed, one image");
+        prop_assert_eq!(found, found_again, "the same seed gives the same image");
     }
 }

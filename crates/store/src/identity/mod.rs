@@ -51,8 +51,8 @@ pub enum IdentityError {
     },
     /// The cluster-wide settings differ from those that the data was initialised with.
     #[error(
-        "the cluster's shared settings have the fingerprint {given}, the data were begun with \
-         {found}: use the same cluster settings on every node"
+        "the cluster's shared settings have the fingerprint {given}, but the data were \
+         initialised with {found}: use the same cluster settings on every node"
     )]
     OtherFingerprint {
         /// The fingerprint on disk, in hexadecimal.
@@ -61,13 +61,15 @@ pub enum IdentityError {
         given: String,
     },
     /// The data was written in another format version.
-    #[error("the data have format {found}, this program knows {FORMAT}: use a matching version")]
+    #[error(
+        "the data have format {found}, but this version supports {FORMAT}: use a matching version"
+    )]
     OtherFormat {
         /// The format version on disk.
         found: u32,
     },
     /// Another process has the directory open.
-    #[error("another process uses {directory}: stop it, or use another data directory")]
+    #[error("another process is using {directory}: stop it, or use another data directory")]
     Locked {
         /// The locked directory.
         directory: String,
@@ -203,7 +205,7 @@ fn encode(identity: &Identity) -> Vec<u8> {
 }
 
 fn decode(bytes: &[u8], file: &str) -> Result<Identity, IdentityError> {
-    let damaged = || StoreError::damaged(file, 0, "the identity does not verify");
+    let damaged = || StoreError::damaged(file, 0, "the identity file is invalid");
     let text = std::str::from_utf8(bytes).map_err(|_| damaged())?;
     let (body, checksum) =
         text.split_at_checked(text.len().saturating_sub(18)).ok_or_else(damaged)?;

@@ -47,8 +47,8 @@ fn adopting_a_fingerprint_keeps_cluster_and_node() {
     assert_eq!(adopt_fingerprint(&disk, "data", &changed).expect("sound"), Some(identity()));
     disk.power_cut();
     let expected = Identity { incarnation: identity().incarnation, ..changed.clone() };
-    assert_eq!(claim_identity(&disk, "data", &changed).expect("the same node's"), expected);
-    assert!(claim_identity(&disk, "data", &identity()).is_err(), "the former settings are over");
+    assert_eq!(claim_identity(&disk, "data", &changed).expect("the identity matches"), expected);
+    assert!(claim_identity(&disk, "data", &identity()).is_err(), "the old fingerprint is rejected");
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn file_matches_golden_and_detects_every_bit_flip() {
     for bit in 0..bytes.len() * 8 {
         let disk = MemoryDisk::new(1);
         claim_identity(&disk, "data", &identity()).expect("new");
-        disk.corrupt("data/identity", bit as u64 / 8, 1 << (bit % 8)).expect("it is there");
+        disk.corrupt("data/identity", bit as u64 / 8, 1 << (bit % 8)).expect("the path exists");
         assert!(read_identity(&disk, "data").is_err(), "bit {bit}");
     }
 }

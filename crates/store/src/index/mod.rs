@@ -62,13 +62,13 @@ pub enum Change {
 #[derive(Debug, thiserror::Error)]
 pub enum IndexError {
     /// The index must be reset and rebuilt.
-    #[error("the index is unusable ({reason}): reset it and fill it again from the journal")]
+    #[error("the index is unusable ({reason}): reset it and rebuild it from the journal")]
     Unusable {
         /// The check that failed.
         reason: String,
     },
     /// A batch would move the mark backwards.
-    #[error("the index stands at revision {current}, a batch for {given} comes too late")]
+    #[error("the index is at revision {current}, so a batch for revision {given} comes too late")]
     OutOfOrder {
         /// The index's current revision.
         current: u64,
@@ -129,7 +129,7 @@ fn check_batch(current: Mark, changes: &[Change], mark: Mark) -> Result<(), Inde
 }
 
 fn check_limit(limit: u64) -> Result<usize, IndexError> {
-    StoreError::check_bound("the pairs of one read", limit, INDEX_RANGE_MAX)?;
+    StoreError::check_bound("the number of pairs in one read", limit, INDEX_RANGE_MAX)?;
     Ok(usize::try_from(limit).expect("bounded by INDEX_RANGE_MAX"))
 }
 

@@ -105,7 +105,7 @@ impl Index for SledIndex {
         let bytes = found.ok_or_else(|| IndexError::Unusable {
             reason: "it is unexpectedly empty".to_owned(),
         })?;
-        let damaged = || IndexError::Unusable { reason: "its mark is damaged".to_owned() };
+        let damaged = || IndexError::Unusable { reason: "its mark is corrupt".to_owned() };
         Mark::decode(&bytes).ok_or_else(damaged)
     }
 

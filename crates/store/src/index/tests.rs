@@ -22,7 +22,9 @@ fn always(_: &Mark) -> bool {
 fn both(check: impl Fn(&dyn Index)) {
     check(&MemoryIndex::new());
     let directory = tempfile::tempdir().expect("a temporary directory");
-    check(&SledIndex::open(&directory.path().join("index"), &always).expect("it is created"));
+    check(
+        &SledIndex::open(&directory.path().join("index"), &always).expect("the index is created"),
+    );
 }
 
 fn keys(index: &dyn Index, prefix: &[u8], after: Option<&[u8]>, limit: u64) -> Vec<Vec<u8>> {
@@ -35,7 +37,7 @@ fn ranges_are_ordered_prefixed_and_resumable() {
     both(|index| {
         let written = [&b"a"[..], b"b", b"b/1", b"b/2", b"b/2/x", b"b/3", b"c", b"", &[255, 255]];
         let changes: Vec<Change> = written.iter().map(|key| put(key, key)).collect();
-        index.apply_batch(&changes, mark(1)).expect("in order");
+        index.apply_batch(&changes, mark(1)).expect("the batch is in order");
         type Row<'a> = (&'a [u8], Option<&'a [u8]>, u64, Vec<&'a [u8]>);
         let rows: [Row<'_>; 7] = [
             (b"b/", None, 10, vec![b"b/1", b"b/2", b"b/2/x", b"b/3"]),
@@ -57,7 +59,7 @@ fn ranges_are_ordered_prefixed_and_resumable() {
 #[test]
 fn rejected_batch_changes_nothing() {
     both(|index| {
-        index.apply_batch(&[put(b"a", b"1")], mark(5)).expect("in order");
+        index.apply_batch(&[put(b"a", b"1")], mark(5)).expect("the batch is in order");
         let rows = [
             (vec![put(b"a", b"2")], Mark { head: [9; 32], ..mark(5) }, "comes too late"),
             (vec![put(b"a", b"2")], mark(4), "comes too late"),
@@ -72,7 +74,9 @@ fn rejected_batch_changes_nothing() {
             assert_eq!(index.value(b"a").expect("usable").as_deref(), Some(&b"1"[..]));
         }
         // Pruning leaves the mark unchanged.
-        index.apply_batch(&[Change::Remove { key: b"a".to_vec() }], mark(5)).expect("in place");
+        index
+            .apply_batch(&[Change::Remove { key: b"a".to_vec() }], mark(5))
+            .expect("an unchanged mark is allowed");
         assert_eq!(index.value(b"a").expect("usable"), None);
         let wide = index.range(b"", None, 10_001);
         assert!(matches!(wide, Err(IndexError::Store(StoreError::TooLarge { .. }))));
@@ -84,9 +88,9 @@ fn reason(opened: Result<SledIndex, IndexError>) -> String {
 }
 
 fn filled(path: &Path) {
-    let index = SledIndex::open(path, &always).expect("it is created");
-    index.apply_batch(&[put(b"a", &[9; 60_000])], mark(3)).expect("in order");
-    index.flush().expect("the disk works");
+    let index = SledIndex::open(path, &always).expect("the index is created");
+    index.apply_batch(&[put(b"a", &[9; 60_000])], mark(3)).expect("the batch is in order");
+    index.flush().expect("the flush succeeds");
 }
 
 #[test]
@@ -94,12 +98,12 @@ fn index_reopens_only_if_its_mark_matches_the_journal() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
     filled(&path);
-    let index = SledIndex::open(&path, &|found| *found == mark(3)).expect("it agrees");
+    let index = SledIndex::open(&path, &|found| *found == mark(3)).expect("the mark matches");
     assert_eq!(index.value(b"a").expect("usable"), Some(vec![9; 60_000]));
     drop(index);
     let other = SledIndex::open(&path, &|found| *found == mark(2));
     assert!(reason(other).contains("not the journal's"));
-    let fresh = SledIndex::reset(&path).expect("it is created");
+    let fresh = SledIndex::reset(&path).expect("the index is created");
     assert_eq!(fresh.mark().expect("usable"), Mark::GENESIS);
     assert!(keys(&fresh, b"", None, 10).is_empty());
     assert!(!directory.path().join("index.old").exists());
@@ -110,13 +114,13 @@ fn open_waits_for_a_closing_database() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
     filled(&path);
-    let closing = SledIndex::open(&path, &always).expect("it is there");
+    let closing = SledIndex::open(&path, &always).expect("the path exists");
     let closer = std::thread::spawn(move || {
         std::thread::sleep(std::time::Duration::from_millis(200));
         drop(closing);
     });
-    SledIndex::open(&path, &always).expect("its lock is let go of in time");
-    closer.join().expect("it only waits");
+    SledIndex::open(&path, &always).expect("the lock is released in time");
+    closer.join().expect("the thread does not panic");
 }
 
 #[test]
@@ -125,27 +129,27 @@ fn corrupt_index_is_unusable_and_can_be_reset() {
     let rows: [(&str, Damage); 4] = [
         ("emptied", |path| {
             for name in ["db", "conf"] {
-                fs::remove_file(path.join(name)).expect("it is there");
+                fs::remove_file(path.join(name)).expect("the path exists");
             }
-            for entry in fs::read_dir(path).expect("it is there") {
-                let entry = entry.expect("it is there");
-                if entry.file_type().expect("it is there").is_file() {
-                    fs::remove_file(entry.path()).expect("it is there");
+            for entry in fs::read_dir(path).expect("the path exists") {
+                let entry = entry.expect("the path exists");
+                if entry.file_type().expect("the path exists").is_file() {
+                    fs::remove_file(entry.path()).expect("the path exists");
                 }
             }
         }),
         ("spilled", |path| {
-            fs::create_dir_all(path.join("blobs")).expect("there is room");
-            fs::write(path.join("blobs/1"), b"spilled").expect("there is room");
+            fs::create_dir_all(path.join("blobs")).expect("the disk has free space");
+            fs::write(path.join("blobs/1"), b"spilled").expect("the disk has free space");
         }),
         ("overwritten", |path| {
             let file = path.join("db");
-            let length = fs::metadata(&file).expect("it is there").len();
-            fs::write(&file, vec![0xA5; length as usize]).expect("there is room");
+            let length = fs::metadata(&file).expect("the path exists").len();
+            fs::write(&file, vec![0xA5; length as usize]).expect("the disk has free space");
         }),
         ("no directory", |path| {
-            fs::remove_dir_all(path).expect("it is there");
-            fs::write(path, b"a file").expect("there is room");
+            fs::remove_dir_all(path).expect("the path exists");
+            fs::write(path, b"a file").expect("the disk has free space");
         }),
     ];
     for (name, damage) in rows {
@@ -156,8 +160,8 @@ fn corrupt_index_is_unusable_and_can_be_reset() {
         let opened = SledIndex::open(&path, &always);
         assert!(matches!(opened, Err(IndexError::Unusable { .. })), "{name}: {}", reason(opened));
         if name != "no directory" {
-            let fresh = SledIndex::reset(&path).expect("it is created");
-            fresh.apply_batch(&[put(b"a", b"1")], mark(1)).expect("in order");
+            let fresh = SledIndex::reset(&path).expect("the index is created");
+            fresh.apply_batch(&[put(b"a", b"1")], mark(1)).expect("the batch is in order");
         }
     }
 }
@@ -188,8 +192,8 @@ proptest! {
                     None => Change::Remove { key: key.clone() },
                 })
                 .collect();
-            sled.apply_batch(&changes, mark(revision)).expect("in order");
-            memory.apply_batch(&changes, mark(revision)).expect("in order");
+            sled.apply_batch(&changes, mark(revision)).expect("the batch is in order");
+            memory.apply_batch(&changes, mark(revision)).expect("the batch is in order");
         }
         let read = |index: &dyn Index| index.range(&prefix, None, 1_000).expect("usable");
         prop_assert_eq!(read(&sled), read(&memory));

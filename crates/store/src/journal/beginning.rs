@@ -50,7 +50,7 @@ impl Beginning {
         bytes.extend(self.base.revision.to_le_bytes());
         bytes.extend(self.base.head);
         bytes.extend(self.former_digest);
-        let length = u32::try_from(self.note.len()).expect("a note is checked to be short");
+        let length = u32::try_from(self.note.len()).expect("the note's length was checked");
         bytes.extend(length.to_le_bytes());
         bytes.extend(&self.note);
         bytes.extend(crc32fast::hash(&bytes).to_le_bytes());
@@ -80,7 +80,7 @@ impl Beginning {
         let mut bytes = vec![0; usize::try_from(size.min(bound)).unwrap_or_default()];
         let count = disk.read_at(&file, 0, &mut bytes)?;
         let beginning = Self::decode(&bytes[..count]);
-        let reason = "it is not what was written of where the journal begins";
+        let reason = "the record of the journal's start is invalid";
         beginning.ok_or_else(|| StoreError::damaged(&file, 0, reason))
     }
 
@@ -189,5 +189,9 @@ pub(super) fn check(
     if *first == beginning.header() {
         return Ok(());
     }
-    Err(StoreError::damaged(&stream.file(first.number), 0, "the journal's beginning is gone"))
+    Err(StoreError::damaged(
+        &stream.file(first.number),
+        0,
+        "the journal's first segment is missing",
+    ))
 }

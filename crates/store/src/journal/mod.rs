@@ -82,7 +82,7 @@ impl Journal {
         let mut visit = |_, kind, payload: &[u8]| {
             let batch = decode_batch(kind, payload)?;
             if end.is_some_and(|end| batch.first != end.revision + 1) {
-                return Err("a batch that does not follow the one before");
+                return Err("a batch does not follow the previous one");
             }
             before.get_or_insert(batch.first - 1);
             end = Some(JournalEnd { revision: batch.last, head: batch.head });
@@ -258,7 +258,11 @@ fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     for pair in headers.windows(2) {
         if pair[1].base <= pair[0].base {
             let file = stream.file(pair[1].number);
-            return Err(StoreError::damaged(&file, 0, "a segment's base goes back"));
+            return Err(StoreError::damaged(
+                &file,
+                0,
+                "a segment's base revision does not increase",
+            ));
         }
     }
     Ok(())

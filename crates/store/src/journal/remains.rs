@@ -110,7 +110,7 @@ mod tests {
                 reader.verify().unwrap();
                 (reader.beginning().base.revision, reader.end().revision)
             });
-            assert_eq!(found, expected, "gone {gone:?}, damaged {damaged:?}");
+            assert_eq!(found, expected, "missing {gone:?}, corrupt {damaged:?}");
         }
         let nothing: Arc<dyn Disk> = Arc::new(MemoryDisk::new(1));
         let options = JournalOptions::default();

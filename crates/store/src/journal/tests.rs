@@ -16,7 +16,7 @@ fn open(disk: &MemoryDisk) -> Result<Journal, StoreError> {
 fn fill(journal: &mut Journal, batches: std::ops::Range<u64>) {
     for number in batches {
         let first = 2 * number + 1;
-        journal.append(first, first + 1, &[number as u8; 40]).expect("in order");
+        journal.append(first, first + 1, &[number as u8; 40]).expect("the batch is in order");
     }
     journal.sync().expect("the disk syncs");
 }
@@ -55,7 +55,7 @@ fn batches_read_back_from_any_revision() {
 fn readers_see_only_durable_batches() {
     let disk = MemoryDisk::new(1);
     let mut journal = open(&disk).expect("an empty disk opens");
-    journal.append(1, 1, b"one").expect("in order");
+    journal.append(1, 1, b"one").expect("the batch is in order");
     assert!(read(&journal, 1).is_empty());
     journal.sync().expect("the disk syncs");
     assert_eq!(read(&journal, 1).len(), 1);
@@ -80,7 +80,7 @@ fn truncating_and_reappending_gives_the_same_head() {
         let mut journal = open(&disk).expect("sound");
         let former = journal.end();
         let sealed = journal.reader().sealed();
-        let end = journal.truncate_after(2 * kept).expect("a batch ends there");
+        let end = journal.truncate_after(2 * kept).expect("the revision is a batch boundary");
         assert_eq!(end.revision, 2 * kept);
         disk.power_cut();
         let mut journal = open(&disk).expect("sound");
@@ -120,7 +120,7 @@ fn verify_detects_corruption_in_sealed_segments() {
     for (name, file, offset) in rows {
         let disk = filled(20);
         let journal = open(&disk).expect("sound");
-        disk.corrupt(file, offset, 4).expect("it is there");
+        disk.corrupt(file, offset, 4).expect("the path exists");
         let reopened = open(&disk).map(|journal| journal.reader().verify());
         let found = reopened.and_then(|verified| verified).err();
         let named = matches!(&found, Some(StoreError::Damaged { file: bad, .. }) if bad == file);
@@ -132,7 +132,7 @@ fn verify_detects_corruption_in_sealed_segments() {
 #[test]
 fn missing_first_segment_is_corruption() {
     let disk = filled(20);
-    disk.remove("journal/00000001.seg").expect("it is there");
+    disk.remove("journal/00000001.seg").expect("the path exists");
     assert!(matches!(open(&disk).err(), Some(StoreError::Damaged { .. })));
 }
 
@@ -147,13 +147,13 @@ proptest! {
     ) {
         let disk = filled(20);
         let file = format!("journal/{segment:08}.seg");
-        if offset < disk.size(&file).expect("it is there") {
+        if offset < disk.size(&file).expect("the path exists") {
             let whole = read(&open(&disk).expect("sound"), 0);
-            disk.corrupt(&file, offset, mask).expect("it is there");
+            disk.corrupt(&file, offset, mask).expect("the path exists");
             if let Ok(journal) = open(&disk) {
                 let batches = journal.reader().read_from(0);
                 let read: Vec<Batch> = batches.map_while(Result::ok).collect();
-                prop_assert!(whole.starts_with(&read), "only a prefix may be given out");
+                prop_assert!(whole.starts_with(&read), "readers return only a valid prefix");
                 let lost = read.len() < whole.len();
                 prop_assert!(lost || journal.reader().verify().is_err());
             }
@@ -163,7 +163,7 @@ proptest! {
 
 #[test]
 fn cached_read_positions_are_never_stale() {
-    let mut journal = open(&filled(40)).expect("it opens");
+    let mut journal = open(&filled(40)).expect("the journal opens");
     let reader = journal.reader();
     let firsts = |from: u64, count: usize| -> Vec<u64> {
         reader.read_from(from).take(count).map(|batch| batch.expect("sound").first).collect()
@@ -171,12 +171,12 @@ fn cached_read_positions_are_never_stale() {
     assert_eq!(firsts(1, 3), [1, 3, 5]);
     assert_eq!(firsts(7, 2), [7, 9]);
     assert_eq!(firsts(6, 2), [5, 7], "the batch that holds the revision comes first");
-    assert_eq!(firsts(3, 1), [3], "reading back works as well");
+    assert_eq!(firsts(3, 1), [3], "reading an earlier revision works too");
     assert_eq!(firsts(79, 2), [79]);
-    journal.truncate_after(10).expect("it is the end of a batch");
+    journal.truncate_after(10).expect("the revision is a batch boundary");
     for number in 5..20 {
         let first = 2 * number + 1;
-        journal.append(first, first + 1, b"another length").expect("in order");
+        journal.append(first, first + 1, b"another length").expect("the batch is in order");
     }
     journal.sync().expect("the disk syncs");
     assert_eq!(firsts(35, 9), [35, 37, 39]);
@@ -198,13 +198,13 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
         let reading = journal.reader();
         let mut under_way = reading.read_from(0);
         let last = sealed[count - 1].last;
-        remove(&mut journal, count).expect("they are complete");
+        remove(&mut journal, count).expect("the segments are sealed");
         for _ in 0..2 {
             assert_eq!(journal.end(), end);
             assert_eq!(journal.reader().sealed(), sealed[count..]);
             let kept: Vec<Batch> =
                 batches.iter().filter(|batch| batch.first > last).cloned().collect();
-            assert_eq!(read(&journal, 0), kept, "from the first one kept");
+            assert_eq!(read(&journal, 0), kept, "reading starts at the first retained batch");
             assert_eq!(read(&journal, last + 3)[..], kept[1..]);
             assert_eq!(journal.reader().verify().expect("sound"), end);
             let beginning = journal.reader().beginning();
@@ -221,7 +221,10 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
         assert!(
             matches!(refused, Err(StoreError::OutOfOrder { expected, .. }) if expected == last)
         );
-        assert_eq!(journal.truncate_after(last).expect("a batch ends there").revision, last);
+        assert_eq!(
+            journal.truncate_after(last).expect("the revision is a batch boundary").revision,
+            last
+        );
         fill(&mut journal, last / 2..40);
         assert_eq!((journal.end(), journal.reader().sealed()), (end, sealed[count..].to_vec()));
         let head = journal.reader().verify().expect("sound");
@@ -245,19 +248,19 @@ fn only_whole_sealed_segments_can_be_pruned() {
 #[test]
 fn missing_or_altered_start_record_is_corruption() {
     let sealed = |disk: &MemoryDisk| {
-        remove(&mut open(disk).expect("sound"), 2).expect("they are complete");
+        remove(&mut open(disk).expect("sound"), 2).expect("the segments are sealed");
     };
     type Wreck = fn(&MemoryDisk) -> Result<(), StoreError>;
     let rows: [(&str, Wreck); 4] = [
-        ("one segment more", |disk| disk.remove("journal/00000003.seg")),
-        ("nobody says so", |disk| disk.remove("journal/beginning")),
-        ("said otherwise", |disk| disk.corrupt("journal/beginning", 20, 1)),
-        ("the note", |disk| disk.corrupt("journal/beginning", 92, 1)),
+        ("one more segment missing", |disk| disk.remove("journal/00000003.seg")),
+        ("start record missing", |disk| disk.remove("journal/beginning")),
+        ("start record altered", |disk| disk.corrupt("journal/beginning", 20, 1)),
+        ("note altered", |disk| disk.corrupt("journal/beginning", 92, 1)),
     ];
     for (name, wreck) in rows {
         let disk = filled(40);
         sealed(&disk);
-        wreck(&disk).expect("it is there");
+        wreck(&disk).expect("the path exists");
         let found = open(&disk).err();
         assert!(matches!(found, Some(StoreError::Damaged { .. })), "{name}: {found:?}");
     }
@@ -267,14 +270,14 @@ fn missing_or_altered_start_record_is_corruption() {
 #[test]
 fn lagging_journal_resets_to_a_peers_start() {
     let mut source = open(&filled(60)).expect("sound");
-    remove(&mut source, 4).expect("they are complete");
+    remove(&mut source, 4).expect("the segments are sealed");
     for already in [0, 1, 12] {
         let disk = filled(already);
         let mut joining = open(&disk).expect("sound");
         let beginning = Beginning::clone(&source.reader().beginning());
-        joining.begin_anew(beginning.clone()).expect("the disk has room");
+        joining.begin_anew(beginning.clone()).expect("the disk has free space");
         for batch in read(&source, 0) {
-            joining.append(batch.first, batch.last, &batch.payload).expect("in order");
+            joining.append(batch.first, batch.last, &batch.payload).expect("the batch is in order");
         }
         joining.sync().expect("the disk syncs");
         for _ in 0..2 {
@@ -287,7 +290,7 @@ fn lagging_journal_resets_to_a_peers_start() {
         // Its own checkpoint may be older. It then restarts there, with unused segment numbers.
         let older = JournalEnd { revision: 4, head: [4; 32] };
         let anew = Beginning { base: older, note: Vec::new(), ..beginning };
-        joining.begin_anew(anew).expect("the disk has room");
+        joining.begin_anew(anew).expect("the disk has free space");
         let joining = open(&disk).expect("sound");
         assert_eq!((joining.end(), read(&joining, 0)), (older, Vec::new()));
     }

@@ -31,13 +31,13 @@ impl JournalReader {
         for (index, place) in view.places.iter().enumerate() {
             let file = stream.file(place.number);
             if end.is_some_and(|end| end != place.base) {
-                let reason = "the segment does not continue the one before";
+                let reason = "the segment does not continue the previous one";
                 return Err(StoreError::damaged(&file, 0, reason));
             }
             if let Some(former) = &former_file
                 && digest_of_file(&**disk, former)? != place.former_digest
             {
-                let reason = "the segment is not the one its successor was built on";
+                let reason = "the segment does not match the digest in the next segment";
                 return Err(StoreError::damaged(former, 0, reason));
             }
             let is_active = index + 1 == view.places.len();
@@ -48,7 +48,7 @@ impl JournalReader {
         let end = end.unwrap_or(view.end);
         if end != view.end {
             let file = former_file.unwrap_or_default();
-            let reason = "the journal does not end where its writer left it";
+            let reason = "the journal does not end where the writer expects";
             return Err(StoreError::damaged(&file, HEADER_BYTES as u64, reason));
         }
         Ok(end)
@@ -71,11 +71,11 @@ fn verify_segment(
         }
         let batch = decode_batch(kind, payload)?;
         if batch.first != end.revision + 1 {
-            return Err("a batch that does not follow the one before");
+            return Err("a batch does not follow the previous one");
         }
         let head: Head = chain(&end.head, batch.first, batch.last, batch.payload);
         if head != batch.head {
-            return Err("a batch whose hash does not continue the chain");
+            return Err("a batch's hash does not continue the chain");
         }
         end = JournalEnd { revision: batch.last, head };
         Ok(())

@@ -150,10 +150,10 @@ fn read_entry(
         Scanned::Record(record) if record.kind == Kind::Entry as u8 => {
             match split_index(record.payload) {
                 Some((found, payload)) if found == index => Ok(Payload::from(payload)),
-                _ => damaged("another entry lies where this one was written"),
+                _ => damaged("found a different entry at this entry's position"),
             }
         }
         Scanned::Bad { reason, .. } => damaged(reason),
-        Scanned::Record(_) | Scanned::End => damaged("no entry lies where one was written"),
+        Scanned::Record(_) | Scanned::End => damaged("found no entry at this entry's position"),
     }
 }

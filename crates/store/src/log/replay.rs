@@ -23,7 +23,7 @@ pub(super) fn apply(
         Kind::Entry | Kind::Truncate | Kind::Purge => {
             let (index, rest) = split_index(payload).ok_or("a log record without its index")?;
             if index == u64::MAX {
-                return Err("a log record with an index that has no next one");
+                return Err("a log record with the maximum index");
             }
             apply_indexed(state, position, kind, index, rest)?;
         }
@@ -42,12 +42,14 @@ fn apply_indexed(
         Kind::Truncate => state.truncate_from(index),
         Kind::Purge => state.purge_to(index, Payload::from(rest)),
         _ if state.last().is_some_and(|last| index != last + 1) => {
-            return Err("a log entry that does not follow the one before");
+            return Err("a log entry that does not follow the previous one");
         }
         _ if state.purged_to().is_some_and(|purged| index <= purged) => {
             return Err("a log entry that had been purged before it was written");
         }
-        _ if state.count() >= LOG_ENTRIES_MAX => return Err("more log entries than can be"),
+        _ if state.count() >= LOG_ENTRIES_MAX => {
+            return Err("the number of log entries exceeds the limit");
+        }
         _ => state.push(index, position, Payload::from(rest)),
     }
     Ok(())
@@ -56,11 +58,11 @@ fn apply_indexed(
 /// Validates the state after the last record. `oldest` is the first segment's number.
 pub(super) fn finish(state: &mut State, oldest: u64) -> Result<(), &'static str> {
     if oldest > 1 && state.purge.is_none() {
-        return Err("the log's head is gone without a purge mark");
+        return Err("the log's first segments are missing, but there is no purge mark");
     }
     match (state.purged_to(), state.first()) {
         (Some(purged), Some(first)) if first != purged + 1 => {
-            Err("entries between the purge mark and the first segment are gone")
+            Err("entries between the purge mark and the first segment are missing")
         }
         _ => Ok(()),
     }

@@ -158,7 +158,7 @@ impl State {
     pub(super) fn check(&self) {
         assert!(self.tail.len() <= self.positions.len());
         if let (Some(purged), Some(first)) = (self.purged_to(), self.first()) {
-            assert_eq!(first, purged + 1, "the log begins right behind the purge mark");
+            assert_eq!(first, purged + 1, "the log starts right after the purge mark");
         }
         let bytes: u64 = self.tail.iter().map(|entry| entry.len() as u64).sum();
         assert_eq!(bytes, self.tail_bytes);

@@ -13,7 +13,7 @@ fn open_with(disk: &MemoryDisk, tail_bytes: u64) -> Result<Log, StoreError> {
 }
 
 fn open(disk: &MemoryDisk) -> Log {
-    open_with(disk, 200).expect("a sound log opens")
+    open_with(disk, 200).expect("a valid log opens")
 }
 
 fn payload(index: u64, size: usize) -> Payload {
@@ -24,7 +24,7 @@ fn payload(index: u64, size: usize) -> Payload {
 
 fn fill(log: &mut Log, range: std::ops::Range<u64>) {
     for index in range {
-        log.append(index, &[payload(index, 60)]).expect("there is room");
+        log.append(index, &[payload(index, 60)]).expect("the write succeeds");
     }
     log.sync().expect("the disk syncs");
 }
@@ -38,7 +38,7 @@ fn entries_read_the_same_from_cache_and_disk() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 0..40);
-    log.append(40, &[payload(40, 60), payload(41, 60)]).expect("there is room");
+    log.append(40, &[payload(40, 60), payload(41, 60)]).expect("the write succeeds");
     let reader = log.reader();
     // (range, byte limit, expected indices)
     let rows = [
@@ -63,7 +63,7 @@ fn out_of_order_calls_are_rejected_without_effect() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 3..9);
-    log.purge_to(5, b"five").expect("there is room");
+    log.purge_to(5, b"five").expect("the write succeeds");
     let before = log.reader().state();
     type Call = fn(&mut Log) -> Result<(), StoreError>;
     let rows: [(&str, Call); 4] = [
@@ -84,13 +84,13 @@ fn out_of_order_calls_are_rejected_without_effect() {
 fn vote_and_marks_survive_deletion_of_their_segment() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    log.save_vote(b"vote").expect("there is room");
-    log.save_committed(b"committed").expect("there is room");
+    log.save_vote(b"vote").expect("the write succeeds");
+    log.save_committed(b"committed").expect("the write succeeds");
     fill(&mut log, 1..60);
-    log.purge_to(55, b"mark").expect("there is room");
-    let before = disk.list("log").expect("it is there").len();
-    let removed = log.reclaim().expect("the disk works");
-    let after = disk.list("log").expect("it is there");
+    log.purge_to(55, b"mark").expect("the write succeeds");
+    let before = disk.list("log").expect("the path exists").len();
+    let removed = log.reclaim().expect("reclaiming succeeds");
+    let after = disk.list("log").expect("the path exists");
     assert!(removed > 3 && after.len() as u64 == before as u64 - removed, "{removed} {after:?}");
     disk.power_cut();
     let state = open(&disk).reader().state();
@@ -104,15 +104,19 @@ fn vote_and_marks_survive_deletion_of_their_segment() {
 fn vote_survives_power_cut_right_after_a_roll() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
-    log.save_vote(b"vote").expect("there is room");
+    log.save_vote(b"vote").expect("the write succeeds");
     fill(&mut log, 1..6);
-    let segments = disk.list("log").expect("it is there").len();
-    log.append(6, &[payload(6, 60)]).expect("there is room");
-    assert_eq!(disk.list("log").expect("it is there").len(), segments + 1, "it has rolled");
+    let segments = disk.list("log").expect("the path exists").len();
+    log.append(6, &[payload(6, 60)]).expect("the write succeeds");
+    assert_eq!(
+        disk.list("log").expect("the path exists").len(),
+        segments + 1,
+        "the log rolled to a new segment"
+    );
     disk.power_cut();
     let mut log = open(&disk);
-    log.purge_to(5, b"mark").expect("there is room");
-    assert_eq!(log.reclaim().expect("the disk works"), segments as u64);
+    log.purge_to(5, b"mark").expect("the write succeeds");
+    assert_eq!(log.reclaim().expect("reclaiming succeeds"), segments as u64);
     let state = open(&disk).reader().state();
     assert_eq!(state.vote.as_deref(), Some(&b"vote"[..]));
 }
@@ -122,11 +126,11 @@ fn no_segment_is_deleted_before_purge_mark_is_durable() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 1..60);
-    log.purge_to(55, b"mark").expect("there is room");
+    log.purge_to(55, b"mark").expect("the write succeeds");
     disk.fail_sync_after(0);
-    let before = disk.list("log").expect("it is there");
+    let before = disk.list("log").expect("the path exists");
     assert!(matches!(log.reclaim(), Err(StoreError::SyncFailed { .. })));
-    assert_eq!(disk.list("log").expect("it is there"), before);
+    assert_eq!(disk.list("log").expect("the path exists"), before);
 }
 
 #[test]
@@ -134,11 +138,14 @@ fn purge_past_the_end_empties_log_and_sets_next_index() {
     let disk = MemoryDisk::new(1);
     let mut log = open(&disk);
     fill(&mut log, 1..10);
-    log.purge_to(100, b"installed").expect("there is room");
+    log.purge_to(100, b"installed").expect("the write succeeds");
     assert!(log.append(10, &[payload(10, 8)]).is_err());
     fill(&mut log, 101..104);
-    assert!(log.reader().read(5..8, 1_000).expect("sound").is_empty(), "purged stays purged");
-    log.reclaim().expect("the disk works");
+    assert!(
+        log.reader().read(5..8, 1_000).expect("sound").is_empty(),
+        "purged entries are not returned"
+    );
+    log.reclaim().expect("reclaiming succeeds");
     assert_eq!(bounds(&open(&disk).reader().state()), (Some(101), Some(103), Some(100)));
 }
 
@@ -149,11 +156,11 @@ fn truncated_log_keeps_segments_until_purged() {
     fill(&mut log, 0..30);
     log.truncate_from(0).expect("nothing is purged");
     fill(&mut log, 0..30);
-    assert_eq!(log.reclaim().expect("the disk works"), 0);
+    assert_eq!(log.reclaim().expect("reclaiming succeeds"), 0);
     assert_eq!(bounds(&open(&disk).reader().state()), (Some(0), Some(29), None));
     let mut log = open(&disk);
-    log.purge_to(0, b"mark").expect("there is room");
-    assert!(log.reclaim().expect("the disk works") > 2);
+    log.purge_to(0, b"mark").expect("the write succeeds");
+    assert!(log.reclaim().expect("reclaiming succeeds") > 2);
     assert_eq!(bounds(&open(&disk).reader().state()), (Some(1), Some(29), Some(0)));
 }
 
@@ -164,10 +171,10 @@ fn missing_first_segment_is_corruption() {
         let mut log = open(&disk);
         fill(&mut log, 1..30);
         if let Some(index) = purged {
-            log.purge_to(index, b"mark").expect("there is room");
+            log.purge_to(index, b"mark").expect("the write succeeds");
             log.sync().expect("the disk syncs");
         }
-        disk.remove("log/00000001.seg").expect("it is there");
+        disk.remove("log/00000001.seg").expect("the path exists");
         let found = open_with(&disk, 0).err();
         assert!(matches!(found, Some(StoreError::Damaged { .. })), "{purged:?}: {found:?}");
     }
@@ -181,7 +188,7 @@ fn data_readable_after_failed_sync_survives_power_cut() {
         let disk = MemoryDisk::new(seed);
         let mut log = open(&disk);
         fill(&mut log, 0..3);
-        log.append(3, &[payload(3, 60)]).expect("there is room");
+        log.append(3, &[payload(3, 60)]).expect("the write succeeds");
         disk.fail_sync_after(0);
         assert!(matches!(log.sync(), Err(StoreError::SyncFailed { .. })));
         drop(log);
@@ -200,7 +207,7 @@ fn failed_sync_stops_the_log_and_its_readers() {
     let mut log = open(&disk);
     fill(&mut log, 1..3);
     let reader = log.reader();
-    log.append(3, &[payload(3, 8)]).expect("memory has room");
+    log.append(3, &[payload(3, 8)]).expect("the write succeeds");
     disk.fail_sync_after(0);
     assert!(matches!(log.sync(), Err(StoreError::SyncFailed { .. })));
     let refusals = [
@@ -222,16 +229,19 @@ fn full_disk_rejects_writes_and_log_recovers() {
     let mut log = open(&disk);
     fill(&mut log, 1..5);
     disk.set_capacity(Some(disk.used_bytes()));
-    log.append(5, &[payload(5, 8)]).expect("memory has room");
-    log.sync().expect("the preallocated zeros have their room already");
-    log.append(6, &[payload(6, 60)]).expect("memory has room");
+    log.append(5, &[payload(5, 8)]).expect("the write succeeds");
+    log.sync().expect("the entry fits in preallocated space");
+    log.append(6, &[payload(6, 60)]).expect("the write succeeds");
     assert!(matches!(log.sync(), Err(StoreError::Full { .. })));
     disk.process_restart();
     let refused = open_with(&disk, 200).err();
-    assert!(matches!(refused, Some(StoreError::Full { .. })), "the last segment needs its room");
+    assert!(
+        matches!(refused, Some(StoreError::Full { .. })),
+        "rewriting the last segment needs free space"
+    );
     disk.set_capacity(Some(2 * disk.used_bytes()));
-    let state = open_with(&disk, 200).expect("there is room again").reader().state();
-    assert_eq!(state.last, Some(5), "a refused group is wholly absent");
+    let state = open_with(&disk, 200).expect("the disk has free space again").reader().state();
+    assert_eq!(state.last, Some(5), "a failed group leaves no entries");
 }
 
 /// One call against the log and its model.
@@ -276,7 +286,7 @@ impl Model {
             Call::Append { count, size } => {
                 let entries: Vec<Payload> =
                     (self.next..self.next + count).map(|index| payload(index, *size)).collect();
-                log.append(self.next, &entries).expect("in order");
+                log.append(self.next, &entries).expect("the entries are in order");
                 self.entries.extend((self.next..).zip(entries));
                 self.next += count;
             }
@@ -289,21 +299,21 @@ impl Model {
             }
             Call::Purge { ahead } => {
                 let to = self.purged.map_or(0, |purged| purged + 1) + ahead;
-                log.purge_to(to, &to.to_le_bytes()).expect("there is room");
+                log.purge_to(to, &to.to_le_bytes()).expect("the write succeeds");
                 self.entries.retain(|index, _| *index > to);
                 self.purged = Some(to);
                 self.next = self.next.max(to + 1);
             }
             Call::Vote(vote) => {
-                log.save_vote(&[*vote]).expect("there is room");
+                log.save_vote(&[*vote]).expect("the write succeeds");
                 self.vote = Some(Payload::from([*vote]));
             }
             Call::Committed(mark) => {
-                log.save_committed(&[*mark]).expect("there is room");
+                log.save_committed(&[*mark]).expect("the write succeeds");
                 self.committed = Some(Payload::from([*mark]));
             }
             Call::Sync => log.sync().expect("the disk syncs"),
-            Call::Reclaim => drop(log.reclaim().expect("the disk works")),
+            Call::Reclaim => drop(log.reclaim().expect("reclaiming succeeds")),
             Call::Reopen => log.sync().expect("the disk syncs"),
         }
     }
@@ -335,7 +345,7 @@ proptest! {
             model.call(&mut log, call);
             if matches!(call, Call::Reopen) {
                 disk.power_cut();
-                log = open_with(&disk, tail).expect("a sound log opens");
+                log = open_with(&disk, tail).expect("a valid log opens");
             }
             model.compare(&log);
         }

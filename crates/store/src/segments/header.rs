@@ -53,14 +53,14 @@ impl Header {
             return damaged(bytes.len() as u64, "the segment header is cut short");
         };
         if bytes[..8] != MAGIC {
-            return damaged(0, "it does not begin as a segment");
+            return damaged(0, "the segment has an invalid magic number");
         }
         let crc = u32::from_le_bytes(array(bytes, 108));
         if crc32fast::hash(&bytes[..108]) != crc {
             return damaged(0, "the segment header does not match its checksum");
         }
         if u32::from_le_bytes(array(bytes, 8)) != FORMAT {
-            return damaged(8, "the segment was written in a format this program does not know");
+            return damaged(8, "the segment's format is not supported by this version");
         }
         if bytes[12..28] != stream_bytes(stream) {
             return damaged(12, "the segment belongs to another stream");
@@ -87,7 +87,7 @@ pub(crate) fn segment_format(header: &[u8; HEADER_BYTES]) -> Option<u32> {
 }
 
 fn stream_bytes(stream: &str) -> [u8; 16] {
-    assert!(stream.len() <= 16, "stream names are constants of this room");
+    assert!(stream.len() <= 16, "stream names have at most 16 bytes");
     let mut bytes = [0; 16];
     bytes[..stream.len()].copy_from_slice(stream.as_bytes());
     bytes

@@ -246,7 +246,7 @@ impl Segments {
     /// existing segments become sealed.
     pub(crate) fn begin_anew(&mut self, header: Header) -> Result<(), StoreError> {
         self.check_usable()?;
-        assert!(header.number > self.active.header.number, "numbers are never used again");
+        assert!(header.number > self.active.header.number, "segment numbers are never reused");
         // The stream is unusable until the new segment exists, because its content is being
         // discarded.
         self.failed = Some(self.stream.file(header.number));
@@ -264,7 +264,7 @@ impl Segments {
         assert!(offset >= HEADER_BYTES as u64);
         if self.active.header.number != number {
             let header = self.sealed.iter().find(|header| header.number == number);
-            let header = header.expect("callers name a segment of the stream").clone();
+            let header = header.expect("the segment belongs to this stream").clone();
             for later in (number + 1..=self.active.header.number).rev() {
                 self.disk.remove(&self.stream.file(later))?;
                 let synced = self.disk.sync_directory(&self.stream.directory);

@@ -111,7 +111,7 @@ fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreErro
         if let Some(number) = number_of(&name) {
             numbers.push(number);
         } else if name != stream.beside && !name.ends_with(".tmp") {
-            tracing::warn!(directory = %stream.directory, %name, "not a segment: left alone");
+            tracing::warn!(directory = %stream.directory, %name, "store: ignoring a file that is not a segment");
         }
     }
     numbers.sort_unstable();
@@ -159,7 +159,7 @@ pub(crate) fn replay_segment(
     let size = disk.size(file)?;
     StoreError::check_bound("a segment's size", size, u64::from(u32::MAX))?;
     let segment = u32::try_from(number)
-        .map_err(|_| StoreError::damaged(file, 0, "the segment's number is absurd"))?;
+        .map_err(|_| StoreError::damaged(file, 0, "the segment's number is out of range"))?;
     let mut end = HEADER_BYTES as u64;
     let mut scanner = Scanner::new(disk.clone(), file.to_owned(), number, end, size);
     loop {
@@ -201,7 +201,7 @@ fn is_torn(
     }
     let torn = !later_record_proves_damage(disk, file, number, offset, size)?;
     if torn {
-        tracing::info!(file, offset, cut, "an unfinished write ends here");
+        tracing::info!(file, offset, cut, "store: found a torn write at the end of a segment");
     }
     Ok(torn)
 }

@@ -74,7 +74,7 @@ pub(crate) fn encode_record(
     let mut hasher = crc32fast::Hasher::new();
     parts.iter().for_each(|part| hasher.update(part));
     let length = parts.iter().map(|part| part.len() as u64).sum();
-    assert!(length <= RECORD_BYTES_MAX, "callers bound their records");
+    assert!(length <= RECORD_BYTES_MAX, "callers enforce the record size limit");
     let (length, synced, payload_crc) = (narrow(length), narrow(synced), hasher.finalize());
     let header = RecordHeader { length, synced, payload_crc, kind };
     let before = bytes.len() as u64;
@@ -113,6 +113,6 @@ mod tests {
             flipped[bit / 8] ^= 1 << (bit % 8);
             assert_eq!(RecordHeader::decode(&flipped, 2, 300), None, "bit {bit}");
         }
-        assert_eq!(RecordHeader::decode(&[0; 17], 2, 300), None, "zeros are no record");
+        assert_eq!(RecordHeader::decode(&[0; 17], 2, 300), None, "zeros are not a record");
     }
 }

@@ -70,7 +70,7 @@ impl Scanner {
         }
         let bad = |reason| Ok(Scanned::Bad { offset, reason });
         if !self.load(RECORD_HEADER_BYTES)? {
-            return bad("a record header is cut short");
+            return bad("a record header is truncated");
         }
         let start = self.start_in_block();
         let header_bytes = super::header::array(&self.block, start);
@@ -79,7 +79,7 @@ impl Scanner {
         };
         let total = usize::try_from(header.bytes_total()).expect("a record fits memory");
         if !self.load(total)? {
-            return bad("a record is cut short");
+            return bad("a record is truncated");
         }
         let start = self.start_in_block();
         let payload = &self.block[start + RECORD_HEADER_BYTES..start + total];
@@ -91,7 +91,7 @@ impl Scanner {
     }
 
     fn start_in_block(&self) -> usize {
-        usize::try_from(self.offset - self.block_offset).expect("the offset lies in the block")
+        usize::try_from(self.offset - self.block_offset).expect("the offset is within the block")
     }
 
     /// Buffers `count` bytes from the current position. Returns false if the file ends first.

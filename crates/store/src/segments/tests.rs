@@ -38,7 +38,7 @@ fn filled() -> MemoryDisk {
     let disk = MemoryDisk::new(1);
     let (mut segments, _) = open(&disk).expect("an empty disk opens");
     for number in 0..10_u8 {
-        push(&mut segments, &[number; 50]).expect("there is room");
+        push(&mut segments, &[number; 50]).expect("the write succeeds");
         if number % 2 == 1 {
             segments.sync().expect("the disk syncs");
         }
@@ -49,7 +49,7 @@ fn filled() -> MemoryDisk {
 #[test]
 fn records_replay_in_order_across_segments() {
     let disk = filled();
-    let (segments, seen) = open(&disk).expect("a sound stream opens");
+    let (segments, seen) = open(&disk).expect("a valid stream opens");
     let expected: Seen = (0..10_u8).map(|number| (1, vec![number; 50])).collect();
     assert_eq!(seen, expected);
     assert_eq!(segments.sealed().count(), 1);
@@ -84,7 +84,7 @@ fn bit_flip_is_corruption_unless_in_the_last_group() {
     ];
     for (name, file, offset, expected) in rows {
         let disk = filled();
-        disk.corrupt(file, offset, 0x10).expect("the file is there");
+        disk.corrupt(file, offset, 0x10).expect("the file exists");
         let found = match open(&disk) {
             Ok((_, seen)) => Found::Whole(seen.len()),
             Err(StoreError::Damaged { .. }) => Found::Damaged,
@@ -98,9 +98,9 @@ fn bit_flip_is_corruption_unless_in_the_last_group() {
 fn missing_segment_is_corruption() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
-    segments.roll(0, [0; 64], &[]).expect("there is room");
+    segments.roll(0, [0; 64], &[]).expect("the write succeeds");
     drop(segments);
-    disk.remove("log/00000002.seg").expect("it is there");
+    disk.remove("log/00000002.seg").expect("the file exists");
     assert!(matches!(open(&disk), Err(StoreError::Damaged { .. })));
 }
 
@@ -110,11 +110,11 @@ fn full_disk_rejects_sync_until_space_is_freed() {
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, 30, 66] {
         disk.set_capacity(Some(disk.used_bytes() + spare));
-        segments.prepare(50).expect("memory has room");
+        segments.prepare(50).expect("the write succeeds");
         segments.push(1, &[&[77; 50]]);
-        assert!(matches!(segments.sync(), Err(StoreError::Full { .. })), "{spare} bytes spare");
+        assert!(matches!(segments.sync(), Err(StoreError::Full { .. })), "{spare} bytes free");
         disk.set_capacity(None);
-        segments.sync().expect("there is room again");
+        segments.sync().expect("the disk has free space again");
     }
     disk.power_cut();
     let (_, seen) = open(&disk).expect("sound");
@@ -133,7 +133,7 @@ fn roll_on_full_disk_fails_without_data_loss() {
         assert_eq!(segments.active().number, 2);
         disk.set_capacity(None);
     }
-    push(&mut segments, &[8; 50]).expect("the old segment still takes records");
+    push(&mut segments, &[8; 50]).expect("the old segment still accepts records");
     segments.sync().expect("the disk syncs");
     assert_eq!(open(&disk).expect("sound").1.len(), 11);
 }
@@ -142,10 +142,13 @@ fn roll_on_full_disk_fails_without_data_loss() {
 fn failed_sync_stops_all_work() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
-    push(&mut segments, &[9; 50]).expect("memory has room");
+    push(&mut segments, &[9; 50]).expect("the write succeeds");
     disk.fail_sync_after(0);
     assert!(matches!(segments.sync(), Err(StoreError::SyncFailed { .. })));
-    assert!(matches!(segments.sync(), Err(StoreError::SyncFailed { .. })), "it stays refused");
+    assert!(
+        matches!(segments.sync(), Err(StoreError::SyncFailed { .. })),
+        "the failure is permanent"
+    );
     assert!(matches!(segments.prepare(1), Err(StoreError::SyncFailed { .. })));
     assert!(matches!(segments.remove_oldest(), Err(StoreError::SyncFailed { .. })));
 }
@@ -162,16 +165,16 @@ fn truncate_can_reopen_a_sealed_segment() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     let offset = HEADER_BYTES as u64 + 2 * (RECORD_HEADER_BYTES as u64 + 50);
-    segments.cut(1, offset).expect("the disk works");
+    segments.cut(1, offset).expect("the disk operation succeeds");
     assert_eq!(segments.active().number, 1);
-    push(&mut segments, b"after").expect("there is room");
+    push(&mut segments, b"after").expect("the write succeeds");
     segments.sync().expect("the disk syncs");
     let digest = segments.digest();
     disk.power_cut();
     let (segments, seen) = open(&disk).expect("sound");
     assert_eq!(seen.len(), 3);
     assert_eq!(seen[2].1, b"after");
-    assert_eq!(segments.digest(), digest, "the running digest follows the cut");
+    assert_eq!(segments.digest(), digest, "the running digest reflects the truncation");
 }
 
 proptest! {
@@ -188,7 +191,7 @@ proptest! {
         if header {
             for (index, mask) in noise.iter().take(40).enumerate() {
                 disk.corrupt("log/00000002.seg", overwrite_at + index as u64, *mask)
-                    .expect("the file is there");
+                    .expect("the file exists");
             }
         } else {
             disk.create("log/00000001.seg").expect("memory").append(&noise).expect("memory");

@@ -65,29 +65,31 @@ impl Subject for JournalSubject {
     }
 
     fn check(disk: Arc<dyn Disk>, promise: &JournalPromise) -> Result<(), String> {
-        let journal = open_journal(disk).map_err(|error| format!("does not open: {error}"))?;
+        let journal = open_journal(disk).map_err(|error| format!("failed to open: {error}"))?;
         let end = journal.end();
         if end.revision < promise.end {
             return Err(format!(
-                "revision {} was confirmed, {} is here",
+                "revision {} was confirmed, but the journal ends at {}",
                 promise.end, end.revision
             ));
         }
         let known = promise.heads.get(&end.revision).is_some_and(|heads| heads.contains(&end));
         if end.revision > 0 && !known {
-            return Err(format!("the head at revision {} is none that was written", end.revision));
+            return Err(format!("the head at revision {} was never written", end.revision));
         }
         let beginning = journal.reader().beginning();
         if beginning.note != note(beginning.base.revision) {
-            return Err("the note is of another beginning".to_owned());
+            return Err("the note does not match the journal's start".to_owned());
         }
         let first = journal.reader().read_from(0).next();
         let first = first.transpose().map_err(|error| error.to_string())?;
         if first.is_some_and(|batch| batch.first != beginning.base.revision + 1) {
-            return Err("the first batch is not the one the journal begins with".to_owned());
+            return Err("the first batch does not follow the journal's start".to_owned());
         }
         let verified = journal.reader().verify().map_err(|error| error.to_string())?;
-        (verified == end).then_some(()).ok_or_else(|| "verifying leads elsewhere".to_owned())
+        (verified == end)
+            .then_some(())
+            .ok_or_else(|| "verification returned a different end".to_owned())
     }
 }
 

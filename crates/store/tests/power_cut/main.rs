@@ -105,7 +105,7 @@ fn expect_no_loss<S: Subject>() {
 /// The negative control: the test must detect data loss on a disk whose syncs do nothing.
 fn expect_loss<S: Subject>() {
     let lost = (0..40).filter(|seed| run::<S>(*seed, true).is_err()).count();
-    assert!(lost >= 10, "only {lost} of 40 cuts of a lying disk were noticed");
+    assert!(lost >= 10, "data loss was detected in only {lost} of 40 runs with fake syncs");
 }
 
 struct LogSubject;
@@ -228,8 +228,8 @@ impl Subject for LogSubject {
     }
 
     fn check(disk: Arc<dyn Disk>, promise: &LogPromise) -> Result<(), String> {
-        let log = open_log(disk).map_err(|error| format!("does not open: {error}"))?;
-        let found = log_state(&log).map_err(|error| format!("does not read: {error}"))?;
+        let log = open_log(disk).map_err(|error| format!("failed to open: {error}"))?;
+        let found = log_state(&log).map_err(|error| format!("failed to read: {error}"))?;
         if found.vote < promise.vote || found.committed < promise.committed {
             return Err(format!("vote {} went back to {}", promise.vote, found.vote));
         }
@@ -239,7 +239,10 @@ impl Subject for LogSubject {
         if let Some((index, _)) = found.entries.first_key_value()
             && found.purged.is_some_and(|purged| *index != purged + 1)
         {
-            return Err(format!("first entry {index} behind purge mark {:?}", found.purged));
+            return Err(format!(
+                "first entry {index} does not follow purge mark {:?}",
+                found.purged
+            ));
         }
         let purged = |index: &u64| found.purged.is_some_and(|purged| *index <= purged);
         let floor = promise.floor.unwrap_or(u64::MAX);
@@ -286,14 +289,17 @@ impl Subject for AppendSubject {
     }
 
     fn check(disk: Arc<dyn Disk>, promise: &u64) -> Result<(), String> {
-        let log = open_log(disk).map_err(|error| format!("does not open: {error}"))?;
-        let found = log_state(&log).map_err(|error| format!("does not read: {error}"))?;
+        let log = open_log(disk).map_err(|error| format!("failed to open: {error}"))?;
+        let found = log_state(&log).map_err(|error| format!("failed to read: {error}"))?;
         if found.next < *promise {
-            return Err(format!("{promise} entries were confirmed, {} are here", found.next));
+            return Err(format!(
+                "{promise} entries were confirmed, but {} were recovered",
+                found.next
+            ));
         }
         let numbered = |(index, entry): (&u64, &Payload)| entry[..8] == index.to_le_bytes();
         if !found.entries.iter().all(numbered) || found.entries.len() as u64 != found.next {
-            return Err("an entry stands in another's place".to_owned());
+            return Err("an entry is at the wrong index".to_owned());
         }
         Ok(())
     }
@@ -353,10 +359,13 @@ impl Subject for CheckpointSubject {
 
     fn check(disk: Arc<dyn Disk>, promise: &CheckpointPromise) -> Result<(), String> {
         let checkpoints =
-            open_checkpoints(disk).map_err(|error| format!("does not open: {error}"))?;
+            open_checkpoints(disk).map_err(|error| format!("failed to open: {error}"))?;
         let found = newest(&checkpoints);
         if found < promise.newest {
-            return Err(format!("checkpoint {} was confirmed, {found} is here", promise.newest));
+            return Err(format!(
+                "checkpoint {} was confirmed, but {found} was recovered",
+                promise.newest
+            ));
         }
         let reader = checkpoints.reader();
         reader.verify().map_err(|error| error.to_string())?;
@@ -364,7 +373,7 @@ impl Subject for CheckpointSubject {
         for (slot, listed) in (0..).zip(latest.iter().flat_map(|latest| &latest.chunks)) {
             if reader.chunk(&listed.hash).map_err(|error| error.to_string())? != chunk(found, slot)
             {
-                return Err(format!("chunk {slot} is another checkpoint's"));
+                return Err(format!("chunk {slot} belongs to another checkpoint"));
             }
         }
         Ok(())
@@ -408,16 +417,16 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
             let disk = MemoryDisk::new(seed);
             disk.set_syncs_lie(lie);
             let recorder = RecordingDisk::over(&disk);
-            let mut file = recorder.create("plain").expect("memory has room");
-            recorder.sync_directory("").expect("no fault is set");
+            let mut file = recorder.create("plain").expect("the write succeeds");
+            recorder.sync_directory("").expect("no fault is injected");
             let mut confirmed = vec![(0, 0)];
             for round in 1..=20_u64 {
-                file.append(&[round as u8; 700]).expect("memory has room");
-                file.sync().expect("no fault is set");
+                file.append(&[round as u8; 700]).expect("the write succeeds");
+                file.sync().expect("no fault is injected");
                 confirmed.push((recorder.steps(), round));
             }
             let at = random.below(recorder.steps() as u64 + 1) as usize;
-            let image = recorder.image(at, random.below(u64::MAX)).expect("it repeats");
+            let image = recorder.image(at, random.below(u64::MAX)).expect("the recording replays");
             let promised = confirmed.iter().rfind(|(step, _)| *step <= at).map_or(0, |(_, r)| *r);
             let mut bytes = vec![0; 700 * promised as usize];
             let read = image.read_at("plain", 0, &mut bytes).unwrap_or(0);

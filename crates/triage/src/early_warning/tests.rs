@@ -11,7 +11,9 @@ fn with(measure: Measure, value: i16) -> Findings {
         Measure::Systolic => &mut findings.systolic,
         Measure::HeartRate => &mut findings.heart_rate,
         Measure::TemperatureTenths => &mut findings.temperature_tenths,
-        Measure::AgeMonths | Measure::Diastolic | Measure::Pain => unreachable!("it has no points"),
+        Measure::AgeMonths | Measure::Diastolic | Measure::Pain => {
+            unreachable!("this measure is not scored")
+        }
     };
     *field = Some(value);
     findings

@@ -60,28 +60,28 @@ fn findings_give_the_expected_level() {
     let signs = |from: Findings, signs: &[Sign]| Findings { signs: signs.to_vec(), ..from };
     let nothing = Findings::default;
     let cases = [
-        ("nothing said", nothing(), None),
-        ("an age alone", adult(), None),
+        ("no findings", nothing(), None),
+        ("only an age", adult(), None),
         ("vital signs without an age", Findings { age_months: None, ..well() }, None),
         // The early warning score, and the single-parameter rule.
-        ("a whole score of 0", well(), Some(Blue)),
-        ("a whole score of 1", beats(well(), 91), Some(Green)),
-        ("a whole score of 4", beats(breaths(well(), 21), 111), Some(Green)),
+        ("a complete score of 0", well(), Some(Blue)),
+        ("a complete score of 1", beats(well(), 91), Some(Green)),
+        ("a complete score of 4", beats(breaths(well(), 21), 111), Some(Green)),
         ("an incomplete score of 4", beats(breaths(adult(), 21), 111), None),
         ("a score of 5", tenths(beats(breaths(adult(), 21), 111), 381), Some(Orange)),
         ("a score of 6", tenths(beats(breaths(adult(), 21), 111), 391), Some(Orange)),
         ("a score of 7", tenths(systolic(beats(breaths(adult(), 21), 111), 110), 391), Some(Red)),
-        ("three points in one", breaths(well(), 25), Some(Yellow)),
+        ("three points in one parameter", breaths(well(), 25), Some(Yellow)),
         ("confused", awake(adult(), Consciousness::Confused), Some(Yellow)),
         ("unresponsive", awake(nothing(), Consciousness::Unresponsive), Some(Red)),
         ("sixteen years", breaths(aged(192), 25), Some(Yellow)),
-        ("a month less", breaths(aged(191), 25), None),
+        ("one month under sixteen years", breaths(aged(191), 25), None),
         // Children.
         ("a child in a coma", awake(aged(191), Consciousness::Pain), Some(Red)),
-        ("a child that answers to voice", awake(aged(60), Consciousness::Voice), Some(Orange)),
+        ("a child who responds to voice", awake(aged(60), Consciousness::Voice), Some(Orange)),
         ("a child at 90 %", saturation(aged(30), 90), None),
         ("a child at 89 %", saturation(aged(30), 89), Some(Red)),
-        ("one month alone", aged(1), None),
+        ("one month, no other findings", aged(1), None),
         ("one month, 59 breaths", breaths(aged(1), 59), Some(Orange)),
         ("one month, 60 breaths", breaths(aged(1), 60), Some(Orange)),
         ("two months, 49 breaths", breaths(aged(2), 49), None),
@@ -104,13 +104,13 @@ fn findings_give_the_expected_level() {
         ("pregnant, 131 mmHg", systolic(pregnant(), 131), Some(Yellow)),
         ("pregnant, 159 mmHg", systolic(pregnant(), 159), Some(Yellow)),
         ("pregnant, 160 mmHg", systolic(pregnant(), 160), Some(Red)),
-        ("pregnant, 50 mmHg below", diastolic(pregnant(), 50), Some(Red)),
-        ("pregnant, 51 mmHg below", diastolic(pregnant(), 51), Some(Yellow)),
-        ("pregnant, 90 mmHg below", diastolic(pregnant(), 90), None),
-        ("pregnant, 91 mmHg below", diastolic(pregnant(), 91), Some(Yellow)),
-        ("pregnant, 109 mmHg below", diastolic(pregnant(), 109), Some(Yellow)),
-        ("pregnant, 110 mmHg below", diastolic(pregnant(), 110), Some(Red)),
-        ("the same of nobody pregnant", diastolic(adult(), 110), None),
+        ("pregnant, 50 mmHg diastolic", diastolic(pregnant(), 50), Some(Red)),
+        ("pregnant, 51 mmHg diastolic", diastolic(pregnant(), 51), Some(Yellow)),
+        ("pregnant, 90 mmHg diastolic", diastolic(pregnant(), 90), None),
+        ("pregnant, 91 mmHg diastolic", diastolic(pregnant(), 91), Some(Yellow)),
+        ("pregnant, 109 mmHg diastolic", diastolic(pregnant(), 109), Some(Yellow)),
+        ("pregnant, 110 mmHg diastolic", diastolic(pregnant(), 110), Some(Red)),
+        ("not pregnant, 110 mmHg diastolic", diastolic(adult(), 110), None),
         ("pregnant, 120 beats at 95 mmHg", beats(systolic(pregnant(), 95), 120), Some(Red)),
         ("pregnant, 81 beats at 101 mmHg", beats(systolic(pregnant(), 101), 81), Some(Red)),
         ("pregnant, 80 beats at 100 mmHg", beats(systolic(pregnant(), 100), 80), Some(Yellow)),
@@ -136,7 +136,7 @@ fn findings_give_the_expected_level() {
             None,
         ),
         (
-            "after a birth: both",
+            "postpartum: early warning score applies too",
             Findings { pregnancy: Some(Pregnancy::Postpartum), ..well() },
             Some(Blue),
         ),
@@ -147,7 +147,7 @@ fn findings_give_the_expected_level() {
         ("pain of 8", pain(nothing(), 8), Some(Yellow)),
         // The most urgent rule wins.
         ("a fracture and shock", signs(adult(), &[Sign::Fracture, Sign::Shock]), Some(Red)),
-        ("well, and a stroke", signs(well(), &[Sign::StrokeSigns]), Some(Orange)),
+        ("normal vital signs and a stroke", signs(well(), &[Sign::StrokeSigns]), Some(Orange)),
     ];
     for (what, findings, wanted) in cases {
         assert_eq!(level(&findings), wanted, "{what}");
@@ -158,7 +158,7 @@ fn findings_give_the_expected_level() {
 fn each_sign_triggers_exactly_its_own_rule() {
     for sign in Sign::ALL {
         let findings = Findings { signs: vec![*sign], ..Findings::default() };
-        let suggestion = suggest(&findings).expect("a sign is worth a rule");
+        let suggestion = suggest(&findings).expect("every sign has a rule");
         let said: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.when).collect();
         assert_eq!(said, [When::Found(*sign)]);
         assert_eq!(Sign::from_number(*sign as u8), Some(*sign));
@@ -173,10 +173,10 @@ fn reasons_list_matching_rules_of_compatible_versions() {
         signs: vec![Sign::ChestPain, Sign::ChestPain],
         ..adult()
     };
-    let suggestion = suggest(&findings).expect("much speaks");
+    let suggestion = suggest(&findings).expect("several rules match");
     let said: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.words.texts().en).collect();
     let wanted = [
-        "chest pain that may be of the heart",
+        "chest pain of possible cardiac origin",
         "pain of 8 to 10",
         "NEWS2: 3 points in one parameter",
     ];
@@ -199,7 +199,7 @@ fn table_change_requires_a_new_version() {
     let fingerprint = table.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     });
-    assert_eq!((VERSION, fingerprint), GOLDEN, "raise the version of a changed table");
+    assert_eq!((VERSION, fingerprint), GOLDEN, "the table changed: increment its version");
 }
 
 fn measure(measure: Measure) -> impl Strategy<Value = Option<i16>> {

@@ -158,7 +158,7 @@ async fn at<T: Send + 'static>(
         ask(provider, &said)
     });
     asked.await.map_err(|_| failed())?.map_err(|error| {
-        tracing::warn!(provider = known.name, %error, "a provider signed nobody in");
+        tracing::warn!(provider = known.name, %error, "identity provider request failed");
         failure(visit, &known.name, &error)
     })
 }

@@ -25,7 +25,7 @@ macro_rules! ask {
     ($visit:expr, $service:ident.$method:ident($request:ident {
         $($name:ident $(: $value:expr)?),* $(,)?
     })) => {{
-        #[allow(clippy::needless_update, reason = "messages get more fields")]
+        #[allow(clippy::needless_update, reason = "messages may gain fields")]
         let message = wire::v1::$request { $($name $(: $value)?,)* ..Default::default() };
         let mut client = $crate::request::calls::$service::new($visit.services.clone());
         let answer = Box::pin(client.$method($visit.call(&$visit.token, message))).await;

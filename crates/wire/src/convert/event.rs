@@ -283,7 +283,7 @@ fn grant(view: &View, happening: &Happening) -> v1::CommitmentChange {
         ..
     } = happening
     else {
-        debug_assert!(false, "no message says {happening:?}");
+        debug_assert!(false, "no message conversion for {happening:?}");
         return v1::CommitmentChange::default();
     };
     let status = if *booked { Status::Booked } else { Status::Held };

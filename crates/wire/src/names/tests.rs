@@ -15,7 +15,7 @@ use proptest::prelude::*;
 /// (service 1) with ten slots (agenda 0). Facility 1 is empty.
 pub(crate) fn ledger() -> Ledger {
     let mut ledger = Ledger::new(1);
-    let code = InstitutionCode::parse("IMB").expect("three letters");
+    let code = InstitutionCode::parse("IMB").expect("valid institution code");
     let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
     let both = vec![
         PutService::new("ward", ServiceKind::Bed(BedType::usual(BedArea::General))),
@@ -110,7 +110,7 @@ fn echoed_name_is_truncated_and_sanitized() {
     let InputError::Unknown { name, .. } =
         InputError::unknown("name", &long, Refusal::UnknownFacility)
     else {
-        panic!("a name that leads nowhere")
+        panic!("expected an unknown-name error")
     };
     assert!(name.len() <= 80 && !name.chars().any(char::is_control));
 }

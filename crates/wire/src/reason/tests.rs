@@ -32,12 +32,12 @@ samples! {
     AgendaId: number => Self(number.into());
     Bound: _number => Self::Beds;
     CloseReason: _number => Self::TakenElsewhere;
-    Clues: number => Self::parse(&format!("OCIMB00000{number}")).expect("five letters, six digits");
+    Clues: number => Self::parse(&format!("OCIMB00000{number}")).expect("valid CLUES");
     CommitmentId: number => Self(number.into());
     ConsentRequestId: number => Self(number.into());
     CredentialStatus: _number => Self::Revoked;
     FeatureLevel: number => Self(number.into());
-    InstitutionCode: _number => Self::parse("IST").expect("three letters");
+    InstitutionCode: _number => Self::parse("IST").expect("valid institution code");
     Moment: _number => Self::from_seconds(1_798_761_600);
     OfferAnswer: _number => Self::Unanswered;
     OrderId: number => Self(number.into());
@@ -83,7 +83,7 @@ fn rejections_reasons_and_entries_map_one_to_one() {
     let rows: BTreeSet<i32> = Reason::all().map(|row| row.number).collect();
     assert_eq!(rows, published(0..1_000));
     for row in Reason::all() {
-        let reason = reason::from_name(row.name).expect("it is published");
+        let reason = reason::from_name(row.name).expect("the reason is defined in the proto");
         assert_eq!((reason as i32, reason::name(reason)), (row.number, row.name));
     }
     assert_eq!(reason::from_name("NO_SUCH_REASON"), None);
@@ -115,7 +115,11 @@ fn message_placeholders_exist_in_metadata() {
         for language in [Language::Es, Language::En] {
             let keys = [row.what, row.remedy].map(|message| message.variables(language));
             for key in keys.concat() {
-                assert!(facts.contains_key(key), "{}: {key} is not told", row.name);
+                assert!(
+                    facts.contains_key(key),
+                    "{}: {key} is missing from the metadata",
+                    row.name
+                );
             }
         }
     }

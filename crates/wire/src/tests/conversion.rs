@@ -14,8 +14,9 @@ use prost::bytes::Bytes;
 use prost_reflect::{DescriptorPool, DynamicMessage, Kind, MessageDescriptor, Value};
 use std::sync::LazyLock;
 
-static POOL: LazyLock<DescriptorPool> =
-    LazyLock::new(|| DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET).expect("the build wrote it"));
+static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
+    DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET).expect("the generated descriptor set is valid")
+});
 
 /// A seeded random generator (SplitMix64).
 struct Dice(u64);
@@ -106,9 +107,10 @@ impl Dice {
 fn random<T: Message + Default>(seed: u64) -> T {
     let name = std::any::type_name::<T>().rsplit("::").next().expect("a type has a name");
     let descriptor = POOL.get_message_by_name(&format!("cupo.v1.{name}"));
-    let descriptor = descriptor.unwrap_or_else(|| panic!("there is no message {name}"));
+    let descriptor = descriptor.unwrap_or_else(|| panic!("unknown message {name}"));
     let dynamic = Dice(seed).message(&descriptor, 4);
-    T::decode(dynamic.encode_to_vec().as_slice()).expect("equal descriptors read each other")
+    T::decode(dynamic.encode_to_vec().as_slice())
+        .expect("messages with the same descriptor are compatible")
 }
 
 /// Checks that an error names a field and has a message in both languages. Returns whether the
@@ -178,7 +180,7 @@ proptest! {
     #[test]
     fn timestamps_round_trip(micros in 1_u64..253_402_300_799_999_999) {
         let moment = Moment::from_micros(micros);
-        let given = time::timestamp(moment).expect("neither the first nor the last");
+        let given = time::timestamp(moment).expect("the time is neither zero nor the maximum");
         prop_assert_eq!(time::moment("time", &given), Ok(moment));
     }
 
@@ -204,13 +206,13 @@ proptest! {
 fn many_random_messages_are_accepted() {
     let view = ledger();
     let taken: usize = (0..2_000).map(|seed| convert(&view, seed)).sum();
-    assert!(taken > 2_000, "only {taken} of 44,000");
+    assert!(taken > 2_000, "only {taken} of 44,000 were accepted");
 }
 
 #[test]
 fn batch_rows_get_distinct_request_ids() {
     let batch = request::uuid("request_id", "0197a1b2-c3d4-7fff-bfff-ffffffffffff");
-    let batch = batch.expect("a UUID");
+    let batch = batch.expect("valid UUID");
     let rows: std::collections::BTreeSet<u128> =
         (0..500).map(|row| request::row_uuid(batch, row)).collect();
     assert_eq!(rows.len(), 500);

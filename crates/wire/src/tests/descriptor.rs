@@ -11,7 +11,7 @@ use prost_types::{FileDescriptorProto, FileDescriptorSet};
 const PACKAGE: &str = "cupo.v1";
 
 fn pool() -> DescriptorPool {
-    DescriptorPool::decode(FILE_DESCRIPTOR_SET).expect("the build wrote it")
+    DescriptorPool::decode(FILE_DESCRIPTOR_SET).expect("the generated descriptor set is valid")
 }
 
 fn methods() -> Vec<MethodDescriptor> {
@@ -71,7 +71,8 @@ fn mutating_requests_have_request_id_and_author() {
 /// The path allows calls without gRPC. Only client-streaming methods require gRPC.
 #[test]
 fn every_method_has_an_http_path() {
-    let http = pool().get_extension_by_name("google.api.http").expect("it is declared");
+    let http =
+        pool().get_extension_by_name("google.api.http").expect("the HTTP extension is declared");
     for method in methods() {
         let has_path = method.options().has_extension(&http);
         assert_eq!(has_path, !method.is_client_streaming(), "{}", method.full_name());
@@ -92,7 +93,7 @@ fn every_list_method_is_paginated() {
         assert_eq!(kind(&response, "next_page_token"), Some(Kind::String), "{}", response.name());
         let first = response.fields().min_by_key(|field| field.number());
         let repeated = first.is_some_and(|field| field.cardinality() == Cardinality::Repeated);
-        assert!(repeated, "{} does not begin with what it lists", response.name());
+        assert!(repeated, "the first field of {} is not the repeated list", response.name());
     }
 }
 
@@ -113,7 +114,7 @@ fn names_follow_the_style_guide() {
         for value in one.values() {
             assert!(value.name().starts_with(&format!("{prefix}_")), "{}", value.name());
         }
-        let zero = one.get_value(0).expect("an enum has a zero");
+        let zero = one.get_value(0).expect("every enum has a zero value");
         assert!(zero.name().ends_with("_UNSPECIFIED"), "{}", zero.name());
     }
     for message in messages() {
@@ -125,7 +126,11 @@ fn names_follow_the_style_guide() {
                 Kind::Message(kind) if kind.full_name() == "google.protobuf.Timestamp"
             );
             let named = field.name().ends_with("time") || field.name() == "moment";
-            assert!(!is_time || named, "{} is a time and not called one", field.full_name());
+            assert!(
+                !is_time || named,
+                "{} is a timestamp, but its name does not end in `time`",
+                field.full_name()
+            );
         }
     }
 }
@@ -167,10 +172,11 @@ fn no_field_is_named_after_personal_data() {
 
 #[test]
 fn every_declaration_has_a_comment() {
-    let set = FileDescriptorSet::decode(FILE_DESCRIPTOR_SET).expect("the build wrote it");
+    let set = FileDescriptorSet::decode(FILE_DESCRIPTOR_SET)
+        .expect("the generated descriptor set is valid");
     let mut commented = 0;
     for file in set.file.iter().filter(|file| file.package() == PACKAGE) {
-        let source = file.source_code_info.as_ref().expect("comments are kept");
+        let source = file.source_code_info.as_ref().expect("source info is retained");
         for path in paths(file) {
             let location = source.location.iter().find(|location| location.path == path);
             let comment = location.map_or("", |location| location.leading_comments());
@@ -178,7 +184,7 @@ fn every_declaration_has_a_comment() {
             commented += 1;
         }
     }
-    assert!(commented > 700, "only {commented} were looked at");
+    assert!(commented > 700, "only {commented} declarations were checked");
 }
 
 /// Returns the source-info paths of a file's messages, fields, enums, values, services and methods.

@@ -11,35 +11,37 @@ use std::path::{Path, PathBuf};
 fn generate(into: &Path) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../proto");
     let mut public: Vec<PathBuf> = std::fs::read_dir(root.join("cupo/v1"))
-        .expect("proto/ lies beside crates/")
-        .map(|entry| entry.expect("its entries can be read").path())
+        .expect("proto/ is next to crates/")
+        .map(|entry| entry.expect("the directory is readable").path())
         .collect();
     public.sort();
     let compile = |files: &[PathBuf]| {
-        let mut compiler = protox::Compiler::new([&root]).expect("proto/ is a root");
+        let mut compiler = protox::Compiler::new([&root]).expect("proto/ is a valid include root");
         compiler.include_imports(true).include_source_info(true);
         compiler.open_files(files).unwrap_or_else(|error| panic!("{error:?}"));
         // Only the encoded form preserves the HTTP annotations of methods.
         compiler.encode_file_descriptor_set()
     };
     let public = commented(&compile(&public));
-    std::fs::write(into.join("cupo.v1.bin"), &public).expect("the folder can be written");
-    std::fs::write(into.join("changing.rs"), changing(&public)).expect("the folder can be written");
+    std::fs::write(into.join("cupo.v1.bin"), &public).expect("the output directory is writable");
+    std::fs::write(into.join("changing.rs"), changing(&public))
+        .expect("the output directory is writable");
     // Peer messages are not exposed through reflection.
     let peers = compile(&[root.join("cupo/internal/v1/peer.proto")]);
     for bytes in [public, peers] {
-        let mut set = FileDescriptorSet::decode(bytes.as_slice()).expect("it was just compiled");
+        let mut set = FileDescriptorSet::decode(bytes.as_slice())
+            .expect("the compiled descriptors are valid");
         // Options are read from the descriptors, and comments stay in `proto/`.
         set.file.retain(|file| file.package() != "google.api");
         set.file.iter_mut().for_each(|file| file.source_code_info = None);
         // Ordered maps make the encoding deterministic, and `Bytes` avoids copying opaque fields.
         let messages = tonic_prost_build::configure().btree_map(".").bytes(".");
         let messages = messages.emit_rerun_if_changed(false).out_dir(into);
-        messages.compile_fds(set).expect("descriptors make code");
+        messages.compile_fds(set).expect("code generation succeeds");
     }
     let rewrite = |name: &str, by: fn(&str) -> String| {
-        let code = std::fs::read_to_string(into.join(name)).expect("it was just written");
-        std::fs::write(into.join(name), by(&code)).expect("the folder can be written");
+        let code = std::fs::read_to_string(into.join(name)).expect("the generated file exists");
+        std::fs::write(into.join(name), by(&code)).expect("the output directory is writable");
     };
     rewrite("cupo.v1.rs", |code| unboxed(&as_bytes(code)));
     rewrite("cupo.internal.v1.rs", unboxed);
@@ -51,7 +53,8 @@ fn unboxed(code: &str) -> String {
     let mut parts = code.split("    #[async_trait]\n");
     let mut made = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let (service, rest) = part.split_at(part.find("\n    }\n").expect("a trait ends"));
+        let (service, rest) =
+            part.split_at(part.find("\n    }\n").expect("the trait has a closing brace"));
         made += &service
             .replace("async fn ", "fn ")
             .replace(") -> ", ") -> impl Future<Output = ")
@@ -80,7 +83,7 @@ fn as_bytes(code: &str) -> String {
 
 /// Generates the list of mutating requests.
 fn changing(set: &[u8]) -> String {
-    let pool = DescriptorPool::decode(set).expect("it was just compiled");
+    let pool = DescriptorPool::decode(set).expect("the compiled descriptors are valid");
     let fields = ["request_id", "author", "policy_version"];
     let all = pool.all_messages();
     let all = all.filter(|one| fields.iter().all(|name| one.get_field_by_name(name).is_some()));
@@ -92,7 +95,9 @@ fn changing(set: &[u8]) -> String {
 /// positions.
 fn commented(set: &[u8]) -> Vec<u8> {
     let kind = DescriptorPool::global().get_message_by_name("google.protobuf.FileDescriptorSet");
-    let mut set = DynamicMessage::decode(kind.expect("it is well known"), set).expect("a set");
+    let mut set =
+        DynamicMessage::decode(kind.expect("FileDescriptorSet is a well-known type"), set)
+            .expect("valid descriptor set");
     let is_said = |place: &Value| {
         let place = place.as_message().expect("a location is a message");
         ["leading_comments", "trailing_comments"].iter().any(|said| place.has_field_by_name(said))
@@ -101,8 +106,8 @@ fn commented(set: &[u8]) -> Vec<u8> {
     for file in files.expect("a set has files") {
         let file = file.as_message_mut().expect("a file is a message");
         let info = file.get_field_by_name_mut("source_code_info").and_then(Value::as_message_mut);
-        let places = info.expect("a message").get_field_by_name_mut("location");
-        places.and_then(Value::as_list_mut).expect("a list").retain(is_said);
+        let places = info.expect("source_code_info is a message").get_field_by_name_mut("location");
+        places.and_then(Value::as_list_mut).expect("location is a list").retain(is_said);
     }
     set.encode_to_vec()
 }
@@ -113,13 +118,13 @@ fn generated_code_is_up_to_date() {
     if std::env::var_os("CUPO_GENERATE").is_some() {
         return generate(&kept);
     }
-    let made = tempfile::tempdir().expect("there is room for a folder");
+    let made = tempfile::tempdir().expect("failed to create a temporary directory");
     generate(made.path());
     for name in ["cupo.v1.rs", "cupo.internal.v1.rs", "cupo.v1.bin", "changing.rs"] {
         let read = |folder: &Path| std::fs::read(folder.join(name)).unwrap_or_default();
         assert!(
             read(made.path()) == read(&kept),
-            "{name} is older than proto/: run CUPO_GENERATE=1 cargo test -p wire generated"
+            "{name} is out of date with proto/: run CUPO_GENERATE=1 cargo test -p wire generated"
         );
     }
 }

@@ -24,17 +24,17 @@ fn released_api_is_unchanged() {
         return release(today);
     }
     let broken = broken(&set(RELEASED), &today);
-    assert!(broken.is_empty(), "programs that use it would break:\n{}", broken.join("\n"));
+    assert!(broken.is_empty(), "breaking changes to the released API:\n{}", broken.join("\n"));
 }
 
 fn set(bytes: &[u8]) -> FileDescriptorSet {
-    FileDescriptorSet::decode(bytes).expect("the build wrote it")
+    FileDescriptorSet::decode(bytes).expect("the descriptor set is valid")
 }
 
 fn release(mut today: FileDescriptorSet) {
     today.file.iter_mut().for_each(|file| file.source_code_info = None);
     let kept = concat!(env!("CARGO_MANIFEST_DIR"), "/src/released.bin");
-    std::fs::write(kept, today.encode_to_vec()).expect("the folder can be written");
+    std::fs::write(kept, today.encode_to_vec()).expect("failed to write released.bin");
 }
 
 /// Returns one line for each released item that was removed or changed.
@@ -170,7 +170,7 @@ fn every_breaking_change_is_detected() {
         let mut changed = before.clone();
         change(&mut changed);
         let found = broken(&before, &changed).join("\n");
-        assert!(found.contains(named), "change {at} should be named {named:?}: {found:?}");
+        assert!(found.contains(named), "change {at} should be reported as {named:?}: {found:?}");
     }
 }
 
@@ -187,22 +187,25 @@ fn additions_are_not_breaking() {
         MethodDescriptorProto { name: Some("More".to_owned()), ..methods(&mut more)[0].clone() };
     methods(&mut more).insert(0, added);
     assert_eq!(broken(&before, &more), [""; 0]);
-    assert_eq!(broken(&more, &before).len(), 3, "and each of them would be missed");
+    assert_eq!(broken(&more, &before).len(), 3, "removing each addition is a breaking change");
 }
 
 fn file<'a>(set: &'a mut FileDescriptorSet, name: &str) -> &'a mut FileDescriptorProto {
-    set.file.iter_mut().find(|file| file.name() == name).expect("it was released")
+    set.file.iter_mut().find(|file| file.name() == name).expect("the file is in the release")
 }
 
 fn message(set: &mut FileDescriptorSet) -> &mut DescriptorProto {
     let messages = &mut file(set, "cupo/v1/place.proto").message_type;
-    messages.iter_mut().find(|message| message.name() == "Place").expect("it was released")
+    messages
+        .iter_mut()
+        .find(|message| message.name() == "Place")
+        .expect("the message is in the release")
 }
 
 fn values(set: &mut FileDescriptorSet) -> &mut Vec<EnumValueDescriptorProto> {
     let enums = &mut file(set, "cupo/v1/commitment.proto").enum_type;
     let status = enums.iter_mut().find(|one| one.name() == "CommitmentStatus");
-    &mut status.expect("it was released").value
+    &mut status.expect("the enum is in the release").value
 }
 
 fn methods(set: &mut FileDescriptorSet) -> &mut Vec<MethodDescriptorProto> {

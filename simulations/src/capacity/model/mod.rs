@@ -54,7 +54,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     let closures = options.closures.iter().map(|(clues, day)| {
         let found = establishments.iter().position(|one| one.record.clues.to_string() == *clues);
         let establishment = found.ok_or_else(|| {
-            format!("no facility {clues} of the three services is in this nation")
+            format!("facility {clues} does not exist in the three institutions of this country")
         })?;
         Ok(Closure { establishment, day: day + WARM_UP_DAYS })
     });
@@ -65,11 +65,11 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
         ..*surge
     });
     let midnight = LocalTime::new(0, 0, 0).expect("midnight");
-    let start = Zone::UTC.moment(first_day(), midnight).expect("UTC has every time once");
+    let start = Zone::UTC.moment(first_day(), midnight).expect("UTC has no gaps or repeated times");
     let volumes = Volumes::of(options, &establishments, surges.collect(), start);
     Ok(Scenario {
         title: format!(
-            "A drill of {} days in a synthetic nation of {} facilities",
+            "A capacity simulation of {} days in a synthetic country of {} facilities",
             options.days,
             establishments.len()
         ),
@@ -140,43 +140,43 @@ fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
         told(
             "Admissions",
             format!(
-                "16,000 a day in the sector for 120,000 beds: {} a day here, for {} beds",
+                "16,000 a day nationwide for 120,000 beds; here {} a day for {} beds",
                 volumes.admissions_a_day(),
                 volumes.beds
             ),
-            "press note of the Ssa (16,000 a day); 120,000 beds assumed",
+            "Ssa press release (16,000 a day); 120,000 beds assumed",
         ),
         told(
-            "Visits to specialists",
+            "Specialist visits",
             format!(
-                "96,000 a day, IMSS 29.2 million and IMSS-Bienestar 6 million a year: {} here, by \
-                 the share of beds",
+                "96,000 a day (IMSS 29.2 million and IMSS-Bienestar 6 million a year); here \
+                 {} a day, in proportion to beds",
                 volumes.visits_a_day()
             ),
-            "IMSS and IMSS-Bienestar, 2025; ISSSTE's are not in it",
+            "IMSS and IMSS-Bienestar, 2025; ISSSTE not included",
         ),
-        told("Scale", format!("{} ‰ of both", options.scale_permille), "chosen"),
+        told("Scale", format!("{} ‰ of both volumes", options.scale_permille), "chosen"),
         told("Seed", options.seed.to_string(), "chosen"),
         told(
-            "Whose patients",
-            "a facility's own institution's; as many as it has beds, and for visits every \
-             facility alike"
+            "Patients' institution",
+            "that of the requesting facility; admissions in proportion to its beds, visits \
+             equally for all facilities"
                 .into(),
             "assumed",
         ),
         told(
-            "Beds taken when it begins",
-            format!("{FORMER_PERMILLE} ‰; {WARM_UP_DAYS} days are lived through uncounted"),
+            "Initial occupancy",
+            format!("{FORMER_PERMILLE} ‰; {WARM_UP_DAYS} warm-up days are not counted"),
             "assumed",
         ),
     ];
     all.extend(options.surges.iter().map(|Surge { state, permille, first, last }| {
         let state = STATES.get(usize::from(*state).wrapping_sub(1)).map_or("?", |state| state.name);
         let days = format!("from day {} to day {}", first + 1, last + 1);
-        told("A surge", format!("{permille} ‰ of what is usual in {state}, {days}"), "chosen")
+        told("Surge", format!("{permille} ‰ of the usual demand in {state}, {days}"), "chosen")
     }));
     all.extend(options.closures.iter().map(|(clues, day)| {
-        told("A facility closes", format!("{clues}, on day {}", day + 1), "chosen")
+        told("Facility closure", format!("{clues}, on day {}", day + 1), "chosen")
     }));
     all.extend(shapes::assumptions());
     all.extend(super::scenario::habits());

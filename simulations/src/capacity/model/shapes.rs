@@ -84,11 +84,11 @@ pub const VISIT_PATIENCE_SECONDS: u32 = 72 * 3_600;
 pub fn assumptions() -> Vec<Assumption> {
     let told = |about, value: &str, source| Assumption { about, value: value.into(), source };
     vec![
-        told("Hours of admissions", "most from 8 to 20 h, fewest from 2 to 5 h", "assumed"),
+        told("Admissions by hour", "most from 8 to 20 h, fewest from 2 to 5 h", "assumed"),
         told(
-            "Hours of requests for visits",
-            "57 % in the morning shift, 36 % in the afternoon's",
-            "IMSS, shifts of specialists' visits, 2025",
+            "Visit requests by hour",
+            "57 % in the morning shift, 36 % in the afternoon shift",
+            "IMSS, specialist visits by shift, 2025",
         ),
         told(
             "Days of the week",

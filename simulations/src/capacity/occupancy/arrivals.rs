@@ -173,6 +173,10 @@ mod tests {
         let before: u32 = arriving[..5].iter().sum::<u32>() / 5;
         assert!(before > 16, "{arriving:?}");
         assert!(arriving[5..].iter().all(|day| *day >= before), "{arriving:?}");
-        assert_eq!(of(&[100, 100], 100, 10), [10, 10], "it was never seen otherwise");
+        assert_eq!(
+            of(&[100, 100], 100, 10),
+            [10, 10],
+            "there are no earlier days to estimate from"
+        );
     }
 }

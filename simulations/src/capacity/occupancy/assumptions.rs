@@ -19,28 +19,29 @@ pub fn assumptions(
     let mut all = vec![
         told(
             "Hospitals",
-            format!("{} of the three services; left out: {}", hospitals.len(), out.join(", ")),
+            format!("{} of the three institutions; excluded: {}", hospitals.len(), out.join(", ")),
             "Red IRAG (UNAM, Secretaría de Salud), 2020 to 2021",
         ),
         told(
             "Beds",
             format!(
-                "only percentages were reported. {beds} {}: {} ‰ of a hospital's beds, at least \
-                 {}; {banded} hospitals' beds are the middle of their band, the others' their \
-                 institution's mean (IMSS 205, ISSSTE {}, others that of the bands)",
+                "only percentages were reported. {beds} {}: {} ‰ of a hospital's beds, at \
+                 least {}; {banded} hospitals use the midpoint of their published size range, \
+                 the others their institution's mean (IMSS 205, ISSSTE {}, others the mean \
+                 of the ranges)",
                 kind.name(),
                 kind.permille(),
                 hospitals::BEDS_MIN,
                 hospitals::ISSSTE_BEDS
             ),
-            "IMSS plant 2022 (56,753 beds in 276 hospitals); bands of IMSS-Bienestar; the rest \
-             assumed",
+            "IMSS infrastructure 2022 (56,753 beds in 276 hospitals); size ranges of \
+             IMSS-Bienestar; the rest assumed",
         ),
         told(
             "Positions",
             format!(
-                "{real} as the catalogue says; {} synthetic: in a main town of their state, drawn \
-                 by population from the CLUES",
+                "{real} from the catalogue; {} synthetic: in a main town of their state, \
+                 weighted by population and seeded by the CLUES",
                 hospitals.len() - real
             ),
             "IMSS-Bienestar's catalogue; INEGI 2020",
@@ -57,11 +58,11 @@ fn of_numbers(options: &Options) -> Vec<Assumption> {
     let kind = options.beds;
     vec![
         told(
-            "Dirty numbers",
+            "Data cleaning",
             format!(
-                "below 0 is 0, above 100 is 100; a day without a number repeats the last for at \
-                 most {} days, then the hospital is silent; hospitals with fewer than {} numbers, \
-                 or with nothing but 0, are left out",
+                "values are clamped to 0–100; a missing day repeats the last value for at \
+                 most {} days, after which the hospital counts as not reporting; hospitals \
+                 with fewer than {} values, or only zeros, are excluded",
                 series::CARRIED_DAYS,
                 series::REPORTS_MIN
             ),
@@ -70,9 +71,9 @@ fn of_numbers(options: &Options) -> Vec<Assumption> {
         told(
             "Arrivals",
             format!(
-                "what the next day's occupancy needs beside who stays, with a mean stay of {} \
-                 days; at {} % and more, where nobody could be taken in, not fewer than the mean \
-                 of the last {} days below, but at most {} times as many as leave",
+                "the next day's occupancy minus the patients who stay, with a mean stay of \
+                 {} days; at {} % and above, when a hospital is full, at least the mean of \
+                 the last {} non-full days, but at most {} times the discharges",
                 kind.stay_days(),
                 arrivals::FULL_PERCENT,
                 arrivals::UNCENSORED_DAYS,
@@ -94,9 +95,9 @@ fn of_numbers(options: &Options) -> Vec<Assumption> {
             "NOM-027-SSA3-2013, 5.6",
         ),
         told(
-            "Whose patients",
-            "the institution's at whose hospital they arrive; the states' services count as \
-             IMSS-Bienestar, who treats everybody else"
+            "Patients' institution",
+            "that of the hospital where they arrive; state health services count as \
+             IMSS-Bienestar, which treats everyone else"
                 .into(),
             "assumed",
         ),

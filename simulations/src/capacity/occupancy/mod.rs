@@ -99,7 +99,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     let hospitals = hospitals::of(&read, options);
     if hospitals.is_empty() {
         return Err(format!(
-            "no hospital of the three services reported {} from {} to {}",
+            "no hospital of the three institutions reported {} from {} to {}",
             options.beds.name(),
             options.from,
             options.until
@@ -134,7 +134,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
 /// Returns the number of days since 1970.
 fn day_number(date: LocalDate) -> u64 {
     let midnight = LocalTime::new(0, 0, 0).expect("midnight");
-    let begins = Zone::UTC.moment(date, midnight).expect("UTC has every time once");
+    let begins = Zone::UTC.moment(date, midnight).expect("UTC has no gaps or repeated times");
     begins.seconds() / 86_400
 }
 

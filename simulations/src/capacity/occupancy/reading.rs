@@ -14,8 +14,8 @@ use std::io;
 use std::path::Path;
 
 /// The source of the files, for the error message when they are missing.
-const WHERE: &str = "the daily files of Red IRAG as RodrigoZepeda/CapacidadHospitalariaMX on \
-                     GitHub keeps them, joined to the catalogue of IMSS-Bienestar";
+const WHERE: &str = "the daily Red IRAG files in the GitHub repository \
+     RodrigoZepeda/CapacidadHospitalariaMX, joined to the IMSS-Bienestar catalogue";
 
 /// The contents of the data files.
 pub struct Read {
@@ -109,8 +109,8 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, Stri
     }
     hospitals.sort_by(|one, other| one.clues.cmp(&other.clues));
     let left_out = vec![
-        ("of the armed forces, Pemex, universities and private ones", others),
-        ("that said too little", quiet),
+        ("of the armed forces, Pemex, universities and the private sector", others),
+        ("with too little data", quiet),
     ];
     Ok(Read { hospitals, left_out })
 }
@@ -134,8 +134,8 @@ fn rows<T: DeserializeOwned>(data: &Path, name: &str) -> Result<Vec<T>, String> 
         (_, Ok(file)) => Box::new(file),
         (Err(error), _) => {
             return Err(format!(
-                "{}: {error}. The replay needs {name} or {name}.gz, from {WHERE}: say with --data \
-                 where they are",
+                "{}: {error}. The replay needs {name} or {name}.gz, from {WHERE}: pass their \
+                 directory with --data",
                 zipped.display()
             ));
         }

@@ -73,7 +73,7 @@ mod tests {
         assert!(series.is_told());
         let mut nobody = Series::of(100);
         (0..100).for_each(|day| nobody.put(day, 0));
-        assert!(!nobody.is_told(), "it has no such beds");
+        assert!(!nobody.is_told(), "a hospital with only zeros has no such beds");
         let mut short = Series::of(4);
         short.put(0, 10);
         assert!(!short.is_told());

@@ -18,8 +18,8 @@ pub fn headline(lived: &[Lived]) -> String {
     };
     let mut sentences = Vec::new();
     for (lane, who, what) in [
-        (Lane::Bed, "patients who needed a bed and were no emergency", "bed"),
-        (Lane::Visit, "who asked for a visit to a specialist", "visit"),
+        (Lane::Bed, "non-emergency patients who needed a bed", "bed"),
+        (Lane::Visit, "patients who requested a specialist visit", "visit"),
     ] {
         let [one, two, three] = [alone, some, all].map(|one| one.tally.sum(lane, |_| true));
         if one.asked == 0 {
@@ -27,8 +27,9 @@ pub fn headline(lived: &[Lived]) -> String {
         }
         let gained = |than: u64| i128::from(one.wanting()) - i128::from(than);
         sentences.push(format!(
-            "Of {} {who}, {} had no {what} in time and near while each institution stood alone; \
-             when 60 % consent to an exchange, {} of them have one ({}), and when all do, {} ({}).",
+            "Of {} {who}, {} got no timely, nearby {what} without exchange between \
+             institutions. With 60 % consent, {} of them get one ({}); with full consent, {} \
+             ({}).",
             grouped(one.asked),
             grouped(one.wanting()),
             signed(gained(two.wanting())),
@@ -40,8 +41,8 @@ pub fn headline(lived: &[Lived]) -> String {
     let urgent = alone.tally.sum(Lane::Emergency, |_| true);
     if urgent.asked > 0 {
         sentences.push(format!(
-            "Emergencies need no permission (LGS art. 55): of {}, {} had a bed in time and near \
-             while each stood alone otherwise, {} of all at another institution.",
+            "Emergencies need no consent (LGS art. 55): of {}, {} got a timely, nearby bed \
+             even without exchange, and {} in total were treated at another institution.",
             grouped(urgent.asked),
             grouped(urgent.near),
             grouped(urgent.crossed),

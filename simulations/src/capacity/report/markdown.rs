@@ -8,9 +8,9 @@ use std::fmt::Write as _;
 
 /// The categories in report order, with their titles.
 const LANES: [(Lane, &str); 3] = [
-    (Lane::Bed, "Beds, no emergency"),
+    (Lane::Bed, "Non-emergency beds"),
     (Lane::Emergency, "Emergencies"),
-    (Lane::Visit, "Visits to specialists"),
+    (Lane::Visit, "Specialist visits"),
 ];
 
 pub fn report(scenario: &Scenario, lived: &[Lived]) -> String {
@@ -21,9 +21,9 @@ pub fn report(scenario: &Scenario, lived: &[Lived]) -> String {
         }
         line(&mut text, &format!("\n## {title}\n"));
         outcomes(&mut text, lane, lived);
-        line(&mut text, "\nWithout a place in time and near, by institution:\n");
+        line(&mut text, "\nWithout a timely, nearby place, by institution:\n");
         institutions(&mut text, lane, scenario, lived);
-        line(&mut text, "\nThe same by state:\n");
+        line(&mut text, "\nWithout a timely, nearby place, by state:\n");
         states(&mut text, lane, lived);
     }
     line(&mut text, "\n![by day](days.svg)\n\n![by state](states.svg)\n");
@@ -35,7 +35,7 @@ pub fn report(scenario: &Scenario, lived: &[Lived]) -> String {
     for told in &scenario.assumptions {
         line(&mut text, &format!("| {} | {} | {} |", told.about, told.value, told.source));
     }
-    line(&mut text, "\nThe ledger in the end:\n");
+    line(&mut text, "\nFinal ledger state:\n");
     for one in lived {
         let (commands, digest) = (grouped(one.ended.commands), one.ended.digest.0);
         line(&mut text, &format!("- {}: {commands} commands, digest {digest:016x}", one.exchange));
@@ -44,15 +44,15 @@ pub fn report(scenario: &Scenario, lived: &[Lived]) -> String {
 }
 
 fn line(text: &mut String, what: &str) {
-    writeln!(text, "{what}").expect("a string takes what is written to it");
+    writeln!(text, "{what}").expect("writing to a String cannot fail");
 }
 
 fn outcomes(text: &mut String, lane: Lane, lived: &[Lived]) {
     line(
         text,
-        "| | asked | in time and near | in time, far | late | none | at another institution | \
-         minutes until booked, p50 / p90 | hours until there, p50 / p90 | km, p50 / p90 |\n\
-         |---|---|---|---|---|---|---|---|---|---|",
+        "| | requests | timely, nearby | timely, far | late | no place | at another \
+         institution | minutes until booked, p50 / p90 | hours until arrival, p50 / p90 | km, \
+         p50 / p90 |\n|---|---|---|---|---|---|---|---|---|---|",
     );
     for one in lived {
         let counts = one.tally.sum(lane, |_| true);

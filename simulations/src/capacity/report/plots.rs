@@ -55,8 +55,8 @@ fn lane(lived: &[Lived]) -> Lane {
 const fn whom(lane: Lane) -> &'static str {
     match lane {
         Lane::Emergency => "emergencies",
-        Lane::Bed => "patients for a bed, no emergency",
-        Lane::Visit => "requests for a visit",
+        Lane::Bed => "non-emergency bed requests",
+        Lane::Visit => "visit requests",
     }
 }
 
@@ -70,7 +70,7 @@ pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
     // A single day makes no line, so draw it as a point.
     let point = if last == 1 { 4 } else { 0 };
     drawn(HEIGHT, |area| {
-        let title = format!("Without a place in time and near, by day: {}", whom(lane));
+        let title = format!("Without a timely, nearby place, by day: {}", whom(lane));
         let mut chart = ChartBuilder::on(area)
             .caption(title, (FONT, 20, &INK))
             .margin(14)
@@ -81,7 +81,7 @@ pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
         chart
             .configure_mesh()
             .x_desc("day")
-            .y_desc("patients a day")
+            .y_desc("patients per day")
             .axis_desc_style((FONT, 15, &INK))
             .label_style((FONT, 13, &INK))
             .light_line_style(WHITE)
@@ -131,7 +131,7 @@ pub fn states(lived: &[Lived]) -> Result<String, String> {
     });
     let count = u32::try_from(states.len()).unwrap_or(u32::MAX);
     drawn(110 + STATE_HEIGHT * count, |area| {
-        let title = format!("Without a place in time and near, by state: {}", whom(lane));
+        let title = format!("Without a timely, nearby place, by state: {}", whom(lane));
         let area = area.titled(&title, (FONT, 20).into_font().color(&INK)).map_err(failed)?;
         let (legend, area) = area.split_vertically(26);
         let across = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
@@ -165,7 +165,7 @@ pub fn kilometres(lived: &[Lived]) -> Result<String, String> {
     const FARTHEST: u32 = 500;
     let lane = lane(lived);
     drawn(HEIGHT, |area| {
-        let title = format!("How far the place was, as the crow flies: {}", whom(lane));
+        let title = format!("Straight-line distance to the place: {}", whom(lane));
         let mut chart = ChartBuilder::on(area)
             .caption(title, (FONT, 20, &INK))
             .margin(14)
@@ -176,7 +176,7 @@ pub fn kilometres(lived: &[Lived]) -> Result<String, String> {
         chart
             .configure_mesh()
             .x_desc("kilometres")
-            .y_desc("% of those who asked, at most so far")
+            .y_desc("% of requests within this distance")
             .axis_desc_style((FONT, 15, &INK))
             .label_style((FONT, 13, &INK))
             .light_line_style(WHITE)

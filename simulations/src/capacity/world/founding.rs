@@ -71,7 +71,7 @@ impl<'a> World<'a> {
         self.all_done(now, acts);
         for outcome in self.all_done(now, facilities) {
             let Outcome::Done(Done::Facility(id)) = outcome else {
-                unreachable!("what registers a facility answers with its number")
+                unreachable!("PutFacility returns the facility's ID")
             };
             self.facilities.push(id);
             let services = self.services_of(id);
@@ -82,9 +82,11 @@ impl<'a> World<'a> {
     /// Returns a facility's service IDs, in scenario order.
     fn services_of(&self, id: FacilityId) -> Vec<ServiceId> {
         let establishment = &self.scenario.establishments[self.services.len()];
-        let facility = self.ledger.facility(id).expect("it was registered");
+        let facility = self.ledger.facility(id).expect("the facility is registered");
         let services = establishment.record.services.iter();
-        services.map(|put| facility.service(&put.code).expect("it was registered too")).collect()
+        services
+            .map(|put| facility.service(&put.code).expect("the service is registered"))
+            .collect()
     }
 
     /// Makes all appointment services accept offers automatically.

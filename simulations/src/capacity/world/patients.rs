@@ -36,7 +36,7 @@ impl World<'_> {
         let Some(Outcome::Done(Done::Referral { referral, .. })) =
             applied.last().map(|one| &one.outcome)
         else {
-            unreachable!("a request that is sound is taken: {applied:?}")
+            unreachable!("a valid referral request succeeds: {applied:?}")
         };
         let life = Life { patient, booking: None, way_seconds: 0 };
         self.patients.insert(*referral, life);

@@ -132,7 +132,7 @@ fn published(
 ) -> Vec<Act> {
     let (Some(service), Some(first)) = (service, first) else { return Vec::new() };
     let shapes = pattern.weekly.agendas(zone, first, days);
-    let shapes = shapes.expect("the hours of an establishment are well formed");
+    let shapes = shapes.expect("a facility's schedule is valid");
     let acts = shapes.into_iter().map(|shape| PublishAgenda { service, shape });
     acts.map(Act::PublishAgenda).collect()
 }

@@ -72,7 +72,11 @@ pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
             _ => {}
         }
     }
-    found.extend(grants.keys().map(|asker| format!("{asker} was granted what nobody asked")));
+    found.extend(
+        grants
+            .keys()
+            .map(|asker| format!("principal {asker} was granted a place without a request")),
+    );
     found
 }
 
@@ -90,7 +94,10 @@ fn judge_grant(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String>
         return Some(format!("{:?} was granted more than once: {granted:?}", asked.act));
     }
     if asked.denied && !granted.is_empty() {
-        return Some(format!("client {} was told of nothing, and has {granted:?}", asked.client));
+        return Some(format!(
+            "client {} got a definite failure, but has {granted:?}",
+            asked.client
+        ));
     }
     let (_, applied) = asked.answer.as_ref()?;
     let told = applied.revision.0;
@@ -99,14 +106,14 @@ fn judge_grant(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String>
             let promised = (0..u64::from(grant.legs)).map(|leg| CommitmentId(grant.first.0 + leg));
             let promised: Vec<_> = promised.map(|one| (told, one)).collect();
             (promised != granted).then(|| {
-                format!("client {} was promised {promised:?}, and has {granted:?}", asked.client)
+                format!("client {} was granted {promised:?}, but has {granted:?}", asked.client)
             })
         }
-        Outcome::Done(done) => Some(format!("a hold was answered {done:?}")),
+        Outcome::Done(done) => Some(format!("unexpected response to a hold: {done:?}")),
         // This rejection means that the request was evicted, so it may have been applied.
         Outcome::Refused(Refusal::RequestTooOld) => None,
         Outcome::Refused(refusal) => (!granted.is_empty())
-            .then(|| format!("refused with {refusal:?} and granted {granted:?}: {:?}", asked.act)),
+            .then(|| format!("rejected with {refusal:?} but granted {granted:?}: {:?}", asked.act)),
     }
 }
 
@@ -121,7 +128,7 @@ fn judge_visits(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String
     };
     let then = granted.iter().filter(|(at, _)| *at == applied.revision.0).map(|(_, id)| id.0);
     let so = then.eq(first..first + u64::from(count));
-    (!so).then(|| format!("{:?} was answered {applied:?}, and has {granted:?}", asked.act))
+    (!so).then(|| format!("{:?} returned {applied:?}, but has {granted:?}", asked.act))
 }
 
 /// Checks that a consent was granted or revoked if and only if the response says so.
@@ -136,7 +143,7 @@ fn judge_consent(asked: &Asked, consents: &BTreeSet<(u64, ConsentId, bool)>) -> 
         }
         _ => consents.range((revision, ConsentId(0), false)..).all(|(at, ..)| *at > revision),
     };
-    (!so).then(|| format!("{:?} was answered {outcome:?} at {revision}", asked.act))
+    (!so).then(|| format!("{:?} returned {outcome:?} at {revision}", asked.act))
 }
 
 fn judge_change(asked: &Asked, changes: &BTreeSet<(u64, CommitmentId, Change)>) -> Option<String> {
@@ -163,6 +170,6 @@ fn judge_change(asked: &Asked, changes: &BTreeSet<(u64, CommitmentId, Change)>) 
     let again = done && !happened && again && changes.iter().any(before);
     (done != happened && !again).then(|| {
         let told = (applied.revision.0, &applied.outcome);
-        format!("client {} was told {told:?} of {act:?}; it happened: {happened}", asked.client)
+        format!("client {} got {told:?} for {act:?}; took effect: {happened}", asked.client)
     })
 }

@@ -37,7 +37,9 @@ pub fn judge(events: &[Event]) -> Vec<String> {
                     }),
                 };
                 let Some(spot) = spot else {
-                    found.push(format!("revision {revision} grants {place:?}, never published"));
+                    found.push(format!(
+                        "revision {revision} grants {place:?}, which was never published"
+                    ));
                     continue;
                 };
                 if live.insert(commitment, spot).is_some() {
@@ -53,10 +55,15 @@ pub fn judge(events: &[Event]) -> Vec<String> {
                     beyond.insert(commitment, place);
                     let sent = beyond.values().filter(|other| **other == place).count();
                     if sent > BEYOND as usize {
-                        found.push(format!("revision {revision}: {sent} beyond {place:?}"));
+                        found.push(format!(
+                            "revision {revision}: {sent} over capacity at {place:?}"
+                        ));
                     }
                 } else if *taken > room {
-                    found.push(format!("revision {revision}: {taken} in {place:?} of {room}"));
+                    found.push(format!(
+                        "revision {revision}: {taken} commitments at {place:?} with capacity \
+                         {room}"
+                    ));
                 }
             }
             Happening::BedsChanged { service, available: 1.., .. } => {
@@ -72,7 +79,8 @@ pub fn judge(events: &[Event]) -> Vec<String> {
             Happening::Booked { commitment, .. } | Happening::Arrived { commitment, .. }
                 if !live.contains_key(&commitment) =>
             {
-                found.push(format!("revision {revision} changes {commitment:?}, not live"));
+                found
+                    .push(format!("revision {revision} changes {commitment:?}, which is not live"));
             }
             _ => {}
         }

@@ -38,14 +38,21 @@ fn note(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Stri
             }
             None
         }
-        Happening::Booked { commitment, .. } => held
-            .remove(&commitment)
-            .filter(|deadline| *deadline <= moment)
-            .map(|deadline| format!("revision {revision} books at {moment} what ended {deadline}")),
+        Happening::Booked { commitment, .. } => {
+            held.remove(&commitment).filter(|deadline| *deadline <= moment).map(|deadline| {
+                format!(
+                    "revision {revision} at {moment} confirms a hold that expired at {deadline}"
+                )
+            })
+        }
         Happening::Ended { commitment, ending, .. } => held
             .remove(&commitment)
             .filter(|deadline| ending == Ending::Expired && *deadline > moment)
-            .map(|deadline| format!("revision {revision} ends at {moment} what {deadline} ends")),
+            .map(|deadline| {
+                format!(
+                    "revision {revision} at {moment} expires a hold that is valid until {deadline}"
+                )
+            }),
         _ => None,
     }
 }
@@ -53,5 +60,8 @@ fn note(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Stri
 /// Returns a violation if a hold's deadline has passed.
 fn overdue(held: &BTreeMap<CommitmentId, Moment>, moment: Moment, revision: u64) -> Option<String> {
     let (commitment, deadline) = held.iter().find(|(_, deadline)| **deadline <= moment)?;
-    Some(format!("at revision {revision}, {moment}, {commitment:?} is held that ended {deadline}"))
+    Some(format!(
+        "at revision {revision}, {moment}, {commitment:?} is still held after its deadline \
+         {deadline}"
+    ))
 }

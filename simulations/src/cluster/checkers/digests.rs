@@ -11,7 +11,10 @@ pub fn judge(agreed: &History, seen: &[Seen]) -> Vec<String> {
         let (digest, node) = *states.entry(one.revision).or_insert((one.digest, one.node));
         if digest != one.digest {
             let revision = one.revision;
-            found.push(format!("nodes {node} and {} showed two states of {revision}", one.node));
+            found.push(format!(
+                "nodes {node} and {} returned different states for revision {revision}",
+                one.node
+            ));
         }
     }
     found

@@ -20,18 +20,21 @@ pub fn judge(evidence: &Evidence) -> Vec<String> {
         if bare > policy.log_entries + BESIDE {
             let after = policy.log_entries;
             found.push(format!(
-                "node {node} takes a checkpoint after {after} entries, and none covers {bare}"
+                "node {node} should take a checkpoint every {after} entries, but {bare} are \
+                 not covered"
             ));
         }
         // A restarted node may have missed a purge, so check only after its next checkpoint.
         let kept = now.covered.saturating_sub(now.purged);
         if now.covered > rested.covered && kept > policy.entries_kept + LINGERING {
             let most = policy.entries_kept;
-            found.push(format!("node {node} keeps {kept} entries that are covered, not {most}"));
+            found.push(format!("node {node} retains {kept} covered entries instead of {most}"));
         }
         let kept = history.checkpoints;
         if now.covered > rested.covered && kept > CHECKPOINTS_KEPT {
-            found.push(format!("node {node} keeps {kept} checkpoints, not {CHECKPOINTS_KEPT}"));
+            found.push(format!(
+                "node {node} retains {kept} checkpoints instead of {CHECKPOINTS_KEPT}"
+            ));
         }
     }
     found

@@ -12,7 +12,7 @@ pub fn judge(agreed: &History, leaks: &[String]) -> Vec<String> {
     let mut found: Vec<_> = leaks.iter().take(TOLD_MAX).cloned().collect();
     let linked = |happening: &Happening| matches!(happening, Happening::PersonLinked { .. });
     if !agreed.events.iter().any(|event| linked(&event.happening)) {
-        found.push(String::from("nobody was linked to anything: there was nothing to leak"));
+        found.push(String::from("no person was linked, so nothing could have leaked"));
     }
     found
 }

@@ -12,7 +12,7 @@ pub fn judge(evidence: &Evidence) -> Vec<String> {
     let others = evidence.histories.iter().filter(|history| history.voters != *machines);
     let found = others.map(|history| {
         let (node, voters) = (history.node, &history.voters);
-        format!("node {node} lets {voters:?} vote, and there are {machines:?}")
+        format!("node {node} has voters {voters:?}, but the machines are {machines:?}")
     });
     found.collect()
 }

@@ -126,7 +126,7 @@ pub fn judge(evidence: &Evidence, notes: &Notes) -> Vec<Violation> {
     // event it lacks.
     let longest = evidence.histories.iter().max_by_key(|history| history.revision);
     let Some(agreed) = longest else {
-        let nobody = String::from("no node is left to tell what happened");
+        let nobody = String::from("no node has a history");
         return vec![Judge::Sameness.finds(nobody)];
     };
     let judgements = [

@@ -36,7 +36,8 @@ pub fn judge(asked: &[Asked], seen: &[Seen]) -> Vec<String> {
         let (revision, floor) = (applied.revision.0, before(one.begun));
         if revision <= floor {
             found.push(format!(
-                "{:?} was asked after {floor} was acknowledged and took effect at {revision}",
+                "{:?} was sent after revision {floor} was acknowledged, but took effect at \
+                 {revision}",
                 one.act
             ));
         }
@@ -55,7 +56,8 @@ pub fn judge(asked: &[Asked], seen: &[Seen]) -> Vec<String> {
         );
         if revision < floor {
             found.push(format!(
-                "node {} showed {revision} to one who wanted {:?} and was owed {floor}",
+                "node {} returned revision {revision} for a {:?} read that required at least \
+                 {floor}",
                 one.node, one.want
             ));
         }

@@ -115,7 +115,8 @@ impl Law {
                 (live.basis, live.undecided) = (basis, None);
                 let live = *live;
                 let there = basis.is_none_or(|basis| self.is_there(&live, basis, event.moment));
-                (!there).then(|| format!("{commitment:?} rests on {basis:?}, which is not there"))
+                (!there)
+                    .then(|| format!("{commitment:?} depends on {basis:?}, which does not exist"))
             }
             Happening::Undecided { commitment, deadline, .. } => {
                 self.live.get_mut(&commitment)?.undecided = Some(deadline);
@@ -207,7 +208,7 @@ impl Law {
         let Some(basis) = basis else {
             let (person, institution) = (live.person, live.institution);
             return Some(format!(
-                "{deed:?} of {id:?}: nothing is named for {person:?} at {institution}"
+                "{deed:?} of {id:?}: no legal basis for {person:?} at {institution}"
             ));
         };
         let suffices = basis.kind == BasisKind::Kept && deed == Deed::Receive
@@ -250,7 +251,9 @@ impl Law {
             return None;
         }
         let Some(basis) = basis else {
-            return Some(format!("{institution} is invited to take {person:?} by no right"));
+            return Some(format!(
+                "{institution} is invited to take {person:?} without a legal basis"
+            ));
         };
         let deeds = [Deed::Book, Deed::Hold];
         let suffices = deeds.into_iter().any(|deed| {
@@ -318,7 +321,7 @@ impl Law {
         });
         left.map(|(id, live)| {
             let (basis, undecided) = (live.basis, live.undecided);
-            format!("{id:?} is left at {now} with {basis:?}, undecided until {undecided:?}")
+            format!("{id:?} is still live at {now} with {basis:?}, undecided until {undecided:?}")
         })
     }
 }

@@ -103,7 +103,7 @@ impl Desk {
             Referred::Decided { round, .. } => {
                 let back = known.round.is_some_and(|last| round <= last);
                 known.round = Some(round);
-                back.then(|| format!("{id:?} was decided about for round {round} again"))
+                back.then(|| format!("{id:?} has a second decision for round {round}"))
             }
             Referred::Offered { offer, kind, .. } => {
                 let kept = match kind {
@@ -120,8 +120,9 @@ impl Desk {
             Referred::Accepted { offer, commitment, .. } => {
                 let there = known.open.remove(&offer).is_some();
                 let before = known.lives_from.replace(commitment).filter(|b| *b != commitment);
-                let second = before
-                    .map(|before| format!("{id:?} accepts {commitment:?} and has {before:?}"));
+                let second = before.map(|before| {
+                    format!("{id:?} accepts {commitment:?} but already has {before:?}")
+                });
                 let late = (!there).then(|| format!("{id:?}: offer {offer} was not open"));
                 let taken = self.take(id, commitment);
                 second.or(late).or(taken)
@@ -149,14 +150,14 @@ impl Desk {
             }
             _ => None,
         };
-        let after_the_end = || format!("{id:?} is closed, and then {step:?}");
+        let after_the_end = || format!("{id:?} has {step:?} after it was closed");
         found.or_else(|| was_closed.then(after_the_end))
     }
 
     /// Assigns a commitment to a referral. Returns a violation if it belongs to another one.
     fn take(&mut self, id: ReferralId, commitment: CommitmentId) -> Option<String> {
         let other = self.taken_for.insert(commitment, id).filter(|other| *other != id);
-        other.map(|other| format!("{commitment:?} is for {other:?} and for {id:?}"))
+        other.map(|other| format!("{commitment:?} belongs to both {other:?} and {id:?}"))
     }
 
     /// Checks the referrals that changed in this revision for leftover offers and commitments.
@@ -165,11 +166,11 @@ impl Desk {
         for id in std::mem::take(&mut self.touched) {
             let Some(known) = self.known.get_mut(&id) else { continue };
             if let Some(lost) = known.lost.take().filter(|_| !known.closed) {
-                found.push(format!("{id:?} lost {lost:?}, and nobody looks for another place"));
+                found.push(format!("{id:?} lost {lost:?}, but its search was not reopened"));
             }
             if known.lives_from.is_some() && !known.open.is_empty() {
                 let open = &known.open;
-                found.push(format!("{id:?} has a place, and its offers {open:?} are open"));
+                found.push(format!("{id:?} has a place, but its offers {open:?} are still open"));
             }
             let kept: BTreeSet<_> =
                 known.open.values().flatten().chain(&known.lives_from).copied().collect();
@@ -182,7 +183,7 @@ impl Desk {
             });
             let left: Vec<_> = left.collect();
             if !left.is_empty() {
-                found.push(format!("{left:?} is kept for {id:?}, which does not live from it"));
+                found.push(format!("{left:?} is still live for {id:?}, which does not use it"));
             }
         }
         found.into_iter()
@@ -196,7 +197,7 @@ fn requests(asked: &[Asked], requested: &BTreeMap<(u64, u64), ReferralId>) -> Ve
         let own = requested.range((one.principal, 0)..=(one.principal, u64::MAX));
         let own: Vec<_> = own.map(|((_, revision), id)| (*revision, *id)).collect();
         if own.len() > 1 {
-            found.push(format!("{:?} was carried out more than once: {own:?}", one.act));
+            found.push(format!("{:?} was applied more than once: {own:?}", one.act));
         }
         let Some((_, applied)) = &one.answer else { continue };
         let told = match &applied.outcome {
@@ -209,7 +210,7 @@ fn requests(asked: &[Asked], requested: &BTreeMap<(u64, u64), ReferralId>) -> Ve
         };
         if told != own {
             let client = one.client;
-            found.push(format!("client {client} was told of {told:?}, and there is {own:?}"));
+            found.push(format!("client {client} got {told:?}, but the journal has {own:?}"));
         }
     }
     found
@@ -230,13 +231,16 @@ fn never_ends(view: &View) -> Vec<String> {
         let moment = due.max(ledger.moment());
         ledger.apply(moment, &[Command::natural(Act::Tick)], &mut Vec::new());
     }
-    let mut found: Vec<String> =
-        waits(&ledger).into_iter().map(|(id, stage)| format!("{id:?} stays {stage:?}")).collect();
+    let mut found: Vec<String> = waits(&ledger)
+        .into_iter()
+        .map(|(id, stage)| format!("{id:?} is stuck in stage {stage:?}"))
+        .collect();
     let commitments = ledger.commitments_from(CommitmentId(0));
     let left = commitments.filter(|(_, commitment)| {
         commitment.status.is_live()
             && commitment.referral().is_some_and(|id| ledger.referral(id).is_none())
     });
-    found.extend(left.map(|(id, _)| format!("{id:?} is kept for a referral that is no more")));
+    found
+        .extend(left.map(|(id, _)| format!("{id:?} is live for a referral that no longer exists")));
     found
 }

@@ -39,7 +39,7 @@ pub fn judge(events: &[Event], asked: &[Asked], misled: bool) -> Vec<String> {
         if hold.legs.iter().all(|leg| leg.candidates.iter().any(has_room)) {
             let client = one.client;
             found.push(format!(
-                "client {client} was told at {revision} that all is taken: {hold:?}"
+                "client {client} got Taken at revision {revision} despite free capacity: {hold:?}"
             ));
         }
     }

@@ -26,7 +26,7 @@ pub fn judge(events: &[Event], asked: &[Asked], misled: bool) -> Vec<String> {
         if moment.micros() > latest {
             let ahead = (moment.micros() - latest) / 1_000_000;
             found.push(format!(
-                "revision {} is {ahead} s further ahead than most clocks ever were",
+                "revision {} is {ahead} s further ahead than the majority of clocks allows",
                 applied.revision
             ));
         }

@@ -9,7 +9,9 @@ pub fn judge(agreed: &History, diaries: &[(Vec<Event>, u64)], healed: bool) -> V
     for (number, (seen, through)) in diaries.iter().enumerate() {
         if healed && *through < agreed.revision {
             let all = agreed.revision;
-            found.push(format!("watcher {number} was told up to {through}, and {all} is agreed"));
+            found.push(format!(
+                "watcher {number} reached revision {through}, but {all} is committed"
+            ));
         }
         // A watcher may be ahead of the journals, which were read earlier, or behind them.
         let through = agreed.revision.min(*through);
@@ -19,7 +21,7 @@ pub fn judge(agreed: &History, diaries: &[(Vec<Event>, u64)], healed: bool) -> V
         if same < seen.len().max(happened.len()) {
             let (saw, was) = (seen.get(same), happened.get(same));
             found.push(format!(
-                "watcher {number} saw {saw:?} as event {same} up to {through}, where {was:?} was"
+                "watcher {number} saw {saw:?} as event {same} up to {through}, expected {was:?}"
             ));
         }
     }

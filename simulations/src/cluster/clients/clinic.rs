@@ -111,7 +111,7 @@ fn hours(chance: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, Added
     let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };
     let (mut slots, mut list) = (Vec::new(), Vec::new());
     for week in weeks {
-        let sixths = *[0, 5, 6, 6, 6].choose(chance).expect("there are some");
+        let sixths = *[0, 5, 6, 6, 6].choose(chance).expect("the array is not empty");
         for slot in (0..SLOTS).filter(|_| chance.random_ratio(sixths, 6)) {
             let (start, end) = (start(week, slot), start(week, slot + 1));
             slots.push(Opening { start, end, capacity: SLOT_CAPACITY });

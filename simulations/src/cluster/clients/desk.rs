@@ -315,7 +315,10 @@ impl Desk {
             (Ok(one), Ok(other)) if forgotten(&one) => Ok(other),
             (Ok(one), Ok(other)) => {
                 if one != other && !forgotten(&other) {
-                    let what = format!("{:?} was answered {one:?} and {other:?}", command.act);
+                    let what = format!(
+                        "{:?} got two different responses: {one:?} and {other:?}",
+                        command.act
+                    );
                     self.counter.record.notes().contradicted.push(what);
                 }
                 Ok(one)

@@ -50,8 +50,8 @@ mod tests {
     fn call(commands: &[Command]) -> Vec<u8> {
         let mut body = vec![2; HEADING];
         for command in codec::encode_commands(commands) {
-            let length = u8::try_from(command.len()).expect("it is a short command");
-            assert!(length < 0x80, "its length is one byte");
+            let length = u8::try_from(command.len()).expect("the command is short");
+            assert!(length < 0x80, "the length fits in one varint byte");
             body.extend([0x0a, length]);
             body.extend_from_slice(&command);
         }
@@ -84,6 +84,9 @@ mod tests {
             assert_eq!(may_come_twice(&call(commands)), expected, "{commands:?}");
         }
         let whole = call(&[unique]);
-        assert!((0..whole.len() - 3).all(|end| !may_come_twice(&whole[..end])), "it is cut off");
+        assert!(
+            (0..whole.len() - 3).all(|end| !may_come_twice(&whole[..end])),
+            "a truncated message may not be duplicated"
+        );
     }
 }

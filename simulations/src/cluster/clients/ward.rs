@@ -38,7 +38,7 @@ impl Ward {
                 self.pause().await;
                 continue;
             };
-            self.counter.trace.line(format_args!("ward {} says {report:?}", self.facility));
+            self.counter.trace.line(format_args!("ward {} reports {report:?}", self.facility));
             let act = Act::Report(report);
             let command = Command { request: RequestId::Natural, ..Command::natural(act.clone()) };
             for _ in 0..4 {

@@ -101,7 +101,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         }
     }
     let Sum { bugs, missed } = sum;
-    say!("{bugs} bugs, {missed} not caught, {:.0} s", began.elapsed().as_secs_f64());
+    say!("{bugs} mutants, {missed} not caught, {:.0} s", began.elapsed().as_secs_f64());
     exit(bounds.are_met(bugs, "bugs") && missed == 0)
 }
 
@@ -128,7 +128,7 @@ impl fmt::Display for Row {
                 write!(f, "seed {seeds} of {within}  {by}")
             }
             End::Missed(breaks) => write!(f, "NOT CAUGHT in {within} seeds: {breaks}"),
-            End::Broken(why) => write!(f, "NOT LOOKED FOR: {why}"),
+            End::Broken(why) => write!(f, "NOT RUN: {why}"),
         }?;
         let caught = matches!(end, End::Caught(..));
         if caught { Ok(()) } else { write!(f, "  {REPEATED_BY} {name}") }
@@ -140,7 +140,7 @@ fn strange(name: &str, bugs: &[Planted]) -> String {
     let mut names: Vec<String> = seams::all().map(|(mutant, ..)| seams::name(mutant)).collect();
     names.extend(bugs.iter().map(|bug| bug.name.clone()));
     names.sort_unstable();
-    format!("there is no bug {name}; there are:\n  {}", names.join("\n  "))
+    format!("unknown mutant {name}; the mutants are:\n  {}", names.join("\n  "))
 }
 
 fn fail(error: &str) -> ExitCode {

@@ -75,7 +75,7 @@ const fn first() -> u64 {
 
 /// Returns the workspace root.
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the project is above its packages")
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the package is inside the workspace")
 }
 
 /// Loads all source mutants, sorted by name.
@@ -106,11 +106,11 @@ fn read(path: &Path) -> Result<Planted, String> {
     let tier = match (tier.as_str(), judges.is_empty()) {
         ("model", true) => Tier::Model,
         ("cluster", false) => Tier::Cluster(judges),
-        _ => return Err(failed(&"its tier is model, or cluster with judges")),
+        _ => return Err(failed(&"tier must be model without judges, or cluster with judges")),
     };
     let name = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default().to_owned();
     if edits.is_empty() || within == 0 || from == 0 {
-        return Err(failed(&"it replaces something, and is looked for in some seeds"));
+        return Err(failed(&"at least one edit is required, and from and within must be positive"));
     }
     Ok(Planted { number: 0, name, breaks, tier, from, within, edits })
 }
@@ -134,7 +134,7 @@ impl Edit {
             (Some((at, _)), 0) if before != after => Ok(at..at + before.len()),
             (first, more) => {
                 let times = more + usize::from(first.is_some());
-                Err(format!("{times} times there, and it must be there once:\n{before}"))
+                Err(format!("found {times} times, expected exactly once:\n{before}"))
             }
         }
     }

@@ -62,7 +62,9 @@ fn switched(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String
         let place = edit.place(&text)?;
         let around = |body: &Range<usize>| body.start <= place.start && place.end <= body.end;
         let Some(nth) = bodies.iter().position(around) else {
-            return Err(format!("this is in no function, so it must be there always:\n{edit:?}"));
+            return Err(format!(
+                "this edit is outside any function, so it needs `always = true`:\n{edit:?}"
+            ));
         };
         let body = || text[bodies[nth].clone()].to_owned();
         let other = others.entry(nth).or_default().entry(bug).or_insert_with(body);
@@ -121,7 +123,7 @@ mod tests {
     #[test]
     fn every_mutant_still_applies_to_the_source() {
         let bugs = planted().unwrap();
-        assert!(bugs.len() >= 18, "only {} bugs", bugs.len());
+        assert!(bugs.len() >= 18, "only {} mutants", bugs.len());
         let files = with_all(&bugs).unwrap();
         assert!(files.contains_key(Path::new("crates/ledger/src/lib.rs")));
         assert!(ASKED.contains(VARIABLE));
@@ -131,7 +133,7 @@ mod tests {
                 assert!(file.starts_with("crates/"), "{name}");
                 assert!(*always || files[Path::new(file)].contains(&arm), "{name}");
             }
-            assert!(bug.breaks.ends_with('.'), "{name} says in a sentence what it breaks");
+            assert!(bug.breaks.ends_with('.'), "the description of {name} must be a sentence");
         }
     }
 

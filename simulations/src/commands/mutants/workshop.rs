@@ -51,10 +51,14 @@ pub fn look_for(
 ) -> Result<(), String> {
     let began = Instant::now();
     let workshop = Workshop::open()?;
-    say!("{:<53} {:>5.1} s  built", "(all bugs in one program)", began.elapsed().as_secs_f64());
+    say!("{:<53} {:>5.1} s  built", "(all mutants in one binary)", began.elapsed().as_secs_f64());
     let began = Instant::now();
     let clean = workshop.control()?;
-    say!("{:<53} {:>5.1} s  {clean}", "(without a bug)", began.elapsed().as_secs_f64());
+    say!(
+        "{:<53} {:>5.1} s  {clean}",
+        "(control run without a mutant)",
+        began.elapsed().as_secs_f64()
+    );
     let (began, mut bugs) = (Instant::now(), bugs.into_iter());
     let mut searches: Vec<Search> = Vec::new();
     loop {
@@ -111,7 +115,7 @@ impl Workshop {
             let output = child.wait_with_output().map_err(|error| error.to_string())?;
             let text = String::from_utf8_lossy(&output.stdout).into_owned();
             if !output.status.success() {
-                return Err(format!("a promise is broken without a bug:\n{text}"));
+                return Err(format!("the control run failed without a mutant:\n{text}"));
             }
             said.extend(text.lines().find(|line| line.contains(" seeds, ")).map(str::to_owned));
         }
@@ -132,7 +136,7 @@ impl Search {
             Ok(None) if self.began.elapsed() < PATIENCE => None,
             Ok(None) => {
                 let killed = self.child.kill().and_then(|()| self.child.wait());
-                let end = format!("a run did not end in {PATIENCE:?}");
+                let end = format!("a run did not finish within {PATIENCE:?}");
                 Some(End::Broken(killed.map_or_else(|error| error.to_string(), |_| end)))
             }
             Err(error) => Some(End::Broken(error.to_string())),
@@ -151,7 +155,7 @@ impl Search {
         match text.split_once(' ').map(|(seeds, seen)| (seeds.parse(), seen)) {
             Some((Ok(seeds), seen)) => End::Caught(seeds, seen.to_owned()),
             _ if text == "nothing" => End::Missed(self.bug.breaks.clone()),
-            _ => End::Broken(format!("the search ended with {text:?}")),
+            _ => End::Broken(format!("unexpected output: {text:?}")),
         }
     }
 
@@ -213,7 +217,7 @@ fn build(copy: &Path, built: &Path, parts: &Path) -> Result<(), String> {
         return Ok(());
     }
     let said = String::from_utf8_lossy(&output.stderr);
-    Err(format!("the source with all bugs in it, {}, does not build:\n{said}", copy.display()))
+    Err(format!("the mutated source in {} does not build:\n{said}", copy.display()))
 }
 
 /// Lists the project's files, except for cargo settings, which the copy inherits from its parent

@@ -158,7 +158,9 @@ impl Model {
     ) -> Result<u64, Refusal> {
         let beyond = booking.rare.overcapacity.is_some();
         let Place::Bed(id) = booking.place else {
-            let Place::Slot(slot) = booking.place else { unreachable!("it is a bed or a slot") };
+            let Place::Slot(slot) = booking.place else {
+                unreachable!("a place is a bed or a slot")
+            };
             let agenda = self.agendas.get(&slot.agenda).ok_or(Refusal::UnknownAgenda)?;
             if !agenda.has(slot.index) {
                 return Err(Refusal::UnknownSlot);

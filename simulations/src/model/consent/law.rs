@@ -55,7 +55,7 @@ impl Model {
     /// Builds the access request for an action at a place.
     pub(crate) fn wish(&self, place: Place, deed: Deed, arrival_seconds: u32) -> Wish {
         let service = self.service_of(place).and_then(|id| self.services.get(&id));
-        let service = service.expect("its place was found to be there");
+        let service = service.expect("the place's service exists");
         let begins = match place {
             Place::Bed(_) => self.moment,
             Place::Slot(slot) => self.agendas[&slot.agenda].begins(slot.index),

@@ -203,7 +203,7 @@ impl Model {
     }
 
     pub(crate) fn waiters(&mut self, service: ServiceId) -> &mut Vec<Waiter> {
-        &mut self.services.get_mut(&service).expect("it was found").waiters
+        &mut self.services.get_mut(&service).expect("the service exists").waiters
     }
 
     pub(crate) fn turn_of(&self, service: ServiceId, person: PersonId) -> Option<usize> {

@@ -168,7 +168,7 @@ impl Model {
         open.sort_by_cached_key(|(id, _)| (!booked(id), dropped(id)));
         let claims = self.claims(&open, &mut lanes);
         for (id, slot) in &open {
-            let agenda = after.agendas.get_mut(&id.agenda).expect("its slots were listed");
+            let agenda = after.agendas.get_mut(&id.agenda).expect("the slot's agenda exists");
             agenda.closed.remove(&id.index);
             let mut wanted = lanes.values().flat_map(|(wanted, _)| wanted);
             let left = self.level.0 >= 6 && !wanted.any(|one| meet(*one, *slot));
@@ -193,7 +193,7 @@ impl Model {
         {
             return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
         }
-        let known = after.services.get_mut(&service).expect("it was found to be open");
+        let known = after.services.get_mut(&service).expect("the service exists");
         known.timetable = Some(Timetable { version: self.revision, ..hours });
         Ok(after)
     }
@@ -239,7 +239,7 @@ impl Model {
                 } else {
                     self.add_agenda(service, row, None)
                 };
-                let agenda = self.agendas.get_mut(&id).expect("it was just added to");
+                let agenda = self.agendas.get_mut(&id).expect("the agenda was just added");
                 for (index, slot) in ((agenda.shape.rows - 1) * row.columns..).zip(row.openings()) {
                     agenda.blocked.extend(closed(slot).then_some(index));
                     agenda.practitioners.extend(practitioner.map(|number| (index, number)));

@@ -106,7 +106,11 @@ impl Model {
         else {
             return;
         };
-        let came = &mut self.services.get_mut(&agenda.service).expect("it has slots").attendance;
+        let came = &mut self
+            .services
+            .get_mut(&agenda.service)
+            .expect("the agenda's service exists")
+            .attendance;
         match (ending, is_so) {
             (Ending::NoShow, true) => came.no_shows += 1,
             (Ending::NoShow, false) => came.no_shows = came.no_shows.saturating_sub(1),

@@ -20,7 +20,7 @@ fn same<T: PartialEq + Debug>(what: &str, ledger: &T, model: &T) -> Result<(), D
     if ledger == model {
         return Ok(());
     }
-    Err(format!("{what}: the ledger says {ledger:?}, the model {model:?}"))
+    Err(format!("{what}: the ledger has {ledger:?}, the model {model:?}"))
 }
 
 /// Compares the free capacity of every place, and the next timer.
@@ -34,13 +34,13 @@ pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         let Some(ward) = &service.ward else { continue };
         let counted = (id, (ward.available(), ward.overcommitted()));
         let expected = wards.next().map(|(id, count)| (*id, *count));
-        same("free beds and commitments without room", &Some(counted), &expected)?;
+        same("free beds and overcommitment", &Some(counted), &expected)?;
     }
-    same("wards that the model has beyond", &None, &wards.next())?;
+    same("extra wards in the model", &None, &wards.next())?;
     let mut agendas = free.slots.iter();
     for (id, agenda) in ledger.agendas_from(AgendaId(0)) {
         let Some((known, slots)) = agendas.next() else {
-            return Err(format!("agenda {id}: the model has none"));
+            return Err(format!("agenda {id}: missing from the model"));
         };
         same("agenda", &id, known)?;
         same("slots", &(agenda.shape.slots() as usize), &slots.len())?;
@@ -50,8 +50,8 @@ pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             }
         }
     }
-    same("agendas that the model has beyond", &None, &agendas.next())?;
-    same("what falls due next", &ledger.next_due(), &model.next_due())?;
+    same("extra agendas in the model", &None, &agendas.next())?;
+    same("next timer", &ledger.next_due(), &model.next_due())?;
     let live = model.commitments.values().filter(|c| c.status.is_live()).count() as u64;
     same("live commitments", &ledger.live_count(), &live)
 }
@@ -81,7 +81,7 @@ fn numbers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     same("catalogue revision", &meta.catalogue_revision, &model.catalogue_revision)?;
     same("next agenda", &meta.next_agenda, &model.next_agenda)?;
     same("next commitment", &meta.next_commitment, &model.next_commitment)?;
-    same("ended so far", &meta.next_ended, &model.ended_count)?;
+    same("total ended commitments", &meta.next_ended, &model.ended_count)?;
     let floors = (model.requests.floor_millis, model.requests.stream_floor_millis);
     same("floors", &(meta.request_floor_millis, meta.stream_floor_millis), &floors)?;
     same("facilities", &ledger.facility_count(), &(model.facilities.len() as u64))?;
@@ -93,7 +93,7 @@ fn numbers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 fn facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {
         let Some(expected) = model.facilities.get(&id) else {
-            return Err(format!("facility {id}: the model has none"));
+            return Err(format!("facility {id}: missing from the model"));
         };
         let what = format!("facility {id}");
         same(&what, &facility.clues, &expected.clues)?;
@@ -108,7 +108,7 @@ fn facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         }
     }
     for (clues, id) in &model.directory {
-        same(&format!("where {clues} leads"), &ledger.resolve(clues), &Some(*id))?;
+        same(&format!("facility of {clues}"), &ledger.resolve(clues), &Some(*id))?;
     }
     Ok(())
 }
@@ -116,7 +116,7 @@ fn facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 fn services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, service) in ledger.services_from(ServiceId(0)) {
         let Some(expected) = model.services.get(&id) else {
-            return Err(format!("service {id}: the model has none"));
+            return Err(format!("service {id}: missing from the model"));
         };
         let what = format!("service {id}");
         same(&what, &service.facility, &expected.facility)?;
@@ -161,7 +161,7 @@ fn ward(what: &str, ward: &KeptWard, expected: &Ward) -> Result<(), Difference> 
 fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, agenda) in ledger.agendas_from(AgendaId(0)) {
         let Some(expected) = model.agendas.get(&id) else {
-            return Err(format!("agenda {id}: the model has none"));
+            return Err(format!("agenda {id}: missing from the model"));
         };
         let what = format!("agenda {id}");
         let facility = model.services[&expected.service].facility;
@@ -187,16 +187,16 @@ fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 fn commitments(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     for (id, kept) in ledger.commitments_from(CommitmentId(0)) {
         let Some(expected) = model.commitments.get(&id) else {
-            return Err(format!("commitment {id}: the model has none"));
+            return Err(format!("commitment {id}: missing from the model"));
         };
         commitment(id, kept, expected)?;
     }
     let ended: Vec<_> = ledger.ended_from(0).map(|(_, id)| id).collect();
-    same("ended, in order", &ended, &model.ended)?;
+    same("order of ended commitments", &ended, &model.ended)?;
     let places: BTreeSet<Place> = model.commitments.values().map(|c| c.place).collect();
     for place in places {
         let room = ledger.room(place, model.moment);
-        same(&format!("room at {place:?}"), &room, &model.room(place, &[], false))?;
+        same(&format!("capacity check at {place:?}"), &room, &model.room(place, &[], false))?;
     }
     Ok(())
 }

@@ -26,7 +26,7 @@ fn numbers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     same("people", &ledger.people_count(), &(model.people.len() as u64))?;
     same("next consent", &meta.next_consent, &model.next_consent)?;
     same("next order", &meta.next_order, &model.next_order)?;
-    same("next question", &meta.next_consent_request, &model.next_consent_request)?;
+    same("next consent request", &meta.next_consent_request, &model.next_consent_request)?;
     same("next justification", &meta.next_justification, &model.next_justification)
 }
 
@@ -34,7 +34,7 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let acting = model.in_force();
     for (id, person) in ledger.people_from(0) {
         let Some(expected) = model.people.get(&id) else {
-            return Err(format!("person {id:?}: the model has none"));
+            return Err(format!("person {id:?}: missing from the model"));
         };
         let what = format!("person {id:?}");
         same(&what, &person.standing, &expected.standing)?;
@@ -74,7 +74,7 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     same("feeds", &feeds, &model.feeds)?;
     let today = Day::of(model.moment);
     let void = ledger.voided_credentials().filter(|(until, _, _)| today < *until).collect();
-    same("void credentials", &void, &model.void_today())
+    same("revoked credentials", &void, &model.void_today())
 }
 
 fn told<'a>(links: impl Iterator<Item = &'a Link>) -> BTreeSet<(u8, [u8; 16])> {
@@ -83,7 +83,7 @@ fn told<'a>(links: impl Iterator<Item = &'a Link>) -> BTreeSet<(u8, [u8; 16])> {
 
 fn papers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let logins = ledger.all_logins_ended().collect();
-    same("ended tokens", &logins, &model.logins)?;
+    same("token revocations", &logins, &model.logins)?;
     same("calendars", &ledger.calendars().collect(), &model.calendars)?;
     let policies: Vec<_> = ledger.policies().map(|(_, policy)| policy.clone()).collect();
     same("policies", &policies, &model.policies)?;
@@ -117,7 +117,7 @@ fn rights(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let orders = model.orders.keys().map(|id| (BasisKind::JudicialOrder, id.0));
     for (kind, number) in consents.chain(orders) {
         let resting: Vec<_> = ledger.resting_on(kind, number).collect();
-        let what = format!("what rests on {kind:?} {number}");
+        let what = format!("dependants of {kind:?} {number}");
         same(&what, &resting, &model.resting_on(kind, number))?;
     }
     let own = model.people.iter().filter(|(_, person)| person.merged_into.is_none());

@@ -30,7 +30,7 @@ pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&format!("referrals of {person:?}"), &found, &model.referrals_of(person))?;
     }
     for (id, referral) in &model.referrals {
-        let what = format!("what is held beside referral {id:?}");
+        let what = format!("competing referral of {id:?}");
         same(&what, &ledger.held_elsewhere(*id), &model.held_elsewhere(*id, referral))?;
     }
     model.services.keys().try_for_each(|service| at_service(ledger, model, *service))

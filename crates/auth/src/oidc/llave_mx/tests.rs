@@ -11,21 +11,21 @@ type Asked = JoinHandle<Vec<String>>;
 
 /// Starts a local mock provider that returns these responses, one per request.
 fn provider(answers: &'static [(u16, &'static str)]) -> (String, Asked) {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let address = format!("http://{}", listener.local_addr().expect("it listens"));
+    let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
+    let address = format!("http://{}", listener.local_addr().expect("the listener is bound"));
     let asked = std::thread::spawn(move || {
         let answer = |(status, body): &(u16, &str)| {
-            let (mut stream, _) = listener.accept().expect("somebody calls");
+            let (mut stream, _) = listener.accept().expect("accept a connection");
             let mut read = Vec::new();
             while !is_whole(&read) {
                 let mut part = [0; 1_024];
-                let length = stream.read(&mut part).expect("they speak");
+                let length = stream.read(&mut part).expect("read the request");
                 read.extend_from_slice(&part[..length]);
             }
             let length = body.len();
             let head = format!("HTTP/1.1 {status} x\r\ncontent-length: {length}\r\n");
-            write!(stream, "{head}connection: close\r\n\r\n{body}").expect("they listen");
-            String::from_utf8(read).expect("it is text")
+            write!(stream, "{head}connection: close\r\n\r\n{body}").expect("write the response");
+            String::from_utf8(read).expect("the request is UTF-8")
         };
         answers.iter().map(answer).collect()
     });
@@ -49,7 +49,7 @@ fn sign_in(
          redirect = \"https://app.example/back\"\nclient = \"7\"\nsecret = \"s\"\n\
          user = \"u\"\npassword = \"p\"\n[fields]\nverified = \"level\"\nverified_as = \"full\"\n"
     );
-    let llave: LlaveMx = toml::from_str(&settings).expect("the settings are whole");
+    let llave: LlaveMx = toml::from_str(&settings).expect("valid settings");
     let limits = Agent::config_builder().timeout_global(Some(Duration::from_secs(5)));
     let agent = limits.http_status_as_error(false).build().new_agent();
     (llave.sign_in(&agent, code), asked)
@@ -64,11 +64,11 @@ fn code_is_exchanged_for_an_account() {
         ],
         "code-1",
     );
-    let account = account.expect("it is one");
+    let account = account.expect("sign-in succeeds");
     assert_eq!((account.number.as_str(), account.verified), ("12", true));
     assert_eq!(account.curp.as_str(), "XEXX010101HNEXXXA4");
-    assert!(!format!("{account:?}").contains("XEXX"), "no log shows it");
-    let asked = asked.join().expect("it was asked twice");
+    assert!(!format!("{account:?}").contains("XEXX"), "debug output hides the CURP");
+    let asked = asked.join().expect("the mock served both requests");
     for part in ["POST /token", "Basic dTpw", r#""clientSecret":"s""#, r#""code":"code-1""#] {
         assert!(asked[0].contains(part), "{part} is missing in {}", asked[0]);
     }
@@ -102,6 +102,6 @@ fn account_is_verified_only_if_the_response_marks_it() {
         let answers: &'static [(u16, &'static str)] =
             vec![(200, r#"{"accessToken":"abc"}"#), (200, body)].leak();
         let (account, _) = sign_in(answers, "code-1");
-        assert_eq!(account.expect("it is one").verified, expected, "{said}");
+        assert_eq!(account.expect("sign-in succeeds").verified, expected, "{said}");
     }
 }

@@ -290,12 +290,12 @@ fn keep(file: &Path, cluster: &str, text: String, callers: &watch::Sender<Arc<Ca
         let known = callers.borrow().clone();
         match read.clone().and_then(|text| Callers::open(&text, cluster, &known)) {
             Ok(new) => {
-                tracing::info!(file = %file.display(), "whose tokens are taken has changed");
+                tracing::info!(file = %file.display(), "callers file reloaded");
                 callers.send_replace(Arc::new(new));
             }
             Err(problem) => tracing::warn!(
                 file = %file.display(), problem = problem.en,
-                "whose tokens are taken cannot be read; what was said before stays"
+                "failed to reload the callers file; keeping the previous configuration"
             ),
         }
         before = read;

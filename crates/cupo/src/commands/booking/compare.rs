@@ -304,7 +304,7 @@ mod tests {
         ];
         for (text, expected) in rows {
             let Texts { es: spanish, en: problem } =
-                read(text.as_bytes()).expect_err("it is no list");
+                read(text.as_bytes()).expect_err("the list is invalid");
             assert_ne!(spanish, problem);
             assert!(problem.contains(expected), "{problem}");
         }

@@ -281,10 +281,10 @@ mod tests {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let file = directory.path().join("list.html");
         for page in ["a longer one", "short"] {
-            write(&file, page).expect("there is room");
-            assert_eq!(std::fs::read_to_string(&file).expect("it is there"), page);
+            write(&file, page).expect("the write succeeds");
+            assert_eq!(std::fs::read_to_string(&file).expect("the file exists"), page);
         }
-        assert_eq!(std::fs::read_dir(directory.path()).expect("it is there").count(), 1);
+        assert_eq!(std::fs::read_dir(directory.path()).expect("the directory exists").count(), 1);
         assert!(write(&directory.path().join("nowhere/list.html"), "").is_err());
     }
 }

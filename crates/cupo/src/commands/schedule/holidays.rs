@@ -213,9 +213,9 @@ mod tests {
             open_date: day(20),
             ..Default::default()
         };
-        let rows = [(2, "closure"), (5, "closure"), (15, "day of rest"), (21, "open until")];
+        let rows = [(2, "closure"), (5, "closure"), (15, "holiday"), (21, "open until")];
         for (number, expected) in rows {
-            let told = against(&hours, &day(number)).expect("something is against it").en;
+            let told = against(&hours, &day(number)).expect("the day has a reason").en;
             assert!(told.contains(expected), "{number}: {told}");
         }
         assert_eq!([1, 3, 6, 7, 20].map(|one| against(&hours, &day(one))), [const { None }; 5]);

@@ -145,13 +145,13 @@ mod tests {
             to: to.map(|text| until(text).expect("an hour")),
         };
         let length = |hours: Hours| {
-            let (start, end) = hours.moments("America/Tijuana").expect("a day of clocks");
+            let (start, end) = hours.moments("America/Tijuana").expect("a valid zone and date");
             end.seconds_since(start) / 3_600
         };
-        assert_eq!(length(hours(None, None)), 23, "clocks go forward on that day");
+        assert_eq!(length(hours(None, None)), 23, "daylight saving starts on that day");
         assert_eq!(length(hours(Some("9:00"), Some("1:00 pm"))), 4);
         assert_eq!(length(hours(Some("20:00"), None)), 4);
         assert_eq!(length(hours(Some("20:00"), Some("24:00"))), 4);
-        assert_eq!(length(hours(None, Some("0:00"))), 0, "it closes nothing");
+        assert_eq!(length(hours(None, Some("0:00"))), 0, "the window is empty");
     }
 }

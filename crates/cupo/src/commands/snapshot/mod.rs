@@ -93,7 +93,8 @@ async fn verify(context: &Context) -> Result<bool, Failure> {
         let session = context.session.with_servers(reading.map(|(at, _)| at.clone()).collect())?;
         let mut later = session.ask_all(look).await.into_iter();
         for answer in answers.iter_mut().filter(|answer| reads_on(answer)) {
-            *answer = later.next().unwrap_or_else(|| unreachable!("each of them was asked"));
+            *answer =
+                later.next().unwrap_or_else(|| unreachable!("every polled server has a result"));
         }
     }
     let rows = answers.iter().map(|(address, answer)| {

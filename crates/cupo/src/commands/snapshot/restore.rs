@@ -70,7 +70,7 @@ sheet! {
 #[derive(Debug, thiserror::Error)]
 pub enum RestoreRefusal {
     /// The cluster still has a quorum.
-    #[error("{address} says that node {leader} leads")]
+    #[error("{address} reports that node {leader} is the leader")]
     Alive {
         /// The address of the server that responded.
         address: String,
@@ -78,7 +78,7 @@ pub enum RestoreRefusal {
         leader: u64,
     },
     /// The operator has not accepted the possible data loss.
-    #[error("what the cluster acknowledged after {until} may be missing")]
+    #[error("writes acknowledged after {until} may be lost")]
     LossNotAccepted {
         /// The time up to which the data is complete.
         until: String,

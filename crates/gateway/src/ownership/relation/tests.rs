@@ -140,10 +140,12 @@ fn login(
         until: u64::MAX,
     };
     let mut request = Request::new(());
-    let right = Right::of("/cupo.v1.BookingService/GetBooking").expect("it is listed");
+    let right =
+        Right::of("/cupo.v1.BookingService/GetBooking").expect("the method has an access rule");
     request.extensions_mut().insert(right);
     request.extensions_mut().insert(Proof::Token(caller));
-    Who::read(request.metadata(), request.extensions()).expect("it agrees with itself")
+    Who::read(request.metadata(), request.extensions())
+        .expect("a call without identity headers is accepted")
 }
 
 fn callers() -> [(&'static str, Who); 9] {
@@ -184,11 +186,11 @@ fn told(view: &View, touched: &[Touched]) -> String {
 fn each_role_can_access_only_its_own_resources() {
     let view = picture();
     let booking = |id| {
-        let known = view.commitment(CommitmentId(id)).expect("it was granted");
+        let known = view.commitment(CommitmentId(id)).expect("the booking exists");
         Touched::Care(Care::booking(&view, known))
     };
     let referral = |id| {
-        let known = view.referral(ReferralId(id)).expect("it was requested");
+        let known = view.referral(ReferralId(id)).expect("the referral exists");
         Touched::Care(Care::referral(&view, known))
     };
     let [first, second, third] = [0, 1, 2].map(FacilityId);
@@ -222,7 +224,7 @@ fn each_role_can_access_only_its_own_resources() {
 fn operations_are_checked_against_their_resources() {
     let view = picture();
     let check = |act: Act, expected: &str| {
-        let touched = touched::by(&view, &act).expect("it is there");
+        let touched = touched::by(&view, &act).expect("the resource exists");
         assert_eq!(told(&view, &touched), expected, "{act:?}");
     };
     let commitment = CommitmentId(0);
@@ -239,7 +241,8 @@ fn identity_headers_must_agree_with_credentials() {
     let view = picture();
     let read = |proof: Caller, said: &[(&'static str, &'static str)]| {
         let mut request = Request::new(());
-        let right = Right::of("/cupo.v1.PeopleService/GetPerson").expect("it is listed");
+        let right =
+            Right::of("/cupo.v1.PeopleService/GetPerson").expect("the method has an access rule");
         request.extensions_mut().insert(right);
         request.extensions_mut().insert(Proof::Token(proof));
         for (key, value) in said {
@@ -247,22 +250,26 @@ fn identity_headers_must_agree_with_credentials() {
         }
         Who::read(request.metadata(), request.extensions())
     };
-    let of = |who: Who| *who.proof.caller().expect("they have a login");
+    let of = |who: Who| *who.proof.caller().expect("the caller is authenticated");
     let [_, (_, clerk), .., (_, ana), _, (_, operator), _] = callers();
     let beto = ("x-cupo-person", "00000000-0000-0000-0000-000000000002");
-    let with_beto = read(of(clerk), &[beto]).expect("he stands at the counter");
+    let with_beto = read(of(clerk), &[beto]).expect("staff may specify the patient");
     assert_eq!(with_beto.person, Some(person(2)));
-    let refused = |who, said: &[_]| read(who, said).expect_err("it is another's").reason();
+    let refused = |who, said: &[_]| {
+        read(who, said).expect_err("the header contradicts the credentials").reason()
+    };
     use wire::v1::ErrorReason as Why;
-    let for_beto = read(Caller { until: 1, ..of(ana) }, &[beto]).expect("she might act for him");
-    let held = for_beto.holds(&view, Moment::ZERO).expect_err("she does not");
+    let for_beto = read(Caller { until: 1, ..of(ana) }, &[beto])
+        .expect("a citizen may claim to be a representative");
+    let held = for_beto.holds(&view, Moment::ZERO).expect_err("she is not his representative");
     assert_eq!(held.reason(), Why::NotYourself);
     assert_eq!(refused(of(clerk), &[("x-cupo-author", "desk:17")]), Why::OtherAuthor);
     assert_eq!(refused(of(clerk), &[("x-cupo-facility", FACILITIES[1])]), Why::NotYourFacility);
-    read(of(clerk), &[("x-cupo-author", "desk:21")]).expect("so they are");
-    read(of(operator), &[("x-cupo-facility", FACILITIES[1])]).expect("it has no login itself");
+    read(of(clerk), &[("x-cupo-author", "desk:21")]).expect("the header matches the credentials");
+    read(of(operator), &[("x-cupo-facility", FACILITIES[1])])
+        .expect("an operator may act for a facility");
     let own = clerk.on_behalf_of(&view, None);
-    assert_eq!(own, Ok(Some(code("IMB"))), "nobody has to say it");
+    assert_eq!(own, Ok(Some(code("IMB"))), "the institution defaults to the caller's");
     assert!(clerk.on_behalf_of(&view, Some(code("IMS"))).is_err());
     assert_eq!(ana.on_behalf_of(&view, None), Ok(None));
 }
@@ -272,7 +279,8 @@ fn naming_a_person_of_another_institution_gives_no_access() {
     let view = picture();
     let [_, (_, clerk), ..] = callers();
     let with_beto = Who { person: Some(person(2)), ..clerk };
-    let booking = Care::booking(&view, view.commitment(CommitmentId(1)).expect("it is his"));
+    let booking =
+        Care::booking(&view, view.commitment(CommitmentId(1)).expect("Beto's booking exists"));
     for touched in [Touched::Record, Touched::Identity, Touched::Death] {
         assert!(with_beto.judge(&view, &touched(person(2))).is_err());
         assert_eq!(clerk.judge(&view, &touched(person(1))), Ok(()));
@@ -294,10 +302,11 @@ fn token_cannot_claim_a_facility_of_another_institution() {
 fn unverified_account_accesses_only_its_own_bookings() {
     let view = picture();
     let ana = login(8, Role::Citizen, None, None, Some(1));
-    let caller = Caller { verified: false, ..*ana.proof.caller().expect("she has a login") };
+    let caller = Caller { verified: false, ..*ana.proof.caller().expect("Ana is authenticated") };
     let unverified = Who { proof: Proof::Token(caller), ..ana };
-    let by_desk = Care::booking(&view, view.commitment(CommitmentId(0)).expect("it is hers"));
-    let own = Care::referral(&view, view.referral(ReferralId(1)).expect("she asked for it"));
+    let by_desk =
+        Care::booking(&view, view.commitment(CommitmentId(0)).expect("Ana's booking exists"));
+    let own = Care::referral(&view, view.referral(ReferralId(1)).expect("Ana's referral exists"));
     assert!(unverified.judge(&view, &Touched::Care(by_desk)).is_err());
     assert_eq!(unverified.judge(&view, &Touched::Care(own)), Ok(()));
 }

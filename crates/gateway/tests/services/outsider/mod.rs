@@ -98,10 +98,10 @@ impl Scene {
             v1::ChangeCredentialRequest { person, change, request_id, ..Default::default() };
         register.change_credential(issue).await.expect("her first credential");
 
-        Bookings::new(scene.own.clone()).book(book(&ward(HERS))).await.expect("there is room");
+        Bookings::new(scene.own.clone()).book(book(&ward(HERS))).await.expect("book a bed");
         let in_app = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
         let granted = Consents::new(scene.own.clone()).grant_consent(grant("IST", in_app)).await;
-        granted.expect("it is her own");
+        granted.expect("she grants her own consent");
         scene.refer(&scene.own).await;
         scene
     }
@@ -150,7 +150,7 @@ impl Scene {
         let (person, need, request_id) = (self.number(), Some(need()), request_id());
         let request = v1::CreateReferralRequest { person, need, request_id, ..Default::default() };
         let created = Referrals::new(caller.clone()).create_referral(request).await;
-        created.expect("anybody may be referred").into_inner()
+        created.expect("any patient may be referred").into_inner()
     }
 
     async fn history(&self, caller: &Asked) -> String {
@@ -186,7 +186,7 @@ async fn staff_statement_books_once_and_needs_a_colleague_for_records() {
     assert_eq!(outcome(bookings.book(scene.bed(v1::Triage::Green)).await), "NEEDS_PERMISSION");
     let (person, purpose) = (by_curp(&curp(ANA)), Purpose::Booking.into());
     let verify = v1::VerifyRequest { person, purpose, ..Default::default() };
-    let verified = People::new(scene.outsider()).verify(verify).await.expect("it answers");
+    let verified = People::new(scene.outsider()).verify(verify).await.expect("verify the person");
     let verified = verified.into_inner();
     assert!(verified.permitted && verified.institution_codes.is_empty(), "{verified:?}");
 
@@ -254,7 +254,7 @@ async fn dispute_reaches_the_auditor_with_the_clerk_who_recorded_it() {
     let open = async || {
         let listed =
             auditor.clone().list_consent_disputes(v1::ListConsentDisputesRequest::default()).await;
-        listed.expect("auditors read them").into_inner().consents
+        listed.expect("auditors may list disputes").into_inner().consents
     };
     let [item] = &open().await[..] else { panic!("one dispute is open") };
     assert_eq!(item.recorded_by.map(|author| author.principal), Some(17));
@@ -273,7 +273,10 @@ async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
     let booked = Bookings::new(scene.outsider()).book(scene.bed(v1::Triage::Green)).await;
     let name = booked.expect("the statement covers it").into_inner().grants[0].name.clone();
     let dispute = v1::DisputeConsentRequest { id, request_id: request_id(), ..Default::default() };
-    Consents::new(scene.own.clone()).dispute_consent(dispute).await.expect("it is hers");
+    Consents::new(scene.own.clone())
+        .dispute_consent(dispute)
+        .await
+        .expect("she disputes her own consent");
     for (disposal, expected) in
         [(v1::Disposal::Keep, "NOT_YOUR_INSTITUTION"), (v1::Disposal::Release, "")]
     {
@@ -294,7 +297,7 @@ async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
 async fn death_needs_coverage_or_an_arrival() {
     let scene = Scene::new().await;
     let booked = Bookings::new(scene.outsider()).book(scene.bed(v1::Triage::Red)).await;
-    let name = booked.expect("it is an emergency").into_inner().grants[0].name.clone();
+    let name = booked.expect("an emergency needs no consent").into_inner().grants[0].name.clone();
     assert_eq!(scene.death(&scene.outsider()).await, "NOT_YOUR_INSTITUTION");
     let close = v1::CloseReferralRequest {
         name: scene.refer(&scene.outsider()).await.name,
@@ -362,6 +365,6 @@ async fn search_needs_no_person_although_a_booking_does() {
     let mut bookings = Bookings::new(scene.outsider());
     let found =
         bookings.search_places(v1::SearchPlacesRequest { need, ..Default::default() }).await;
-    assert_eq!(found.expect("it names no person").into_inner().candidates.len(), 3);
+    assert_eq!(found.expect("a search needs no person").into_inner().candidates.len(), 3);
     assert_eq!(outcome(bookings.book(book(&ward(HOSPITAL))).await), "PERSON_MISSING");
 }

@@ -29,7 +29,8 @@ const CALLS_PER_SEED: usize = 400;
 
 /// Returns every unary method that changes data about people or their care.
 fn methods() -> Vec<MethodDescriptor> {
-    let pool = DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET).expect("it was generated");
+    let pool = DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET)
+        .expect("the generated descriptors are valid");
     let services = ["Booking", "Consent", "People", "Policy", "Referral"];
     let services = services.map(|name| pool.get_service_by_name(&format!("cupo.v1.{name}Service")));
     let methods = services.iter().flatten().flat_map(|service| service.methods());
@@ -106,7 +107,7 @@ fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
         places.filter(|one| view.service_of(one.place).map(|(_, at)| at.facility) == hospital);
     let mut has_arrived = false;
     for commitment in here {
-        let basis = commitment.basis().expect("it crosses institutions");
+        let basis = commitment.basis().expect("a cross-institution commitment has a basis");
         let is_recorded = match basis.kind {
             BasisKind::Emergency => {
                 let mut owed = view.justifications_from(JustificationId(basis.reference));
@@ -132,9 +133,12 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
     let ana = wire::convert::request::person("", &scene.number()).ok().flatten().expect("a number");
     let view = async || {
         let until = replica::Instant::now() + std::time::Duration::from_secs(30);
-        replica.read(replica::Consistency::Linearizable, until).await.expect("it leads")
+        replica
+            .read(replica::Consistency::Linearizable, until)
+            .await
+            .expect("the node is the leader")
     };
-    assert_eq!(readable(&scene, &scene.own).await.len(), 6, "she reads all of it");
+    assert_eq!(readable(&scene, &scene.own).await.len(), 6, "Ana can read all of her own data");
     let before = protected(&*view().await, ana);
     let (mut people, mut succeeded, mut has_arrived) =
         (vec![scene.number()], BTreeSet::new(), false);
@@ -148,7 +152,7 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
         let present = rng.random_ratio(3, 4).then(|| scene.ana.to_string());
         let Some(response) = call(&outsider, method, &request, present).await else { continue };
         if method.name() == "RegisterPerson" {
-            people.push(v1::PersonResponse::decode(response).expect("its response").number);
+            people.push(v1::PersonResponse::decode(response).expect("decode the response").number);
         }
         succeeded.insert(method.name().to_owned());
 

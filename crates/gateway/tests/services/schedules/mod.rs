@@ -50,7 +50,7 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
         request_id: request_id(),
         ..Default::default()
     };
-    world.capacity().await.publish_schedule(asked.clone()).await.expect("they are hours");
+    world.capacity().await.publish_schedule(asked.clone()).await.expect("publish the schedule");
     (world, asked)
 }
 
@@ -62,7 +62,8 @@ pub async fn slots(world: &World) -> Vec<v1::Slot> {
 
 /// Returns the local hour of a timestamp in a zone.
 pub fn hour(zone: &str, time: Option<prost_types::Timestamp>) -> u32 {
-    let moment = wire::time::moment("", &time.expect("it is said")).expect("a moment");
+    let moment =
+        wire::time::moment("", &time.expect("the time is set")).expect("a valid timestamp");
     Zone::parse(zone).expect("a zone").local(moment).time.second_of_day() / 3_600
 }
 
@@ -74,7 +75,7 @@ pub async fn soon<T>(mut found: impl AsyncFnMut() -> Option<T>) -> T {
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    panic!("no worker did it within a minute")
+    panic!("the worker produced no result within a minute")
 }
 
 #[tokio::test]
@@ -83,12 +84,13 @@ async fn slots_keep_local_time_all_year_and_retry_is_idempotent() {
     let before = slots(&world).await;
     let hours = before.iter().map(|slot| hour(&slot.time_zone, slot.start_time));
     assert_eq!(hours.collect::<Vec<_>>(), [8, 9].repeat(361));
-    world.capacity().await.publish_schedule(asked.clone()).await.expect("it is answered again");
+    world.capacity().await.publish_schedule(asked.clone()).await.expect("retry the request");
     assert_eq!(slots(&world).await, before);
 
     let shifts = vec![asked.shifts[0].clone(); 2];
     let twice = v1::PublishScheduleRequest { shifts, request_id: request_id(), ..asked };
-    let refused = world.capacity().await.publish_schedule(twice).await.expect_err("they overlap");
+    let refused =
+        world.capacity().await.publish_schedule(twice).await.expect_err("the shifts overlap");
     assert!(refused.message().contains("8:00"), "{refused:?}");
 }
 
@@ -96,7 +98,7 @@ async fn slots_keep_local_time_all_year_and_retry_is_idempotent() {
 async fn closure_lists_bookings_and_needs_strand_to_proceed() {
     let (world, hours) = clinic("America/Mexico_City", 10).await;
     let first = slots(&world).await.remove(0).name;
-    world.booking().await.book(book(&first)).await.expect("there is room");
+    world.booking().await.book(book(&first)).await.expect("book the slot");
     let first_date = hours.shifts[0].first_date.clone();
     let except = async |preview, strand, remove| {
         let asked = v1::ExceptScheduleRequest {
@@ -129,7 +131,7 @@ async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
     // A released hold: a cancelled booking would keep its week, because it can be restored.
     let legs = book(&last.name).legs;
     let hold = v1::CreateHoldRequest { legs, request_id: request_id(), ..Default::default() };
-    let held = desk.create_hold(hold).await.expect("there is room").into_inner();
+    let held = desk.create_hold(hold).await.expect("hold the slot").into_inner();
     let name = held.grants[0].name.clone();
     let release = v1::ReleaseHoldRequest {
         name: name.clone(),
@@ -137,13 +139,17 @@ async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
         request_id: request_id(),
         ..Default::default()
     };
-    desk.release_hold(release).await.expect("it is held");
+    desk.release_hold(release).await.expect("release the hold");
     let first = calendar::LocalDate::parse(&hours.shifts[0].first_date).expect("a day");
     hours.shifts[0].last_date = first.plus_days(7).expect("a day").to_string();
     hours.request_id = request_id();
-    world.capacity().await.publish_schedule(hours).await.expect("nobody is booked");
+    world.capacity().await.publish_schedule(hours).await.expect("no booking is affected");
     let found = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
-    let found = found.expect("it is remembered").into_inner().commitment.expect("it is told");
+    let found = found
+        .expect("the ended hold is retained")
+        .into_inner()
+        .commitment
+        .expect("the response has the commitment");
     assert_eq!((found.slot_start_time, &*found.time_zone), (None, ""));
 }
 
@@ -151,7 +157,7 @@ async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
 async fn zone_change_reports_old_and_new_appointment_times() {
     let (world, _) = clinic("America/Mexico_City", 10).await;
     for slot in &slots(&world).await[..2] {
-        world.booking().await.book(book(&slot.name)).await.expect("there is room");
+        world.booking().await.book(book(&slot.name)).await.expect("book the slot");
     }
     let zone = "America/Cancun";
     put_in(&world, zone).await;
@@ -165,15 +171,17 @@ async fn zone_change_reports_old_and_new_appointment_times() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = capacity.recompute_schedule(asked(false)).await.expect_err("two are booked");
+    let refused =
+        capacity.recompute_schedule(asked(false)).await.expect_err("two bookings are affected");
     assert_eq!(reason(&refused), "WOULD_STRAND");
-    let done = capacity.recompute_schedule(asked(true)).await.expect("it is agreed").into_inner();
+    let done =
+        capacity.recompute_schedule(asked(true)).await.expect("stranding is accepted").into_inner();
     let told = done.affected.into_iter().map(|one| {
-        let booking = one.booking.expect("it is named");
+        let booking = one.booking.expect("the entry has a booking");
         (hour(zone, one.same_clock_time), hour(zone, booking.slot_start_time), booking.stranded)
     });
     assert_eq!(told.collect::<Vec<_>>(), [(8, 9, false), (9, 10, true)]);
-    assert!(!done.schedule.expect("it is shown").outdated);
+    assert!(!done.schedule.expect("the response has the schedule").outdated);
     assert!(slots(&world).await.iter().all(|slot| [8, 9].contains(&hour(zone, slot.start_time))));
 }
 
@@ -183,12 +191,13 @@ async fn leader_opens_days_that_are_due() {
     let (before, replica) = (slots(&world).await.len(), &world.nodes[0].replica);
     // Simulate a cluster that was down for weeks.
     let view = replica.view();
-    let service = wire::names::service(&view, "", ROOM).expect("it is there");
+    let service = wire::names::service(&view, "", ROOM).expect("the service exists");
     let known = view.service(service).and_then(|one| one.timetable.0.as_deref()).expect("hours");
     let mut late = known.clone();
     late.schedule.shifts[0].last.0 += 20;
     let (there, last) = (Zone::CAPITAL.into(), known.horizon.until);
-    let (_, shapes) = lay_out(&late.schedule, there, view.moment(), last).expect("they are hours");
+    let (_, shapes) =
+        lay_out(&late.schedule, there, view.moment(), last).expect("lay out the schedule");
     let open: usize = shapes.iter().map(|shape| shape.slots() as usize).sum();
     late.schedule.horizon_days += 20;
     late.horizon.next = Moment::ZERO;
@@ -202,7 +211,10 @@ async fn leader_opens_days_that_are_due() {
         strands: false,
     };
     let until = tokio::time::Instant::now() + Duration::from_secs(60);
-    replica.propose(vec![Command::natural(Act::PutSchedule(act))], until).await.expect("a leader");
+    replica
+        .propose(vec![Command::natural(Act::PutSchedule(act))], until)
+        .await
+        .expect("propose the schedule");
     let after = soon(async || Some(slots(&world).await.len()).filter(|now| *now > open)).await;
     assert_eq!(after, before + 2 * 20);
 }
@@ -212,11 +224,12 @@ async fn holiday_and_practitioner_absence_remove_slots() {
     let (world, mut hours) = clinic("America/Mexico_City", 20).await;
     hours.shifts[0] = v1::Shift { practitioner: 7, on_holidays: false, ..hours.shifts[0].clone() };
     hours.request_id = request_id();
-    world.capacity().await.publish_schedule(hours).await.expect("they are hours");
+    world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");
     let open = slots(&world).await;
     let day = |nth: usize| {
-        let start = wire::time::moment("", &open[nth].start_time.expect("it begins"));
-        Zone::CAPITAL.local(start.expect("a moment")).date.to_string()
+        let start =
+            wire::time::moment("", &open[nth].start_time.expect("the slot has a start time"));
+        Zone::CAPITAL.local(start.expect("a valid timestamp")).date.to_string()
     };
     for (practitioner, removed) in [(8, Err("INVALID_ARGUMENT".to_owned())), (7, Ok(2))] {
         let exception =
@@ -236,9 +249,9 @@ async fn holiday_and_practitioner_absence_remove_slots() {
     });
     let asked =
         v1::PutInstitutionRequest { institution, request_id: request_id(), ..Default::default() };
-    world.catalogue().await.put_institution(asked).await.expect("it is a day");
+    world.catalogue().await.put_institution(asked).await.expect("add the holiday");
     let (service, request_id) = (ROOM.to_owned(), request_id());
     let asked = v1::RecomputeScheduleRequest { service, request_id, ..Default::default() };
-    world.capacity().await.recompute_schedule(asked).await.expect("nobody is booked");
+    world.capacity().await.recompute_schedule(asked).await.expect("no booking is affected");
     assert_eq!(slots(&world).await.len(), open.len() - 4);
 }

@@ -16,16 +16,24 @@ fn held_by(hours: &v1::PublishScheduleRequest, numbers: &[u32]) -> v1::PublishSc
 async fn practitioner_has_one_patient_at_a_time_across_services() {
     let (world, hours) = clinic(ZONE, 10).await;
     let mut record = v1::FacilityRecord { time_zone: ZONE.to_owned(), ..hospital(CLINIC, 1) };
-    let room = record.services.iter().find(|one| one.code == "room").expect("it has one").clone();
+    let room = record
+        .services
+        .iter()
+        .find(|one| one.code == "room")
+        .expect("the hospital has a room")
+        .clone();
     record.services.push(v1::ServiceRecord { code: "annex".to_owned(), ..room });
     world.import(vec![record]).await;
     let (mut desk, mut capacity) = (world.booking().await, world.capacity().await);
     let annex = ROOM.replace("room", "annex");
     let same = capacity.publish_schedule(held_by(&hours, &[7, 7])).await;
     assert_eq!(reason(&same.expect_err("the shifts overlap")), "INVALID_ARGUMENT");
-    capacity.publish_schedule(held_by(&hours, &[7, 8])).await.expect("they work in parallel");
+    capacity
+        .publish_schedule(held_by(&hours, &[7, 8]))
+        .await
+        .expect("different practitioners may overlap");
     let other = v1::PublishScheduleRequest { service: annex.clone(), ..held_by(&hours, &[7]) };
-    capacity.publish_schedule(other).await.expect("it is another service");
+    capacity.publish_schedule(other).await.expect("publish the second service's schedule");
     let mut in_annex = async || {
         let asked = v1::ListSlotsRequest { parent: annex.clone(), ..Default::default() };
         capacity.list_slots(asked).await.expect("a list").into_inner().slots
@@ -60,7 +68,7 @@ async fn blocked_times_are_listed_with_the_schedule() {
     let window =
         Some(v1::SlotWindow { service: ROOM.to_owned(), start_time, end_time, blocked: true });
     let close = v1::BlockSlotsRequest { window, request_id: request_id(), ..Default::default() };
-    capacity.block_slots(close).await.expect("three slots are closed");
+    capacity.block_slots(close).await.expect("block three slots");
 
     let parent = format!("facilities/{CLINIC}");
     let found = capacity.get_schedules(v1::GetSchedulesRequest { parent, consistency: None }).await;

@@ -20,12 +20,12 @@ async fn rejected_series_names_its_cause() {
     let refused = desk.book_series(far).await.expect_err("day 25 is not open");
     assert_eq!(reason(&refused), "SERIES_BROKEN");
     assert!(refused.message().contains("horizon"), "{refused:?}");
-    let metadata = refused.get_details_error_info().expect("it has details").metadata;
+    let metadata = refused.get_details_error_info().expect("the error has ErrorInfo").metadata;
     assert_eq!((&*metadata["cause"], &*metadata["timeZone"]), ("BEYOND_HORIZON", ZONE));
 
-    desk.book(book(&all[16].name)).await.expect("there is room");
+    desk.book(book(&all[16].name)).await.expect("book the slot");
     let some = v1::BookSeriesRequest { best_effort: true, ..weekly(&all[2], 4) };
-    let visits = desk.book_series(some).await.expect("the first is free").into_inner().visits;
+    let visits = desk.book_series(some).await.expect("the first slot is free").into_inner().visits;
     let problems: Vec<_> = visits.iter().map(v1::Visit::problem).collect();
     let [none, full, no_slot] =
         [VisitProblem::Unspecified, VisitProblem::Full, VisitProblem::NoSlot];
@@ -37,7 +37,8 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
     // Longer than the interval between DST changes, so the series always crosses one.
     let (world, _) = clinic(ZONE, 300).await;
     let (all, mut desk) = (slots(&world).await, world.booking().await);
-    let visits = desk.book_series(weekly(&all[0], 40)).await.expect("all are free").into_inner();
+    let visits =
+        desk.book_series(weekly(&all[0], 40)).await.expect("all slots are free").into_inner();
     let name = visits.visits[1].booking.clone();
 
     let place = all[14 + 7].name.clone();
@@ -47,11 +48,16 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
         request_id: request_id(),
         ..Default::default()
     };
-    let moved = desk.transfer_series(asked).await.expect("three days later").into_inner().bookings;
+    let moved = desk
+        .transfer_series(asked)
+        .await
+        .expect("move the series by three days")
+        .into_inner()
+        .bookings;
     let hours: Vec<_> = moved.iter().map(|one| hour(ZONE, one.slot_start_time)).collect();
     assert_eq!(hours, [9; 39]);
     let old = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
-    let old = old.expect("it is remembered").into_inner().commitment.unwrap_or_default();
+    let old = old.expect("the old booking is retained").into_inner().commitment.unwrap_or_default();
     assert_eq!((old.transferred_to, old.series), (moved[0].name.clone(), moved[0].series.clone()));
 
     let name = moved[1].name.clone();
@@ -60,11 +66,11 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
         request_id: request_id(),
         ..Default::default()
     };
-    let ended = desk.cancel_series(asked).await.expect("they are booked").into_inner().bookings;
+    let ended = desk.cancel_series(asked).await.expect("cancel the series").into_inner().bookings;
     let statuses: Vec<_> = ended.iter().map(v1::Commitment::status).collect();
     assert_eq!(statuses, [CommitmentStatus::Cancelled; 38]);
 
-    desk.book(book(&moved[5].place)).await.expect("its slot is free");
+    desk.book(book(&moved[5].place)).await.expect("book a freed slot");
     let undo = v1::CorrectBookingRequest {
         name,
         recorded: CommitmentStatus::Cancelled.into(),
@@ -73,7 +79,7 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
         request_id: request_id(),
         ..Default::default()
     };
-    let restored = desk.correct_booking(undo).await.expect("its slot is free").into_inner();
+    let restored = desk.correct_booking(undo).await.expect("undo the cancellation").into_inner();
     assert_eq!(restored.still_cancelled, [moved[5].name.clone()]);
 }
 
@@ -82,12 +88,12 @@ async fn stranded_series_keeps_its_gaps() {
     let (world, _) = clinic(ZONE, 40).await;
     // Two slots a day: the visits are on days 0, 7 and 14, and days 0 to 8 are closed.
     let (all, mut desk) = (slots(&world).await, world.booking().await);
-    desk.book_series(weekly(&all[0], 3)).await.expect("all are free");
+    desk.book_series(weekly(&all[0], 3)).await.expect("all slots are free");
     let (start_time, end_time) = (all[0].start_time, all[18].start_time);
     let window =
         Some(v1::SlotWindow { service: ROOM.to_owned(), start_time, end_time, blocked: true });
     let close = v1::BlockSlotsRequest { window, request_id: request_id(), ..Default::default() };
-    world.capacity().await.block_slots(close).await.expect("they are closed");
+    world.capacity().await.block_slots(close).await.expect("block the slots");
 
     let parent = ROOM.replace("/services/room", "");
     let asked = v1::GetStrandedBookingsRequest { parent, ..Default::default() };

@@ -43,12 +43,12 @@ impl Network for Mesh {
         body: Bytes,
         until: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let peer = self.0.lock().expect("no test panics with the lock").get(&to.id.0).cloned();
+        let peer = self.0.lock().expect("the lock is not poisoned").get(&to.id.0).cloned();
         let not_sent = |reason: String| Unreachable::NotSent { reason };
-        let peer = peer.ok_or_else(|| not_sent("it is down".to_owned()))?;
+        let peer = peer.ok_or_else(|| not_sent("the peer is down".to_owned()))?;
         match tokio::time::timeout_at(until, peer.answer(call, body)).await {
             Ok(answer) => answer.map_err(|error| not_sent(error.to_string())),
-            Err(_) => Err(Unreachable::Unknown { reason: "too late".to_owned() }),
+            Err(_) => Err(Unreachable::Unknown { reason: "timed out".to_owned() }),
         }
     }
 }
@@ -77,7 +77,7 @@ impl World {
     pub async fn tuned(nodes: u64, settings: Settings) -> Self {
         let world = Self::unfounded(nodes, settings).await;
         let members = (1..=nodes).map(member).collect();
-        world.nodes[0].replica.initialize(members).await.expect("a new cluster is founded");
+        world.nodes[0].replica.initialize(members).await.expect("bootstrap the cluster");
         world.put_institution("IMB").await;
         // A quorum confirms its leader within a few heartbeats; before that no node is ready.
         while world.nodes.iter().any(|node| node.replica.status().age.is_none()) {
@@ -104,19 +104,19 @@ impl World {
 
     /// Disconnects a node from the network.
     pub fn cut(&self, node: u64) {
-        self.mesh.0.lock().expect("no test panics with the lock").remove(&node);
+        self.mesh.0.lock().expect("the lock is not poisoned").remove(&node);
     }
 
     /// Reconnects a node to the network.
     pub fn mend(&self, node: u64) {
         let replica = self.nodes[node as usize - 1].replica.clone();
-        self.mesh.0.lock().expect("no test panics with the lock").insert(node, replica);
+        self.mesh.0.lock().expect("the lock is not poisoned").insert(node, replica);
     }
 
     pub async fn channel(&self, node: usize) -> Channel {
         let endpoint = Endpoint::from_shared(format!("http://{}", self.nodes[node].address));
-        let endpoint = endpoint.expect("an address is a URI").tcp_nodelay(true);
-        endpoint.connect().await.expect("the node listens")
+        let endpoint = endpoint.expect("a valid URI").tcp_nodelay(true);
+        endpoint.connect().await.expect("connect to the node")
     }
 
     pub async fn booking(&self) -> BookingServiceClient<Channel> {
@@ -158,7 +158,7 @@ impl World {
             request_id: request_id(),
             ..Default::default()
         };
-        self.catalogue().await.put_institution(asked).await.expect("it is registered");
+        self.catalogue().await.put_institution(asked).await.expect("register the institution");
     }
 
     /// Registers a hospital with confirmed beds `ward` and a consulting room `room`.
@@ -174,7 +174,7 @@ impl World {
             ..Default::default()
         };
         let answer = self.catalogue().await.import_facilities(asked).await;
-        answer.expect("the import is answered").into_inner().outcomes
+        answer.expect("import the facilities").into_inner().outcomes
     }
 
     /// Reports `available` free beds in a hospital's ward.
@@ -184,27 +184,27 @@ impl World {
             v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
         let mut capacity = self.capacity().await;
         let asked = tokio_stream::once(message);
-        let mut down = capacity.stream_capacity(asked).await.expect("it opens").into_inner();
-        while let Some(message) = down.message().await.expect("nothing breaks") {
+        let mut down = capacity.stream_capacity(asked).await.expect("open the stream").into_inner();
+        while let Some(message) = down.message().await.expect("the stream has no error") {
             if let Some(v1::stream_capacity_response::Message::Outcomes(said)) = message.message {
                 return said.outcomes.into_iter().next().expect("one item has one outcome");
             }
         }
-        panic!("a report was not answered")
+        panic!("the report got no outcome")
     }
 
     /// Raises the cluster to the newest feature level.
     pub async fn newest_level(&self) {
         let author = Some(v1::Author { principal: 1, role: v1::Role::Operator.into() });
         let request = v1::UpgradeRequest { author, ..Default::default() };
-        self.cluster().await.upgrade(request).await.expect("every node knows it");
+        self.cluster().await.upgrade(request).await.expect("raise the feature level");
     }
 
     /// Stops a node gracefully.
     pub async fn stop(&mut self, node: usize) {
         let node = &mut self.nodes[node];
         if let Some(stop) = node.stop.take() {
-            stop.send(()).expect("the node serves");
+            stop.send(()).expect("the node is serving");
         }
         (&mut node.served).await.expect("serving does not panic");
     }
@@ -233,22 +233,22 @@ async fn start(id: u64, mesh: &Mesh) -> Replica {
         Arc::new(MemoryDisk::new(id)),
         Box::new(MemoryRoom),
         Arc::new(mesh.clone()),
-        Arc::new(|fatal| panic!("a node must not go on: {fatal}")),
+        Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
     );
     parts.clock = clock::current();
-    let replica = Replica::start(settings, parts).await.expect("an empty disk starts");
-    mesh.0.lock().expect("no test panics with the lock").insert(id, replica.clone());
+    let replica = Replica::start(settings, parts).await.expect("start on an empty disk");
+    mesh.0.lock().expect("the lock is not poisoned").insert(id, replica.clone());
     replica
 }
 
 pub async fn serve(replica: Replica, settings: Settings) -> Node {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-    let address = listener.local_addr().expect("it is bound");
+    let address = listener.local_addr().expect("the listener is bound");
     let (stop, stopped) = oneshot::channel::<()>();
     let gateway = Gateway::new(replica.clone(), clock::current(), settings);
     let served = tokio::spawn(async move {
         let stopped = async { drop(stopped.await) };
-        gateway.serve(listener, stopped).await.expect("loopback is served");
+        gateway.serve(listener, stopped).await.expect("serve on loopback");
     });
     Node { address, replica, stop: Some(stop), served }
 }

@@ -55,7 +55,7 @@ impl RevocationList {
         ];
         let claims = claims.into_iter().map(|(label, value)| (Value::from(label), value));
         let payload = Value::Map(claims.collect()).to_vec();
-        let payload = payload.expect("claims of numbers and bytes are written");
+        let payload = payload.expect("integer and byte claims always serialize");
         issuer.sign(Content::Revocations, payload)
     }
 

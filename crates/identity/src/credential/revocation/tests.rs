@@ -13,7 +13,7 @@ const ISSUED: u64 = 20_574 * DAY_SECONDS;
 const NEXT: u64 = ISSUED + DAY_SECONDS;
 
 fn person(number: u128) -> PersonId {
-    PersonId(NonZeroU128::new(number).expect("persons count from 1"))
+    PersonId(NonZeroU128::new(number).expect("person IDs start at 1"))
 }
 
 fn issuer(seed: u8) -> Issuer {
@@ -21,14 +21,15 @@ fn issuer(seed: u8) -> Issuer {
 }
 
 fn keys() -> PublishedKeys {
-    let day = |text| Day::parse(text).expect("a date of the test");
+    let day = |text| Day::parse(text).expect("valid test date");
     let (from, until) = (day("2026-01-01"), day("2027-12-31"));
-    let key = PublishedKey::of(&issuer(1), from, until, until).expect("its days are in order");
-    PublishedKeys::new(vec![key]).expect("it is one")
+    let key = PublishedKey::of(&issuer(1), from, until, until).expect("dates are in order");
+    PublishedKeys::new(vec![key]).expect("a single key is valid")
 }
 
 fn list(count: u128) -> RevocationList {
-    RevocationList::new(ISSUED, NEXT, (1..=count).map(|n| (person(n), 1))).expect("in order")
+    RevocationList::new(ISSUED, NEXT, (1..=count).map(|n| (person(n), 1)))
+        .expect("times are in order")
 }
 
 #[test]
@@ -104,11 +105,11 @@ fn invalid_lists_fail_with_specific_errors() {
     check(&list(3).sign(&issuer(2)), ListError::UnknownKey { id: issuer(2).key_id() });
     let mut forged = list(3).sign(&issuer(1));
     let id = issuer(1).key_id();
-    *forged.last_mut().expect("it is not empty") ^= 1;
+    *forged.last_mut().expect("the list is not empty") ^= 1;
     check(&forged, ListError::Signature { id });
-    let early = RevocationList::new(0, 1, []).expect("in order").sign(&issuer(1));
+    let early = RevocationList::new(0, 1, []).expect("times are in order").sign(&issuer(1));
     check(&early, ListError::KeyNotInUse { id, issued: Day(0) });
-    let payload = Value::Map(Vec::new()).to_vec().expect("a map");
+    let payload = Value::Map(Vec::new()).to_vec().expect("a map serializes");
     let odd = issuer(1).sign(Content::Revocations, payload);
     check(&odd, ListError::Malformed { bytes: odd.len() });
     let long = vec![0; REVOCATION_LIST_BYTES_MAX + 1];
@@ -118,8 +119,9 @@ fn invalid_lists_fail_with_specific_errors() {
 #[test]
 fn an_older_list_does_not_replace_a_newer() {
     let mut verifier = Verifier::new(keys());
-    let newer = RevocationList::new(ISSUED + 1, NEXT, [(person(1), 1)]).expect("in order");
-    verifier.take_list(&newer.sign(&issuer(1))).expect("a published key signed it");
+    let newer =
+        RevocationList::new(ISSUED + 1, NEXT, [(person(1), 1)]).expect("times are in order");
+    verifier.take_list(&newer.sign(&issuer(1))).expect("signed by a published key");
     let older = list(0).sign(&issuer(1));
     let (issued_at_seconds, held_seconds) = (ISSUED, ISSUED + 1);
     let expected = ListError::Older { issued_at_seconds, held_seconds };

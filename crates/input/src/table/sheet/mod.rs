@@ -128,7 +128,7 @@ fn unknown(bytes: &[u8]) -> TableError {
     if bytes.starts_with(BEGINNINGS[0]) && !has(b"[Content_Types].xml") && !has(b"content.xml") {
         return TableError::Packed { with: "unzip -p" };
     }
-    TableError::workbook("it is damaged, or locked with a password")
+    TableError::workbook("it is corrupt or password-protected")
 }
 
 /// Assembles a stream of cells into rows. A merged cell is repeated in each of its rows, in its

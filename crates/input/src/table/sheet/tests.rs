@@ -11,9 +11,9 @@ fn archive(files: &[(&str, &str)]) -> Vec<u8> {
     let plain = SimpleFileOptions::default().compression_method(CompressionMethod::Deflated);
     for (name, text) in files {
         archive.start_file(*name, plain).expect("a new file");
-        archive.write_all(text.as_bytes()).expect("memory takes it");
+        archive.write_all(text.as_bytes()).expect("writing to memory succeeds");
     }
-    archive.finish().expect("memory takes it").into_inner()
+    archive.finish().expect("writing to memory succeeds").into_inner()
 }
 
 const MAIN: &str = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" \

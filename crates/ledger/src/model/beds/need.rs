@@ -152,7 +152,7 @@ mod tests {
         for (service, need, suits) in rows {
             assert_eq!(need.suits_kind(service), suits, "{service:?} {need:?}");
             let men = Intake { sex: Sex::Male, ..Intake::default() };
-            assert!(!need.suits_intake(men), "a woman among men");
+            assert!(!need.suits_intake(men), "a male-only service must not admit a female patient");
             assert!(need.suits_intake(Intake::default()));
         }
     }

@@ -129,7 +129,7 @@ mod tests {
 
     #[test]
     fn code_exposes_state_and_institution() {
-        let code = Clues::parse("ocimb001234").expect("five letters and six digits");
+        let code = Clues::parse("ocimb001234").expect("the code is well-formed");
         assert_eq!((code.state(), code.institution()), ("OC", "IMB"));
         assert_eq!(code.to_string(), "OCIMB001234");
     }

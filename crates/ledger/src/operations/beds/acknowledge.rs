@@ -40,7 +40,9 @@ impl Acknowledge {
         }
 
         let changed = step.state.services.update(service, |service| {
-            let Some(ward) = &mut service.ward else { unreachable!("its kind was checked") };
+            let Some(ward) = &mut service.ward else {
+                unreachable!("the service was checked to have a ward")
+            };
             ward.awaiting_return.remove(&self.number);
             ward.returned += 1;
             (ward.available(), ward.overcommitted())

@@ -31,7 +31,9 @@ impl ConfirmCapacity {
         }
 
         step.state.services.update(u64::from(self.service.0), |service| {
-            let Some(ward) = &mut service.ward else { unreachable!("its kind was checked") };
+            let Some(ward) = &mut service.ward else {
+                unreachable!("the service was checked to have a ward")
+            };
             ward.confirm(self.beds);
         });
         step.state.note_vacancy(self.service);

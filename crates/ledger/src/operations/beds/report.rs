@@ -67,7 +67,7 @@ impl Report {
         let service = step.state.services.get(u64::from(self.service.0));
         let Some((facility, ward)) = service.and_then(|s| Some((s.facility, s.ward.as_ref()?)))
         else {
-            unreachable!("its kind was checked")
+            unreachable!("the service was checked to have a ward")
         };
         match ward.registered {
             Registered::Confirmed(registered) if beds > registered => {
@@ -115,7 +115,9 @@ impl Report {
         let (moment, is_kept) = (step.moment, step.state.level.supports(Feature::BedCounts));
         let State { services, commitments, .. } = &mut *step.state;
         let written = services.update(u64::from(self.service.0), |service| {
-            let Some(ward) = &mut service.ward else { unreachable!("its kind was checked") };
+            let Some(ward) = &mut service.ward else {
+                unreachable!("the service was checked to have a ward")
+            };
             let before = (ward.available(), ward.overcommitted());
             let statement = self.statement();
             // Unchanged figures are fresh only if they were recounted: 45 % of hospitals' daily

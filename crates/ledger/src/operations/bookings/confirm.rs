@@ -42,7 +42,7 @@ impl Step<'_> {
     /// Turns a validated hold into a booking.
     pub(crate) fn book(&mut self, id: CommitmentId) {
         let Ok(held) = self.state.known(id) else {
-            unreachable!("what was granted together is remembered together")
+            unreachable!("all members of a group must exist")
         };
         let (place, seconds) = (held.place, held.arrival_seconds);
         let deadline = self.state.booking_deadline(place, self.moment, seconds);

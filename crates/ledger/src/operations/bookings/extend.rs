@@ -45,7 +45,7 @@ impl Extend {
             step.state.set_deadline(one, deadline);
             step.state.commitments.update(one.0, |held| held.fencing = fencing);
             let Ok(held) = step.state.known(one) else {
-                unreachable!("what was granted together is remembered together")
+                unreachable!("all members of a group must exist")
             };
             let facility = step.whereabouts(held.place).1;
             step.happened(Some(facility), Happening::Extended { commitment: one, deadline });

@@ -56,10 +56,11 @@ impl PutFacility {
     /// If `clues` is not a valid CLUES.
     #[must_use]
     pub fn example(clues: &str, services: Vec<PutService>) -> Self {
-        let clues = Clues::parse(clues).expect("five letters and six digits");
-        let text = "short text";
+        let clues = Clues::parse(clues).expect("the code must be a valid CLUES");
+        let text = "the text is within its length limit";
         let profile = FacilityProfile {
-            institution: InstitutionCode::parse(clues.institution()).expect("three letters"),
+            institution: InstitutionCode::parse(clues.institution())
+                .expect("a CLUES contains a valid institution code"),
             name: Text::new("Hospital General").expect(text),
             level: Level::Second,
             position: Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 },
@@ -218,7 +219,8 @@ impl PutService {
     /// If `code` is invalid. It is meant for hard-coded values.
     #[must_use]
     pub fn new(code: &str, kind: ServiceKind) -> Self {
-        let code = ServiceCode::parse(code).expect("lower-case letters, digits and hyphens");
+        let code = ServiceCode::parse(code)
+            .expect("the service code must be lower-case letters, digits and hyphens");
         Self { code, profile: ServiceProfile::new(kind), beds: None, confirmed: false }
     }
 

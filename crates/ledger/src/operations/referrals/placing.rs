@@ -70,7 +70,7 @@ impl Step<'_> {
     /// emergency the patient's other places are released.
     pub(crate) fn accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         let Some(known) = self.state.commitments.get(booking.0) else {
-            unreachable!("what was booked a moment ago is remembered")
+            unreachable!("the booking was just created")
         };
         let (now, expected) = (self.moment, self.expected(known));
         let service = self.state.change_referral(id, |referral| {

@@ -72,7 +72,9 @@ impl Step<'_> {
             }
             agenda.service
         });
-        let Some(service) = service else { unreachable!("only known slots are blocked") };
+        let Some(service) = service else {
+            unreachable!("an agenda must exist to block its slots")
+        };
         self.state.find_opening(service, self.moment);
         let facility =
             self.state.services.get(u64::from(service.0)).map(|service| service.facility);

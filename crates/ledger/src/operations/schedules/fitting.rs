@@ -290,12 +290,12 @@ impl Fitting {
                 for (first, count) in runs(slots) {
                     let known =
                         step.scheduled(Scheduled::SlotsDropped { agenda, first, count, dropped });
-                    assert!(known, "an agenda was lost between plan and change");
+                    assert!(known, "the planned agenda must still exist");
                 }
             }
             step.block(agenda, &change.closed, true);
             let shortened = change.rows.is_none_or(|rows| step.set_rows(agenda, rows));
-            assert!(shortened, "a row that somebody needs was to go");
+            assert!(shortened, "a row planned for removal is still in use");
             if !change.reassigned.is_empty() {
                 step.assign(agenda, |index| change.reassigned.get(&index).copied());
             }
@@ -304,7 +304,7 @@ impl Fitting {
         for &(lane, Growth { agenda, before, shape }) in &self.new {
             let lane = &self.lanes[lane];
             let grown = agenda.is_none_or(|id| step.set_rows(id, shape.rows));
-            assert!(grown, "an agenda was lost between plan and change");
+            assert!(grown, "the planned agenda must still exist");
             let owner = (self.service, self.facility);
             let agenda = agenda.unwrap_or_else(|| step.publish(owner, shape, self.is_weekly));
             step.assign(agenda, |index| (index >= before).then_some(lane.practitioner));

@@ -162,7 +162,7 @@ impl Step<'_> {
             Place::Bed(service) => {
                 self.state.services.update(u64::from(service.0), |service| {
                     let Some(ward) = &mut service.ward else {
-                        unreachable!("a bed was committed where there are none")
+                        unreachable!("a bed commitment's service must have a ward")
                     };
                     ward.awaiting_return.remove(&number);
                     ward.last_number = ward.last_number.max(number);

@@ -147,7 +147,7 @@ impl Step<'_> {
     pub fn rebase(&mut self, id: CommitmentId, basis: Option<Basis>) {
         let waited = self.decided(id);
         let Some(commitment) = self.state.commitments.get(id.0) else {
-            unreachable!("only a commitment that is remembered rests on anything")
+            unreachable!("a commitment must exist to change its basis")
         };
         let (before, person) = (commitment.basis().copied(), commitment.person);
         let same = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));

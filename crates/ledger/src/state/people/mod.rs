@@ -121,7 +121,7 @@ impl People {
     /// Adds an identifier token to a person. It must not belong to anyone yet.
     pub fn link(&mut self, id: PersonId, link: Link) {
         let added = self.records.update(id.key(), |person| person.add_link(link));
-        assert!(added.is_some(), "a link leads to a person who is registered");
+        assert!(added.is_some(), "a linked person must be registered");
         self.lead(step_of(&link, id));
     }
 

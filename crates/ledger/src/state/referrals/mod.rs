@@ -153,7 +153,7 @@ impl State {
         change: impl FnOnce(&mut Referral) -> R,
     ) -> R {
         let Some(before) = self.referrals.records.get(id.0) else {
-            unreachable!("only a referral that is remembered changes")
+            unreachable!("a referral must exist to be updated")
         };
         let (before, clocks) = (before.clone(), self.clocks(before.origin));
         self.referrals.file(id, &before, false);
@@ -163,7 +163,7 @@ impl State {
             referral.deadline = referral.clock(&clocks);
             (result, referral.clone())
         });
-        let Some((result, after)) = changed else { unreachable!("it was there a moment ago") };
+        let Some((result, after)) = changed else { unreachable!("the referral was just read") };
         self.deadlines.insert((after.deadline, Due::Referral(id)));
         self.referrals.file(id, &after, true);
         result

@@ -30,7 +30,7 @@ impl Step<'_> {
     /// [`crate::words::Referral`]'s module.
     pub fn referral_due(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else {
-            unreachable!("a deadline belongs to a referral that is remembered")
+            unreachable!("a referral with a timer must exist")
         };
         let now = self.moment;
         let due: Vec<Offer> =
@@ -80,7 +80,7 @@ impl Step<'_> {
         let Some(Status::Ended(ending)) =
             self.state.commitments.get(commitment.0).map(|ended| ended.status)
         else {
-            unreachable!("what ended has an ending")
+            unreachable!("the commitment must have ended")
         };
         let held = referral.offer_of(commitment).copied();
         // A no-show reported before the arrival deadline counts as the ward taking the bed back.

@@ -11,7 +11,7 @@ impl State {
     /// Removes an agenda, which must have no live commitments.
     pub fn withdraw(&mut self, id: AgendaId) {
         let Some(agenda) = self.agendas.remove(u64::from(id.0)) else { return };
-        assert!(agenda.taken.live().is_empty(), "an agenda with live commitments was taken away");
+        assert!(agenda.taken.live().is_empty(), "a withdrawn agenda must have no live commitments");
         self.deadlines.remove(&(agenda.next_forgotten().1, Due::Agenda(id)));
         self.unindex_practitioners(id, &agenda);
         self.services.derive(u64::from(agenda.service.0), |service| {
@@ -86,7 +86,7 @@ impl Step<'_> {
     /// none, evicts the past slots. Their holds expired long before.
     pub(crate) fn agenda_due(&mut self, id: AgendaId) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else {
-            unreachable!("a deadline belongs to an agenda that is there")
+            unreachable!("an agenda with a timer must exist")
         };
         let (over, due_at) = agenda.next_forgotten();
         if let Some((live, _)) = agenda.taken.live().iter().rfind(|(_, slot)| over.contains(slot)) {

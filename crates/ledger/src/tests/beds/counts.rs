@@ -43,7 +43,8 @@ fn future_or_outdated_count_time_is_rejected() {
         1001 f1 report OCIMB000011/icu #3 total=4 free=1 counted=700 => ok
         ",
     );
-    let (_, service) = script.ledger.service_of(script.place("OCIMB000011/icu")).expect("is there");
+    let (_, service) =
+        script.ledger.service_of(script.place("OCIMB000011/icu")).expect("the service exists");
     let heard =
         service.ward.as_ref().map(|ward| ward.heard.seconds() - crate::tests::script::BEGINNING);
     assert_eq!(heard, Some(700));

@@ -5,8 +5,8 @@ use crate::tests::script::Script;
 
 #[track_caller]
 fn beds(script: &Script, place: &str, available: u32, overcommitted: u32) {
-    let (_, service) = script.ledger.service_of(script.place(place)).expect("it is registered");
-    let ward = service.ward.as_ref().expect("it has beds");
+    let (_, service) = script.ledger.service_of(script.place(place)).expect("the service exists");
+    let ward = service.ward.as_ref().expect("the service has a ward");
     assert_eq!((ward.available(), ward.overcommitted()), (available, overcommitted));
 }
 
@@ -58,7 +58,7 @@ fn report_is_compared_with_recorded_arrivals() {
     let contradicted = |table: &str| {
         let script = check(table);
         let (_, service) =
-            script.ledger.service_of(script.place("OCIMB000011/icu")).expect("it is registered");
+            script.ledger.service_of(script.place("OCIMB000011/icu")).expect("the service exists");
         service.ward.as_ref().and_then(|ward| ward.contradicted.0)
     };
     let told = "

@@ -128,7 +128,7 @@ impl Story {
 
     fn available(&self) -> u32 {
         let ward = self.ledger.service(WARD).and_then(|s| s.ward.as_ref());
-        ward.expect("it was registered with beds").available()
+        ward.expect("the service has a ward").available()
     }
 
     fn step(&mut self, step: Step) {
@@ -183,7 +183,7 @@ impl Story {
             overcapacity: None,
         }));
         if outcome.granted().is_some() {
-            assert!(without_bed < room, "a bed was given twice: {without_bed} of {room}");
+            assert!(without_bed < room, "a bed was granted twice: {without_bed} of {room}");
         }
     }
 
@@ -193,7 +193,7 @@ impl Story {
             return;
         }
         let commitment = live[which % live.len()];
-        let fencing = self.ledger.commitment(commitment).expect("it is live").fencing;
+        let fencing = self.ledger.commitment(commitment).expect("the commitment is live").fencing;
         let act = match how % 7 {
             0 => Act::Confirm(Confirm { commitment, fencing }),
             1 => Act::Release(Release { commitment, fencing }),
@@ -278,7 +278,7 @@ impl Story {
                 self.believed = counted;
                 self.returned = 0;
             }
-            Outcome::Refused(refusal) => panic!("a truthful report was refused: {refusal:?}"),
+            Outcome::Refused(refusal) => panic!("a truthful report was rejected: {refusal:?}"),
         }
     }
 

@@ -85,9 +85,9 @@ fn bed_booking_is_restored_according_to_ward_reports() {
         16 d2 book OCIMS000015/icu => Taken
         ",
     );
-    let booking = script.ledger.commitment(CommitmentId(0)).expect("it stands");
+    let booking = script.ledger.commitment(CommitmentId(0)).expect("the booking exists");
     assert_eq!((booking.status, booking.number), (Status::Booked, 3));
-    assert!(booking.deadline < Moment::MAX, "its bed waits no longer than another");
+    assert!(booking.deadline < Moment::MAX, "the restored booking must have an arrival deadline");
 }
 
 /// A patient with two referrals, one of which has an origin and is accepted.

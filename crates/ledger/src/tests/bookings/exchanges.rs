@@ -36,7 +36,7 @@ fn patients_in_full_wards_exchange_beds_atomically() {
         9 d1 book OCIMS000015/icu => granted 2 at 0
         "
     ));
-    let one = script.ledger.commitment(CommitmentId(1)).expect("it stands");
+    let one = script.ledger.commitment(CommitmentId(1)).expect("the booking exists");
     assert_eq!((one.place, one.status), (script.place("OCIMB000011/icu"), Status::Arrived));
     let told = script.events.iter().filter_map(|event| match event.happening {
         Happening::Exchanged { commitment, with, .. } => Some((commitment.0, with.0)),

@@ -130,7 +130,7 @@ fn accidental_double_booking_is_rejected() {
     let in_the_way = |id| script.ledger.in_the_way(CommitmentId(id));
     assert_eq!(in_the_way(3), [CommitmentId(0)]);
     assert_eq!(in_the_way(10), [CommitmentId(5)], "they overlap by half an hour");
-    assert_eq!(in_the_way(6), [], "both were wanted together");
+    assert_eq!(in_the_way(6), [], "members of one group do not conflict");
     assert_eq!(in_the_way(2), []);
     check_restored(&script.ledger);
 }

@@ -168,7 +168,7 @@ fn status_updates_are_idempotent() {
         use Happening::{Arrived, Disputed, Ended};
         matches!(event.happening, Arrived { .. } | Disputed { .. } | Ended { .. })
     };
-    assert_eq!(script.events.iter().filter(said).count(), 4, "each happened once");
+    assert_eq!(script.events.iter().filter(said).count(), 4, "each event must be emitted once");
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn transfer_moves_a_booking_atomically() {
         3 d2 transfer 2 OCIMB000011/icu => NotBooked
         ",
     );
-    let moved = script.ledger.commitment(CommitmentId(1)).expect("it was granted");
+    let moved = script.ledger.commitment(CommitmentId(1)).expect("the new booking exists");
     let from = moved.rare.as_ref().and_then(|rare| rare.transferred_from);
     assert_eq!((from, moved.status), (Some(CommitmentId(0)), Status::Booked));
 }
@@ -284,13 +284,13 @@ fn overcapacity_needs_an_author_and_a_reason() {
         ",
     );
     let (_, service) =
-        script.ledger.service_of(script.place("OCIMS000015/icu")).expect("it is registered");
+        script.ledger.service_of(script.place("OCIMS000015/icu")).expect("the service exists");
     assert_eq!(service.ward.as_ref().map(|ward| ward.overcommitted()), Some(1));
     let reasons = script.events.iter().filter_map(|event| match &event.happening {
         Happening::Granted { reason, .. } => reason.as_deref(),
         _ => None,
     });
-    assert!(reasons.eq(["accident", "outbreak", "outbreak"]), "the journal says why");
+    assert!(reasons.eq(["accident", "outbreak", "outbreak"]), "the journal must record the reason");
 }
 
 #[test]
@@ -310,7 +310,7 @@ fn facility_can_dispute_a_commitment() {
         Happening::Disputed { reason, .. } => reason.as_deref(),
         _ => None,
     });
-    assert_eq!(told, why, "it outlives the booking");
+    assert_eq!(told, why, "the event must carry the dispute's reason");
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn direct_transfer_closes_the_matching_referral() {
         5 f2 accept 0 1 => ReferralClosed
         ",
     );
-    assert_eq!(stages(&script)[1], Stage::Searching, "a need for other care goes on");
+    assert_eq!(stages(&script)[1], Stage::Searching, "a referral for other care must continue");
 }
 
 /// Arriving in one bed cancels the bed booked elsewhere. The arrival's own referral continues.

@@ -16,7 +16,7 @@ fn check(level: u16, table: &str) -> Script {
 fn place(script: &Script, id: u64) -> (u32, u16) {
     match script.ledger.commitment(CommitmentId(id)).unwrap().place {
         Place::Slot(SlotId { agenda: AgendaId(agenda), index }) => (agenda, index),
-        Place::Bed(_) => panic!("it is a bed"),
+        Place::Bed(_) => panic!("expected a slot, found a bed"),
     }
 }
 

@@ -102,7 +102,7 @@ fn consent_is_limited_by_purpose_institution_and_time() {
         Happening::Denied { person, deed, institution, .. } => Some((person, deed, institution)),
         _ => None,
     });
-    let (person, deed, institution) = denied.expect("somebody tried");
+    let (person, deed, institution) = denied.expect("a denial was journalled");
     assert_eq!((person.key(), deed), (1, crate::model::Deed::Hold));
     assert_eq!(institution, InstitutionCode::parse("IMB"));
     let basis = script.ledger.commitment(CommitmentId(1)).and_then(|c| c.basis().copied());

@@ -127,7 +127,7 @@ fn undecided_booking_is_listed_after_a_merge() {
         2 - same 1 2 => person 2
     ";
     let mut script = check(&[LAW, table].concat());
-    let person = PersonId(NonZeroU128::new(2).expect("it is not zero"));
+    let person = PersonId(NonZeroU128::new(2).expect("the ID is not zero"));
     assert_eq!(script.ledger.undecided_of(person).collect::<Vec<_>>(), [CommitmentId(0)]);
     assert_eq!(script.line("3 c1 decide 0 release"), "kept 0 released 1 undecided 0");
     assert_eq!(script.ledger.undecided_of(person).count(), 0);

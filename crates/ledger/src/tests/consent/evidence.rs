@@ -103,7 +103,7 @@ fn dispute_withdraws_the_consent_and_waits_for_an_auditor() {
     assert_eq!(open(&script), [ConsentId(0)]);
     assert_eq!(script.line("0 a1 close-dispute 0"), "ok");
     script.line("0 c1 dispute-consent 0 named=1");
-    assert_eq!(open(&script), [], "a second report does not reopen it");
+    assert_eq!(open(&script), [], "a second report must not reopen the dispute");
 }
 
 #[test]

@@ -272,7 +272,7 @@ impl Story {
                 ));
                 // A second hold is rejected regardless of the legal basis.
                 if answer == "HoldsAnother" {
-                    return assert!(!book, "a booking is not refused for a hold");
+                    return assert!(!book, "a hold must not block a booking");
                 }
                 self.judged(&answer, lawful, "taking");
                 if lawful {
@@ -319,7 +319,10 @@ impl Story {
             let basis = self.script.ledger.commitment(CommitmentId(number as u64));
             let basis = basis.and_then(|commitment| commitment.basis());
             taken.kept = basis.is_some_and(|basis| basis.kind == BasisKind::Kept);
-            assert!(!taken.kept || withdrawn, "a booking was kept that nobody withdrew");
+            assert!(
+                !taken.kept || withdrawn,
+                "a booking was marked as kept without any revocation"
+            );
         }
     }
 
@@ -335,8 +338,8 @@ impl Story {
                 BasisKind::JudicialOrder => &self.law.orders,
                 _ => continue,
             };
-            let paper = &papers[usize::try_from(basis.reference).expect("few papers")];
-            assert!(paper.signed && !paper.over, "{id} rests on what was withdrawn");
+            let paper = &papers[usize::try_from(basis.reference).expect("the ID fits in usize")];
+            assert!(paper.signed && !paper.over, "{id} depends on a revoked basis");
         }
     }
 }

@@ -186,10 +186,14 @@ fn envelope_must_use_a_published_key() {
         ",
         keys(1..=8)
     ));
-    let facility = script.ledger.facility(FacilityId(2)).expect("it was registered");
+    let facility = script.ledger.facility(FacilityId(2)).expect("the facility exists");
     let kept: Vec<u8> = facility.envelope_keys().iter().map(|key| key.fingerprint.0[0]).collect();
     assert_eq!(kept, [3, 4, 5, 6, 7, 8, 9, 2]);
     let published =
         |event: &&Event| matches!(event.happening, Happening::EnvelopeKeyPublished { .. });
-    assert_eq!(script.events.iter().filter(published).count(), 11, "one of them said nothing new");
+    assert_eq!(
+        script.events.iter().filter(published).count(),
+        11,
+        "republishing the current key must emit no event"
+    );
 }

@@ -164,8 +164,8 @@ fn merge_chains_are_flattened_to_one_hop() {
     table += "0 - same 33 34 => OutOfBounds Merges\n";
     let script = check(&table);
     let record = |number: u128| {
-        let id = PersonId(NonZeroU128::new(number).expect("it is not zero"));
-        script.ledger.state().people.record(id).expect("it was registered")
+        let id = PersonId(NonZeroU128::new(number).expect("the ID is not zero"));
+        script.ledger.state().people.record(id).expect("the person is registered")
     };
     for number in 1..=32 {
         assert_eq!(record(number).merged_into().map(PersonId::key), Some(33), "{number}");

@@ -36,8 +36,8 @@ fn ids_continue_after_a_gap() {
     let mut script = restored();
     let last = script.ledger.restorations()[0].last;
     says(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
-    let booked = script.ledger.commitment(CommitmentId(FIRST)).expect("it was booked");
-    assert!(booked.fencing >= Revision(FIRST), "a fencing number is a revision");
+    let booked = script.ledger.commitment(CommitmentId(FIRST)).expect("the booking exists");
+    assert!(booked.fencing >= Revision(FIRST), "a fencing token is a revision");
     // IDs in the lost range are unknown, as are those not assigned yet.
     for number in [3, FIRST - 1, FIRST + 1] {
         let line = alloc::format!("102 d1 cancel {number}");

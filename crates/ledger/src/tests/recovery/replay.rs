@@ -55,8 +55,8 @@ fn replay_reports_events_that_it_cannot_apply() {
     let left = copy.redo(&script.events[known..], script.ledger.revision());
     let told = left.iter().filter_map(|event| event.happening.commitment());
     assert_eq!(told.collect::<Vec<_>>(), [CommitmentId(0)]);
-    assert!(copy.commitment(CommitmentId(0)).is_none(), "its hospital is not here");
-    let booked = copy.commitment(CommitmentId(2)).expect("its agenda was published again");
+    assert!(copy.commitment(CommitmentId(0)).is_none(), "its facility is not in the copy");
+    let booked = copy.commitment(CommitmentId(2)).expect("its agenda was replayed");
     assert_eq!(booked.status, Status::Booked);
     assert!(matches!(booked.place, Place::Slot(slot) if slot.agenda == AgendaId(1)));
     assert!(copy.commitment(CommitmentId(1)).is_some());

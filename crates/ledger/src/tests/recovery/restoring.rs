@@ -13,7 +13,7 @@ pub fn restored(ledger: &Ledger) -> Ledger {
     for (code, institution) in ledger.institutions() {
         records.institution(code, institution.clone());
     }
-    let fits = "a record comes once, and after what it belongs to";
+    let fits = "each record must be unique and follow its parent";
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {
         records.facility(id, facility.clone()).expect(fits);
     }
@@ -41,13 +41,16 @@ pub fn restored(ledger: &Ledger) -> Ledger {
     permissions(ledger, &mut records);
     for (id, referral) in ledger.referrals_from(ReferralId(0)) {
         records.referral(id, referral.clone()).expect(fits);
-        assert!(records.referral(id, referral.clone()).is_err(), "a referral came twice");
+        assert!(
+            records.referral(id, referral.clone()).is_err(),
+            "a duplicate referral must be rejected"
+        );
     }
-    Ledger::restored(records).expect("equal records have equal digests")
+    Ledger::restored(records).expect("the restored digest must match")
 }
 
 fn permissions(ledger: &Ledger, records: &mut Restorer) {
-    let fits = "a record comes once, and after what it belongs to";
+    let fits = "each record must be unique and follow its parent";
     for (id, consent) in ledger.consents_from(ConsentId(0)) {
         records.consent(id, consent.clone()).expect(fits);
     }

@@ -136,7 +136,7 @@ fn total_number_of_referrals_is_limited() {
         let author = Some(Author { principal: 1, role: Role::Desk });
         let command = Command { author, ..Command::natural(Act::RequestReferral(act)) };
         let applied = ledger.apply(Moment::from_seconds(1), &[command], &mut Vec::new());
-        assert_eq!(&applied[0].outcome, expected, "beside {count}");
+        assert_eq!(&applied[0].outcome, expected, "with {count} existing referrals");
     }
     let (referral, stage) = (ReferralId(0), Stage::Requested);
     let entered = Done::Referral { referral, stage, round: 0, commitment: None };
@@ -238,7 +238,7 @@ fn after_arrival_only_death_closes_a_referral() {
         6 f2 discharge 0 => ok
         ",
     );
-    let known = script.ledger.commitment(CommitmentId(0)).expect("it is remembered");
+    let known = script.ledger.commitment(CommitmentId(0)).expect("the booking exists");
     assert_eq!((known.status, known.referral()), (Status::Ended(Ending::Fulfilled), None));
     assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Advanced Closed");
 }
@@ -449,8 +449,8 @@ fn transfer_makes_the_new_facility_the_acceptor() {
         7 f2 transfer 2 OCIMB000011/icu => granted 3 at 0
         ",
     );
-    let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
-    let offer = referral.offers.last().expect("it was accepted");
+    let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
+    let offer = referral.offers.last().expect("the referral has an offer");
     assert_eq!(offer.service, script.service("OCIMB000011/icu"));
     assert_eq!(offer.kind, OfferKind::Notified(CommitmentId(3)));
 }
@@ -494,7 +494,7 @@ fn arrival_at_the_origin_closes_as_returned() {
         }
         _ => false,
     });
-    assert!(returned, "a visit that took place did not count");
+    assert!(returned, "the referral must be closed as returned");
 }
 
 #[test]
@@ -560,7 +560,7 @@ fn every_stage_times_out() {
         }
         _ => false,
     });
-    assert!(no_show, "a booking whose patient never came was not given back");
+    assert!(no_show, "the booking must end as a no-show");
 }
 
 #[test]
@@ -630,7 +630,7 @@ fn referrals_follow_a_merge_and_close_on_erasure() {
         ",
     );
     assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Closed");
-    let closed = script.ledger.referral(ReferralId(0)).expect("it is remembered");
+    let closed = script.ledger.referral(ReferralId(0)).expect("the referral exists");
     assert_eq!(closed.person.map(|person| person.key()), Some(1));
 }
 

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 /// Returns the outcomes of a referral's offers.
 fn answers(script: &Script, id: u64) -> Vec<OfferAnswer> {
-    let referral = script.ledger.referral(ReferralId(id)).expect("it is remembered");
+    let referral = script.ledger.referral(ReferralId(id)).expect("the referral exists");
     referral.offers.iter().map(|offer| offer.answer).collect()
 }
 
@@ -61,7 +61,7 @@ fn facility_can_accept_over_capacity_with_a_reason() {
         5 f2 accept 0 1 over=sismo => referral 0 Accepted round 2 by 1
         ",
     );
-    let booking = script.ledger.commitment(CommitmentId(1)).expect("it is booked");
+    let booking = script.ledger.commitment(CommitmentId(1)).expect("the booking exists");
     let why = booking.rare.as_ref().and_then(|rare| rare.overcapacity.as_deref());
     assert_eq!((booking.status, why), (Status::Booked, Some("sismo")));
 }
@@ -382,7 +382,8 @@ fn every_invitation_names_its_legal_basis() {
         (2, &[by(BasisKind::Consent)]),
     ];
     for (id, expected) in cases {
-        let kept = script.ledger.referral(ReferralId(id)).expect("it is open").offers.iter();
+        let kept =
+            script.ledger.referral(ReferralId(id)).expect("the referral is open").offers.iter();
         let told = script.events.iter().filter_map(|event| match &event.happening {
             Happening::Referral { referral, step: Referred::Offered { basis, .. }, .. } => {
                 (referral.0 == id).then_some(*basis)
@@ -437,7 +438,7 @@ fn finished_offers_are_evicted_at_the_limit() {
         );
     }
     let script = told(&format!("{lines}2 f2 accept 0 1 => UnknownOffer"));
-    let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
+    let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
     assert_eq!((referral.offers.len(), referral.offers[0].number), (OFFERS_MAX, 9));
 }
 

@@ -83,14 +83,14 @@ proptest! {
         let queue = queue(&script, "OCIMB000011/icu");
         let bound = QUEUE_HEAD_START.of(Triage::Blue);
         for (at, id) in queue.iter().enumerate() {
-            let one = script.ledger.referral(ReferralId(*id)).expect("it searches");
+            let one = script.ledger.referral(ReferralId(*id)).expect("the queued referral exists");
             prop_assert_eq!(one.stage, Stage::Searching);
             for before in &queue[..at] {
-                let other = script.ledger.referral(ReferralId(*before)).expect("it searches");
+                let other = script.ledger.referral(ReferralId(*before)).expect("the queued referral exists");
                 let later = other.requested.seconds_since(one.requested);
                 let danger = |referral: &Referral| referral.urgency() <= Some(Triage::Orange);
-                prop_assert!(danger(other) || !danger(one), "danger waits for {other:?}");
-                prop_assert!(danger(other) || later <= bound, "overtaken {later} s later");
+                prop_assert!(danger(other) || !danger(one), "an emergency is queued behind {other:?}");
+                prop_assert!(danger(other) || later <= bound, "overtaken by a request made {later} s later");
                 prop_assert!(one.urgency() != other.urgency() || later == 0);
                 prop_assert!(other.urgency() <= one.urgency() || other.requested <= one.requested);
             }

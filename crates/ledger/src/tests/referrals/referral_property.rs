@@ -103,7 +103,7 @@ impl Story {
                 there.iter().filter(|(_, r)| matches!(r.stage, Stage::Arrived | Stage::Admitted));
             let visits: Vec<_> = there.filter_map(|(_, r)| r.commitment).collect();
             for visit in visits {
-                let known = self.script.ledger.commitment(visit).expect("it is live");
+                let known = self.script.ledger.commitment(visit).expect("the commitment is live");
                 let verb =
                     if matches!(known.place, Place::Bed(_)) { "discharge" } else { "fulfil" };
                 assert_eq!(self.say(&format!("f1 {verb} {visit}")), "ok");
@@ -111,11 +111,11 @@ impl Story {
             if open(&self.script.ledger) == 0 {
                 break;
             }
-            let due = self.script.ledger.next_due().expect("an open referral has a clock");
+            let due = self.script.ledger.next_due().expect("an open referral must have a timer");
             self.now = self.now.max(due.seconds() + 1 - BEGINNING);
             self.say("- tick");
         }
-        assert_eq!(open(&self.script.ledger), 0, "somebody is in limbo");
+        assert_eq!(open(&self.script.ledger), 0, "a referral never ended");
         let commitments = self.script.ledger.commitments_from(crate::model::CommitmentId(0));
         // Arrived patients may stay. All other commitments made for referrals must have ended.
         let leaked = commitments.filter(|(_, c)| {
@@ -241,7 +241,8 @@ fn scenarios_reach_every_stage() {
     let mut reached: BTreeMap<String, u32> = BTreeMap::new();
     for _ in 0..150 {
         let mut story = Story::new();
-        let deeds = deeds().new_tree(&mut runner).expect("a strategy gives values").current();
+        let deeds =
+            deeds().new_tree(&mut runner).expect("the strategy generates a value").current();
         for deed in deeds {
             story.happen(deed);
             for (_, referral) in story.script.ledger.referrals_from(ReferralId(0)) {
@@ -268,6 +269,6 @@ fn scenarios_reach_every_stage() {
         "Closed(Withdrawn)",
         "Closed(Discharged)",
     ] {
-        assert!(reached.contains_key(stage), "no story reaches {stage}: {reached:?}");
+        assert!(reached.contains_key(stage), "no scenario reaches {stage}: {reached:?}");
     }
 }

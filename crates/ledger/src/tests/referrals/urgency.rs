@@ -46,8 +46,12 @@ fn new_emergency_books_the_held_place() {
         6 d1 triage 0 triage=red => referral 0 Accepted round 6 by 1
         ",
     );
-    let offer = script.ledger.referral(ReferralId(1)).expect("it is open").offers[0];
-    assert_eq!(offer.kind, OfferKind::Notified(CommitmentId(0)), "its facility is told");
+    let offer = script.ledger.referral(ReferralId(1)).expect("the referral is open").offers[0];
+    assert_eq!(
+        offer.kind,
+        OfferKind::Notified(CommitmentId(0)),
+        "the offer must become a notification"
+    );
     assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Triaged Offered Accepted");
     // The facility that expects the patient is notified of the new level.
     let heard = script.events.iter().rev().find_map(|event| match &event.happening {
@@ -70,7 +74,8 @@ fn nearer_place_replaces_the_held_one_atomically() {
         ",
     );
     assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Released)));
-    let answers = script.ledger.referral(ReferralId(1)).expect("it is open").offers.iter();
+    let answers =
+        script.ledger.referral(ReferralId(1)).expect("the referral is open").offers.iter();
     let answers: Vec<_> = answers.map(|offer| offer.answer).collect();
     assert_eq!(answers, [OfferAnswer::Lost, OfferAnswer::Accepted]);
 }
@@ -112,7 +117,11 @@ fn caller_who_declares_the_emergency_must_justify_it() {
             script.ledger.commitment(CommitmentId(0)).and_then(|known| known.basis().copied());
         assert_eq!(basis.map(|basis| basis.kind), Some(BasisKind::Emergency));
         let author = script.ledger.commitment(CommitmentId(0)).and_then(|known| known.author);
-        assert_eq!(author.map(|author| author.principal), Some(7), "the place is who asked's");
+        assert_eq!(
+            author.map(|author| author.principal),
+            Some(7),
+            "the booking must belong to the referral's author"
+        );
     }
 }
 
@@ -206,7 +215,7 @@ fn repeated_departure_corrects_the_arrival_estimate() {
         5 d1 advance 0 departed expected=3600 => referral 0 Departed round 2 by 0
         ",
     );
-    let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
+    let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
     // The bed keeps its default arrival deadline.
     let usual = u64::from(crate::limits::ARRIVAL_SECONDS_DEFAULT);
     let expected = Moment::from_seconds(BEGINNING + 2 + usual);

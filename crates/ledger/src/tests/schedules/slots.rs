@@ -173,5 +173,5 @@ fn visit_ends_as_fulfilled_no_show_or_unreported() {
     );
     let ending = |id| script.ledger.commitment(CommitmentId(id)).map(|c| c.status);
     assert_eq!(ending(2), Some(Status::Ended(Ending::Unreported)));
-    assert_eq!(script.ledger.agenda_count(), 0, "an agenda that is over is forgotten");
+    assert_eq!(script.ledger.agenda_count(), 0, "a past agenda must be evicted");
 }

@@ -66,7 +66,7 @@ fn schedule_change_trims_and_restores_unused_weeks() {
     ";
     let script = check(changed);
     assert_eq!(shapes(&script), [(1, 1, 2), (2, 1, 4)]);
-    let agenda = script.ledger.agenda(AgendaId(1)).expect("somebody is booked there");
+    let agenda = script.ledger.agenda(AgendaId(1)).expect("the agenda has a booking");
     assert_eq!([0, 1].map(|index| agenda.is_hidden(index)), [true, false]);
 
     let script = check(&format!("{changed}4 f3 hours CARD 24 192 360 528 until=600 => ok"));
@@ -95,7 +95,7 @@ fn equal_weeks_share_quotas_and_old_weeks_keep_theirs() {
         3600 - roll CARD 528 529 until=600 quotas=02000 => ok
         ",
     );
-    let agenda = script.ledger.agenda(AgendaId(1)).expect("it was published");
+    let agenda = script.ledger.agenda(AgendaId(1)).expect("the agenda exists");
     let (ticket, desk) = (Some(Quota::WalkIn), Some(Quota::Desk));
     let quotas: Vec<_> = agenda.slots().map(|index| agenda.quota(index)).collect();
     assert_eq!(quotas, [ticket, None, ticket, None, ticket, None, desk, desk]);

@@ -64,7 +64,8 @@ impl Script {
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            let (command, expected) = line.rsplit_once("=>").expect("a line has an outcome");
+            let (command, expected) =
+                line.rsplit_once("=>").expect("a line must have `=>` and an outcome");
             let found = self.line(command.trim());
             assert_eq!(found, expected.trim(), "in line: {line}");
         }
@@ -73,9 +74,9 @@ impl Script {
     /// Applies one line and returns its outcome in short form.
     pub fn line(&mut self, line: &str) -> String {
         let mut words = line.split_whitespace();
-        let seconds = words.next().expect("a line begins with seconds");
+        let seconds = words.next().expect("a line must start with seconds");
         let moment = Moment::from_seconds(BEGINNING + number(seconds));
-        let author = author(words.next().expect("a line names an author"));
+        let author = author(words.next().expect("a line must name an author"));
         let words: Vec<&str> = words.collect();
         let (options, arguments): (Vec<&str>, Vec<&str>) =
             words.iter().partition(|word| word.contains('=') && !word.contains(':'));
@@ -112,11 +113,11 @@ impl Script {
             match (refusal.denial(), &left[..]) {
                 (None, []) => {}
                 (Some(why), [Happening::Denied { denial, .. }]) => assert_eq!(why, *denial),
-                _ => panic!("{refusal:?} left {left:?}"),
+                _ => panic!("{refusal:?} emitted {left:?}"),
             }
             assert_eq!(before.commitment_count(), self.ledger.commitment_count());
             let [before, after] = [&before, &self.ledger].map(|ledger| tables(ledger, !heard));
-            assert_eq!(before, after, "a refused command changed a record");
+            assert_eq!(before, after, "a rejected command changed a record");
         }
         assert_eq!(self.ledger.violation(), None);
         assert_eq!(self.ledger.digest(), self.ledger.recomputed_digest());
@@ -262,14 +263,14 @@ impl Script {
                     "end" => Some(Ending::Fulfilled),
                     "noshow" => Some(Ending::NoShow),
                     "cancel" => Some(Ending::Cancelled),
-                    other => panic!("no mistake: {other}"),
+                    other => panic!("unknown correction: {other}"),
                 },
                 reason: Text::new("otro paciente").unwrap(),
             }),
             verb => people::act(words, options)
                 .or_else(|| referrals::act(self, words, options))
                 .or_else(|| clinics::act(self, words, options))
-                .unwrap_or_else(|| panic!("no such verb: {verb}")),
+                .unwrap_or_else(|| panic!("unknown verb: {verb}")),
         }
     }
 
@@ -295,7 +296,7 @@ impl Script {
 
     /// Resolves `CLUES/code` to a service.
     pub fn service(&self, text: &str) -> ServiceId {
-        let (clues, code) = text.split_once('/').expect("a service is CLUES/code");
+        let (clues, code) = text.split_once('/').expect("a service must be written as CLUES/code");
         let facility = self.ledger.facility(self.facility(clues));
         facility
             .and_then(|f| f.service(&ServiceCode::parse(code).unwrap()))
@@ -329,14 +330,14 @@ fn facility(words: &[&str], options: &BTreeMap<&str, &str>) -> PutFacility {
 }
 
 fn service(text: &str) -> PutService {
-    let (code, kind) = text.split_once(':').expect("a service is code:kind");
+    let (code, kind) = text.split_once(':').expect("a service must be written as code:kind");
     let (kind, beds) = kind.split_once('=').map_or((kind, None), |(kind, n)| (kind, Some(n)));
     let area = if code == "icu" { BedArea::Intensive } else { BedArea::General };
     let kind = match kind {
         "beds" => ServiceKind::Bed(BedType { censable: code != "icu", ..BedType::usual(area) }),
         "slots" => ServiceKind::Outpatient(Specialty(1)),
         "tele" => ServiceKind::Teleconsultation(Specialty(1)),
-        _ => panic!("no such kind: {kind}"),
+        _ => panic!("unknown service kind: {kind}"),
     };
     PutService {
         beds: beds.map(|n| n.trim_end_matches('!').parse().unwrap()),
@@ -379,7 +380,7 @@ fn uuid(seconds: &str, rest: u64) -> u128 {
 }
 
 fn number(text: &str) -> u64 {
-    text.trim_start_matches('#').parse().unwrap_or_else(|_| panic!("no number: {text}"))
+    text.trim_start_matches('#').parse().unwrap_or_else(|_| panic!("not a number: {text}"))
 }
 
 /// Returns the digests of everything that a rejected command must not change, optionally including

@@ -22,7 +22,7 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
         "account" => Evidence::Account,
         "credential" => Evidence::Credential,
         "statement" => Evidence::StaffStatement,
-        other => panic!("no such evidence: {other}"),
+        other => panic!("unknown evidence: {other}"),
     }));
     Some(match words[0] {
         "countersign-consent" => {
@@ -44,7 +44,7 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
                 "unidentified" => Standing::Unidentified,
                 "merged" => Standing::Merged,
                 "erased" => Standing::Erased,
-                other => panic!("no such standing: {other}"),
+                other => panic!("unknown person status: {other}"),
             },
             link: options.get("link").map(|token| link(token)),
         }),
@@ -246,7 +246,7 @@ fn purposes(text: &str) -> Purposes {
         "prescription" => Purpose::Prescription as u8,
         "none" => 0,
         "all" => Purposes::ALL.0,
-        other => panic!("no such purpose: {other}"),
+        other => panic!("unknown purpose: {other}"),
     };
     Purposes(text.split('+').map(purpose).sum())
 }
@@ -259,7 +259,7 @@ fn deeds(text: &str) -> Deeds {
         "disclose" => Deed::Disclose as u8,
         "none" => 0,
         "all" => Deeds::ALL.0,
-        other => panic!("no such deed: {other}"),
+        other => panic!("unknown action: {other}"),
     };
     Deeds(text.split('+').map(deed).sum())
 }
@@ -340,7 +340,7 @@ fn rule(parts: &[&str]) -> Rule {
             "emergency" => BasisKind::Emergency,
             "asking" => BasisKind::ConsentRequest,
             "kept" => BasisKind::Kept,
-            other => panic!("no such basis: {other}"),
+            other => panic!("unknown basis: {other}"),
         },
         deeds: deeds(parts[1]),
         purposes: purposes(parts[2]),

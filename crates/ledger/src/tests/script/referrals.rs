@@ -197,7 +197,7 @@ pub fn times(options: &Options<'_>) -> ReferralTimes {
         reach: Added(options.get("reach").map(|text| {
             let growth = u8::try_from(small("growth", 2)).unwrap();
             let way = levels("reach", usual.within);
-            assert!(text.contains('/'), "a way for each level");
+            assert!(text.contains('/'), "`reach` needs one radius per triage level");
             Reach { way, stay: levels("stay", ByTriage([0; 5])), growth }
         })),
         overcapacity: Added(options.get("beyond").map(|reason| {

@@ -101,8 +101,8 @@ fn referral(paper: &mut Paper, sheet: &Transfer) {
     ]);
     let expected = local(found.expected_time.as_ref(), zone(sheet.receiver.as_ref()));
     paper.row(&[
-        field("Solicitada (hora de quien envía)", &asked, 6),
-        field("Se espera al paciente a más tardar (hora de quien recibe)", &expected, 6),
+        field("Solicitada (hora local de origen)", &asked, 6),
+        field("Llegada del paciente a más tardar (hora local de destino)", &expected, 6),
     ]);
 }
 
@@ -137,13 +137,13 @@ fn place(paper: &mut Paper, sheet: &Transfer) {
     paper.row(&[
         field("Lugar reservado: servicio", &service, 5),
         field("Reserva", &booking.name, 3),
-        field("Cita (hora de quien recibe)", &starts, 4),
+        field("Cita (hora local de destino)", &starts, 4),
     ]);
     let basis = legal(booking.basis.as_ref(), sheet.booking.is_some());
     let announced = local(sheet.referral.announced_time.as_ref(), zone(sheet.receiver.as_ref()));
     paper.row(&[
         field("Fundamento para atender en otra institución", &basis, 7),
-        field("Llegada avisada por el traslado", &announced, 5),
+        field("Llegada anunciada por el traslado", &announced, 5),
     ]);
     paper.row(&[field(label("transport"), says(sheet, "transport"), 12)]);
 }
@@ -151,7 +151,11 @@ fn place(paper: &mut Paper, sheet: &Transfer) {
 /// Describes the legal basis of a booking at another institution.
 fn legal(basis: Option<&v1::Basis>, is_booked: bool) -> String {
     let Some(basis) = basis else {
-        return if is_booked { "ninguno: no hizo falta al reservar".into() } else { String::new() };
+        return if is_booked {
+            "ninguno: no se requirió al reservar".into()
+        } else {
+            String::new()
+        };
     };
     let kind = read(&tables::basis_kind(basis.kind));
     let reference = match basis.reference {
@@ -212,7 +216,7 @@ fn physician(paper: &mut Paper, sheet: &Transfer) {
 
 /// What the receiving facility fills in at discharge (NOM-046-SSA2-2005's *contrarreferencia*).
 fn counter_referral(paper: &mut Paper) {
-    paper.section("Contrarreferencia: la llena quien recibió, al egreso");
+    paper.section("Contrarreferencia: la llena la unidad receptora al egreso");
     paper.row(&[
         field("Fecha y hora de ingreso", "", 3),
         field("Fecha y hora de egreso", "", 3),

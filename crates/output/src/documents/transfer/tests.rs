@@ -50,7 +50,7 @@ fn full(words: usize) -> Transfer {
         receiver: Some(party("BCIMB000022", "Hospital General de Ensenada", "America/Tijuana")),
         booking: Some(booking),
         printed: time,
-        note: Some(Note::parse(&table.to_string()).expect("it is a note")),
+        note: Some(Note::parse(&table.to_string()).expect("the note is valid")),
     }
 }
 
@@ -125,7 +125,7 @@ fn form_contains_all_given_data() {
         "impresa 2026-11-22",
         "página 2 de",
     ] {
-        assert!(said.contains(text), "{text} is not on the sheet");
+        assert!(said.contains(text), "{text} is not on the form");
     }
     assert_eq!(said.matches("tórpida").count(), 5 * 110);
     // The same instant, in each facility's local time.
@@ -143,6 +143,6 @@ fn missing_note_leaves_space_for_handwriting() {
         Shape::Cut { width, height, .. } if *width > 180_000 => Some(*height),
         _ => None,
     });
-    assert_eq!(boxes.filter(|height| *height > 15_000).count(), 8 + 3, "room for a hand");
+    assert_eq!(boxes.filter(|height| *height > 15_000).count(), 8 + 3, "boxes for handwriting");
     assert!(crate::drawing::pdf(&drawn).starts_with(b"%PDF"));
 }

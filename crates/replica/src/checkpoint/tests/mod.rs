@@ -48,7 +48,7 @@ fn nation() -> Nation {
 fn restored_ledger_is_equal_and_behaves_identically() {
     let mut nation = nation();
     let written_once = written(&nation.ledger);
-    let mut back = restored(&written_once).expect("what was written fits together");
+    let mut back = restored(&written_once).expect("the checkpoint restores");
 
     assert_eq!(meta(&written_once.meta), Ok(nation.ledger.meta()));
     assert_eq!(back.meta(), nation.ledger.meta());
@@ -73,7 +73,7 @@ fn empty_ledger_has_metadata_but_no_chunks() {
     let ledger = Ledger::new(9);
     let written = written(&ledger);
     assert!(written.chunks.is_empty());
-    assert_eq!(restored(&written).expect("it fits together").meta(), ledger.meta());
+    assert_eq!(restored(&written).expect("the checkpoint restores").meta(), ledger.meta());
 }
 
 #[test]
@@ -137,12 +137,12 @@ fn inconsistent_checkpoint_is_rejected() {
     fn check(change: impl Fn(&mut Written), expected: &str) {
         let mut changed = written(&nation().ledger);
         change(&mut changed);
-        let error = restored(&changed).expect_err("it does not fit together").to_string();
+        let error = restored(&changed).expect_err("the checkpoint is inconsistent").to_string();
         assert!(error.contains(expected), "{error}");
     }
     let place = |written: &Written, table: &str| {
         let found = written.chunks.iter().position(|(name, _)| name.starts_with(table));
-        found.expect("every table is there")
+        found.expect("every table has a chunk")
     };
     check(|written| written.meta.truncate(20), "cannot be read: checkpoint");
     check(|written| written.meta[1] = 99, "checkpoint.level 99 was written by a newer version");

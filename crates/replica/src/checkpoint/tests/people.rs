@@ -91,7 +91,7 @@ fn nation() -> Nation {
             Act::AttachEnvelope(AttachEnvelope {
                 commitment: CommitmentId(4),
                 hash: [9; 32],
-                sealed: Sealed::new(&[1, 2, 3]).expect("it is short"),
+                sealed: Sealed::new(&[1, 2, 3]).expect("within the length limit"),
                 sealed_to: Added(None),
             }),
         ),
@@ -121,9 +121,9 @@ fn people_and_legal_bases_are_restored() {
     let tables = ["people", "feeds", "voided", "policies", "consents", "orders", "requests"];
     for table in tables.into_iter().chain(["justifications", "envelopes"]) {
         let there = first.chunks.iter().any(|(name, _)| name.starts_with(&format!("{table}-")));
-        assert!(there, "nothing of {table} was written");
+        assert!(there, "no chunk of {table} was written");
     }
-    let mut back = restored(&first).expect("what was written fits together");
+    let mut back = restored(&first).expect("the checkpoint restores");
     assert_eq!(back.violation(), None);
     assert_eq!(back.meta(), nation.ledger.meta());
     assert_eq!(back.next_due(), nation.ledger.next_due());
@@ -191,17 +191,17 @@ fn author(principal: u64, role: Role) -> Option<Author> {
 }
 
 fn code(text: &str) -> InstitutionCode {
-    InstitutionCode::parse(text).expect("three letters")
+    InstitutionCode::parse(text).expect("valid institution code")
 }
 
 fn text<const MAX: usize>(text: &str) -> Text<MAX> {
-    Text::new(text).expect("it is short")
+    Text::new(text).expect("within the length limit")
 }
 
 /// Returns a person ID, spread like a random one.
 fn person(number: u64) -> PersonId {
     let spread = u128::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
-    PersonId(NonZeroU128::new(spread).expect("an odd factor takes nothing to zero"))
+    PersonId(NonZeroU128::new(spread).expect("multiplying by an odd factor keeps it non-zero"))
 }
 
 fn link(number: u64) -> Link {

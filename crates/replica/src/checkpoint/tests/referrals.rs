@@ -70,7 +70,7 @@ fn done(nation: &mut Nation, act: Act) {
 }
 
 fn referral(nation: &Nation, number: u64) -> Referral {
-    nation.ledger.referral(ReferralId(number)).expect("it was requested").clone()
+    nation.ledger.referral(ReferralId(number)).expect("the referral exists").clone()
 }
 
 fn offer(nation: &mut Nation, number: u64, mode: OfferMode, services: &[u32]) {
@@ -115,7 +115,7 @@ fn follow(nation: &mut Nation, number: u64) {
     let stage = STAGES[number as usize];
     let id = ReferralId(number);
     let expected = Moment::from_seconds(nation.seconds + 3_600);
-    let commitment = referral(nation, number).commitment.expect("it is booked");
+    let commitment = referral(nation, number).commitment.expect("the referral has a booking");
     if stage >= Stage::TransportArranged {
         advance(nation, number, Progress::TransportArranged { expected });
     }
@@ -175,7 +175,7 @@ fn referrals_of_every_stage_are_restored() {
     let first = written(&nation.ledger);
     let chunks = first.chunks.iter().filter(|(name, _)| name.starts_with("referrals-"));
     assert_eq!(chunks.count(), 2);
-    let mut back = restored(&first).expect("what was written fits together");
+    let mut back = restored(&first).expect("the checkpoint restores");
     assert_eq!(back.violation(), None);
     assert_eq!(back.meta(), nation.ledger.meta());
     assert_eq!(back.recomputed_digest(), nation.ledger.digest());

@@ -47,7 +47,7 @@ impl Draw {
         };
         let sizes = [u64::MAX, u32::MAX.into(), u16::MAX.into(), u8::MAX.into(), 1];
         let taken = sizes.into_iter().find_map(|size| take(number & size));
-        taken.or_else(|| take(1)).expect("a small number is taken")
+        taken.or_else(|| take(1)).expect("a small number is accepted")
     }
 
     /// Returns 16 or 32 bytes, whichever `take` accepts.
@@ -56,7 +56,7 @@ impl Draw {
         // Some of these types must not be zero.
         bytes[15] |= 1;
         let taken = [16, 32].into_iter().find_map(|length| take(&bytes[..length]));
-        taken.expect("16 or 32 bytes are taken")
+        taken.expect("16 or 32 bytes are accepted")
     }
 
     /// Returns a text that `take` accepts: arbitrary characters, or a code.
@@ -70,6 +70,6 @@ impl Draw {
         let digits = code[5..].iter().map(|byte| char::from(b'0' + byte % 10));
         let clues: String = letters[..5].iter().copied().chain(digits).collect();
         let forms: [&str; 5] = [&any, &lower, &lower[..1], &clues[..3], &clues];
-        forms.into_iter().find_map(take).expect("one of them is taken")
+        forms.into_iter().find_map(take).expect("one of the forms is accepted")
     }
 }

@@ -84,7 +84,7 @@ pub fn kept(snapshot: &str) -> Vec<(String, Vec<u8>)> {
     let golden = |three: &[&str]| {
         let pairs = three[1].trim().as_bytes().chunks(2);
         let byte = |pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok();
-        (three[0].to_owned(), pairs.map(byte).collect::<Option<_>>().expect("pairs of digits"))
+        (three[0].to_owned(), pairs.map(byte).collect::<Option<_>>().expect("valid hexadecimal"))
     };
     lines[goldens..].chunks(3).map(golden).collect()
 }
@@ -119,7 +119,7 @@ fn name(full: &str) -> String {
 #[track_caller]
 pub fn published(name: &str, bytes: &[u8]) -> DynamicMessage {
     let message = DynamicMessage::decode(message_of(name), bytes)
-        .expect("the published message reads what the codec writes");
+        .expect("the published schema decodes the codec's output");
     // Print the bytes, because the message's `Debug` output repeats its whole descriptor.
     assert!(is_known(&Value::Message(message.clone())), "{name}: {}", hexadecimal(bytes));
     assert_eq!(
@@ -133,7 +133,7 @@ pub fn published(name: &str, bytes: &[u8]) -> DynamicMessage {
 
 fn hexadecimal(bytes: &[u8]) -> String {
     bytes.iter().fold(String::new(), |mut text, byte| {
-        write!(text, "{byte:02x}").expect("writing to text does not fail");
+        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
         text
     })
 }
@@ -181,5 +181,5 @@ fn add_unseen(message: &str, seen: &mut BTreeSet<String>, kept: &mut Vec<(String
         }
     }
     let unseen: Vec<_> = all.difference(seen).collect();
-    panic!("nothing that was drawn has {unseen:?}");
+    panic!("no generated message has {unseen:?}");
 }

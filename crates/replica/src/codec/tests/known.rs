@@ -107,16 +107,26 @@ impl Fields for (ServiceCode, ServiceId) {
 impl Fields for Command {
     fn publish_fields(fields: &mut Published<'_>) {
         Act::publish_fields(fields);
-        fields.said(2, "format", "uint32", "What a reader must know; left out for 1.");
-        let natural = "none when its own numbers make it itself.";
-        fields.said(3, "unique", "optional bytes", &format!("A UUIDv7, or its stream; {natural}"));
+        fields.said(2, "format", "uint32", "The format that a reader must support. Omitted for 1.");
+        let natural = "neither is set for a command without an idempotency key.";
+        fields.said(
+            3,
+            "unique",
+            "optional bytes",
+            &format!("A UUIDv7. Either this or `stream` identifies the request; {natural}"),
+        );
         let stream = StreamPosition::publish(fields.types);
-        fields.said(4, "stream", &stream, "Its place in a bulk stream.");
+        fields.said(4, "stream", &stream, "The command's position in a bulk stream.");
         one::publish(fields, 6, "Command.not_after", |of: &Self| Some(&of.not_after));
         maybe::publish(fields, 7, "Command.author", |of: &Self| Some(&of.author));
         maybe::publish(fields, 8, "Command.policy", |of: &Self| Some(&of.policy));
         let presence = format!("optional {}", Presence::publish(fields.types));
-        fields.said(9, "presence", &presence, "Where who asks works, and in whose name they ask.");
+        fields.said(
+            9,
+            "presence",
+            &presence,
+            "The caller's workplace, and the person on whose behalf they act.",
+        );
     }
 
     fn draw_fields(draw: &mut Draw) -> Self {
@@ -144,7 +154,7 @@ impl Fields for Outcome {
             15,
             "refused",
             &refusal,
-            "Refused, and nothing changed; beside no other outcome.",
+            "The command was rejected and changed nothing. No other outcome is set.",
         );
     }
 
@@ -159,8 +169,18 @@ impl Fields for Outcome {
 impl Fields for Event {
     fn publish_fields(fields: &mut Published<'_>) {
         Happening::publish_fields(fields);
-        fields.said(10, "revision", "uint64", "Its revision, counted from the first event's.");
-        fields.said(11, "moment", "uint64", "Its moment, counted from the first event's.");
+        fields.said(
+            10,
+            "revision",
+            "uint64",
+            "The event's revision, as an offset from the first event's.",
+        );
+        fields.said(
+            11,
+            "moment",
+            "uint64",
+            "The event's timestamp, as an offset from the first event's.",
+        );
         maybe::publish(fields, 12, "Event.facility", |of: &Self| Some(&of.facility));
         maybe::publish(fields, 13, "Event.author", |of: &Self| Some(&of.author));
         maybe::publish(fields, 14, "Event.policy", |of: &Self| Some(&of.policy));
@@ -183,24 +203,29 @@ impl Fields for Event {
 /// Builds the whole schema, starting from the top-level messages that are stored on disk or sent
 /// between nodes.
 pub fn publish(types: &mut Types) {
-    const FORMAT: &str = "The format of this message: 1.";
+    const FORMAT: &str = "The format version of this message: 1.";
     types.message("Entry", |fields| {
         fields.said(1, "format", "uint32", FORMAT);
-        fields.said(2, "moment", "fixed64", "The moment its leader stamped.");
+        fields.said(2, "moment", "fixed64", "The timestamp assigned by the leader.");
         let command = Command::publish(fields.types);
-        fields.said(3, "commands", &format!("repeated {command}"), "At least one, in order.");
+        fields.said(
+            3,
+            "commands",
+            &format!("repeated {command}"),
+            "The commands, in order. There is at least one.",
+        );
     });
     types.message("Events", |fields| {
         fields.said(1, "format", "uint32", FORMAT);
         fields.said(2, "revision", "uint64", "The first event's revision.");
-        fields.said(3, "moment", "fixed64", "The first event's moment.");
+        fields.said(3, "moment", "fixed64", "The first event's timestamp.");
         let event = fields.types.message("Event", Event::publish_fields);
-        fields.said(4, "events", &format!("repeated {event}"), "In order.");
+        fields.said(4, "events", &format!("repeated {event}"), "The events, in order.");
     });
     types.message("Answers", |fields| {
         fields.said(1, "format", "uint32", FORMAT);
         let applied = Applied::publish(fields.types);
-        fields.said(2, "applied", &format!("repeated {applied}"), "One for each command.");
+        fields.said(2, "applied", &format!("repeated {applied}"), "One result for each command.");
     });
     types.message("Chunk", |fields| {
         fields.said(1, "format", "uint32", FORMAT);

@@ -38,10 +38,12 @@ use std::sync::LazyLock;
 
 /// The published schema of stored messages.
 static PUBLISHED: LazyLock<DescriptorPool> = LazyLock::new(|| {
-    let set =
-        protox::compile([stored()], [stored().ancestors().nth(4).expect("it lies in proto/")]);
+    let set = protox::compile(
+        [stored()],
+        [stored().ancestors().nth(4).expect("the file is under proto/")],
+    );
     let set = set.unwrap_or_else(|error| panic!("{error:?}"));
-    DescriptorPool::from_file_descriptor_set(set).expect("it was compiled just now")
+    DescriptorPool::from_file_descriptor_set(set).expect("the descriptor set was just compiled")
 });
 
 fn stored() -> PathBuf {
@@ -50,7 +52,7 @@ fn stored() -> PathBuf {
 
 fn message_of(name: &str) -> MessageDescriptor {
     let name = format!("cupo.internal.v1.{name}");
-    PUBLISHED.get_message_by_name(&name).expect("it is published")
+    PUBLISHED.get_message_by_name(&name).expect("the message is in the schema")
 }
 
 /// Returns whether a value has no fields that are unknown to the schema.
@@ -89,13 +91,13 @@ fn stored_proto_matches_the_codec_tables() {
     let (text, kept) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
     let (now, before) = (numbers(&text), numbers(&kept));
     let gone: Vec<_> = before.difference(&now).collect();
-    assert!(gone.is_empty(), "this is on disks, and must stay as it is: {gone:#?}");
+    assert!(gone.is_empty(), "these declarations are used on disk and must not change: {gone:#?}");
     if std::env::var_os("CUPO_GENERATE").is_some() {
-        std::fs::write(stored(), text).expect("proto/ can be written");
+        std::fs::write(stored(), text).expect("proto/ is writable");
     } else {
         assert!(
             text == kept,
-            "stored.proto is older than the codec: run CUPO_GENERATE=1 cargo test -p replica codec"
+            "stored.proto is out of date: run CUPO_GENERATE=1 cargo test -p replica codec"
         );
     }
 }
@@ -219,28 +221,28 @@ fn data_from_a_newer_version_is_reported() {
 fn decode_errors_name_the_corrupt_field() {
     #[track_caller]
     fn check(bytes: &[u8], expected: &str) {
-        let error = decode_entry(bytes).expect_err("it is damaged");
+        let error = decode_entry(bytes).expect_err("the bytes are corrupt");
         assert_eq!(error.to_string(), expected);
     }
-    check(&[], "entry.format is missing; the bytes are damaged or are another message");
-    check(&[0x08, 1], "entry.commands is missing; the bytes are damaged or are another message");
+    check(&[], "entry.format is missing; the data is corrupt or is another message type");
+    check(&[0x08, 1], "entry.commands is missing; the data is corrupt or is another message type");
     check(
         &in_entry(vec![]),
-        "entry.commands.act is missing; the bytes are damaged or are another message",
+        "entry.commands.act is missing; the data is corrupt or is another message type",
     );
-    check(&[0x08], "entry.format is cut short or is no such field; the bytes are damaged");
+    check(&[0x08], "entry.format is truncated or has the wrong type; the data is corrupt");
     check(
         &in_entry(with(vec![], 40, &[0x22, 2, 0, 0])),
-        "entry.commands.act.Hold.person holds a value outside its bounds; the bytes are damaged",
+        "entry.commands.act.Hold.person has a value out of range; the data is corrupt",
     );
     check(
         &in_entry(with(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
-        "entry.commands.unique is cut short or is no such field; the bytes are damaged",
+        "entry.commands.unique is truncated or has the wrong type; the data is corrupt",
     );
     let both = encode_command(&booking()).to_vec();
     check(
         &in_entry(with(both, 4, &with(vec![], 1, &[0; 16]))),
-        "entry.commands.request holds a value outside its bounds; the bytes are damaged",
+        "entry.commands.request has a value out of range; the data is corrupt",
     );
     let many = [0x1a, 2, 0x0a, 0].repeat(ledger::limits::COMMANDS_PER_ENTRY_MAX + 1);
     check(&[vec![0x08, 1], many].concat(), "entry.commands has 16385; at most 16384 are allowed");
@@ -266,7 +268,8 @@ fn later_operations_declare_a_feature_level() {
         let act = Act::draw_fields(&mut Draw::nth(nth));
         let mut out = Vec::new();
         act.put(&mut out);
-        let (number, _) = prost::encoding::decode_key(&mut &*out).expect("it is a field");
+        let (number, _) =
+            prost::encoding::decode_key(&mut &*out).expect("the bytes start with a field key");
         let first = FIRST_ACTS.iter().any(|range| range.contains(&number));
         let named = act.level() > FeatureLevel::FIRST || matches!(act, Act::RaiseLevel(_));
         assert!(first || named, "{act:?}: see `Act::level`");

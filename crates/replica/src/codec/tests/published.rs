@@ -73,7 +73,7 @@ pub struct Published<'t> {
 impl Types {
     pub fn new() -> Self {
         let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let nothing = "No content: being there is all it says.";
+        let nothing = "An empty message. Only its presence matters.";
         let mut documentation = BTreeMap::from([("Nothing".to_owned(), nothing.to_owned())]);
         for folder in ["ledger/src", "replica/src/codec"] {
             read_documentation(&crates.join(folder), &mut documentation);
@@ -185,7 +185,7 @@ impl Published<'_> {
             name => {
                 let name = snake(name);
                 self.fields +=
-                    &format!("// One of them.\noneof {name} {{\n{}}}\n", indented(&fields));
+                    &format!("// Exactly one is set.\noneof {name} {{\n{}}}\n", indented(&fields));
             }
         }
         self.inner += &inner;
@@ -232,13 +232,13 @@ fn snake(name: &str) -> String {
 /// Collects the first paragraph of each doc comment, keyed by `Type`, `Type.Variant` or
 /// `Type.Variant.field`. The sources must be formatted by `rustfmt`.
 fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
-    for entry in std::fs::read_dir(folder).expect("the sources lie beside this crate's") {
-        let path = entry.expect("its entries can be read").path();
+    for entry in std::fs::read_dir(folder).expect("the source directory exists") {
+        let path = entry.expect("the directory entry is readable").path();
         if path.is_dir() {
             read_documentation(&path, into);
             continue;
         }
-        let source = std::fs::read_to_string(&path).expect("sources are text");
+        let source = std::fs::read_to_string(&path).expect("the source file is UTF-8");
         let (mut around, mut said) = (Vec::<&str>::new(), Vec::new());
         for line in source.lines() {
             let depth = (line.len() - line.trim_start().len()) / 4;

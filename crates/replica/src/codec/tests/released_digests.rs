@@ -26,7 +26,7 @@ macro_rules! digest {
 #[test]
 fn every_stored_type_keeps_its_digest() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/digests.txt");
-    let released = std::fs::read_to_string(&file).expect("the list is in the repository");
+    let released = std::fs::read_to_string(&file).expect("digests.txt is readable");
     let mut current = BTreeSet::new();
     for snapshot in ["acts", "outcomes", "records", "refusals"] {
         for (name, bytes) in kept(snapshot) {
@@ -36,10 +36,13 @@ fn every_stored_type_keeps_its_digest() {
         }
     }
     let changed: Vec<_> = released.lines().filter(|line| !current.contains(*line)).collect();
-    assert!(changed.is_empty(), "stored data with these would be rejected: {changed:#?}");
+    assert!(
+        changed.is_empty(),
+        "these digests changed, so stored data would be rejected: {changed:#?}"
+    );
     if std::env::var_os("CUPO_RELEASE").is_some() {
         let lines: String = current.into_iter().map(|line| line + "\n").collect();
-        std::fs::write(file, lines).expect("the list can be written");
+        std::fs::write(file, lines).expect("digests.txt is writable");
     } else {
         assert!(released.lines().count() > 300, "the list is incomplete");
     }

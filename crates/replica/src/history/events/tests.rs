@@ -20,11 +20,11 @@ fn person_events_are_returned_newest_first() {
             by_person.entry(person).or_default().push(event.clone());
         }
     }
-    assert!(by_person.values().any(|events| events.len() > 1), "somebody cancelled");
+    assert!(by_person.values().any(|events| events.len() > 1), "a booking was cancelled");
     for (person, expected) in by_person {
         let (mut found, mut after) = (Vec::new(), None);
         loop {
-            let page = history.seen(person, &[], after.as_ref(), 1).expect("the index is whole");
+            let page = history.seen(person, &[], after.as_ref(), 1).expect("the index is readable");
             assert_eq!(page.revision, world.nation.ledger.revision());
             found.extend(page.events);
             let Some(next) = page.next else { break };
@@ -42,7 +42,7 @@ fn merge_event_is_listed_for_both_people() {
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
     for person in [duplicate, into] {
-        let seen = history.seen(person, &[], None, 10).expect("the index is whole").events;
+        let seen = history.seen(person, &[], None, 10).expect("the index is readable").events;
         let merged = Happening::PersonsMerged { person: duplicate, into };
         let told: Vec<_> = seen.iter().map(|event| &event.happening).collect();
         assert_eq!((told.len(), told[0]), (2, &merged), "newest first: {told:?}");
@@ -52,7 +52,7 @@ fn merge_event_is_listed_for_both_people() {
     let (mut found, mut after) = (Vec::new(), None);
     loop {
         let page = history.seen(into, &[duplicate], after.as_ref(), 1);
-        let page = page.expect("the index is whole");
+        let page = page.expect("the index is readable");
         found.extend(page.events);
         after = page.next;
         if after.is_none() {
@@ -80,7 +80,7 @@ fn referral_events_are_its_own_and_oldest_first() {
         assert_eq!(expected.len(), count);
         let (mut found, mut after) = (Vec::new(), None);
         loop {
-            let page = history.referral(id, after.as_ref(), 1).expect("the index is whole");
+            let page = history.referral(id, after.as_ref(), 1).expect("the index is readable");
             found.extend(page.events);
             let Some(next) = page.next else { break };
             after = HistoryToken::from_bytes(&next.to_bytes());
@@ -124,7 +124,10 @@ fn trails_are_newest_first_and_backfilled_if_missing() {
     }
     world.merge();
     follower.step(&world.reader()).unwrap();
-    assert!(matches!(read(at, all), Err(HistoryError::Behind { .. })), "no part passes for all");
+    assert!(
+        matches!(read(at, all), Err(HistoryError::Behind { .. })),
+        "a partial trail is not returned as complete"
+    );
     catch_up(&mut follower, &world.reader());
     assert_eq!(read(at, all).unwrap(), there);
 }

@@ -18,7 +18,7 @@ impl IndexRoom for Glass {
     }
 
     fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
-        panic!("nothing is made anew")
+        panic!("the index must not be rebuilt")
     }
 }
 
@@ -50,7 +50,8 @@ impl Glass {
         let mut rows: Vec<Pair> = Vec::new();
         loop {
             let after = rows.last().map(|(key, _)| key.clone());
-            let some = self.range(&[], after.as_deref(), 1_000).expect("it is memory");
+            let some =
+                self.range(&[], after.as_deref(), 1_000).expect("the in-memory index cannot fail");
             if some.is_empty() {
                 return rows;
             }
@@ -64,7 +65,7 @@ const EVERYTHING_OLD: Retention = Retention { from: Moment::MAX, behind: Revisio
 /// Prunes the oldest segment from the index. Returns `None` if it is retained.
 fn retire(follower: &mut Follower, world: &World, kept: &Retention) -> Option<(u64, Vec<u8>)> {
     loop {
-        match follower.retire(&world.reader(), kept).expect("the journal is whole") {
+        match follower.retire(&world.reader(), kept).expect("the journal is readable") {
             Retired::Nothing => return None,
             Retired::Part(count) => assert!(count > 0),
             Retired::Segment { through, note } => return Some((through.0, note)),
@@ -85,12 +86,13 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
     let newest = *all.last().expect("there are batches");
     for _ in 0..2 {
         let last = world.reader().sealed()[0].last;
-        let (through, note) = retire(&mut follower, &world, &EVERYTHING_OLD).expect("it is old");
+        let (through, note) =
+            retire(&mut follower, &world, &EVERYTHING_OLD).expect("the oldest segment has expired");
         assert_eq!(through, last);
         assert_eq!(
             retire(&mut follower, &world, &EVERYTHING_OLD),
             Some((through, note.clone())),
-            "until the journal has lost it"
+            "the result repeats until the journal deletes the segment"
         );
         world.lose(through, note);
         catch_up(&mut follower, &world.reader());
@@ -98,8 +100,11 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
         let fresh = Glass::default();
         let (_history, mut anew) = open(fresh.clone());
         catch_up(&mut anew, &world.reader());
-        assert!(glass.rows() == fresh.rows(), "row by row");
-        assert_eq!(glass.mark().expect("it is memory"), fresh.mark().expect("it is memory"));
+        assert!(glass.rows() == fresh.rows(), "both indexes have the same rows");
+        assert_eq!(
+            glass.mark().expect("the in-memory index cannot fail"),
+            fresh.mark().expect("the in-memory index cannot fail")
+        );
 
         let removed = |found: Result<_, HistoryError>| {
             let first = through + 1;
@@ -117,18 +122,18 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
                 }
                 assert_eq!(tree.standing(at.batches)?.as_ref(), Some(at));
                 let proof = tree.consistency(at.batches, newest.batches)?;
-                assert!(proof.expect("it is a beginning").holds(&at.root, &newest.root));
+                assert!(proof.expect("the earlier tree is a prefix").holds(&at.root, &newest.root));
                 if at.revision.0 == through {
                     continue;
                 }
-                let leaf = tree.leaf_of(at.revision)?.expect("the tree goes so far");
+                let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
                 let own = audit::leaf(leaf.first.0, leaf.last.0, &leaf.head);
                 let proof = tree.inclusion(leaf.number, newest.batches)?;
-                assert_eq!(proof.expect("it is in the tree").root(&own), Some(newest.root));
+                assert_eq!(proof.expect("the leaf is in the tree").root(&own), Some(newest.root));
             }
             Ok(())
         });
-        proven.expect("the index is whole");
+        proven.expect("the index is readable");
     }
 }
 
@@ -143,18 +148,18 @@ fn segments_are_not_pruned_before_they_expire() {
     let newest = in_first.map(|event| event.moment).max().expect("there are events");
     let later = Moment::from_micros(newest.micros() + 1);
     let rows = [
-        ("its last moment is kept", newest, u64::MAX, false),
-        ("a restart would need it", later, first.last - 1, false),
-        ("nobody needs it", later, first.last, true),
+        ("its last event is within the retention period", newest, u64::MAX, false),
+        ("a restart would need the segment", later, first.last - 1, false),
+        ("the segment is no longer needed", later, first.last, true),
     ];
     for (name, from, behind, leaves) in rows {
         let (history, mut follower) = open(MemoryRoom);
         let kept = Retention { from, behind: Revision(behind) };
         let early = follower.retire(&world.reader(), &kept);
-        assert!(matches!(early, Err(HistoryError::NotReady)), "{name}: nothing is open");
-        follower.step(&world.reader()).expect("the journal is whole");
-        let behind_it = history.revision().expect("it is open").0 < first.last;
-        assert!(behind_it, "a step is less than a segment");
+        assert!(matches!(early, Err(HistoryError::NotReady)), "{name}: the index is not open");
+        follower.step(&world.reader()).expect("the journal is readable");
+        let behind_it = history.revision().expect("the index is open").0 < first.last;
+        assert!(behind_it, "one step indexes less than a segment");
         assert_eq!(follower.retire(&world.reader(), &kept).expect("sound"), Retired::Nothing);
         catch_up(&mut follower, &world.reader());
         assert_eq!(retire(&mut follower, &world, &kept).is_some(), leaves, "{name}");
@@ -174,22 +179,24 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
     catch_up(&mut follower, &world.reader());
     catch_up(&mut ignorant, &world.reader());
     let newest = |history: &crate::history::History| {
-        history.tree(|tree| tree.standing(tree.size())).expect("the index is whole")
+        history.tree(|tree| tree.standing(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
-    let (through, note) = retire(&mut follower, &world, &EVERYTHING_OLD).expect("it is old");
+    let (through, note) =
+        retire(&mut follower, &world, &EVERYTHING_OLD).expect("the oldest segment has expired");
     world.lose(through, note);
     for (history, follower) in [(&history, &mut follower), (&aged, &mut ignorant)] {
         catch_up(follower, &world.reader());
         assert_eq!(newest(history), before);
-        let first = history.tree(|tree| Ok(tree.first().0)).expect("the index is whole");
+        let first = history.tree(|tree| Ok(tree.first().0)).expect("the index is readable");
         assert_eq!(first, through + 1);
     }
-    let (through, _) = retire(&mut follower, &world, &EVERYTHING_OLD).expect("it is old");
+    let (through, _) =
+        retire(&mut follower, &world, &EVERYTHING_OLD).expect("the oldest segment has expired");
     world.lose(through, Vec::new());
     catch_up(&mut follower, &world.reader());
     assert_eq!(newest(&history), before);
-    follower.rebuild(&world.reader()).expect("memory has room");
+    follower.rebuild(&world.reader()).expect("the in-memory index cannot fail");
     let found = follower.step(&world.reader());
     assert!(matches!(found, Err(HistoryError::JournalBegins { .. })), "{found:?}");
 }

@@ -207,7 +207,7 @@ impl<'a> Tree<'a> {
             return Err(self.removed());
         }
         let leaf = value.and_then(|value| Leaf::decode(number, &value));
-        let unusable = || IndexError::Unusable { reason: format!("leaf {number} is not there") };
+        let unusable = || IndexError::Unusable { reason: format!("leaf {number} is missing") };
         leaf.map(Some).ok_or_else(|| unusable().into())
     }
 

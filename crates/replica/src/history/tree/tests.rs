@@ -45,20 +45,20 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
         assert_eq!(tree.standing(size + 1)?, None);
         for at in &expected {
             assert_eq!(tree.standing(at.batches)?.as_ref(), Some(at));
-            let leaf = tree.leaf_of(at.revision)?.expect("the tree goes so far");
+            let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
             assert_eq!((leaf.number, leaf.last), (at.batches - 1, at.revision));
             assert_eq!(tree.leaf_of(leaf.first)?.as_ref(), Some(&leaf));
             let own = audit::leaf(leaf.first.0, leaf.last.0, &leaf.head);
             let last = expected.last().expect("there are batches");
-            let proof = tree.inclusion(leaf.number, size)?.expect("it is in the tree");
+            let proof = tree.inclusion(leaf.number, size)?.expect("the leaf is in the tree");
             assert_eq!(proof.root(&own), Some(last.root));
-            let proof = tree.consistency(at.batches, size)?.expect("it is a beginning");
+            let proof = tree.consistency(at.batches, size)?.expect("the earlier tree is a prefix");
             assert!(proof.holds(&at.root, &last.root));
         }
         assert_eq!(tree.leaf_of(world.nation.ledger.revision().next())?, None);
         Ok(())
     });
-    proven.expect("the index is whole");
+    proven.expect("the index is readable");
 }
 
 #[test]
@@ -67,10 +67,10 @@ fn rebuilt_index_has_the_same_tree() {
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
     let newest = |history: &crate::history::History| {
-        history.tree(|tree| tree.standing(tree.size())).expect("the index is whole")
+        history.tree(|tree| tree.standing(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
-    follower.rebuild(&world.reader()).expect("memory has room");
+    follower.rebuild(&world.reader()).expect("the in-memory index cannot fail");
     catch_up(&mut follower, &world.reader());
     assert_eq!(newest(&history), before);
     assert_eq!(before, expected(&world).last().copied());

@@ -222,7 +222,7 @@ impl Pulse {
         drop(all);
         let in_force = self.core.published.position().level;
         if level < in_force && former.is_none_or(|former| former.level != level) {
-            tracing::error!(%from, known = %level, %in_force, "a node's program is too old");
+            tracing::error!(%from, known = %level, %in_force, "gossip: a peer's version does not support the cluster's feature level");
         }
         let voters = members::voters(&self.core.metrics.borrow());
         let theirs = word.digests.iter().map(|d| (Revision(d.revision), Digest(d.digest)));
@@ -230,15 +230,15 @@ impl Pulse {
         match self.digests.compare(from, theirs, &voters) {
             Verdict::Equal => self.core.gate.set_diverged(keys_in_doubt),
             Verdict::Majority => {
-                tracing::error!(%from, "another node's state differs; the majority agrees with us");
+                tracing::error!(%from, "gossip: a peer's state has diverged; the majority agrees with this node");
                 self.core.gate.set_diverged(keys_in_doubt);
             }
             Verdict::Undecided(revision) => {
-                tracing::error!(%from, %revision, "nodes disagree and no majority is known");
+                tracing::error!(%from, %revision, "gossip: nodes have diverged and no majority is known");
                 self.core.gate.set_diverged(true);
             }
             Verdict::Minority(revision) => {
-                tracing::error!(%from, %revision, "the majority's state is another one");
+                tracing::error!(%from, %revision, "gossip: this node's state has diverged from the majority");
                 (self.core.fatal)(Fatal::Diverged { revision: revision.0 });
             }
         }
@@ -259,7 +259,7 @@ impl Pulse {
         let in_doubt =
             same.len() + usize::from(voters.contains(&self.core.node)) <= voters.len() / 2;
         if in_doubt {
-            tracing::error!(%other, version, "nodes have other identity keys, and no majority");
+            tracing::error!(%other, version, "gossip: nodes have different identity keys and no majority is known");
         }
         in_doubt
     }

@@ -147,15 +147,16 @@ impl Appends {
     /// Waits for the request in flight. It stays in flight if this future is dropped.
     async fn answer(&mut self) -> Result<AppendEntriesResponse<u64>, Unreachable> {
         let unknown = |reason: &str| Unreachable::Unknown { reason: reason.to_owned() };
-        let under_way = self.under_way.as_mut().ok_or_else(|| unknown("nothing is under way"))?;
+        let under_way =
+            self.under_way.as_mut().ok_or_else(|| unknown("no request is in flight"))?;
         let answer = (&mut under_way.answer).await;
         let (previous, last) = (under_way.previous, under_way.last);
         let before = self.matched.take().map(|(before, _)| before);
         self.under_way = None;
-        let answered = answer.map_err(|_| unknown("nobody waits for an answer any more"))?;
+        let answered = answer.map_err(|_| unknown("the append task was dropped"))?;
         let (word, at) = answered?;
         let answer = word.response();
-        let answer = answer.ok_or_else(|| unknown("the peer's answer makes no sense"))?;
+        let answer = answer.ok_or_else(|| unknown("the peer's response is invalid"))?;
         if answer == AppendEntriesResponse::Success {
             self.matched = last.max(before).map(|last| (last, at));
             self.acknowledged = self.acknowledged.max(last);
@@ -163,7 +164,9 @@ impl Appends {
         // A conflict would make openraft stop this leader. The peer detects its rollback through
         // gossip and stops instead.
         if answer == AppendEntriesResponse::Conflict && previous <= self.acknowledged {
-            return Err(unknown("it lacks what it had acknowledged: its disk went back"));
+            return Err(unknown(
+                "the peer lacks entries that it had acknowledged: its disk was rolled back",
+            ));
         }
         Ok(answer)
     }
@@ -239,7 +242,7 @@ impl Appends {
         async move {
             let heard: Result<AppendedWord, _> =
                 peers.call(&to, PeerCall::Append, &word, within).await;
-            tracing::trace!(heard = heard.is_ok(), "told a peer");
+            tracing::trace!(heard = heard.is_ok(), "raft: sent a heartbeat or commit notification");
         }
     }
 }

@@ -31,9 +31,10 @@ impl Network for Slow {
         _: Instant,
     ) -> Result<Bytes, Unreachable> {
         let pact = Pact { cluster: 1, fingerprint: [0; 32] };
-        let (_, message) = crate::peers::wrapping::unwrap(&pact, body).expect("it is wrapped");
-        let word = AppendWord::decode(message).expect("it is an append");
-        let request = word.request().expect("it is whole");
+        let (_, message) =
+            crate::peers::wrapping::unwrap(&pact, body).expect("the peer header is valid");
+        let word = AppendWord::decode(message).expect("the message is an append");
+        let request = word.request().expect("the append has all required fields");
         let Some(previous) = request.prev_log_id else {
             // A bare heartbeat gets an immediate response.
             return Ok(AppendedWord::new(&AppendEntriesResponse::Success, 1)
@@ -89,7 +90,7 @@ async fn timed_out_append_is_not_resent() {
     let part = AppendEntriesResponse::PartialSuccess(Some(place(7)));
     for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
         let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;
-        assert_eq!(answer.expect("in time"), Ok(expected));
+        assert_eq!(answer.expect("the response arrives in time"), Ok(expected));
     }
     assert_eq!(*peer.came.lock().unwrap(), [(4, vec![5, 6, 7]), (7, vec![8, 9])]);
 }
@@ -102,7 +103,7 @@ async fn late_conflict_is_reported() {
     let given_up = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
     assert!(given_up.is_err());
     let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=8))).await;
-    assert_eq!(answer.expect("in time"), Ok(AppendEntriesResponse::Conflict));
+    assert_eq!(answer.expect("the response arrives in time"), Ok(AppendEntriesResponse::Conflict));
     assert_eq!(peer.came.lock().unwrap().len(), 1);
 }
 
@@ -134,18 +135,18 @@ async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
         ..request(1..=1)
     };
     // After a first group, which may be the only one, the commit index is sent immediately.
-    appends.send(request(1..=1)).await.expect("an answer");
-    appends.send(committed(1)).await.expect("an answer");
+    appends.send(request(1..=1)).await.expect("the peer responds");
+    appends.send(committed(1)).await.expect("the peer responds");
     assert_eq!(peer.came.lock().unwrap().len(), 2);
     for index in 2..=4 {
-        appends.send(request(index..=index)).await.expect("an answer");
-        appends.send(committed(index)).await.expect("an answer");
+        appends.send(request(index..=index)).await.expect("the peer responds");
+        appends.send(committed(index)).await.expect("the peer responds");
         tokio::time::sleep(FOLLOW_UP / 2).await;
     }
     let came = || peer.came.lock().unwrap().len();
-    assert_eq!(came(), 5, "the next entries say it");
+    assert_eq!(came(), 5, "the next entries carry the commit index");
     tokio::time::sleep(2 * FOLLOW_UP).await;
-    assert_eq!(came(), 6, "none came");
+    assert_eq!(came(), 6, "the last commit index is sent on its own");
 }
 
 #[tokio::test(start_paused = true)]
@@ -155,15 +156,15 @@ async fn early_append_is_not_resent() {
     let came = || peer.came.lock().unwrap().clone();
     appends.send_early(&request(1..=1).entries, None);
     assert_eq!(appends.send(request(1..=1)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(came(), [(0, vec![1])], "nobody knows yet what the peer has");
+    assert_eq!(came(), [(0, vec![1])], "nothing is sent early while the peer's log is unknown");
 
     appends.send_early(&request(3..=3).entries, None);
     appends.send_early(&request(2..=2).entries, None);
     appends.send_early(&request(3..=3).entries, None);
     let committed = AppendEntriesRequest { entries: Vec::new(), ..request(2..=2) };
-    appends.send(committed).await.expect("it goes with the next");
+    appends.send(committed).await.expect("the commit notification is deferred");
     assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(came(), [(0, vec![1]), (1, vec![2])], "only what follows, one after the other");
+    assert_eq!(came(), [(0, vec![1]), (1, vec![2])], "only the next entry is sent early");
 
     let mut of_another_term = request(3..=3).entries;
     of_another_term[0].log_id = LogId::new(CommittedLeaderId::new(2, 1), 3);
@@ -176,7 +177,7 @@ async fn early_append_is_not_resent() {
 async fn lost_early_append_is_resent_on_request() {
     let peer = Arc::new(Slow::default());
     let mut appends = appends(&peer);
-    appends.send(request(1..=1)).await.expect("an answer");
+    appends.send(request(1..=1)).await.expect("the peer responds");
     peer.takes.lock().unwrap().push(Duration::from_secs(60));
     appends.send_early(&request(2..=2).entries, None);
     assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));

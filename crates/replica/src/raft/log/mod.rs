@@ -63,12 +63,12 @@ impl LogStore {
         self.send(order(done)).await?;
         match answer.await {
             Ok(result) => result.map_err(write_error),
-            Err(_) => Err(write_error("the log's writer has ended")),
+            Err(_) => Err(write_error("the log writer has stopped")),
         }
     }
 
     async fn send(&self, order: Order) -> Result<(), RaftStorageError> {
-        self.orders.send(order).await.map_err(|_| write_error("the log's writer has ended"))
+        self.orders.send(order).await.map_err(|_| write_error("the log writer has stopped"))
     }
 }
 
@@ -135,7 +135,7 @@ fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
     let entry = word.map_err(|error| error.to_string())?.entry();
     match entry {
         Some(entry) if entry.log_id.index == index => Ok(entry),
-        _ => Err(format!("entry {index} of the log does not say that it is it")),
+        _ => Err(format!("entry {index} of the log has a missing or different index")),
     }
 }
 
@@ -258,7 +258,7 @@ impl RaftLogStorage<Types> for LogStore {
             // openraft checks only who leads now. A node that missed another's term and leads again
             // would move every node's time backwards with an entry that it timestamped earlier.
             if ticket != 0 && term != entry.log_id.leader_id.term {
-                return Err(write_error("a group was stamped in a leadership that is over"));
+                return Err(write_error("a group was timestamped in an earlier term"));
             }
             self.waiting.placed(ticket, &entry.log_id);
             proposed_here &= ticket != 0;
@@ -282,7 +282,8 @@ impl RaftLogStorage<Types> for LogStore {
     async fn purge(&mut self, upto: LogId) -> Result<(), RaftStorageError> {
         // Guard G2. Another task is installing the checkpoint, or has finished it.
         let covers = self.covered.wait_for(|covered| *covered >= upto.index).await;
-        covers.map_err(|_| write_error("the checkpoint that covers the purge never came"))?;
+        covers
+            .map_err(|_| write_error("the checkpoint that covers the purge was never completed"))?;
         let bytes = mark(&upto);
         self.order(|done| Order::Purge(upto.index, bytes, done)).await
     }

@@ -97,7 +97,7 @@ async fn g2_purge_waits_for_a_checkpoint_and_is_durable() {
     bench.store.blocking_append(entries(1..=40)).await.unwrap();
     bench.covered.send_replace(19);
     let early = tokio::time::timeout(Duration::from_secs(60), bench.store.purge(place(20))).await;
-    assert!(early.is_err(), "it was purged although the checkpoint covers only 19");
+    assert!(early.is_err(), "entry 20 was purged although the checkpoint covers only 19");
     assert_eq!(bench.store.try_get_log_entries(1..2).await.unwrap().len(), 1);
     bench.covered.send_replace(20);
     bench.store.purge(place(20)).await.unwrap();

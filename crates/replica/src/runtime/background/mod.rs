@@ -57,7 +57,7 @@ fn give_way() {
     // On other systems, `nice` would affect the whole process.
     #[cfg(target_os = "linux")]
     if let Err(error) = rustix::process::nice(10) {
-        tracing::debug!(%error, "a thread keeps its priority");
+        tracing::debug!(%error, "failed to lower the priority of a background thread");
     }
 }
 
@@ -76,7 +76,7 @@ impl Background for Threads {
             }
         };
         let started = thread::Builder::new().name(name.to_owned()).spawn(run);
-        started.expect("a process that has just begun may have a handful of threads");
+        started.expect("failed to spawn a background thread");
     }
 }
 

@@ -50,7 +50,7 @@ impl Network for Nobody {
         _: Bytes,
         _: Instant,
     ) -> Result<Bytes, Unreachable> {
-        Err(Unreachable::NotSent { reason: String::from("there is nobody else") })
+        Err(Unreachable::NotSent { reason: String::from("there are no peers") })
     }
 }
 
@@ -101,8 +101,8 @@ async fn replay(set: &Path) -> Arc<Ledger> {
         assert_eq!(status.revision, revision);
         assert_eq!(format!("{:016x}", status.digest.0), end["digest"]);
         assert_eq!(ledger.recomputed_digest(), status.digest);
-        assert!(status.log.covered > 0, "it has a checkpoint");
-        assert!(status.log.applied > status.log.covered, "and a log behind it");
+        assert!(status.log.covered > 0, "the data set has a checkpoint");
+        assert!(status.log.applied > status.log.covered, "the log continues after the checkpoint");
         assert_eq!(root(&replica, revision).await, end["root"]);
         let found = replica.look_through();
         assert!(found.is_sound() && found.checkpoint_bytes > 0, "{found:?}");
@@ -119,7 +119,8 @@ async fn replay(set: &Path) -> Arc<Ledger> {
 /// Starts a replica on a data directory, with its clock frozen at `micros`.
 async fn open(data: &Path, index: Box<dyn IndexRoom>, micros: u64) -> Replica {
     let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(data).unwrap());
-    let identity = read_identity(disk.as_ref(), "node").unwrap().expect("it says whose it is");
+    let identity =
+        read_identity(disk.as_ref(), "node").unwrap().expect("the directory has an identity");
     let pact = Pact { cluster: identity.cluster, fingerprint: identity.fingerprint };
     let settings = Settings::new(NodeId(identity.node), pact, 1, identity.incarnation);
     let parts = Parts {

@@ -62,7 +62,8 @@ impl Country {
 
     /// Registers a facility, submits its ward reports and publishes its schedules.
     fn open(&mut self, mut record: PutFacility, patterns: &[Pattern]) {
-        let first = u32::try_from(self.world.ledger.service_count()).expect("few services");
+        let first = u32::try_from(self.world.ledger.service_count())
+            .expect("the service count fits in u32");
         self.facilities.push(record.profile.position);
         for put in &mut record.services {
             put.confirmed = self.chance.percent(95);
@@ -140,8 +141,8 @@ impl Country {
             capacity: weekly.capacity,
         };
         self.world.done(Act::PublishAgenda(PublishAgenda { service, shape }));
-        let known = self.world.ledger.service(service).expect("it was opened");
-        let agenda = *known.agendas.last().expect("it was published");
+        let known = self.world.ledger.service(service).expect("the service is registered");
+        let agenda = *known.agendas.last().expect("the agenda is published");
         let count = match self.chance.below(20) {
             0 => shape.columns * shape.rows,
             1..10 => shape.columns * 2 / 3,

@@ -41,7 +41,8 @@ fn other_institution_needs_consent_and_is_suggested() {
     let ranking = world.rank(&of(person));
     assert_eq!(services(&ranking), [own]);
     assert_eq!(ranking.excluded.count(Exclusion::NeedsPermission), 1);
-    let permitted = remedies_of(&world, &of(person)).permitted.expect("it is nearer");
+    let permitted =
+        remedies_of(&world, &of(person)).permitted.expect("the other institution's ward is nearer");
     assert_eq!((permitted.service, permitted.facts.crossing), (other, true));
 
     world.consent(person, 86_400);
@@ -115,12 +116,12 @@ fn visit_after_coverage_ends_needs_consent() {
     world.agenda(service, 72);
     let (soon, late) = (visit(person, 0), visit(person, 48 * 60 * MINUTE));
     assert_eq!(services(&world.rank(&late)), [service]);
-    let imb = InstitutionCode::parse("IMB").expect("three letters");
+    let imb = InstitutionCode::parse("IMB").expect("valid institution code");
     world.insure(person, imb, Day(Day::of(START).0 + 1));
     assert_eq!(services(&world.rank(&soon)), [service]);
     assert_eq!(services(&world.rank(&late)), []);
     world.consent(person, 100 * 60 * MINUTE);
-    assert_eq!(services(&world.rank(&late)), [service], "somebody may see them by then");
+    assert_eq!(services(&world.rank(&late)), [service], "consent covers the later visit");
 }
 
 #[test]
@@ -150,7 +151,8 @@ fn relaxations_suggest_farther_and_later_places() {
     world.agenda(service, 3);
     let latest = START.plus_seconds(30 * MINUTE);
     let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest: START, latest };
-    let later = remedies_of(&world, &Query::of(need(kind), 4)).later.expect("in an hour");
+    let later =
+        remedies_of(&world, &Query::of(need(kind), 4)).later.expect("a slot starts in an hour");
     assert_eq!(later.facts.wait_seconds, 3_600);
     assert!(matches!(later.place, Place::Slot(slot) if slot.index == 0));
 }
@@ -164,7 +166,7 @@ fn only_free_bed_is_found_across_the_country() {
     let only = world.beds(900, 1);
     let ranking = world.rank(&bed_need());
     assert_eq!(services(&ranking), [only]);
-    assert_eq!(ranking.excluded.count(Exclusion::Full), 199, "they were counted on the way");
+    assert_eq!(ranking.excluded.count(Exclusion::Full), 199, "the full wards are counted");
     let elsewhere = Position { latitude_e6: 0, longitude_e6: 900 * KILOMETRE_E6 };
     let mut query = bed_need();
     query.need.near = Some(elsewhere);

@@ -75,7 +75,8 @@ fn exclusions_are_counted_by_reason() {
         assert_eq!(ranking.excluded.iter().collect::<Vec<_>>(), [(expected, 1)]);
     }
     let beds = bed_need();
-    let of = |institution: &str| InstitutionCode::parse(institution).expect("three letters");
+    let of =
+        |institution: &str| InstitutionCode::parse(institution).expect("valid institution code");
     let only = Query { institutions: vec![of("SSA")], ..bed_need() };
     let with = |age, isolation, ventilator| Query::of(need(bed(age, isolation, ventilator)), 10);
     let one = |world: &mut World| {
@@ -106,7 +107,7 @@ fn exclusions_are_counted_by_reason() {
     check(unreported, &beds, Exclusion::NeverReported);
     let closed = |world: &mut World| {
         let service = world.beds(1, 1);
-        let facility = world.ledger.service(service).expect("it was registered").facility;
+        let facility = world.ledger.service(service).expect("the service is registered").facility;
         world.done(Act::CloseFacility(CloseFacility { facility }));
     };
     check(closed, &beds, Exclusion::Closed);

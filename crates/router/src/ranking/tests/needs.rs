@@ -110,5 +110,5 @@ fn ranking_matches_exhaustive_scan_in_synthetic_country() {
         assert_eq!(found, everything(world, atlas, &query), "need {number}: {query:?}");
         met += u32::from(!found.is_empty());
     }
-    assert!(met > NEEDS / 2, "only {met} needs were met: most say nothing of the order");
+    assert!(met > NEEDS / 2, "only {met} needs had candidates: too few to test the order");
 }

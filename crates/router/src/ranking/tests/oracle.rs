@@ -22,7 +22,8 @@ pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate>
     let roads = Roads::new(routing, atlas.ways_from(near), near, world.now);
     let mut judge = Judge::new(&world.ledger, query, world.now, routing, roads);
     let here = near.map(sphere::point);
-    let services = (0..u32::try_from(world.ledger.service_count()).expect("few services"))
+    let services = (0..u32::try_from(world.ledger.service_count())
+        .expect("the service count fits in u32"))
         .filter_map(|number| atlas.spot(ServiceId(number)));
     let suitable = services.filter(|spot| need.suits_kind(spot.kind));
     let mut found: Vec<Candidate> = suitable
@@ -48,10 +49,10 @@ pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate>
 /// the window.
 fn free(world: &World, need: NeedKind, found: &Candidate) -> u32 {
     let NeedKind::Slot { earliest, latest, .. } = need else { return found.free };
-    let service = world.ledger.service(found.service).expect("it was found");
+    let service = world.ledger.service(found.service).expect("the candidate's service exists");
     let agendas = service.agendas.iter().filter_map(|id| world.ledger.agenda(*id));
     let free = agendas.flat_map(|agenda| {
-        let slots = 0..u16::try_from(agenda.shape.slots()).expect("few slots");
+        let slots = 0..u16::try_from(agenda.shape.slots()).expect("the slot count fits in u16");
         slots.filter_map(|slot| {
             let start = agenda.shape.slot_start(slot);
             let fits = start > world.now && start >= earliest && start < latest;

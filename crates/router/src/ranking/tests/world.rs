@@ -37,7 +37,7 @@ impl World {
     pub fn new() -> Self {
         let mut world = Self { ledger: Ledger::new(1), now: START };
         for code in ["IMB", "SSA"] {
-            let code = InstitutionCode::parse(code).expect("three letters");
+            let code = InstitutionCode::parse(code).expect("valid institution code");
             let institution = Institution::named(Text::new("institution").expect("short"));
             world.done(Act::PutInstitution(PutInstitution { code, institution }));
         }
@@ -58,7 +58,9 @@ impl World {
         let mut put = PutFacility::example(&code, vec![PutService::new("one", kind)]);
         put.profile.position = Position { latitude_e6: 0, longitude_e6: kilometres * KILOMETRE_E6 };
         self.done(Act::PutFacility(put));
-        ServiceId(u32::try_from(self.ledger.service_count() - 1).expect("few services"))
+        ServiceId(
+            u32::try_from(self.ledger.service_count() - 1).expect("the service count fits in u32"),
+        )
     }
 
     pub fn beds(&mut self, kilometres: i32, available: u32) -> ServiceId {
@@ -195,7 +197,7 @@ impl World {
 
     /// Registers a person insured by IMB.
     pub fn person(&mut self) -> PersonId {
-        self.insured(NonZeroU8::MIN, InstitutionCode::parse("IMB").expect("three letters"))
+        self.insured(NonZeroU8::MIN, InstitutionCode::parse("IMB").expect("valid institution code"))
     }
 
     /// Registers a person with this number, insured by this institution.

@@ -73,7 +73,7 @@ fn overcapacity_patients_are_spread_across_wards() {
     let [first, second, third] = wards;
     assert_eq!(sent, [first, first, second, second, third, third]);
     let last = world.refer(Triage::Red);
-    assert_eq!(world.proceed(last).candidates, [], "nobody can take more");
+    assert_eq!(world.proceed(last).candidates, [], "every ward is at its overcapacity limit");
     assert_eq!(world.stage(last), Stage::Searching);
 }
 
@@ -82,7 +82,7 @@ fn referring_facility_is_excluded_from_overcapacity() {
     let mut world = World::new();
     world.crowding(3_600);
     let (own, other) = (world.beds(0, 0), world.beds(20, 0));
-    let origin = world.ledger.service(own).expect("it is there").facility;
+    let origin = world.ledger.service(own).expect("the service exists").facility;
     assert_eq!(world.danger(Some(origin)), Some((other, true)));
 }
 
@@ -102,10 +102,10 @@ fn distant_bed_is_not_a_fallback_for_a_near_one() {
     let (near, far) = (world.beds(2, 1), world.beds(400, 5));
     let full = world.beds(3, 0);
     let id = world.refer(Triage::Red);
-    let found = world.plan(id).expect("there is a bed");
+    let found = world.plan(id).expect("a bed is available");
     assert_eq!(found.candidates.len(), 1, "{far:?} is hours away");
     assert_eq!(world.danger(None), Some((near, false)));
-    assert_eq!(world.danger(None), Some((near, true)), "as near as {full:?}, and nearer");
+    assert_eq!(world.danger(None), Some((near, true)), "at least as near as {full:?}");
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn only_ward_is_offered_again_after_it_cancels() {
     for _ in 0..2 {
         world.proceed(id);
         let booking = world.ledger.referral(id).and_then(|known| known.commitment);
-        let commitment = booking.expect("they are expected");
+        let commitment = booking.expect("the patient has a booking");
         let cancelled = world.by(Role::Facility, Act::Cancel(Cancel { commitment }));
         assert!(matches!(cancelled, Outcome::Done(_)), "{cancelled:?}");
         assert_eq!(world.stage(id), Stage::Searching);
@@ -133,7 +133,7 @@ fn new_overcapacity_policy_applies_to_waiting_referrals() {
     world.beds(3, 0);
     let id = world.refer(Triage::Red);
     assert_eq!(world.proceed(id).candidates, []);
-    assert_eq!(world.plan(id), None, "nothing is new");
+    assert_eq!(world.plan(id), None, "nothing has changed");
     world.crowding(3_600);
     assert_eq!(world.proceed(id).candidates.len(), 1);
 }

@@ -65,8 +65,8 @@ impl World {
 
     /// Plans the offers, applies them to the ledger and returns them.
     pub(crate) fn proceed(&mut self, id: ReferralId) -> Offering {
-        let offering = self.plan(id).expect("there is something to propose");
-        let round = self.ledger.referral(id).expect("it searches").round;
+        let offering = self.plan(id).expect("the planner proposes offers");
+        let round = self.ledger.referral(id).expect("the referral exists").round;
         let made = MakeOffers { referral: id, round, offering: offering.clone() };
         let command = Command::natural(Act::MakeOffers(made));
         let applied = self.ledger.apply(self.now, &[command], &mut Vec::new());
@@ -75,7 +75,7 @@ impl World {
     }
 
     pub(crate) fn stage(&self, id: ReferralId) -> Stage {
-        self.ledger.referral(id).expect("it is remembered").stage
+        self.ledger.referral(id).expect("the referral exists").stage
     }
 }
 
@@ -100,7 +100,7 @@ fn offer_mode_depends_on_triage_level() {
         let planned = world.proceed(id);
         assert_eq!((planned.mode, planned.candidates.len()), (mode, places));
         assert_eq!(world.stage(id), stage);
-        assert_eq!(world.plan(id), None, "nothing is new");
+        assert_eq!(world.plan(id), None, "nothing has changed");
         assert_eq!(world.ledger.violation(), None);
     }
     check(Triage::Red, OfferMode::Notified, 5, Stage::Accepted);
@@ -118,7 +118,7 @@ fn bed_with_higher_priority_invitation_is_not_offered() {
     world.beds(1, 1);
     let (before, after) = (world.refer(Triage::Yellow), world.refer(Triage::Green));
     world.proceed(before);
-    let nothing = world.plan(after).expect("that there is nothing is recorded");
+    let nothing = world.plan(after).expect("an empty result is recorded");
     assert!(nothing.candidates.is_empty());
     assert_eq!(nothing.decision.excluded[0].reason, Exclusion::Full as u16);
     let farther = world.beds(2, 1);
@@ -168,7 +168,7 @@ fn declined_offer_moves_to_next_ward_then_retries_all() {
     for service in [near, far] {
         world.proceed(id);
         let open = world.ledger.referral(id).expect("open").open_offers().next().copied();
-        let offer = open.expect("one is asked");
+        let offer = open.expect("one offer is open");
         assert_eq!(offer.service, service);
         let answer = OfferReply::Refuse(RefusalReason::NoStaff);
         let answer = AnswerOffer { referral: id, offer: offer.number, answer };
@@ -252,13 +252,13 @@ fn declining_ward_is_offered_again_after_a_delay() {
                 world.proceed(id);
             }
             if world.stage(id) == Stage::Offered {
-                assert!(minute > 0, "asked again at once");
+                assert!(minute > 0, "the offer was repeated immediately");
                 return;
             }
             world.now = world.now.plus_seconds(60);
             world.report(service, 1);
         }
-        panic!("{triage:?}: the only ward was never asked again");
+        panic!("{triage:?}: the only ward never got a second offer");
     }
     check(Triage::Yellow);
     check(Triage::Green);
@@ -306,7 +306,11 @@ fn known_facility_is_preferred_except_in_an_emergency() {
         let decision = world.proceed(id).decision;
         assert_eq!(decision.rows[0].service, wards[first], "{triage:?}");
         for row in &decision.rows {
-            assert_eq!(row.known, row.service == wards[1], "the journal says where");
+            assert_eq!(
+                row.known,
+                row.service == wards[1],
+                "the decision records where the patient is known"
+            );
         }
     }
     check(Triage::Green, 1);

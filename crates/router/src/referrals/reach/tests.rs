@@ -26,8 +26,8 @@ fn world(reach: Reach, kilometres: i32) -> World {
 
 /// Returns the search radius of the latest decision, in hours.
 fn hours(world: &World, id: ReferralId) -> Option<u32> {
-    let referral = world.ledger.referral(id).expect("it is remembered");
-    let decision = referral.decision.as_ref().expect("something was decided");
+    let referral = world.ledger.referral(id).expect("the referral exists");
+    let decision = referral.decision.as_ref().expect("a decision is recorded");
     decision.within_seconds.0.map(|seconds| seconds / HOUR)
 }
 
@@ -40,7 +40,7 @@ fn non_urgent_search_starts_near_and_widens_over_time() {
         assert_eq!((nothing.candidates.len(), hours(&world, id)), (0, Some(within)));
         let far = Exclusion::TooFar as u16;
         assert!(nothing.decision.excluded.iter().any(|left| left.reason == far && left.count == 1));
-        assert_eq!(world.plan(id), None, "nothing is new");
+        assert_eq!(world.plan(id), None, "nothing has changed");
         world.now = world.now.plus_seconds(QUARTER);
     }
     assert_eq!(world.proceed(id).candidates.len(), 1);
@@ -52,7 +52,7 @@ fn level_without_a_wait_widens_immediately() {
     let mut world = world(REACH, 300);
     let id = world.refer(Triage::Blue);
     assert_eq!(world.proceed(id).candidates.len(), 1);
-    assert_eq!(hours(&world, id), Some(8), "no farther than it takes");
+    assert_eq!(hours(&world, id), Some(8), "the radius is no wider than necessary");
 }
 
 #[test]

@@ -70,10 +70,10 @@ fn referral_is_replanned_only_when_due() {
     let made = world.turn(&mut turns, 13).remove(0);
     let command = Command::natural(Act::MakeOffers(made));
     world.ledger.apply(world.now, &[command], &mut Vec::new());
-    assert!(world.turn(&mut turns, 14).is_empty(), "it was offered a place");
+    assert!(world.turn(&mut turns, 14).is_empty(), "the referral has an open offer");
     world.now = world.now.plus_seconds(3_600);
     world.report(ward, 5);
-    assert_eq!(whose(&world.turn(&mut turns, 15)), [0], "nobody answered");
+    assert_eq!(whose(&world.turn(&mut turns, 15)), [0], "the offer expired unanswered");
     // A new queue plans every referral.
     assert_eq!(whose(&world.turn(&mut Turns::default(), 0)), [0]);
 }
@@ -97,7 +97,7 @@ fn freed_place_is_offered_immediately_to_next_in_queue() {
     assert!(world.turn(&mut turns, 1).is_empty(), "nothing has changed");
     world.done(Act::Cancel(Cancel { commitment: CommitmentId(1) }));
     let made = world.turn(&mut turns, 1);
-    assert_eq!(whose(&made), [waiting[0].0], "nobody else is next for it");
+    assert_eq!(whose(&made), [waiting[0].0], "only the first in the queue is planned");
     assert_eq!(made[0].offering.candidates, [slots[1]]);
     // While that proposal is in flight, another freed place goes to the next referral.
     world.done(Act::Cancel(Cancel { commitment: CommitmentId(0) }));

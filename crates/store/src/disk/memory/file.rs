@@ -21,7 +21,8 @@ impl MemoryFile {
     ) -> Result<T, StoreError> {
         let mut world = self.disk.world();
         if world.generation != self.generation || !world.inodes.contains_key(&self.inode) {
-            let source = io::Error::other("the handle outlived its process or its file");
+            let source =
+                io::Error::other("stale handle: the process restarted or the file was removed");
             return Err(StoreError::Io { file: self.file.clone(), operation, source });
         }
         world.check_writable(&self.file)?;
@@ -34,11 +35,11 @@ impl MemoryFile {
         self.change("write", |world, number| {
             let capacity = world.faults.capacity_bytes;
             let room = capacity.map_or(u64::MAX, |bytes| bytes.saturating_sub(world.used_bytes()));
-            let inode = world.inodes.get_mut(&number).expect("checked by change");
+            let inode = world.inodes.get_mut(&number).expect("the inode exists");
             let size = inode.current.len();
             let offset =
                 offset.map_or(size, |offset| usize::try_from(offset).unwrap_or(usize::MAX));
-            assert!(offset <= size, "nobody leaves a hole");
+            assert!(offset <= size, "a write must not start past the end of the file");
             // Only bytes past the current end need free space.
             let room = usize::try_from(room).unwrap_or(usize::MAX);
             let fits = room.saturating_add(size - offset).min(bytes.len());
@@ -67,7 +68,7 @@ impl DiskFile for MemoryFile {
             let fails = world.sync_fails();
             let (lies, lingers) = (world.faults.syncs_lie, world.faults.syncs_linger);
             world.settle();
-            let inode = world.inodes.get_mut(&number).expect("checked by change");
+            let inode = world.inodes.get_mut(&number).expect("the inode exists");
             if fails {
                 inode.doom();
                 return Err(StoreError::SyncFailed { file: self.file.clone() });
@@ -84,7 +85,7 @@ impl DiskFile for MemoryFile {
 
     fn truncate(&mut self, size: u64) -> Result<(), StoreError> {
         self.change("truncate", |world, number| {
-            let inode = world.inodes.get_mut(&number).expect("checked by change");
+            let inode = world.inodes.get_mut(&number).expect("the inode exists");
             inode.truncate(usize::try_from(size).unwrap_or(usize::MAX));
             Ok(())
         })

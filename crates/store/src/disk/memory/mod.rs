@@ -269,7 +269,7 @@ impl Disk for MemoryDisk {
     fn open(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
         let mut world = self.world();
         world.inode(file)?;
-        let inode = world.names.find(file).expect("its inode was just found by that name");
+        let inode = world.names.find(file).expect("the file was just looked up");
         let generation = world.generation;
         drop(world);
         Ok(Box::new(MemoryFile { disk: self.clone(), file: file.to_owned(), inode, generation }))

@@ -20,7 +20,8 @@ impl Segments {
             return Ok(());
         }
         active.zeros_due = end;
-        let length = usize::try_from(end - active.written).expect("a step fits memory");
+        let length =
+            usize::try_from(end - active.written).expect("the preallocation size fits in usize");
         if active.file.write_at(active.written, &vec![0; length]).is_err() {
             active.file.truncate(active.written)?;
         }

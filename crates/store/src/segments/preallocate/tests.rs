@@ -27,7 +27,7 @@ fn open(disk: Arc<dyn Disk>) -> Result<(Segments, Vec<Vec<u8>>), StoreError> {
 }
 
 fn push(segments: &mut Segments, number: u8) {
-    segments.prepare(20).expect("memory has room");
+    segments.prepare(20).expect("the write succeeds");
     segments.push(1, &[&[number; 20]]);
 }
 
@@ -37,7 +37,7 @@ fn filled(count: u8) -> (MemoryDisk, Segments) {
     let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
     for number in 1..=count {
         push(&mut segments, number);
-        segments.sync().expect("there is room");
+        segments.sync().expect("the write succeeds");
     }
     (disk, segments)
 }
@@ -58,8 +58,8 @@ fn preallocation_grows_in_steps_up_to_segment_size() {
     ];
     for (count, expected) in rows {
         let (disk, segments) = filled(count);
-        assert_eq!(disk.size(FILE).expect("it is there"), expected, "{count} records");
-        assert_eq!(segments.written(), end(count), "readers see the records alone");
+        assert_eq!(disk.size(FILE).expect("the path exists"), expected, "{count} records");
+        assert_eq!(segments.written(), end(count), "readers see only the records");
     }
 }
 
@@ -67,17 +67,17 @@ fn preallocation_grows_in_steps_up_to_segment_size() {
 fn large_writes_are_not_followed_by_preallocation() {
     let (disk, mut segments) = filled(0);
     (1..=3).for_each(|number| push(&mut segments, number));
-    segments.sync().expect("there is room");
-    assert_eq!(disk.size(FILE).expect("it is there"), segments.written());
+    segments.sync().expect("the write succeeds");
+    assert_eq!(disk.size(FILE).expect("the path exists"), segments.written());
 }
 
 #[test]
 fn sealed_segment_has_no_preallocated_zeros() {
     let (disk, mut segments) = filled(3);
-    assert!(disk.size(FILE).expect("it is there") > segments.written());
+    assert!(disk.size(FILE).expect("the path exists") > segments.written());
     let written = segments.written();
-    segments.roll(0, [0; 64], &[]).expect("there is room");
-    assert_eq!(disk.size(FILE).expect("it is there"), written);
+    segments.roll(0, [0; 64], &[]).expect("the write succeeds");
+    assert_eq!(disk.size(FILE).expect("the path exists"), written);
     disk.power_cut();
     assert_eq!(open(Arc::new(disk)).expect("sound").1.len(), 3);
 }
@@ -89,7 +89,11 @@ fn records_are_written_when_preallocation_does_not_fit() {
         disk.set_capacity(Some(disk.used_bytes() + 2 * RECORD + spare));
         push(&mut segments, 1);
         segments.sync().expect("the record fits");
-        assert_eq!(disk.size(FILE).expect("it is there"), segments.written(), "the room is free");
+        assert_eq!(
+            disk.size(FILE).expect("the path exists"),
+            segments.written(),
+            "the failed preallocation is released"
+        );
         push(&mut segments, 2);
         segments.sync().expect("the record fits");
         disk.set_capacity(Some(disk.used_bytes()));
@@ -113,13 +117,13 @@ fn torn_tail_and_corruption_are_distinguished() {
     ];
     for (name, turned, expected, cut) in rows {
         let (disk, segments) = filled(5);
-        let size = disk.size(FILE).expect("it is there");
+        let size = disk.size(FILE).expect("the path exists");
         assert!(size > segments.written(), "zeros follow");
         if let Some(offset) = turned {
-            disk.corrupt(FILE, offset, 0x10).expect("it is there");
+            disk.corrupt(FILE, offset, 0x10).expect("the path exists");
         }
         let end = segments.written() - cut;
-        assert_eq!(bytes_before_zeros(&disk, FILE, end).expect("it is there"), cut, "{name}");
+        assert_eq!(bytes_before_zeros(&disk, FILE, end).expect("the path exists"), cut, "{name}");
         let found = match open(Arc::new(disk)) {
             Ok((_, seen)) => Some(seen.len()),
             Err(StoreError::Damaged { .. }) => None,
@@ -145,19 +149,19 @@ proptest! {
         for group in groups {
             // Some segments are sealed early, with preallocated zeros left.
             if segments.is_due() || group == 4 {
-                segments.roll(0, [0; 64], &[]).expect("memory has room");
+                segments.roll(0, [0; 64], &[]).expect("the write succeeds");
             }
             for _ in 0..group {
                 written += 1;
                 push(&mut segments, written);
             }
-            segments.sync().expect("memory has room");
+            segments.sync().expect("the write succeeds");
             confirmed.push((disk.steps(), written));
         }
         let cut = (disk.steps() as f64 * cut) as usize;
         let promised = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
-        let image = disk.image(cut, seed).expect("it repeats");
-        let (_, seen) = open(Arc::new(image)).expect("a cut damages nothing");
+        let image = disk.image(cut, seed).expect("the recording replays");
+        let (_, seen) = open(Arc::new(image)).expect("a power cut causes no corruption");
         prop_assert!(seen.len() >= usize::from(promised), "{} of {promised}", seen.len());
         for (number, payload) in (1_u8..).zip(&seen) {
             prop_assert_eq!(payload, &vec![number; 20]);

@@ -36,12 +36,12 @@ fn out_of_range_numbers_name_their_field() {
         let (min, max) = bounds(measure);
         let given = |value: i64| {
             let mut found = v1::Findings::default();
-            set(&mut found, u32::try_from(value).expect("a test's number"));
+            set(&mut found, u32::try_from(value).expect("the test value fits in u32"));
             read(&found)
         };
         let (low, high) = (i64::from(min), i64::from(max));
         for value in [low, high] {
-            let found = given(value).expect("it is within its bounds");
+            let found = given(value).expect("the value is in range");
             assert_eq!(found.measured(measure).map(i64::from), Some(value), "{field}");
         }
         for value in [low - 1, high + 1, i64::from(u32::MAX)].into_iter().filter(|one| *one >= 0) {
@@ -49,7 +49,7 @@ fn out_of_range_numbers_name_their_field() {
             assert_eq!(given(value), Err(FieldError::new(field, problem)));
         }
     }
-    let nothing = read(&v1::Findings::default()).expect("nothing is well said");
+    let nothing = read(&v1::Findings::default()).expect("empty findings are valid");
     assert_eq!(nothing, Findings::default());
 }
 
@@ -64,8 +64,8 @@ fn undefined_enum_values_name_their_field() {
         ("signs", v1::Findings { signs: vec![1; SIGNS_MAX + 1], ..nothing() }),
     ];
     for (field, found) in wrong {
-        assert_eq!(read(&found).expect_err("it is wrong").field, field);
-        let error = suggest(Some(&found)).expect_err("it is wrong");
+        assert_eq!(read(&found).expect_err("the findings are invalid").field, field);
+        let error = suggest(Some(&found)).expect_err("the findings are invalid");
         assert_eq!(error.field, format!("findings.{field}"));
     }
     assert_eq!(suggest(None), Ok(None));
@@ -76,11 +76,14 @@ fn undefined_enum_values_name_their_field() {
 fn enum_values_keep_their_numbers() {
     for number in 1..=5 {
         let found = read(&v1::Findings { consciousness: number, ..Default::default() });
-        let read = found.expect("it is published").consciousness;
+        let read = found.expect("defined enum value").consciousness;
         assert_eq!(read.map(|answer| answer as i32), Some(number));
     }
     for number in 1..=3 {
         let found = read(&v1::Findings { pregnancy: number, ..Default::default() });
-        assert_eq!(found.expect("it is published").pregnancy.map(|one| one as i32), Some(number));
+        assert_eq!(
+            found.expect("defined enum value").pregnancy.map(|one| one as i32),
+            Some(number)
+        );
     }
 }

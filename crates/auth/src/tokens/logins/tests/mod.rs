@@ -31,13 +31,13 @@ sistemas = "operator"
 /// Creates an authenticator from this `callers` text, with `KEYS` replaced by a file that holds
 /// these keys.
 fn logins(text: &str, keys: &[Value]) -> (Logins, TempDir) {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let published = folder.path().join("keys.json");
-    std::fs::write(&published, json!({ "keys": keys }).to_string()).expect("there is room");
+    std::fs::write(&published, json!({ "keys": keys }).to_string()).expect("write the key file");
     let file = folder.path().join("callers.toml");
     let text = text.replace("KEYS", &published.display().to_string());
-    std::fs::write(&file, text).expect("there is room");
-    (Logins::open(&file, "three").expect("the files are good"), folder)
+    std::fs::write(&file, text).expect("write the callers file");
+    (Logins::open(&file, "three").expect("valid files"), folder)
 }
 
 fn certificate(thumbprint: [u8; 32]) -> Certificate {
@@ -77,7 +77,7 @@ async fn every_supported_algorithm_is_verified() {
         let token = signer.token(&header(algorithm, "1"), &clerk());
         assert!(logins.check(&token, None).await.is_ok(), "{algorithm}");
         let nameless = signer.token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk());
-        assert!(logins.check(&nameless, None).await.is_ok(), "{algorithm} without a key's name");
+        assert!(logins.check(&nameless, None).await.is_ok(), "{algorithm} without a key id");
         // Change a middle character: the last one's low bits may be padding.
         let (head, tail) = token.split_at(token.len() - 20);
         let changed = if tail.starts_with('A') { "B" } else { "A" };
@@ -145,7 +145,8 @@ async fn invalid_token_is_rejected_with_its_reason() {
         assert_eq!(logins.check(&token, None).await, Err(reason), "{header}");
     }
     let token = rsa.token(&good, &clerk());
-    let unsigned = format!("{}.", token.rsplit_once('.').expect("it has parts").0);
+    let unsigned =
+        format!("{}.", token.rsplit_once('.').expect("the token has a signature part").0);
     for (reason, token) in
         [(Forged, &*unsigned), (Malformed, ""), (Malformed, "a.b"), (Malformed, "a.b.c")]
     {
@@ -210,9 +211,9 @@ async fn certificate_bound_token_always_needs_its_certificate() {
 
 #[tokio::test]
 async fn built_in_tokens_round_trip_and_survive_key_rotation() {
-    let issuer = Issuer::generate("three").expect("there is randomness");
+    let issuer = Issuer::generate("three").expect("generate an issuer");
     let own = "[[issuer]]\nissuer = 'cupo://three'\nkeys = 'KEYS'\n";
-    let published: Value = serde_json::from_str(&issuer.published()).expect("it is JSON");
+    let published: Value = serde_json::from_str(&issuer.published()).expect("valid JSON");
     let keys = published["keys"].as_array().expect("a list").clone();
     let (logins, folder) = logins(own, &keys);
     let login = Login {
@@ -224,26 +225,33 @@ async fn built_in_tokens_round_trip_and_survive_key_rotation() {
         lasts: Duration::from_secs(3_600),
         bound_to: Some(Binding::Certificate([7; 32])),
     };
-    let token = issuer.issue(&login).expect("it is issued");
-    let caller = logins.check(&token, Some(&certificate([7; 32]))).await.expect("it holds");
+    let token = issuer.issue(&login).expect("issue a token");
+    let caller =
+        logins.check(&token, Some(&certificate([7; 32]))).await.expect("the token is valid");
     assert_eq!(caller.author, login.author);
     assert_eq!(caller.facility, login.facility);
     assert_eq!(caller.institution, login.institution);
     assert_eq!(caller.person, login.person);
     assert_eq!(caller.until, caller.issued + 3_600);
 
-    let issuer = Issuer::parse(&issuer.to_text()).and_then(Issuer::rotated).expect("it is kept");
-    let newer = issuer.issue(&Login { bound_to: None, ..login }).expect("it is issued");
+    let issuer = Issuer::parse(&issuer.to_text())
+        .and_then(Issuer::rotated)
+        .expect("reload and rotate the issuer");
+    let newer = issuer.issue(&Login { bound_to: None, ..login }).expect("issue a token");
     assert_eq!(logins.check(&newer, None).await, Err(Unproven::UnknownKey));
-    std::fs::write(folder.path().join("keys.json"), issuer.published()).expect("there is room");
+    std::fs::write(folder.path().join("keys.json"), issuer.published())
+        .expect("write the key file");
     tokio::time::sleep(FILE_INTERVAL / 5).await;
-    assert!(logins.check(&newer, None).await.is_ok(), "a file is read again for an unknown key");
-    assert!(logins.check(&token, Some(&certificate([7; 32]))).await.is_ok(), "the older stays");
+    assert!(logins.check(&newer, None).await.is_ok(), "an unknown key triggers a reload");
+    assert!(
+        logins.check(&token, Some(&certificate([7; 32]))).await.is_ok(),
+        "the older key is still accepted"
+    );
 }
 
 #[test]
 fn invalid_callers_file_error_names_the_problem() {
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let file = folder.path().join("callers.toml");
     for (text, told) in [
         ("audiense = 'three'", "audiense"),
@@ -253,7 +261,7 @@ fn invalid_callers_file_error_names_the_problem() {
         ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\ninstitution = 'IMSS'", "three letters"),
         ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\nroles = { a = 'king' }", "desk, facility"),
     ] {
-        std::fs::write(&file, text).expect("there is room");
+        std::fs::write(&file, text).expect("write the callers file");
         let refused = Logins::open(&file, "three").expect_err(text).en;
         assert!(refused.contains(told), "{text}: {refused}");
     }
@@ -265,7 +273,7 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
     let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
     let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
     let Some(Binding::Key(key)) = crate::binding(app.published("").to_string().as_bytes()) else {
-        panic!("it is a key")
+        panic!("the JWK yields a key binding")
     };
     let mut claims = clerk();
     claims["cnf"] = json!({ "jkt": encoded(key) });

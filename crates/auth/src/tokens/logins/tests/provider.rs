@@ -34,7 +34,7 @@ async fn answer(State((issuer, answer)): State<(String, Arc<Mutex<Answer>>)>, ur
         return json!({ "issuer": issuer, "jwks_uri": format!("{issuer}/keys") }).to_string();
     }
     let now = {
-        let mut answer = answer.lock().expect("no test panics while it holds this");
+        let mut answer = answer.lock().expect("the lock is not poisoned");
         answer.asked += 1;
         answer.clone()
     };
@@ -45,22 +45,22 @@ async fn answer(State((issuer, answer)): State<(String, Arc<Mutex<Answer>>)>, ur
 impl World {
     async fn new(signer: &Signer) -> Self {
         let listener =
-            tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
-        let address = listener.local_addr().expect("it is bound");
+            tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
+        let address = listener.local_addr().expect("the listener is bound");
         let issuer = format!("http://{address}/realms/staff");
         let keys = json!({ "keys": [signer.published("1")] }).to_string();
         let said = Arc::new(Mutex::new(Answer { keys, ..Answer::default() }));
         let router = Router::new().fallback(answer).with_state((issuer.clone(), said.clone()));
         tokio::spawn(axum::serve(listener, router).into_future());
-        let folder = tempfile::tempdir().expect("there is room for a directory");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
         let file = folder.path().join("callers.toml");
-        std::fs::write(&file, callers(&issuer)).expect("there is room");
-        let logins = Logins::open(&file, "three").expect("the file is good");
+        std::fs::write(&file, callers(&issuer)).expect("write the callers file");
+        let logins = Logins::open(&file, "three").expect("a valid file");
         Self { issuer, answer: said, logins, folder }
     }
 
     fn says(&self, change: impl FnOnce(&mut Answer)) {
-        change(&mut self.answer.lock().expect("no test panics while it holds this"));
+        change(&mut self.answer.lock().expect("the lock is not poisoned"));
     }
 
     async fn check(&self, signer: &Signer, key: &str) -> Result<(), Unproven> {
@@ -82,17 +82,18 @@ fn callers(issuer: &str) -> String {
 async fn rotated_keys_are_fetched_and_refreshes_are_throttled() {
     let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
     let world = World::new(&old).await;
-    assert_eq!(world.check(&old, "1").await, Ok(()), "its keys are found and awaited");
+    assert_eq!(world.check(&old, "1").await, Ok(()), "the first check waits for the keys");
     let both = json!({ "keys": [old.published("1"), new.published("2")] }).to_string();
     world.says(|answer| answer.keys = both);
-    assert_eq!(world.check(&new, "2").await, Ok(()), "they are asked for again");
+    assert_eq!(world.check(&new, "2").await, Ok(()), "an unknown key triggers a refresh");
     assert_eq!(world.check(&old, "1").await, Ok(()));
-    let (asked, began) = (world.answer.lock().expect("nobody panics").asked, Instant::now());
+    let (asked, began) =
+        (world.answer.lock().expect("the lock is not poisoned").asked, Instant::now());
     for key in 3..30 {
         assert_eq!(world.check(&new, &key.to_string()).await, Err(Unproven::UnknownKey));
     }
-    assert!(began.elapsed() < KEYS_PATIENCE, "nobody waits: {:?}", began.elapsed());
-    assert_eq!(world.answer.lock().expect("nobody panics").asked, asked);
+    assert!(began.elapsed() < KEYS_PATIENCE, "no check waits for a refresh: {:?}", began.elapsed());
+    assert_eq!(world.answer.lock().expect("the lock is not poisoned").asked, asked);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -133,17 +134,18 @@ async fn callers_file_is_reloaded_unless_invalid() {
     let world = World::new(&signer).await;
     assert_eq!(world.check(&signer, "1").await, Ok(()));
     let write = |text: String| {
-        std::fs::write(world.folder.path().join("callers.toml"), text).expect("there is room");
+        std::fs::write(world.folder.path().join("callers.toml"), text)
+            .expect("write the callers file");
         tokio::time::sleep(FILE_INTERVAL * 3 / 2)
     };
     // Cached keys survive a reload, because the issuer may be down.
     world.says(|answer| answer.after = Duration::from_secs(60));
     write("trust_loopback = 7".to_owned()).await;
     assert!(!world.logins.trust_loopback());
-    assert_eq!(world.check(&signer, "1").await, Ok(()), "the old version stays");
+    assert_eq!(world.check(&signer, "1").await, Ok(()), "the previous version stays in use");
     write(format!("trust_loopback = true\n{}", callers(&world.issuer))).await;
     assert!(world.logins.trust_loopback());
-    assert_eq!(world.check(&signer, "1").await, Ok(()), "its keys are still known");
+    assert_eq!(world.check(&signer, "1").await, Ok(()), "the keys are still cached");
     write(format!("audience = 'four'\n{}", callers(&world.issuer))).await;
     assert_eq!(world.check(&signer, "1").await, Err(Unproven::OtherAudience));
 }
@@ -151,16 +153,16 @@ async fn callers_file_is_reloaded_unless_invalid() {
 #[tokio::test]
 async fn removing_a_key_invalidates_its_tokens() {
     let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
-    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let folder = tempfile::tempdir().expect("create a temporary directory");
     let (file, keys) = (folder.path().join("callers.toml"), folder.path().join("keys.json"));
     let write = |signer: &Signer, id| {
         let text = json!({ "keys": [signer.published(id)] }).to_string();
-        std::fs::write(&keys, text).expect("there is room");
+        std::fs::write(&keys, text).expect("write the key file");
     };
     write(&old, "1");
     let text = format!("[[issuer]]\nissuer = 'cupo://three'\nkeys = {:?}", keys.display());
-    std::fs::write(&file, text).expect("there is room");
-    let logins = Logins::open(&file, "three").expect("the files are good");
+    std::fs::write(&file, text).expect("write the callers file");
+    let logins = Logins::open(&file, "three").expect("valid files");
     let mut claims = clerk();
     claims["iss"] = "cupo://three".into();
     claims["sub"] = "desk:17".into();
@@ -185,8 +187,8 @@ async fn remote_key_check_reports_unusable_issuers() {
         assert!(problem.en.contains(expected), "{problem:?}");
     };
     assert_eq!(check(callers(&world.issuer)), Ok(()));
-    fails(callers(&format!("{}/", world.issuer)), "calls itself");
+    fails(callers(&format!("{}/", world.issuer)), "reports a different issuer name");
     fails(callers(&world.issuer) + "algorithms = ['RS256']", "none of its keys");
     world.says(|answer| answer.keys = "<html>".to_owned());
-    fails(callers(&world.issuer), "no set of keys");
+    fails(callers(&world.issuer), "not a JWK set");
 }
