@@ -3,11 +3,12 @@
 
 use calendar::LocalDate;
 use ledger::model::{BasisKind, ReferralId};
-use ledger::{Event, Happening, Referred, View};
+use ledger::{Event, EventKind, ReferralEvent, View};
 use simulations::capacity::model::{self, state_of_letters};
 use simulations::capacity::occupancy::{self, Beds};
 use simulations::capacity::{
-    Counts, Exchange, Lane, Lived, Scenario, Surge, Tally, compare, live, report,
+    Category, Counters, Counts, ExchangeMode, ModeResult, Scenario, Surge, compare, report,
+    simulate,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -46,15 +47,15 @@ fn files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
 
 #[test]
 fn equal_scenarios_give_equal_reports() {
-    let written = ["one", "other"].map(|name| {
+    let reports = ["one", "other"].map(|name| {
         let few = model::Options { facilities: 60, ..options() };
         let (to, scenario) = (directory(name), model::scenario(&few).expect("valid options"));
         report::write(&to, &scenario, &compare(&scenario, |_| {})).expect("the report is written");
         files(&to)
     });
-    assert_eq!(written[0], written[1]);
-    assert_eq!(written[0].len(), 7, "{:?}", written[0].keys());
-    let report = String::from_utf8(written[0]["report.md"].clone()).expect("text");
+    assert_eq!(reports[0], reports[1]);
+    assert_eq!(reports[0].len(), 7, "{:?}", reports[0].keys());
+    let report = String::from_utf8(reports[0]["report.md"].clone()).expect("text");
     for part in ["# A drill of 1 days", "## Emergencies", "## Assumptions", "art. 55", "assumed"] {
         assert!(report.contains(part), "{part}: {report}");
     }
@@ -65,39 +66,41 @@ fn equal_scenarios_give_equal_reports() {
 fn counts_match_the_journal() {
     let scenario = small();
     let counted_from = scenario.start.plus_seconds(u64::from(scenario.warm_up) * 86_400);
-    let (mut tally, mut asked) = (Tally::new(&scenario), BTreeSet::new());
+    let (mut counters, mut requested) = (Counters::new(&scenario), BTreeSet::new());
     let (mut arrived, mut bookings) = (0, BTreeMap::<_, ReferralId>::new());
-    let (exchange, mut last) = (Exchange::Consent(600), View::default());
-    let ended = live(&scenario, exchange, &mut |event: &Event, view: &View| {
-        tally.hear(event, view);
+    let (exchange, mut last) = (ExchangeMode::Consent(600), View::default());
+    let final_state = simulate(&scenario, exchange, &mut |event: &Event, view: &View| {
+        counters.on_event(event, view);
         last.clone_from(view);
-        match &event.happening {
-            Happening::Referral { referral, step: Referred::Requested { .. }, .. }
+        match &event.kind {
+            EventKind::Referral { referral, event: ReferralEvent::Requested { .. }, .. }
                 if event.moment >= counted_from =>
             {
-                asked.insert(*referral);
+                requested.insert(*referral);
             }
-            Happening::Referral {
-                referral, step: Referred::Accepted { commitment, .. }, ..
+            EventKind::Referral {
+                referral,
+                event: ReferralEvent::Accepted { commitment, .. },
+                ..
             } => drop(bookings.insert(*commitment, *referral)),
-            Happening::Arrived { commitment, .. } => {
-                arrived += u64::from(asked.contains(&bookings[commitment]));
+            EventKind::Arrived { commitment, .. } => {
+                arrived += u64::from(requested.contains(&bookings[commitment]));
             }
             _ => {}
         }
     });
     assert_eq!(last.violation(), None, "a ledger invariant is violated");
-    let tally = tally.finished();
-    let lived = Lived { exchange, tally, ended };
+    let counters = counters.finished();
+    let results = ModeResult { exchange, counters, final_state };
     let mut sum = Counts::default();
-    for lane in Lane::ALL {
-        sum.merge(&lived.tally.sum(lane, |_| true));
+    for category in Category::ALL {
+        sum.merge(&results.counters.sum(category, |_| true));
     }
-    assert_eq!(sum.asked, asked.len() as u64);
-    assert_eq!(sum.near + sum.far + sum.late + sum.none, sum.asked);
-    assert_eq!(sum.kilometres.count(), sum.asked - sum.none);
-    assert_eq!(lived.tally.balance().total(), arrived);
-    assert!(sum.asked > 300 && arrived > 100, "{} {arrived}", sum.asked);
+    assert_eq!(sum.requests, requested.len() as u64);
+    assert_eq!(sum.near + sum.far + sum.late + sum.none, sum.requests);
+    assert_eq!(sum.kilometres.count(), sum.requests - sum.none);
+    assert_eq!(results.counters.balance().total(), arrived);
+    assert!(sum.requests > 300 && arrived > 100, "{} {arrived}", sum.requests);
 }
 
 /// In each exchange mode, patients cross institutions only by their own consent or in an emergency.
@@ -105,14 +108,15 @@ fn counts_match_the_journal() {
 #[test]
 fn every_crossing_has_a_legal_basis() {
     let scenario = small();
-    for (exchange, by_consent) in [(Exchange::Alone, false), (Exchange::Consent(600), true)] {
-        let (mut permitted, mut kinds) = (BTreeSet::new(), BTreeMap::<_, u32>::new());
-        live(&scenario, exchange, &mut |event: &Event, _: &View| match &event.happening {
-            Happening::ConsentGranted { person, .. } => drop(permitted.insert(*person)),
-            Happening::Arrived { crossing: Some(crossing), .. } => {
+    for (exchange, by_consent) in [(ExchangeMode::Alone, false), (ExchangeMode::Consent(600), true)]
+    {
+        let (mut consenting, mut kinds) = (BTreeSet::new(), BTreeMap::<_, u32>::new());
+        simulate(&scenario, exchange, &mut |event: &Event, _: &View| match &event.kind {
+            EventKind::ConsentGranted { person, .. } => drop(consenting.insert(*person)),
+            EventKind::Arrived { crossing: Some(crossing), .. } => {
                 let kind = crossing.basis.kind;
                 *kinds.entry(kind as u8).or_default() += 1;
-                let consents = permitted.contains(&crossing.person);
+                let consents = consenting.contains(&crossing.person);
                 assert!(kind == BasisKind::Emergency || consents, "{crossing:?}");
             }
             _ => {}
@@ -127,52 +131,67 @@ fn every_crossing_has_a_legal_basis() {
 fn surges_add_demand_and_closed_facilities_admit_none() {
     let usual = small();
     let oaxaca = state_of_letters("OC").expect("a state");
-    let beds = |one: &synthetic::Establishment| {
-        one.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
+    let beds = |item: &synthetic::Establishment| {
+        item.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
     };
     let largest = usual
         .establishments
         .iter()
-        .max_by_key(|one| beds(one))
+        .max_by_key(|item| beds(item))
         .expect("the scenario has facilities");
     let clues = largest.record.clues;
     let surge = Surge { state: oaxaca, permille: 5_000, first: 0, last: 0 };
-    let drilled = model::scenario(&model::Options {
+    let modified = model::scenario(&model::Options {
         surges: vec![surge],
         closures: vec![(clues.to_string(), 0)],
         ..options()
     });
-    let drilled = drilled.expect("valid options");
-    let told: Vec<_> = drilled.assumptions.iter().map(|told| told.value.as_str()).collect();
-    assert!(told.contains(&"5000 ‰ of what is usual in Oaxaca, from day 1 to day 1"), "{told:?}");
-    assert!(told.contains(&format!("{clues}, on day 1").as_str()), "{told:?}");
-    let there = |scenario: &Scenario| {
+    let modified = modified.expect("valid options");
+    let assumption_values: Vec<_> = modified
+        .assumptions
+        .iter()
+        .map(|assumption_values| assumption_values.value.as_str())
+        .collect();
+    assert!(
+        assumption_values.contains(&"5000 ‰ of what is usual in Oaxaca, from day 1 to day 1"),
+        "{assumption_values:?}"
+    );
+    assert!(
+        assumption_values.contains(&format!("{clues}, on day 1").as_str()),
+        "{assumption_values:?}"
+    );
+    let in_place = |scenario: &Scenario| {
         let patients = scenario.demand.day(scenario.warm_up);
         let of = |origin: u32| {
             scenario.establishments[origin as usize].record.profile.municipality / 1_000
         };
         patients.iter().filter(|patient| of(patient.origin) == u16::from(oaxaca)).count()
     };
-    assert!(there(&drilled) > 3 * there(&usual), "{} {}", there(&drilled), there(&usual));
-    let closes = drilled.start.plus_seconds(u64::from(drilled.warm_up) * 86_400);
+    assert!(
+        in_place(&modified) > 3 * in_place(&usual),
+        "{} {}",
+        in_place(&modified),
+        in_place(&usual)
+    );
+    let closes = modified.start.plus_seconds(u64::from(modified.warm_up) * 86_400);
     let (mut before, mut after) = (0, 0);
-    live(&drilled, Exchange::All, &mut |event: &Event, view: &View| {
-        if let Happening::Granted { service, .. } = &event.happening {
+    simulate(&modified, ExchangeMode::All, &mut |event: &Event, view: &View| {
+        if let EventKind::Granted { service, .. } = &event.kind {
             let service = view.service(*service).expect("the service exists");
             let facility = view.facility(service.facility).expect("the facility exists");
-            let there = u32::from(facility.clues == clues);
-            if event.moment < closes { before += there } else { after += there }
+            let in_place = u32::from(facility.clues == clues);
+            if event.moment < closes { before += in_place } else { after += in_place }
         }
     });
     assert!(before > 0, "the largest hospital has patients");
     assert_eq!(after, 0);
     let unknown = model::Options { closures: vec![("XXIMS000010".into(), 0)], ..options() };
-    let refused = model::scenario(&unknown).err().expect("an unknown facility is rejected");
-    assert!(refused.contains("XXIMS000010"), "{refused}");
+    let error = model::scenario(&unknown).err().expect("an unknown facility is rejected");
+    assert!(error.contains("XXIMS000010"), "{error}");
 }
 
 /// Writes data for two hospitals in one town: the IMSS one is full, and the state one is not.
-fn written(directory: &Path) {
+fn write_sample_data(directory: &Path) {
     let hospitals = "clues,unidad,institucion,estado,cve_ent,cve_mun,latitud,longitud,clues_imb\n\
         ASIMS000016,Hospital Uno,IMSS,Aguascalientes,01,,21.88,-102.29,\n\
         ASSSA000020,\"Hospital, Dos\",SSA,Aguascalientes,01,001,21.90,-102.30,ASIMB000020\n\
@@ -195,7 +214,7 @@ fn written(directory: &Path) {
     }
 }
 
-fn replayed(data: &Path, from: &str, until: &str) -> occupancy::Options {
+fn replay_options(data: &Path, from: &str, until: &str) -> occupancy::Options {
     occupancy::Options {
         data: data.to_path_buf(),
         from: LocalDate::parse(from).expect("a date"),
@@ -209,41 +228,41 @@ fn replayed(data: &Path, from: &str, until: &str) -> occupancy::Options {
 #[test]
 fn consent_gives_access_to_the_neighbouring_hospital() {
     let data = directory("replay");
-    written(&data);
-    let options = replayed(&data, "2021-01-01", "2021-01-28");
+    write_sample_data(&data);
+    let options = replay_options(&data, "2021-01-01", "2021-01-28");
     let scenario = occupancy::scenario(&options).expect("the data files are valid");
     assert_eq!(scenario.establishments.len(), 2, "one is private, one has no such beds");
-    let lived = compare(&scenario, |_| {});
-    let [alone, all] = [0, 4].map(|at: usize| lived[at].tally.sum(Lane::Bed, |_| true));
-    assert_eq!(alone.asked, all.asked);
+    let results = compare(&scenario, |_| {});
+    let [alone, all] = [0, 4].map(|at: usize| results[at].counters.sum(Category::Bed, |_| true));
+    assert_eq!(alone.requests, all.requests);
     assert!(alone.none + alone.late > 10, "{alone:?}");
     assert_eq!(alone.crossed, 0, "{alone:?}");
     // A few patients are declined by both hospitals.
     assert!(all.crossed > 10 && all.none + all.late <= 3, "{all:?}");
-    let headline = report::headline(&lived);
-    assert!(headline.starts_with(&format!("Of {} patients", all.asked)), "{headline}");
+    let headline = report::headline(&results);
+    assert!(headline.starts_with(&format!("Of {} patients", all.requests)), "{headline}");
 }
 
 #[test]
 fn unreadable_data_gives_clear_errors() {
     let empty = directory("empty");
-    let options = replayed(&empty, "2021-01-01", "2021-01-31");
-    let why = occupancy::scenario(&options).err().expect("missing files are an error");
+    let options = replay_options(&empty, "2021-01-01", "2021-01-31");
+    let error = occupancy::scenario(&options).err().expect("missing files are an error");
     for part in ["clues_imss_bienestar.csv", "--data", "Red IRAG"] {
-        assert!(why.contains(part), "{part}: {why}");
+        assert!(error.contains(part), "{part}: {error}");
     }
     let data = directory("unread");
-    written(&data);
+    write_sample_data(&data);
     let table =
         [("2021-02-01", "2021-01-01", "is after"), ("2019-01-01", "2019-01-31", "no hospital")];
     for (from, until, part) in table {
-        let why = occupancy::scenario(&replayed(&data, from, until)).err().expect("nobody");
-        assert!(why.contains(part), "{why}");
+        let error = occupancy::scenario(&replay_options(&data, from, until)).err().expect("nobody");
+        assert!(error.contains(part), "{error}");
     }
     fs::write(data.join("red_irag_hospitals.csv"), "clues,unidad\nX,Y\n").expect("ours");
-    let options = replayed(&data, "2021-01-01", "2021-01-28");
-    let why = occupancy::scenario(&options).err().expect("columns are missing");
-    assert!(why.contains("red_irag_hospitals.csv") && why.contains("institucion"), "{why}");
+    let options = replay_options(&data, "2021-01-01", "2021-01-28");
+    let error = occupancy::scenario(&options).err().expect("columns are missing");
+    assert!(error.contains("red_irag_hospitals.csv") && error.contains("institucion"), "{error}");
 }
 
 /// Replays January 2021 from the published files, which are not in the repository. Takes a few
@@ -253,11 +272,11 @@ fn unreadable_data_gives_clear_errors() {
 fn january_2021_is_replayed_from_the_published_files() {
     let data = std::env::var_os("TEST_SHARED_DATA")
         .expect("TEST_SHARED_DATA is set to the data directory");
-    let options = replayed(Path::new(&data), "2021-01-01", "2021-01-31");
+    let options = replay_options(Path::new(&data), "2021-01-01", "2021-01-31");
     let scenario = occupancy::scenario(&options).expect("the files are read");
     assert!(scenario.establishments.len() > 500, "{}", scenario.establishments.len());
-    let lived = compare(&scenario, |_| {});
-    let wanting: Vec<u64> =
-        lived.iter().map(|one| one.tally.sum(Lane::Bed, |_| true).wanting()).collect();
-    assert!(wanting.is_sorted_by(|more, fewer| more > fewer), "{wanting:?}");
+    let results = compare(&scenario, |_| {});
+    let unmet: Vec<u64> =
+        results.iter().map(|item| item.counters.sum(Category::Bed, |_| true).unmet()).collect();
+    assert!(unmet.is_sorted_by(|more, fewer| more > fewer), "{unmet:?}");
 }

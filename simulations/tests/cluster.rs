@@ -1,28 +1,28 @@
 //! Cluster simulation tests: runs are deterministic, seeds have no violations, and every mutant is
 //! caught.
 
-use simulations::cluster::{Mutant, Plan, Verdict, run};
+use simulations::cluster::{Mutant, RunConfig, RunResult, run};
 
-fn live(seed: u64, nodes: u64, seconds: u64, mutant: Option<Mutant>) -> Verdict {
-    run(Plan { seed, nodes, seconds, mutant, show: false })
+fn simulate(seed: u64, nodes: u64, seconds: u64, mutant: Option<Mutant>) -> RunResult {
+    run(RunConfig { seed, nodes, seconds, mutant, show_trace: false })
 }
 
-fn assert_clean(verdict: &Verdict, what: &str) {
-    assert!(verdict.violations.is_empty(), "{what}: {:#?}", verdict.violations);
+fn assert_clean(result: &RunResult, label: &str) {
+    assert!(result.violations.is_empty(), "{label}: {:#?}", result.violations);
 }
 
 /// Number of the newest regression seeds that are rerun. Older seeds no longer reproduce their bug,
 /// because the source has changed.
-const SEEDS_AGAIN: usize = 6;
+const REGRESSION_SEEDS: usize = 6;
 
 /// Determinism comes first: without it, no other finding could be reproduced.
 #[test]
 fn same_seed_gives_the_same_trace() {
-    let (one, other) = (live(1, 3, 20, None), live(1, 3, 20, None));
-    println!("trace {}", one.hash);
-    assert_eq!(one.hash, other.hash);
-    assert_ne!(one.hash, live(2, 3, 20, None).hash);
-    assert!(one.revisions > 100, "too few commands were committed: {one:?}");
+    let (first, second) = (simulate(1, 3, 20, None), simulate(1, 3, 20, None));
+    println!("trace {}", first.hash);
+    assert_eq!(first.hash, second.hash);
+    assert_ne!(first.hash, simulate(2, 3, 20, None).hash);
+    assert!(first.revisions > 100, "too few commands were committed: {first:?}");
 }
 
 #[test]
@@ -32,14 +32,14 @@ fn regression_seeds_are_documented_and_pass() {
     for (nth, line) in seeds.iter().rev().enumerate() {
         let mut words = line.splitn(4, ' ');
         let mut word = || words.next().unwrap_or_default();
-        let (commit, seed, nodes, found) = (word(), word(), word(), word());
+        let (commit, seed, nodes, description) = (word(), word(), word(), word());
         assert!(commit.len() == 7 && u32::from_str_radix(commit, 16).is_ok(), "{line}");
-        assert!(found.ends_with('.') && found.split(' ').count() > 4, "{line}");
+        assert!(description.ends_with('.') && description.split(' ').count() > 4, "{line}");
         let (Ok(seed), Ok(nodes @ (3 | 5))) = (seed.parse(), nodes.parse()) else {
             panic!("{line}");
         };
-        if nth < SEEDS_AGAIN {
-            assert_clean(&live(seed, nodes, 20, None), line);
+        if nth < REGRESSION_SEEDS {
+            assert_clean(&simulate(seed, nodes, 20, None), line);
         }
     }
 }
@@ -49,18 +49,18 @@ fn regression_seeds_are_documented_and_pass() {
 fn sample_seeds_have_no_violations() {
     for seed in 1_000..1_005 {
         let nodes = if seed % 4 == 0 { 5 } else { 3 };
-        assert_clean(&live(seed, nodes, 20, None), &format!("seed {seed}"));
+        assert_clean(&simulate(seed, nodes, 20, None), &format!("seed {seed}"));
     }
 }
 
 #[test]
 fn every_seam_mutant_is_caught() {
-    for (mutant, within, judges) in Mutant::ALL {
-        let sees = |seed: &u64| {
-            let verdict = live(*seed, 3, 20, Some(mutant));
-            verdict.violations.iter().any(|seen| judges.contains(&seen.judge))
+    for (mutant, within, checkers) in Mutant::ALL {
+        let catches = |seed: &u64| {
+            let result = simulate(*seed, 3, 20, Some(mutant));
+            result.violations.iter().any(|violation| checkers.contains(&violation.checker))
         };
-        let caught = (1..=within).find(sees);
+        let caught = (1..=within).find(catches);
         println!("{mutant:?}: caught by seed {caught:?} of {within}");
         assert!(caught.is_some(), "{mutant:?} was not caught in {within} seeds");
     }

@@ -1,7 +1,7 @@
 //! Tests the web UI in a real browser by running `browser/pages.test.js` in Chromium.
 
-use crate::support::cluster::turn;
-use crate::support::program::{Said, cupo, root};
+use crate::support::cluster::lock_cluster_slot;
+use crate::support::program::{CommandOutput, cupo, root};
 use std::process::Command;
 
 #[tokio::test]
@@ -9,9 +9,10 @@ use std::process::Command;
 async fn every_role_completes_its_tasks_in_a_browser() {
     let folder = root().join("tests/browser");
     assert!(folder.join("node_modules").exists(), "run tests/browser/install.sh first");
-    let _turn = turn().await;
+    let _permit = lock_cluster_slot().await;
     let mut node = Command::new("node");
     node.args(["--test-reporter=spec", "pages.test.js"]).current_dir(folder);
-    let said = Said::from(node.env("CUPO", cupo(&[]).get_program()).output().expect("Node.js"));
-    assert_eq!(said.code, Some(0), "{}{}", said.out, said.err);
+    let output =
+        CommandOutput::from(node.env("CUPO", cupo(&[]).get_program()).output().expect("Node.js"));
+    assert_eq!(output.code, Some(0), "{}{}", output.out, output.err);
 }

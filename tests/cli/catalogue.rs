@@ -2,8 +2,8 @@
 //! restart.
 
 use crate::support::nation::{BEDS, WARD, publish, report};
-use crate::support::observer::{judge, live};
-use crate::support::{Cluster, Desk, Load, Nation, desk};
+use crate::support::observer::{check_history, live_commitments};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, desk};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
@@ -27,61 +27,70 @@ async fn published_catalogue_and_bookings_survive_restart() {
 
 async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     let mut cluster = Cluster::start().await;
-    let (files, least) = files(cluster.directory());
+    let (files, min_facilities) = files(cluster.directory());
     for file in &files {
         let name = file.display().to_string();
-        let said = cluster.ask(&["facility", "import", &name, "-o", "csv"]).await;
+        let output = cluster.cli(&["facility", "import", &name, "-o", "csv"]).await;
         // Rejected rows give exit code 1.
-        assert!(matches!(said.code, Some(0 | 1)), "{}", said.err);
-        let refused = said.out.lines().filter(|line| line.contains("refused")).count();
-        assert!(refused < 100, "{refused} rows were rejected: {}", said.err);
+        assert!(matches!(output.code, Some(0 | 1)), "{}", output.err);
+        let rejected = output.out.lines().filter(|line| line.contains("refused")).count();
+        assert!(rejected < 100, "{rejected} rows were rejected: {}", output.err);
     }
     let again = ["--lang", "en", "facility", "import", &files[0].display().to_string()];
-    let again = cluster.ask(&[&again[..], &["-o", "json"]].concat()).await;
-    let counted: serde_json::Value = serde_json::from_str(&again.out).expect("a summary");
-    assert_eq!(counted["imported"], 0, "{}", again.err);
-    assert!(counted["unchanged"].as_u64() > Some(0), "{}", again.err);
+    let again = cluster.cli(&[&again[..], &["-o", "json"]].concat()).await;
+    let counts: serde_json::Value = serde_json::from_str(&again.out).expect("a summary");
+    assert_eq!(counts["imported"], 0, "{}", again.err);
+    assert!(counts["unchanged"].as_u64() > Some(0), "{}", again.err);
     assert!(again.err.contains("already there"), "{}", again.err);
-    let before = cluster.agreed().await;
-    assert!(before[0].facility_count >= least, "{} of {least}", before[0].facility_count);
+    let before = cluster.wait_until_converged().await;
+    assert!(
+        before[0].facility_count >= min_facilities,
+        "{} of {min_facilities}",
+        before[0].facility_count
+    );
 
-    let desk = Desk::new(cluster.client(), take_part(&cluster).await, Duration::from_secs(10));
+    let desk = Desk::new(cluster.client(), open_capacity(&cluster).await, Duration::from_secs(10));
     let load = Load::start(&desk, 4, 11);
     tokio::time::sleep(Duration::from_secs(2)).await;
     load.stop().await;
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
-    let pages = desk.notes.pages().clone();
-    assert_eq!(pages.unanswered, [""; 0]);
-    assert!(desk.notes.given() > 20, "too few bookings were made");
+    let history = desk.history.records().clone();
+    assert_eq!(history.timed_out, [""; 0]);
+    assert!(desk.history.granted() > 20, "too few bookings were made");
 
-    let before = cluster.agreed().await;
-    let booked = live(&desk.client, 0, &desk.nation).await;
-    let facility = desk.nation.facilities[0].trim_start_matches("facilities/").to_owned();
+    let before = cluster.wait_until_converged().await;
+    let booked = live_commitments(&desk.client, 0, &desk.country).await;
+    let facility = desk.country.facilities[0].trim_start_matches("facilities/").to_owned();
     let get = ["facility", "get", &facility, "-o", "json"];
-    let described = lasting(cluster.ask(&get).await.json());
+    let described = without_volatile_fields(cluster.cli(&get).await.json());
     for node in &mut cluster.nodes {
         node.signal("TERM");
     }
     for node in &mut cluster.nodes {
-        node.ended().await;
+        node.wait_for_exit().await;
     }
     for node in &mut cluster.nodes {
         node.start();
     }
-    cluster.ready().await;
-    let after = cluster.agreed().await;
+    cluster.wait_until_ready().await;
+    let after = cluster.wait_until_converged().await;
     assert_eq!(after[0].facility_count, before[0].facility_count);
     assert_eq!(after[0].agenda_count, before[0].agenda_count);
-    assert_eq!(lasting(cluster.ask(&get).await.json()), described);
-    for at in 0..3 {
-        assert_eq!(live(&desk.client, at, &desk.nation).await, booked, "node {}", at + 1);
-        let broken = judge(&desk.client, at, &desk.nation, &pages).await;
-        assert!(broken.is_empty(), "node {}:\n{}", at + 1, broken.join("\n"));
+    assert_eq!(without_volatile_fields(cluster.cli(&get).await.json()), described);
+    for node_index in 0..3 {
+        assert_eq!(
+            live_commitments(&desk.client, node_index, &desk.country).await,
+            booked,
+            "node {}",
+            node_index + 1
+        );
+        let violations = check_history(&desk.client, node_index, &desk.country, &history).await;
+        assert!(violations.is_empty(), "node {}:\n{}", node_index + 1, violations.join("\n"));
     }
 }
 
 /// Removes a facility's time-dependent fields.
-fn lasting(mut facility: serde_json::Value) -> serde_json::Value {
+fn without_volatile_fields(mut facility: serde_json::Value) -> serde_json::Value {
     let services = facility["services"].as_array_mut().expect("a facility has services");
     for service in services {
         let fields = service.as_object_mut().expect("a service is an object");
@@ -93,30 +102,33 @@ fn lasting(mut facility: serde_json::Value) -> serde_json::Value {
 
 /// Opens capacity: some imported clinics publish agendas, and some hospitals are confirmed by an
 /// operator and report beds.
-async fn take_part(cluster: &Cluster) -> Nation {
+async fn open_capacity(cluster: &Cluster) -> SyntheticCountry {
     let client = cluster.client();
-    let mut nation = Nation::default();
-    let mut room = BTreeMap::new();
+    let mut country = SyntheticCountry::default();
+    let mut capacity = BTreeMap::new();
     for kind in ["outpatient", "bed"] {
         let list = ["facility", "list", "--kind", kind, "--page-size", "3", "-o", "ndjson"];
-        let listed = cluster.ask(&list).await.done();
+        let listed = cluster.cli(&list).await.expect_success();
         for line in listed.lines() {
             let Ok(row) = serde_json::from_str::<serde_json::Value>(line) else { continue };
             let Some(clues) = row["clues"].as_str() else { panic!("{line}") };
             let facility = format!("facilities/{clues}");
             if kind == "bed" {
                 let beds = BEDS.to_string();
-                cluster.ask(&["facility", "confirm", clues, WARD, "--beds", &beds]).await.done();
-                room.extend(report(&client, &facility).await);
+                cluster
+                    .cli(&["facility", "confirm", clues, WARD, "--beds", &beds])
+                    .await
+                    .expect_success();
+                capacity.extend(report(&client, &facility).await);
             } else {
-                room.extend(publish(&client, &facility).await);
+                capacity.extend(publish(&client, &facility).await);
             }
-            nation.facilities.push(facility);
+            country.facilities.push(facility);
         }
     }
-    assert_eq!(nation.facilities.len(), 6, "{:?}", nation.facilities);
-    nation.room = room;
-    nation
+    assert_eq!(country.facilities.len(), 6, "{:?}", country.facilities);
+    country.capacities = capacity;
+    country
 }
 
 /// Unpacks the published files, and returns them with the minimum number of facilities they

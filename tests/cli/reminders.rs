@@ -2,9 +2,9 @@
 //! fails at first. After any sequence of changes, the last message and the calendar entry match the
 //! booking.
 
-use crate::support::desk::legs;
-use crate::support::nation::somebody;
-use crate::support::{Cluster, Desk, Nation};
+use crate::support::desk::items;
+use crate::support::nation::random_person;
+use crate::support::{Cluster, Desk, SyntheticCountry};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use prost_types::Timestamp;
@@ -23,10 +23,10 @@ const DAY: u64 = 86_400;
 
 /// Starts a webhook receiver that responds with these statuses in order. Returns its address and a
 /// channel of the bookings it receives.
-fn receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
+fn webhook_receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = format!("http://{}/", listener.local_addr().expect("the listener is bound"));
-    let (hear, heard) = channel();
+    let (sender, received) = channel();
     std::thread::spawn(move || {
         for status in statuses {
             let mut stream = BufReader::new(listener.accept().expect("a client connects").0);
@@ -36,12 +36,12 @@ fn receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
             let length = header("content-length: ").parse().expect("a number");
             let body: Value = serde_json::from_reader(stream.by_ref().take(length)).expect("JSON");
             assert_eq!(body["id"], header("webhook-id: "));
-            hear.send(booking(&body)).expect("the test holds the receiver");
-            let answer = format!("HTTP/1.1 {status} -\r\nconnection: close\r\n\r\n");
-            stream.get_mut().write_all(answer.as_bytes()).expect("the client is still connected");
+            sender.send(booking(&body)).expect("the test holds the receiver");
+            let response = format!("HTTP/1.1 {status} -\r\nconnection: close\r\n\r\n");
+            stream.get_mut().write_all(response.as_bytes()).expect("the client is still connected");
         }
     });
-    (address, heard)
+    (address, received)
 }
 
 fn booking(reminder: &Value) -> String {
@@ -51,22 +51,24 @@ fn booking(reminder: &Value) -> String {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_appointment_is_notified_at_least_once() {
     let mut cluster = Cluster::start().await;
-    let nation = Nation::found(&cluster.client(), 1, 1).await;
-    let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
+    let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let mut names = Vec::new();
     // Use slots of later days, which do not start during the test.
-    let slot = |end| desk.nation.slots().find(|name| name.ends_with(end)).expect("the slot exists");
-    for place in [slot("-100"), slot("-101"), slot("-102"), desk.nation.ward()] {
-        let mut granted = desk.book(legs([place]), &somebody()).await.expect("the place is free");
+    let slot =
+        |end| desk.country.slots().find(|name| name.ends_with(end)).expect("the slot exists");
+    for place in [slot("-100"), slot("-101"), slot("-102"), desk.country.ward()] {
+        let mut granted =
+            desk.book(items([place]), &random_person()).await.expect("the place is free");
         names.push(granted.grants.remove(0).name);
     }
-    cluster.ask(&["booking", "cancel", &names[2]]).await.done();
-    cluster.agreed().await;
+    cluster.cli(&["booking", "cancel", &names[2]]).await.expect_success();
+    cluster.wait_until_converged().await;
     let path = |name: &str| cluster.directory().join(name).display().to_string();
     let remind = async |outbox: &str, to: &[&str]| {
         let words = "remind --author operator:1 --before 720 --quiet none -o json --outbox";
         let (words, outbox): (Vec<_>, _) = (words.split(' ').collect(), path(outbox));
-        cluster.ask(&[&words[..], &[outbox.as_str()], to].concat()).await
+        cluster.cli(&[&words[..], &[outbox.as_str()], to].concat()).await
     };
 
     let same = remind("one", &["--to", &path("one")]).await;
@@ -79,14 +81,14 @@ async fn every_appointment_is_notified_at_least_once() {
     assert_eq!(lines.lines().map(read).collect::<Vec<_>>(), names[..3]);
     assert_eq!(lines.matches(r#""kind":"cancelled""#).count(), 1, "{lines}");
 
-    let ((address, heard), secret) = (receiver(&[503, 204, 204, 204]), path("secret"));
+    let ((address, received), secret) = (webhook_receiver(&[503, 204, 204, 204]), path("secret"));
     fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("the file is writable");
     fs::set_permissions(&secret, fs::Permissions::from_mode(0o600))
         .expect("permissions can be set");
     for (code, expected) in [(1, &names[..3]), (0, &names[..1]), (0, &names[..0])] {
-        let said = remind("other", &["--webhook", &address, "--secret", &secret]).await;
-        assert_eq!(said.code, Some(code), "{}", said.err);
-        assert_eq!(heard.try_iter().collect::<Vec<_>>(), expected);
+        let output = remind("other", &["--webhook", &address, "--secret", &secret]).await;
+        assert_eq!(output.code, Some(code), "{}", output.err);
+        assert_eq!(received.try_iter().collect::<Vec<_>>(), expected);
     }
 }
 
@@ -95,7 +97,7 @@ async fn every_appointment_is_notified_at_least_once() {
 fn mail_server() -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = format!("smtp://{}", listener.local_addr().expect("the listener is bound"));
-    let (hear, heard) = channel();
+    let (sender, received) = channel();
     std::thread::spawn(move || {
         for (nth, stream) in listener.incoming().map_while(Result::ok).enumerate() {
             let reply =
@@ -110,10 +112,11 @@ fn mail_server() -> (String, Receiver<String>) {
                     "DATA" => {
                         reply("354 go on");
                         let head: Vec<_> =
-                            lines.by_ref().take_while(|one| !one.is_empty()).collect();
-                        let body: String = lines.by_ref().take_while(|one| one != ".").collect();
+                            lines.by_ref().take_while(|text| !text.is_empty()).collect();
+                        let body: String = lines.by_ref().take_while(|text| text != ".").collect();
                         let body = STANDARD.decode(body).expect("base64");
-                        hear.send(head.join("\n") + &String::from_utf8_lossy(&body))
+                        sender
+                            .send(head.join("\n") + &String::from_utf8_lossy(&body))
                             .expect("heard");
                         "250 taken"
                     }
@@ -123,28 +126,28 @@ fn mail_server() -> (String, Receiver<String>) {
             }
         }
     });
-    (address, heard)
+    (address, received)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn offers_and_closed_slots_are_mailed_immediately() {
     let cluster = Cluster::start().await;
-    let nation = Nation::found(&cluster.client(), 1, 0).await;
-    let clues = nation.facilities[0].trim_start_matches("facilities/");
-    let typed = async |line: String| {
+    let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
+    let clues = country.facilities[0].trim_start_matches("facilities/");
+    let run = async |line: String| {
         let line = format!("{line} --author operator:1 --lang es -o json");
-        cluster.ask(&line.split(' ').collect::<Vec<_>>()).await
+        cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
     };
-    typed("cluster upgrade".into()).await.done();
-    let ((server, heard), folder) = (mail_server(), cluster.directory().display());
+    run("cluster upgrade".into()).await.expect_success();
+    let ((server, received), folder) = (mail_server(), cluster.directory().display());
     let remind = format!(
         "remind --before 1 --quiet none --outbox {folder}/outbox --smtp {server} \
          --mail-from citas@clinic.example --mail-to {{person}}@people.example"
     );
-    let mailed = async |person, words: &str| {
+    let expect_mail = async |person, words: &str| {
         for _ in 0..100 {
-            typed(remind.clone()).await;
-            if let Ok(mail) = heard.recv_timeout(Duration::from_millis(200)) {
+            run(remind.clone()).await;
+            if let Ok(mail) = received.recv_timeout(Duration::from_millis(200)) {
                 assert!(mail.contains(&format!("To: {person}@people.example")), "{mail}");
                 return assert!(mail.contains(words) && !mail.contains("general"), "{mail}");
             }
@@ -152,33 +155,33 @@ async fn offers_and_closed_slots_are_mailed_immediately() {
         panic!("no mail was received with: {words}");
     };
     let [ana, luis] = [1, 2].map(uuid::Uuid::from_u128);
-    let slot = nation.slots().find(|name| name.ends_with("-100")).expect("the slot exists");
-    typed(format!("booking create {slot} --person {ana}")).await.done();
-    let booked = typed(format!("booking list --person {ana}")).await.json();
+    let slot = country.slots().find(|name| name.ends_with("-100")).expect("the slot exists");
+    run(format!("booking create {slot} --person {ana}")).await.expect_success();
+    let booked = run(format!("booking list --person {ana}")).await.json();
     let folio = booked[0]["name"].as_str().expect("the booking has a name");
     let slip = cluster.directory().join("slip.pdf");
-    typed(format!("booking slip {folio} --to {}", slip.display())).await.done();
+    run(format!("booking slip {folio} --to {}", slip.display())).await.expect_success();
     let slip = String::from_utf8_lossy(&fs::read(slip).expect("the slip was written")).into_owned();
     assert!(slip.contains(clues) && slip.contains("Comprobante de cita"), "{slip}");
     let day = &booked[0]["slot_start_time"].as_str().expect("the booking has a start time")[..10];
-    typed(format!("schedule close {clues} general-practice --day {day}")).await.done();
-    mailed(ana, "debe cambiarse").await;
+    run(format!("schedule close {clues} general-practice --day {day}")).await.expect_success();
+    expect_mail(ana, "debe cambiarse").await;
     let both = format!("remind --before 720 --quiet none --outbox {folder}/both --to {folder}/to");
-    assert_eq!(typed(both).await.json()["sent"], 1, "the closure notice replaces the reminder");
-    let again = typed(format!("booking slip {folio} --to {folder}/again.pdf")).await;
+    assert_eq!(run(both).await.json()["sent"], 1, "the closure notice replaces the reminder");
+    let again = run(format!("booking slip {folio} --to {folder}/again.pdf")).await;
     assert_eq!(again.code, Some(2), "no slip is printed for a closed slot");
     let service = format!("facilities/{clues}/services/general-practice");
-    typed(format!("booking wait {service} --person {luis}")).await.done();
-    mailed(luis, "Confírmalo antes de las").await;
-    let moved = typed(format!("booking stranded {clues} --move")).await.json();
+    run(format!("booking wait {service} --person {luis}")).await.expect_success();
+    expect_mail(luis, "Confírmalo antes de las").await;
+    let moved = run(format!("booking stranded {clues} --move")).await.json();
     assert_eq!(moved[0]["transferred_from"], folio);
     assert!(moved[0]["place"].as_str().is_some_and(|place| place.contains(clues)), "{moved}");
-    mailed(ana, "Tu cita cambió").await;
-    assert_eq!(typed(remind.clone()).await.json()["sent"], 0);
+    expect_mail(ana, "Tu cita cambió").await;
+    assert_eq!(run(remind.clone()).await.json()["sent"], 0);
 }
 
 /// A cluster with one patient, whose messages and calendar feed the test inspects.
-struct Followed {
+struct Fixture {
     cluster: Cluster,
     clues: String,
     person: String,
@@ -186,31 +189,37 @@ struct Followed {
     feed: String,
 }
 
-impl Followed {
+impl Fixture {
     async fn new() -> Self {
         let cluster = Cluster::with_identity_keys().await;
-        let nation = Nation::found(&cluster.client(), 1, 0).await;
-        let clues = nation.facilities[0].trim_start_matches("facilities/").to_owned();
-        let mut it =
+        let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;
+        let clues = country.facilities[0].trim_start_matches("facilities/").to_owned();
+        let mut fixture =
             Self { cluster, clues: clues.clone(), person: String::new(), feed: String::new() };
-        it.run(&format!("facility add {clues} tele --specialty dermatology --teleconsultation"))
+        fixture
+            .run(&format!("facility add {clues} tele --specialty dermatology --teleconsultation"))
             .await;
         let hours = "--days mon-sun --on-holidays --from 8:00 --to 12:00 --minutes 30";
         let link = "--video-link https://video.example/{room}";
-        it.run(&format!("schedule publish {clues} tele {hours} {link}")).await;
-        let person = it.run(&format!("person register --temporary foreigner:{clues}:SAMPLE")).await;
-        it.person = text(&person["number"]);
+        fixture.run(&format!("schedule publish {clues} tele {hours} {link}")).await;
+        let person =
+            fixture.run(&format!("person register --temporary foreigner:{clues}:SAMPLE")).await;
+        fixture.person = text(&person["number"]);
         let until = Timestamp::from(SystemTime::now() + Duration::from_secs(60 * DAY));
         let purposes =
             "--purpose availability,booking,teleconsultation --channel counter --witness 7";
-        it.run(&format!("consent grant --number {} {purposes} --until {until}", it.person)).await;
-        it.feed = text(&it.run(&format!("calendar share --person {}", it.person)).await["path"]);
-        it
+        fixture
+            .run(&format!("consent grant --number {} {purposes} --until {until}", fixture.person))
+            .await;
+        fixture.feed = text(
+            &fixture.run(&format!("calendar share --person {}", fixture.person)).await["path"],
+        );
+        fixture
     }
 
     async fn run(&self, line: &str) -> Value {
         let line = format!("{line} --author operator:1 --lang en -o json");
-        let output = self.cluster.ask(&line.split(' ').collect::<Vec<_>>()).await.done();
+        let output = self.cluster.cli(&line.split(' ').collect::<Vec<_>>()).await.expect_success();
         serde_json::from_str(&output).unwrap_or_default()
     }
 
@@ -230,7 +239,7 @@ impl Followed {
 
     /// Runs `cupo remind` once and returns the last message that is not a duplicate.
     async fn last_message(&mut self) -> Value {
-        self.cluster.agreed().await;
+        self.cluster.wait_until_converged().await;
         let folder = self.cluster.directory().display();
         let files = format!("--outbox {folder}/outbox --to {folder}/sent");
         self.run(&format!("remind --facility {} --before 720 --quiet none {files}", self.clues))
@@ -266,7 +275,7 @@ fn text(value: &Value) -> String {
 
 /// The expected state of the appointment.
 #[derive(Clone, Debug, PartialEq)]
-struct Visit {
+struct Appointment {
     name: String,
     slot: Value,
     modality: &'static str,
@@ -274,45 +283,46 @@ struct Visit {
     cancelled: bool,
 }
 
-impl Visit {
+impl Appointment {
     /// Applies the change numbered `action`, or another one if the appointment's state does not
     /// allow it.
-    async fn change(&mut self, it: &Followed, action: u64, other: Value) {
-        let (name, clues) = (self.name.clone(), &it.clues);
+    async fn change(&mut self, fixture: &Fixture, action: u64, other: Value) {
+        let (name, clues) = (self.name.clone(), &fixture.clues);
         let day = text(&self.slot["start_time_local"])[..10].to_owned();
         if self.cancelled {
-            (self.name, self.slot) = (it.book(&other).await, other);
+            (self.name, self.slot) = (fixture.book(&other).await, other);
             (self.modality, self.cancelled) = ("video", false);
         } else if action == 0 || self.closed {
             let verb = if self.closed { "open" } else { "close" };
             if self.closed && action == 1 {
-                return self.leave_closed_day(it, &day, other).await;
+                return self.leave_closed_day(fixture, &day, other).await;
             }
-            it.run(&format!("schedule {verb} {clues} tele --day {day}")).await;
+            fixture.run(&format!("schedule {verb} {clues} tele --day {day}")).await;
             self.closed = !self.closed;
         } else if action == 1 {
-            self.transfer(it, other).await;
+            self.transfer(fixture, other).await;
         } else if action == 2 {
             self.modality = if self.modality == "video" { "telephone" } else { "video" };
-            it.run(&format!("booking modality {name} {}", self.modality)).await;
+            fixture.run(&format!("booking modality {name} {}", self.modality)).await;
         } else {
-            it.run(&format!("booking cancel {name}")).await;
+            fixture.run(&format!("booking cancel {name}")).await;
             self.cancelled = true;
         }
     }
 
-    async fn leave_closed_day(&mut self, it: &Followed, day: &str, other: Value) {
-        self.transfer(it, other).await;
-        it.run(&format!("schedule open {} tele --day {day}", it.clues)).await;
+    async fn leave_closed_day(&mut self, fixture: &Fixture, day: &str, other: Value) {
+        self.transfer(fixture, other).await;
+        fixture.run(&format!("schedule open {} tele --day {day}", fixture.clues)).await;
         self.closed = false;
     }
 
-    async fn transfer(&mut self, it: &Followed, to: Value) {
-        let moved = it.run(&format!("booking transfer {} {}", self.name, text(&to["place"]))).await;
+    async fn transfer(&mut self, fixture: &Fixture, to: Value) {
+        let moved =
+            fixture.run(&format!("booking transfer {} {}", self.name, text(&to["place"]))).await;
         (self.name, self.slot) = (text(&moved["name"]), to);
     }
 
-    fn assert_stated_by(&self, message: &Value) {
+    fn assert_matches_message(&self, message: &Value) {
         let context = format!("{self:?}\n{message}");
         assert_eq!(message["booking"], *self.name, "{context}");
         assert_eq!(message["kind"] == "cancelled", self.cancelled, "{context}");
@@ -321,7 +331,7 @@ impl Visit {
         assert!(self.cancelled || message["modality"] == self.modality, "{context}");
     }
 
-    fn assert_shown_by(&self, event: &BTreeMap<String, String>) {
+    fn assert_matches_event(&self, event: &BTreeMap<String, String>) {
         let start: Timestamp = text(&self.slot["start_time"]).parse().expect("a time");
         let start = start.to_string().replace(['-', ':'], "");
         let words = if self.closed { "has to be moved" } else { self.modality };
@@ -334,26 +344,27 @@ impl Visit {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn last_message_and_calendar_match_after_random_changes() {
-    let mut it = Followed::new().await;
-    let mut random = StdRng::seed_from_u64(4);
-    let days = [it.slots(3).await, it.slots(4).await];
+    let mut fixture = Fixture::new().await;
+    let mut rng = StdRng::seed_from_u64(4);
+    let days = [fixture.slots(3).await, fixture.slots(4).await];
     let slot = days[0][0].clone();
-    let name = it.book(&slot).await;
-    let mut visit = Visit { name, slot, modality: "video", closed: false, cancelled: false };
-    visit.assert_stated_by(&it.last_message().await);
-    let mut previous = it.events(0).pop();
+    let name = fixture.book(&slot).await;
+    let mut appointment =
+        Appointment { name, slot, modality: "video", closed: false, cancelled: false };
+    appointment.assert_matches_message(&fixture.last_message().await);
+    let mut previous = fixture.events(0).pop();
     // Every kind of change in turn, and then a random sequence.
     let actions = [0, 0, 0, 1, 1, 2, 1, 2, 3, 0].into_iter();
-    let actions: Vec<_> = actions.chain((0..15).map(|_| random.random_range(0..4))).collect();
+    let actions: Vec<_> = actions.chain((0..15).map(|_| rng.random_range(0..4))).collect();
     for (step, action) in actions.into_iter().enumerate() {
-        let other = &days[usize::from(days[0].contains(&visit.slot))];
-        visit.change(&it, action, other[random.random_range(0..other.len())].clone()).await;
-        if step < 10 || random.random() {
-            visit.assert_stated_by(&it.last_message().await);
+        let other = &days[usize::from(days[0].contains(&appointment.slot))];
+        appointment.change(&fixture, action, other[rng.random_range(0..other.len())].clone()).await;
+        if step < 10 || rng.random() {
+            appointment.assert_matches_message(&fixture.last_message().await);
         }
-        let mut events = it.events(step % it.cluster.nodes.len());
-        assert_eq!(events.len(), usize::from(!visit.cancelled), "{visit:?} {events:?}");
-        events.iter().for_each(|event| visit.assert_shown_by(event));
+        let mut events = fixture.events(step % fixture.cluster.nodes.len());
+        assert_eq!(events.len(), usize::from(!appointment.cancelled), "{appointment:?} {events:?}");
+        events.iter().for_each(|event| appointment.assert_matches_event(event));
         if let (Some(before), Some(after)) = (&previous, events.first()) {
             let sequence = |event: &BTreeMap<_, String>| event["SEQUENCE"].parse::<u32>().ok();
             assert_eq!(before["UID"], after["UID"], "step {step}");
@@ -361,5 +372,5 @@ async fn last_message_and_calendar_match_after_random_changes() {
         }
         previous = events.pop();
     }
-    visit.assert_stated_by(&it.last_message().await);
+    appointment.assert_matches_message(&fixture.last_message().await);
 }

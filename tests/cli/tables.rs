@@ -1,7 +1,7 @@
 //! Tests CLI imports of censuses, timetables and holiday lists in the formats that hospitals use.
 
-use crate::support::program::Said;
-use crate::support::{Cluster, Nation};
+use crate::support::program::CommandOutput;
+use crate::support::{Cluster, SyntheticCountry};
 use std::fs;
 
 const CLINIC: &str = "OCIMB900000";
@@ -10,19 +10,19 @@ const HOSPITAL: &str = "OCIMB900001";
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hospital_tables_are_read_with_warnings() {
     let cluster = Cluster::start().await;
-    cluster.ask(&["cluster", "upgrade", "--author", "operator:1"]).await.done();
-    Nation::found(&cluster.client(), 1, 1).await;
+    cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
+    SyntheticCountry::create(&cluster.client(), 1, 1).await;
     blocked_beds_are_not_bookable(&cluster).await;
     two_names_of_a_service_publish_one_timetable(&cluster).await;
     holidays_are_erased_only_by_clear(&cluster).await;
 }
 
 /// Runs a command whose last argument is a file with this text.
-async fn send(cluster: &Cluster, command: &[&str], text: &str) -> Said {
+async fn send(cluster: &Cluster, command: &[&str], text: &str) -> CommandOutput {
     let file = cluster.directory().join("table.csv");
     fs::write(&file, text).expect("the directory is writable");
     let rest = [file.to_str().expect("a UTF-8 path"), "--lang", "en", "-o", "json"];
-    cluster.ask(&[command, &rest].concat()).await
+    cluster.cli(&[command, &rest].concat()).await
 }
 
 async fn blocked_beds_are_not_bookable(cluster: &Cluster) {
@@ -37,7 +37,7 @@ async fn blocked_beds_are_not_bookable(cluster: &Cluster) {
     let response = send(cluster, &report, &old).await;
     assert!(response.out.contains("COUNTED_OUTSIDE"), "{}{}", response.out, response.err);
 
-    let saved = cluster.ask(&["ward", "list", HOSPITAL, "-o", "csv"]).await.done();
+    let saved = cluster.cli(&["ward", "list", HOSPITAL, "-o", "csv"]).await.expect_success();
     let response = send(cluster, &report, &saved).await;
     assert!(!response.err.contains("warning"), "{}", response.err);
     assert_eq!(response.json()[0]["bookable"], 3);
@@ -51,24 +51,25 @@ async fn two_names_of_a_service_publish_one_timetable(cluster: &Cluster) {
     for warning in [r#"["Consultorio"] are not read"#, "is read as the service general-practice"] {
         assert!(response.err.contains(warning), "{}", response.err);
     }
-    response.done();
-    let shown = cluster.ask(&["schedule", "show", CLINIC, "-o", "csv"]).await.done();
+    response.expect_success();
+    let shown = cluster.cli(&["schedule", "show", CLINIC, "-o", "csv"]).await.expect_success();
     for shift in [",08:00,13:00,20,", ",09:00,12:00,30,"] {
         assert!(shown.contains(shift), "{shown}");
     }
     let response = send(cluster, &["schedule", "publish", CLINIC, "--file"], &shown).await;
     assert!(!response.err.contains("warning"), "{}", response.err);
-    response.done();
+    response.expect_success();
 }
 
 async fn holidays_are_erased_only_by_clear(cluster: &Cluster) {
     let replace = ["schedule", "holidays", "IMB", "--file"];
     let stored = async || {
-        let list = cluster.ask(&["schedule", "holidays", "IMB", "-o", "ndjson"]).await.done();
+        let list =
+            cluster.cli(&["schedule", "holidays", "IMB", "-o", "ndjson"]).await.expect_success();
         list.lines().count()
     };
     let holidays = "Fecha,Motivo\ndel 13 al 14 de abril de 2028,Semana Santa\n";
-    send(cluster, &replace, holidays).await.done();
+    send(cluster, &replace, holidays).await.expect_success();
     assert_eq!(stored().await, 2);
 
     let response = send(cluster, &replace, "Fecha,Motivo\n").await;
@@ -76,6 +77,6 @@ async fn holidays_are_erased_only_by_clear(cluster: &Cluster) {
     assert!(format!("{}{}", response.out, response.err).contains("--clear"), "{}", response.err);
     assert_eq!(stored().await, 2);
 
-    cluster.ask(&["schedule", "holidays", "IMB", "--clear"]).await.done();
+    cluster.cli(&["schedule", "holidays", "IMB", "--clear"]).await.expect_success();
     assert_eq!(stored().await, 0);
 }

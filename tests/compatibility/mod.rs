@@ -4,9 +4,9 @@
 //! `tests/released/release.sh` records a release: a data set for each format, with the responses it
 //! gave, and `commands.txt`.
 
-use crate::support::cluster::{free_ports, turn};
+use crate::support::cluster::{free_ports, lock_cluster_slot};
 use crate::support::node::Node;
-use crate::support::program::{Said, bare, cupo, root, run};
+use crate::support::program::{CommandOutput, cupo, isolated_command, root, run};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -18,16 +18,16 @@ use std::time::{Duration, Instant};
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Fields whose values may change over time.
-const MOVING: [&str; 2] = ["age_seconds", "status"];
+const VOLATILE_FIELDS: [&str; 2] = ["age_seconds", "status"];
 
 /// Fields that may become null: events omit places that were evicted and people who were erased.
-const FORGOTTEN: [&str; 2] = ["place", "person"];
+const EVICTABLE_FIELDS: [&str; 2] = ["place", "person"];
 
 /// Events that lose their service name once their agenda has ended and been evicted.
 const AGENDA_EVENTS: [&str; 3] = ["quotas_set", "slots_blocked", "slots_unblocked"];
 
 /// A released data set, served by the current binary.
-struct Kept {
+struct ReleasedData {
     node: Node,
     directory: PathBuf,
 }
@@ -38,30 +38,30 @@ async fn data_of_every_released_format_opens_and_accepts_writes() {
     let sets = sets.map(|entry| entry.expect("an entry").path());
     let sets: Vec<_> = sets.filter(|path| path.extension().is_some_and(|e| e == "gz")).collect();
     assert!(!sets.is_empty(), "no released data sets found");
-    let _turn = turn().await;
+    let _permit = lock_cluster_slot().await;
     for set in sets {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let mut kept = Kept::unpack(&set, directory.path());
-        kept.node.start();
-        kept.ready().await;
-        kept.has_everything().await;
+        let mut data = ReleasedData::unpack(&set, directory.path());
+        data.node.start();
+        data.wait_until_ready().await;
+        data.assert_responses_preserved().await;
         // New data written by the current binary must be readable together with the old data.
         let add = ["person", "register", "--temporary", "newborn:CMIMS000232:Z-1", "-o", "json"];
         let add = [&add[..], &["--author", "desk:7", "--on-behalf-of", "IMS"]].concat();
-        let added = kept.ask(&add).done();
-        kept.ask(&["snapshot", "save"]).done();
-        kept.node.stop().await;
-        kept.node.start();
-        kept.ready().await;
-        kept.has_everything().await;
-        assert_eq!(field(&kept.ask(&add), "number"), field_of(&added, "number"));
-        let verified = kept.ask(&["snapshot", "verify", "-o", "json"]).json();
+        let added = data.run(&add).expect_success();
+        data.run(&["snapshot", "save"]).expect_success();
+        data.node.stop().await;
+        data.node.start();
+        data.wait_until_ready().await;
+        data.assert_responses_preserved().await;
+        assert_eq!(field(&data.run(&add), "number"), field_of(&added, "number"));
+        let verified = data.run(&["snapshot", "verify", "-o", "json"]).json();
         assert_eq!(verified[0]["equal"], true, "{verified}");
-        kept.node.stop().await;
+        data.node.stop().await;
     }
 }
 
-impl Kept {
+impl ReleasedData {
     /// Unpacks a data set into a directory and configures its node with a free port.
     fn unpack(set: &Path, directory: &Path) -> Self {
         let tar = Command::new("tar").arg("-xzf").arg(set).arg("-C").arg(directory).status();
@@ -82,48 +82,48 @@ impl Kept {
         Self { node, directory: directory.to_owned() }
     }
 
-    fn ask(&self, words: &[&str]) -> Said {
-        let mut command = cupo(words);
+    fn run(&self, args: &[&str]) -> CommandOutput {
+        let mut command = cupo(args);
         command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", &self.node.address);
         command.env("CUPO_AUTHOR", "auditor:3");
         run(command)
     }
 
     /// Waits until the node serves the journal root that the release recorded at its last revision.
-    async fn ready(&mut self) {
+    async fn wait_until_ready(&mut self) {
         let end = fs::read_to_string(self.directory.join("end"))
             .expect("the archive contains the end file");
         let end = |key: &str| {
             let line = end.lines().find_map(|line| line.strip_prefix(key));
             line.expect("the end file has the key").trim().to_owned()
         };
-        let until = Instant::now() + READY_TIMEOUT;
+        let deadline = Instant::now() + READY_TIMEOUT;
         loop {
-            assert!(self.node.lives(), "{}", self.node.last_words());
-            let head = self.ask(&["audit", "head", "--revision", &end("revision"), "-o", "json"]);
+            assert!(self.node.is_running(), "{}", self.node.log_tail());
+            let head = self.run(&["audit", "head", "--revision", &end("revision"), "-o", "json"]);
             if field(&head, "root").is_some_and(|root| root == end("root")) {
                 return;
             }
-            assert!(Instant::now() < until, "{head:?}\n{}", self.node.last_words());
+            assert!(Instant::now() < deadline, "{head:?}\n{}", self.node.log_tail());
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
     }
 
     /// Asserts that every response recorded by the release is contained in the current response.
-    async fn has_everything(&self) {
-        let answers = fs::read_dir(self.directory.join("answers"))
+    async fn assert_responses_preserved(&self) {
+        let recordings = fs::read_dir(self.directory.join("answers"))
             .expect("the archive contains recorded responses");
         let mut count = 0;
-        for file in answers.map(|entry| entry.expect("an entry").path()) {
+        for file in recordings.map(|entry| entry.expect("an entry").path()) {
             let text = fs::read_to_string(file).expect("a recorded response is UTF-8");
-            let (question, before) =
+            let (command_line, before) =
                 text.split_once('\n').expect("a command line followed by its output");
-            let words: Vec<_> = question.split(' ').chain(["-o", "ndjson"]).collect();
-            let now = rows(&self.ask(&words).done());
+            let args: Vec<_> = command_line.split(' ').chain(["-o", "ndjson"]).collect();
+            let now = rows(&self.run(&args).expect_success());
             let before = rows(before);
-            assert!(!before.is_empty(), "the recorded output of {question} is empty");
-            if let Err(missing) = holds(&Value::Array(before), &Value::Array(now)) {
-                panic!("cupo {question}: {missing}");
+            assert!(!before.is_empty(), "the recorded output of {command_line} is empty");
+            if let Err(missing) = check_contains(&Value::Array(before), &Value::Array(now)) {
+                panic!("cupo {command_line}: {missing}");
             }
             count += 1;
         }
@@ -131,51 +131,53 @@ impl Kept {
     }
 }
 
-/// Returns the lines of the release's `commands.txt` that start with `start`, without that prefix.
-fn released(start: &str) -> Vec<String> {
+/// Returns the lines of the release's `commands.txt` that start with `prefix`, without that prefix.
+fn released_lines(prefix: &str) -> Vec<String> {
     let text = fs::read_to_string(root().join("tests/released/commands.txt"));
     let text = text.expect("commands.txt is readable");
-    let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(start)).collect();
-    assert!(lines.len() > 10, "{start:?} matches only {} lines", lines.len());
+    let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(prefix)).collect();
+    assert!(lines.len() > 10, "{prefix:?} matches only {} lines", lines.len());
     lines.into_iter().map(str::to_owned).collect()
 }
 
 #[test]
 fn released_flags_and_variables_are_still_accepted() {
     let mut wrong = Vec::new();
-    for line in released("$ cupo") {
+    for line in released_lines("$ cupo") {
         // With --help, the preceding arguments are parsed but nothing is executed.
-        let words: Vec<_> = line.split_whitespace().chain(["--help"]).collect();
-        let said = run(cupo(&words));
-        if said.code != Some(0) {
-            wrong.push(format!("cupo{line}\n{}", said.err));
+        let args: Vec<_> = line.split_whitespace().chain(["--help"]).collect();
+        let output = run(cupo(&args));
+        if output.code != Some(0) {
+            wrong.push(format!("cupo{line}\n{}", output.err));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let known = run(cupo(&["server", "run", "--help"])).done();
-    let known: BTreeSet<_> = known.split_whitespace().collect();
-    for variable in released("variable ") {
-        assert!(known.contains(variable.as_str()), "{variable} is no longer supported");
+    let help = run(cupo(&["server", "run", "--help"])).expect_success();
+    let help: BTreeSet<_> = help.split_whitespace().collect();
+    for variable in released_lines("variable ") {
+        assert!(help.contains(variable.as_str()), "{variable} is no longer supported");
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn released_script_runs_and_gets_the_same_columns() {
-    let _turn = turn().await;
+    let _permit = lock_cluster_slot().await;
     let directory = tempfile::tempdir().expect("a temporary directory");
-    let mut story = bare(&root().join("tests/released/story.sh"));
-    story.arg(cupo(&[]).get_program()).arg(directory.path()).arg("once");
-    let told =
-        tokio::task::spawn_blocking(|| run(story)).await.expect("the blocking task does not panic");
-    told.done();
+    let mut script = isolated_command(&root().join("tests/released/story.sh"));
+    script.arg(cupo(&[]).get_program()).arg(directory.path()).arg("once");
+    let result = tokio::task::spawn_blocking(|| run(script))
+        .await
+        .expect("the blocking task does not panic");
+    result.expect_success();
     let now = fs::read_to_string(directory.path().join("columns"))
         .expect("the script wrote the columns file");
     let now: BTreeMap<_, _> = now.lines().filter_map(|line| line.split_once(':')).collect();
-    for line in released("columns of ") {
+    for line in released_lines("columns of ") {
         let (command, columns) = line.split_once(':').expect("a command, then its columns");
         let found: BTreeSet<_> = now.get(command).unwrap_or(&"").split_whitespace().collect();
-        let gone: Vec<_> = columns.split_whitespace().filter(|one| !found.contains(one)).collect();
-        assert!(gone.is_empty(), "cupo {command} no longer outputs {gone:?}");
+        let removed: Vec<_> =
+            columns.split_whitespace().filter(|column| !found.contains(column)).collect();
+        assert!(removed.is_empty(), "cupo {command} no longer outputs {removed:?}");
     }
 }
 
@@ -183,8 +185,8 @@ fn rows(text: &str) -> Vec<Value> {
     text.lines().map(|line| serde_json::from_str(line).expect("a row is JSON")).collect()
 }
 
-fn field(said: &Said, key: &str) -> Option<String> {
-    field_of(&said.out, key)
+fn field(output: &CommandOutput, key: &str) -> Option<String> {
+    field_of(&output.out, key)
 }
 
 /// Returns a string field of JSON output that is either one record or a list (then of its first
@@ -196,18 +198,20 @@ fn field_of(out: &str, key: &str) -> Option<String> {
 
 /// Checks that `now` contains everything in `before`: the same fields in records, and the same
 /// elements in the same order in lists. Additions are allowed, and `revision` may be higher.
-fn holds(before: &Value, now: &Value) -> Result<(), String> {
+fn check_contains(before: &Value, now: &Value) -> Result<(), String> {
     match (before, now) {
         (Value::Object(before), Value::Object(now)) => {
-            for (key, value) in before.iter().filter(|(key, _)| !MOVING.contains(&key.as_str())) {
+            for (key, value) in
+                before.iter().filter(|(key, _)| !VOLATILE_FIELDS.contains(&key.as_str()))
+            {
                 let found = now.get(key).ok_or_else(|| format!("{key} is missing"))?;
                 let later = key == "revision" && found.as_u64() > value.as_u64();
                 let of_agenda =
                     || AGENDA_EVENTS.iter().any(|kind| before.get("kind") == Some(&(*kind).into()));
-                let forgotten = found.is_null()
-                    && (FORGOTTEN.contains(&key.as_str()) || key == "name" && of_agenda());
-                if !later && !forgotten {
-                    holds(value, found).map_err(|missing| format!("{key}: {missing}"))?;
+                let evicted = found.is_null()
+                    && (EVICTABLE_FIELDS.contains(&key.as_str()) || key == "name" && of_agenda());
+                if !later && !evicted {
+                    check_contains(value, found).map_err(|missing| format!("{key}: {missing}"))?;
                 }
             }
             Ok(())
@@ -215,8 +219,8 @@ fn holds(before: &Value, now: &Value) -> Result<(), String> {
         (Value::Array(before), Value::Array(now)) => {
             let mut rest = now.iter();
             for value in before {
-                let near = rest.clone().next().map(|next| holds(value, next));
-                if !rest.any(|found| holds(value, found).is_ok()) {
+                let near = rest.clone().next().map(|next| check_contains(value, next));
+                if !rest.any(|found| check_contains(value, found).is_ok()) {
                     return Err(format!(
                         "{value} is missing; comparison with the next element: {near:?}"
                     ));

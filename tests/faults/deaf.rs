@@ -3,7 +3,7 @@
 use crate::support::client::request_id;
 use crate::support::greeting;
 use crate::support::nation::{BEDS, WARD};
-use crate::support::{Client, Cluster, Desk, Load, Nation, reason_of};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, reason_of};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -31,7 +31,7 @@ const REPORTS: u64 = 8_000;
 const MESSAGES: u64 = 34;
 
 /// The transient reasons for which a report can be rejected.
-const PASSING: [ErrorReason; 4] = [
+const TRANSIENT: [ErrorReason; 4] = [
     ErrorReason::NotReady,
     ErrorReason::NoQuorum,
     ErrorReason::Overloaded,
@@ -48,64 +48,64 @@ const OPERATIONS: usize = 4_000;
 const MEMORY_MAX: u64 = 160 << 20;
 
 /// The idle timeout of a connection that sends nothing, plus a margin.
-const MUTE: Duration = Duration::from_secs(13);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(13);
 
 /// The timeout of a connection that does not answer keep-alive pings, plus a margin.
-const DEAD: Duration = Duration::from_secs(45);
+const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(45);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn slow_consumer_blocks_only_itself_and_is_dropped() {
     let mut cluster = Cluster::start().await;
-    let nation = Nation::found(&cluster.client(), 6, 2).await;
-    let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
-    let at = (cluster.leader().await + 1) % 3;
-    let address = cluster.nodes[at].address.clone();
-    let mut mute = TcpStream::connect(&address).await.expect("the node accepts connections");
-    let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.nation.facilities[6]));
+    let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
+    let node_index = (cluster.leader().await + 1) % 3;
+    let address = cluster.nodes[node_index].address.clone();
+    let mut idle = TcpStream::connect(&address).await.expect("the node accepts connections");
+    let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.country.facilities[6]));
 
     // Fill the node's buffer for lagging watchers before measuring memory.
     let mut reports = Reports { client: cluster.client(), ward, sequence: 1 };
     reports.send(MESSAGES).await;
-    let before = cluster.nodes[at].memory();
+    let before = cluster.nodes[node_index].memory();
     let mut watches = Vec::new();
     for _ in 0..WATCHES {
         watches.push(watch(&address).await);
     }
-    let (bulk, taken) = deaf_bulk(&address).await;
-    let (dead, hung) = (dead_watch(&address).await, Instant::now());
+    let (bulk, accepted) = unread_bulk_stream(&address).await;
+    let (dead, hung) = (hung_watch(&address).await, Instant::now());
     let load = Load::start(&desk, 4, 13);
     let sent = Instant::now();
     reports.send(MESSAGES).await;
-    let (sent, given) = (sent.elapsed(), desk.notes.given());
-    assert!(given > 0, "nothing was booked while the slow consumers were connected");
-    let grown = cluster.nodes[at].memory().saturating_sub(before);
+    let (sent, granted) = (sent.elapsed(), desk.history.granted());
+    assert!(granted > 0, "nothing was booked while the slow consumers were connected");
+    let grown = cluster.nodes[node_index].memory().saturating_sub(before);
     // Flow-control windows, sockets and in-flight queues are full, so no more input is accepted.
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let full = taken.load(Ordering::Relaxed);
+    let full = accepted.load(Ordering::Relaxed);
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let taken = taken.load(Ordering::Relaxed);
+    let accepted = accepted.load(Ordering::Relaxed);
     eprintln!(
-        "{} reports in {sent:?}, {given} booked concurrently; {WATCHES} unread watches and \
-         an unread bulk stream cost {} KiB; the bulk stream accepted {taken} messages",
+        "{} reports in {sent:?}, {granted} booked concurrently; {WATCHES} unread watches and \
+         an unread bulk stream cost {} KiB; the bulk stream accepted {accepted} messages",
         REPORTS * MESSAGES,
         grown >> 10
     );
     assert!(grown < MEMORY_MAX, "slow consumers cost {grown} bytes");
-    assert_eq!(taken, full, "an unread stream keeps accepting input");
+    assert_eq!(accepted, full, "an unread stream keeps accepting input");
 
     for watch in watches {
-        cut(watch).await;
+        assert_dropped(watch).await;
     }
     drop(bulk);
-    is_cut_by(&mut mute, began + MUTE).await;
+    assert_closed_by(&mut idle, began + IDLE_TIMEOUT).await;
     if std::env::var_os("CUPO_DEAF").is_some() {
-        tokio::time::sleep_until((hung + DEAD).into()).await;
+        tokio::time::sleep_until((hung + KEEP_ALIVE_TIMEOUT).into()).await;
         let ended = tokio::time::timeout(Duration::from_secs(3), dead).await;
         assert!(ended.is_ok(), "an unresponsive connection was not closed");
     }
     load.stop().await;
-    assert_eq!(desk.notes.pages().unanswered, [""; 0]);
-    cluster.agreed().await;
+    assert_eq!(desk.history.records().timed_out, [""; 0]);
+    cluster.wait_until_converged().await;
 }
 
 /// A ward that reports as often as it can.
@@ -143,17 +143,21 @@ impl Reports {
         let first = self.sequence + 1;
         let requests: Vec<_> = (0..messages).map(|nth| request(first + nth * REPORTS)).collect();
         self.sequence += messages * REPORTS;
-        let up = tokio_stream::iter(requests).chain(tokio_stream::pending());
+        let outbound = tokio_stream::iter(requests).chain(tokio_stream::pending());
         let mut service = CapacityServiceClient::new(self.client.channel(0));
-        let mut answers = service.stream_capacity(up).await.expect("a stream opens").into_inner();
+        let mut responses =
+            service.stream_capacity(outbound).await.expect("a stream opens").into_inner();
         let (mut left, mut lost) = (messages * REPORTS, 0);
         while left > 0 {
             // If pings time out, the connection is closed and the rest is sent again.
-            let Some(Ok(answer)) = answers.next().await else { return lost + left };
-            if let Some(Message::Outcomes(told)) = answer.message {
-                for one in told.outcomes {
-                    assert!(one.reason == 0 || PASSING.contains(&one.reason()), "{one:?}");
-                    lost += u64::from(one.reason != 0);
+            let Some(Ok(response)) = responses.next().await else { return lost + left };
+            if let Some(Message::Outcomes(batch)) = response.message {
+                for outcome in batch.outcomes {
+                    assert!(
+                        outcome.reason == 0 || TRANSIENT.contains(&outcome.reason()),
+                        "{outcome:?}"
+                    );
+                    lost += u64::from(outcome.reason != 0);
                     left -= 1;
                 }
             }
@@ -176,20 +180,21 @@ impl Reports {
 }
 
 /// Returns an endpoint with small flow-control windows.
-fn narrow(address: &str) -> Endpoint {
+fn small_window_endpoint(address: &str) -> Endpoint {
     let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("an address");
     endpoint.initial_stream_window_size(1 << 16).initial_connection_window_size(1 << 16)
 }
 
 /// Opens a watch that is never read, on a connection that still answers pings.
 async fn watch(address: &str) -> Streaming<WatchResponse> {
-    let channel = narrow(address).connect().await.expect("the node accepts connections");
+    let channel =
+        small_window_endpoint(address).connect().await.expect("the node accepts connections");
     let watching = ClusterServiceClient::new(channel).watch(WatchRequest::default()).await;
     watching.expect("the watch is accepted").into_inner()
 }
 
 /// Drains a watch and checks that it ends with a slow-reader error and a revision to resume from.
-async fn cut(mut watch: Streaming<WatchResponse>) {
+async fn assert_dropped(mut watch: Streaming<WatchResponse>) {
     let end: Status = loop {
         match tokio::time::timeout(Duration::from_secs(5), watch.next()).await {
             Ok(Some(Ok(_))) => {}
@@ -204,12 +209,12 @@ async fn cut(mut watch: Streaming<WatchResponse>) {
 }
 
 /// Sends operations endlessly without reading responses, and counts the messages accepted.
-async fn deaf_bulk(
+async fn unread_bulk_stream(
     address: &str,
 ) -> (Streaming<wire::v1::StreamBookingsResponse>, Arc<AtomicUsize>) {
-    let (taken, stream_id) = (Arc::new(AtomicUsize::new(0)), request_id());
-    let counted = Arc::clone(&taken);
-    let up = tokio_stream::iter(0_u64..).map(move |nth| {
+    let (accepted, stream_id) = (Arc::new(AtomicUsize::new(0)), request_id());
+    let counted = Arc::clone(&accepted);
+    let outbound = tokio_stream::iter(0_u64..).map(move |nth| {
         counted.fetch_add(1, Ordering::Relaxed);
         // This booking does not exist, so each operation is rejected and changes nothing.
         let cancel = Operation { operation: Some(operation::Operation::Cancel(1 << 40)) };
@@ -220,38 +225,39 @@ async fn deaf_bulk(
             ..Default::default()
         }
     });
-    let channel = narrow(address).connect().await.expect("the node accepts connections");
-    let answers = BookingServiceClient::new(channel).stream_bookings(up).await;
-    (answers.expect("a stream opens").into_inner(), taken)
+    let channel =
+        small_window_endpoint(address).connect().await.expect("the node accepts connections");
+    let responses = BookingServiceClient::new(channel).stream_bookings(outbound).await;
+    (responses.expect("a stream opens").into_inner(), accepted)
 }
 
 /// Opens a watch on a connection that then stops responding, like a hung machine. Awaiting the
 /// returned future resumes polling, and it completes when the connection closes.
-async fn dead_watch(address: &str) -> impl Future<Output = ()> {
+async fn hung_watch(address: &str) -> impl Future<Output = ()> {
     let stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let (sender, mut connection) =
         h2::client::handshake(stream).await.expect("the handshake succeeds");
-    let asking = async move {
+    let call = async move {
         let mut sender = sender.ready().await.expect("a call can be made");
-        let request = greeting::call(address, "/cupo.v1.ClusterService/Watch");
-        let (answer, mut up) = sender.send_request(request, false).expect("a call is sent");
+        let request = greeting::grpc_request(address, "/cupo.v1.ClusterService/Watch");
+        let (response, mut outbound) = sender.send_request(request, false).expect("a call is sent");
         // An empty message.
-        up.send_data(bytes::Bytes::from_static(&[0; 5]), true).expect("the message is sent");
-        (answer.await.expect("the watch is accepted"), sender)
+        outbound.send_data(bytes::Bytes::from_static(&[0; 5]), true).expect("the message is sent");
+        (response.await.expect("the watch is accepted"), sender)
     };
-    let answer = tokio::select! {
-        answer = asking => answer,
+    let response = tokio::select! {
+        response = call => response,
         ended = &mut connection => panic!("the connection ended: {ended:?}"),
     };
     async move {
         drop(connection.await);
-        drop(answer);
+        drop(response);
     }
 }
 
 /// Waits until the server closes a connection that sent nothing. The server may send data first.
-async fn is_cut_by(mute: &mut TcpStream, until: Instant) {
-    let mut said = Vec::new();
-    let read = tokio::time::timeout_at(until.into(), mute.read_to_end(&mut said)).await;
+async fn assert_closed_by(idle: &mut TcpStream, until: Instant) {
+    let mut received = Vec::new();
+    let read = tokio::time::timeout_at(until.into(), idle.read_to_end(&mut received)).await;
     assert!(read.is_ok(), "an idle connection was not closed");
 }

@@ -1,10 +1,10 @@
 //! A full disk gives a clear rejection, and the node recovers once space is freed.
 
-use crate::support::client::{request_id, within};
-use crate::support::cluster::turn;
+use crate::support::client::{request_id, with_deadline};
+use crate::support::cluster::lock_cluster_slot;
 use crate::support::node::copy_all;
 use crate::support::program::run;
-use crate::support::{Client, Cluster, Desk, Load, Nation, reason_of, verdict};
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -17,17 +17,17 @@ use wire::v1::{ErrorReason, Institution, PutInstitutionRequest};
 const DISK: &str = "size=400m";
 
 /// How long a node may take to notice that its disk is full or has space again.
-const NOTICE: Duration = Duration::from_secs(10);
+const DETECTION_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The variable that is set when the test reruns in its own namespace.
-const INSIDE: &str = "CUPO_SMALL_DISK";
+const IN_NAMESPACE: &str = "CUPO_SMALL_DISK";
 
 /// A small tmpfs, lazily unmounted on drop even if still in use.
 struct SmallDisk(PathBuf);
 
 impl SmallDisk {
     /// Mounts the disk at this directory. Returns `None` if mounting is not permitted.
-    fn at(directory: &Path) -> Option<Self> {
+    fn mount(directory: &Path) -> Option<Self> {
         let mounted = Command::new("mount")
             .args(["-t", "tmpfs", "-o", DISK, "tmpfs"])
             .arg(directory)
@@ -38,12 +38,14 @@ impl SmallDisk {
 
     /// Fills the disk until this many bytes are free; with 0, until writes fail.
     fn fill(&self, free: u64) {
-        let shown = Command::new("df").args(["-B1", "--output=avail"]).arg(&self.0).output();
-        let shown = String::from_utf8(shown.expect("df runs").stdout).expect("df prints UTF-8");
-        let now: u64 = shown.lines().last().and_then(|n| n.trim().parse().ok()).expect("a number");
+        let df_output = Command::new("df").args(["-B1", "--output=avail"]).arg(&self.0).output();
+        let df_output =
+            String::from_utf8(df_output.expect("df runs").stdout).expect("df prints UTF-8");
+        let available: u64 =
+            df_output.lines().last().and_then(|n| n.trim().parse().ok()).expect("a number");
         let mut file = File::options().create(true).append(true).open(self.filler()).expect("room");
         let block = vec![7; 1 << 20];
-        let blocks = now.saturating_sub(free) / (1 << 20) + u64::from(free == 0);
+        let blocks = available.saturating_sub(free) / (1 << 20) + u64::from(free == 0);
         for _ in 0..blocks {
             if file.write_all(&block).is_err() {
                 assert_eq!(free, 0, "the disk is full too early");
@@ -66,52 +68,54 @@ impl Drop for SmallDisk {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs permission to mount"]
 async fn node_with_full_disk_reports_it() {
-    let place = tempfile::tempdir().expect("a temporary directory");
-    if SmallDisk::at(place.path()).is_none() {
-        return tell_where_mounting_is_permitted("node_with_full_disk_reports_it").await;
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    if SmallDisk::mount(directory.path()).is_none() {
+        return rerun_in_user_namespace("node_with_full_disk_reports_it").await;
     }
     let mut cluster = Cluster::start().await;
     let small = (cluster.leader().await + 1) % 3;
     let disk = small_disk(&mut cluster, small).await;
 
-    let nation = Nation::found(&cluster.client(), 6, 2).await;
-    let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
+    let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let load = Load::start(&desk, 4, 3);
     // Nearly full: the node rejects writes from clients but still replicates.
     disk.fill(96 << 20);
-    assert_eq!(answer(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
+    assert_eq!(probe_write(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
     let status = desk.client.status(small).await.expect("a full node reports its status");
     assert_eq!(status.figures.get("disk.full").map(String::as_str), Some("true"));
     assert!(!status.ready, "a full node is not ready");
-    go_on(&mut cluster, &desk).await;
-    assert!(cluster.nodes[small].lives(), "a node with some space left keeps running");
+    assert_booking_continues(&mut cluster, &desk).await;
+    assert!(cluster.nodes[small].is_running(), "a node with some space left keeps running");
     // Completely full: the node may exit, and must then log the reason. The others are unaffected.
     disk.fill(0);
-    go_on(&mut cluster, &desk).await;
-    let ended = !cluster.nodes[small].lives();
+    assert_booking_continues(&mut cluster, &desk).await;
+    let ended = !cluster.nodes[small].is_running();
     if ended {
-        let status = cluster.nodes[small].ended().await;
-        let words = cluster.nodes[small].last_words();
-        assert_eq!(status.code(), Some(1), "{words}");
-        assert!(words.contains("reason: FATAL_DISK") && words.contains("what to do: "), "{words}");
+        let status = cluster.nodes[small].wait_for_exit().await;
+        let log_tail = cluster.nodes[small].log_tail();
+        assert_eq!(status.code(), Some(1), "{log_tail}");
+        assert!(
+            log_tail.contains("reason: FATAL_DISK") && log_tail.contains("what to do: "),
+            "{log_tail}"
+        );
     }
     fs::remove_file(disk.filler()).expect("a file can be removed");
     if ended {
         // Restart it, as a supervisor would.
         cluster.nodes[small].start();
-        cluster.ready().await;
+        cluster.wait_until_ready().await;
     }
-    assert_eq!(answer(&desk.client, small, false).await, None, "writes succeed again");
-    verdict(&mut cluster, &desk, load, "a small disk").await;
+    assert_eq!(probe_write(&desk.client, small, false).await, None, "writes succeed again");
+    final_check(&mut cluster, &desk, load, "a small disk").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs permission to mount"]
 async fn leader_with_full_disk_transfers_leadership() {
-    let place = tempfile::tempdir().expect("a temporary directory");
-    if SmallDisk::at(place.path()).is_none() {
-        return tell_where_mounting_is_permitted("leader_with_full_disk_transfers_leadership")
-            .await;
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    if SmallDisk::mount(directory.path()).is_none() {
+        return rerun_in_user_namespace("leader_with_full_disk_transfers_leadership").await;
     }
     let mut cluster = Cluster::start().await;
     // Use the first node, because a graceful stop transfers leadership to the first eligible one.
@@ -124,63 +128,71 @@ async fn leader_with_full_disk_transfers_leadership() {
         }
         cluster.nodes[leader].stop().await;
         cluster.nodes[leader].start();
-        cluster.ready().await;
+        cluster.wait_until_ready().await;
     }
-    let nation = Nation::found(&cluster.client(), 6, 2).await;
-    let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
+    let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let load = Load::start(&desk, 4, 3);
     disk.fill(96 << 20);
-    let until = Instant::now() + NOTICE;
+    let until = Instant::now() + DETECTION_TIMEOUT;
     while cluster.leader().await == small {
         assert!(Instant::now() < until, "a leader with a full disk kept leading");
     }
-    go_on(&mut cluster, &desk).await;
-    assert_eq!(answer(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
+    assert_booking_continues(&mut cluster, &desk).await;
+    assert_eq!(probe_write(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
     fs::remove_file(disk.filler()).expect("a file can be removed");
-    assert_eq!(answer(&desk.client, small, false).await, None, "writes succeed again");
-    verdict(&mut cluster, &desk, load, "a leader's small disk").await;
+    assert_eq!(probe_write(&desk.client, small, false).await, None, "writes succeed again");
+    final_check(&mut cluster, &desk, load, "a leader's small disk").await;
 }
 
 /// Moves a node's data onto a small disk.
-async fn small_disk(cluster: &mut Cluster, at: usize) -> SmallDisk {
-    let node = &mut cluster.nodes[at];
+async fn small_disk(cluster: &mut Cluster, node_index: usize) -> SmallDisk {
+    let node = &mut cluster.nodes[node_index];
     node.stop().await;
     let aside = node.data.with_extension("aside");
     fs::rename(&node.data, &aside).expect("a directory can be renamed");
     fs::create_dir(&node.data).expect("a new directory");
-    let disk = SmallDisk::at(&node.data).expect("mounting succeeded before");
+    let disk = SmallDisk::mount(&node.data).expect("mounting succeeded before");
     copy_all(&aside, &node.data);
     node.start();
-    cluster.ready().await;
+    cluster.wait_until_ready().await;
     disk
 }
 
 /// Reruns the named test in a user namespace, where it may mount.
-async fn tell_where_mounting_is_permitted(story: &str) {
-    assert!(std::env::var_os(INSIDE).is_none(), "cannot mount a tmpfs, even in a user namespace");
-    let _turn = turn().await;
+async fn rerun_in_user_namespace(test_name: &str) {
+    assert!(
+        std::env::var_os(IN_NAMESPACE).is_none(),
+        "cannot mount a tmpfs, even in a user namespace"
+    );
+    let _permit = lock_cluster_slot().await;
     let mut inside = Command::new("unshare");
     inside.arg("-Urm").arg(std::env::current_exe().expect("the test binary's path is known"));
-    inside.args(["--exact", "--include-ignored", &format!("full_disk::{story}")]);
-    inside.env(INSIDE, "yes");
-    let said = tokio::task::spawn_blocking(|| run(inside)).await.expect("the task does not panic");
-    let out = said.done();
-    assert!(out.contains(" 1 passed"), "there is no test {story}\n{out}");
+    inside.args(["--exact", "--include-ignored", &format!("full_disk::{test_name}")]);
+    inside.env(IN_NAMESPACE, "yes");
+    let output =
+        tokio::task::spawn_blocking(|| run(inside)).await.expect("the task does not panic");
+    let out = output.expect_success();
+    assert!(out.contains(" 1 passed"), "there is no test {test_name}\n{out}");
 }
 
 /// Checks that the nodes with free space keep booking.
-async fn go_on(cluster: &mut Cluster, desk: &Desk) {
-    let before = desk.notes.given();
+async fn assert_booking_continues(cluster: &mut Cluster, desk: &Desk) {
+    let before = desk.history.granted();
     tokio::time::sleep(Duration::from_secs(2)).await;
-    assert!(desk.notes.given() > before, "the other nodes stopped booking");
-    let lives = cluster.nodes.iter_mut().filter_map(|node| node.lives().then_some(())).count();
-    assert!(lives >= 2, "only {lives} nodes are left");
+    assert!(desk.history.granted() > before, "the other nodes stopped booking");
+    let alive = cluster.nodes.iter_mut().filter_map(|node| node.is_running().then_some(())).count();
+    assert!(alive >= 2, "only {alive} nodes are left");
 }
 
 /// Sends writes to one node until they are rejected, or until they succeed, and returns the
 /// rejection reason.
-async fn answer(client: &Client, at: usize, refused: bool) -> Option<ErrorReason> {
-    let until = Instant::now() + NOTICE;
+async fn probe_write(
+    client: &Client,
+    node_index: usize,
+    expect_rejection: bool,
+) -> Option<ErrorReason> {
+    let until = Instant::now() + DETECTION_TIMEOUT;
     loop {
         let institution = Institution {
             name: "institutions/IMB".to_owned(),
@@ -192,10 +204,11 @@ async fn answer(client: &Client, at: usize, refused: bool) -> Option<ErrorReason
             request_id: request_id(),
             ..Default::default()
         };
-        let mut catalogue = CatalogueServiceClient::new(client.channel(at));
-        let answer = catalogue.put_institution(within(Duration::from_secs(3), request)).await;
-        if answer.is_err() == refused || Instant::now() > until {
-            return answer.err().map(|status| reason_of(&status).unwrap_or_default());
+        let mut catalogue = CatalogueServiceClient::new(client.channel(node_index));
+        let response =
+            catalogue.put_institution(with_deadline(Duration::from_secs(3), request)).await;
+        if response.is_err() == expect_rejection || Instant::now() > until {
+            return response.err().map(|status| reason_of(&status).unwrap_or_default());
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     }

@@ -1,12 +1,12 @@
 //! Sends malformed input to the client port and the peer port.
 
-use crate::support::client::within;
-use crate::support::desk::{booking, legs};
+use crate::support::client::with_deadline;
+use crate::support::desk::{book_request, items};
 use crate::support::greeting::{self, PREFACE, SETTINGS};
-use crate::support::nation::somebody;
-use crate::support::observer::{Told, judge};
+use crate::support::nation::random_person;
+use crate::support::observer::{Outcome, check_history};
 use crate::support::story::seed;
-use crate::support::{Cluster, Desk, Nation};
+use crate::support::{Cluster, Desk, SyntheticCountry};
 use bytes::Bytes;
 use h2::client::SendRequest;
 use rand::rngs::StdRng;
@@ -23,7 +23,7 @@ const WAIT: Duration = Duration::from_millis(500);
 const MEMORY_MAX: u64 = 96 << 20;
 
 /// The gRPC code UNIMPLEMENTED.
-const NO_SUCH_METHOD: &str = "12";
+const UNIMPLEMENTED: &str = "12";
 
 /// The case with only empty submessages: items of a booking, or identity headers of a peer stream.
 const EMPTY_PARTS: &str = "half a million empty parts";
@@ -35,57 +35,69 @@ const LONG: usize = 1 << 20;
 async fn node_survives_malformed_input_and_keeps_booking() {
     let seed = seed();
     eprintln!("to reproduce: CUPO_SEED={seed} cargo test -p tests garbage");
-    let mut chance = StdRng::seed_from_u64(seed);
+    let mut rng = StdRng::seed_from_u64(seed);
     let mut cluster = Cluster::start().await;
-    let nation = Nation::found(&cluster.client(), 2, 1).await;
-    let desk = Desk::new(cluster.client(), nation, Duration::from_secs(5));
-    let at = cluster.leader().await;
-    let process = cluster.nodes[at].process();
-    let callers = cluster.nodes[at].address.clone();
-    let peers = format!("127.0.0.1:{}", cluster.peer_port(at));
-    let before = cluster.nodes[at].memory();
+    let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(5));
+    let node_index = cluster.leader().await;
+    let process = cluster.nodes[node_index].pid();
+    let client_address = cluster.nodes[node_index].address.clone();
+    let peer_address = format!("127.0.0.1:{}", cluster.peer_port(node_index));
+    let before = cluster.nodes[node_index].memory();
 
-    for (name, bytes) in streams(&mut chance) {
-        for address in [&callers, &peers] {
-            shout(address, &bytes).await;
+    for (name, bytes) in malformed_streams(&mut rng) {
+        for address in [&client_address, &peer_address] {
+            send_raw(address, &bytes).await;
         }
-        book(&desk, at, name).await;
+        book(&desk, node_index, name).await;
     }
-    for (name, body) in bodies(&mut chance) {
+    for (name, body) in malformed_bodies(&mut rng) {
         let methods = [
-            (&callers, "/cupo.v1.BookingService/Book"),
-            (&peers, "/cupo.internal.v1.PeerService/Converse"),
+            (&client_address, "/cupo.v1.BookingService/Book"),
+            (&peer_address, "/cupo.internal.v1.PeerService/Converse"),
         ];
         for (address, path) in methods {
             let code = call(address, path, body.clone()).await;
             eprintln!("{name}: {path} returns {code:?}");
             // UNIMPLEMENTED would mean that the input was never parsed. To a peer, empty parts are
             // an anonymous handshake followed by no request.
-            let greeted = name == EMPTY_PARTS && address == &peers && code.as_deref() == Some("0");
-            let refused = code.is_some_and(|code| code != "0" && code != NO_SUCH_METHOD);
-            assert!(refused || greeted, "{name}: {path} did not reject it, seed {seed}");
+            let is_empty_handshake =
+                name == EMPTY_PARTS && address == &peer_address && code.as_deref() == Some("0");
+            let rejected = code.is_some_and(|code| code != "0" && code != UNIMPLEMENTED);
+            assert!(
+                rejected || is_empty_handshake,
+                "{name}: {path} did not reject it, seed {seed}"
+            );
         }
-        book(&desk, at, name).await;
+        book(&desk, node_index, name).await;
     }
-    let nowhere = call(&callers, "/cupo.v1.BookingService/Steal", Bytes::new()).await;
-    assert_eq!(nowhere.as_deref(), Some(NO_SUCH_METHOD));
+    let unknown_method = call(&client_address, "/cupo.v1.BookingService/Steal", Bytes::new()).await;
+    assert_eq!(unknown_method.as_deref(), Some(UNIMPLEMENTED));
 
-    let grown = cluster.nodes[at].memory().saturating_sub(before);
+    let grown = cluster.nodes[node_index].memory().saturating_sub(before);
     eprintln!("memory grew by {} KiB in total", grown >> 10);
     assert!(grown < MEMORY_MAX, "memory grew by {grown} bytes, seed {seed}");
-    assert!(cluster.nodes[at].lives() && cluster.nodes[at].process() == process, "seed {seed}");
-    let pages = desk.notes.pages().clone();
-    cluster.agreed().await;
-    for at in 0..3 {
-        let words = cluster.nodes[at].words();
-        assert!(!words.contains("panicked"), "seed {seed}: {words}");
-        let broken = judge(&desk.client, at, &desk.nation, &pages).await;
-        assert!(broken.is_empty(), "seed {seed}, node {}:\n{}", at + 1, broken.join("\n"));
+    assert!(
+        cluster.nodes[node_index].is_running() && cluster.nodes[node_index].pid() == process,
+        "seed {seed}"
+    );
+    let history = desk.history.records().clone();
+    cluster.wait_until_converged().await;
+    for node_index in 0..3 {
+        let log = cluster.nodes[node_index].read_log();
+        assert!(!log.contains("panicked"), "seed {seed}: {log}");
+        let violations = check_history(&desk.client, node_index, &desk.country, &history).await;
+        assert!(
+            violations.is_empty(),
+            "seed {seed}, node {}:\n{}",
+            node_index + 1,
+            violations.join("\n")
+        );
     }
 }
 
 /// Returns byte streams that are not HTTP/2, or that start as HTTP/2 and become invalid.
-fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
+fn malformed_streams(rng: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
     let greeting = [PREFACE, SETTINGS].concat();
     let after = |rest: &[u8]| [&greeting, rest].concat();
     let frame = |kind: u8, flags: u8, stream: u32, payload: &[u8]| {
@@ -94,7 +106,7 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
     };
     let mut noise = |length| {
         let mut bytes = vec![0; length];
-        chance.fill_bytes(&mut bytes);
+        rng.fill_bytes(&mut bytes);
         bytes
     };
     // An endless sequence of CONTINUATION frames.
@@ -103,11 +115,11 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
         endless.extend(frame(9, 0, 1, &[0, 1, b'a', 1, b'b']));
     }
     // Streams that are opened and reset at once.
-    let mut taken_back = greeting.clone();
+    let mut reset_streams = greeting.clone();
     for nth in 0..2_000 {
         let stream = 2 * nth + 1;
-        taken_back.extend(frame(1, 4, stream, &[0x83, 0x86, 0x84, 0x41, 1, b'x']));
-        taken_back.extend(frame(3, 0, stream, &[0, 0, 0, 8]));
+        reset_streams.extend(frame(1, 4, stream, &[0x83, 0x86, 0x84, 0x41, 1, b'x']));
+        reset_streams.extend(frame(3, 0, stream, &[0, 0, 0, 8]));
     }
     let settings = frame(4, 0, 0, &[0, 4, 0xff, 0xff, 0xff, 0xff]);
     let window = frame(8, 0, 0, &[0x7f, 0xff, 0xff, 0xff]);
@@ -129,7 +141,7 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
         ("data on no stream", after(&frame(0, 0, 1, &[1; 100]))),
         ("random headers", after(&frame(1, 4, 1, &noise(4_000)))),
         ("endless headers", endless),
-        ("rapidly reset streams", taken_back),
+        ("rapidly reset streams", reset_streams),
         ("invalid settings", after(&settings)),
         ("window overflow", after(&[&window[..], &window].concat())),
         ("a ping flood", pings),
@@ -137,7 +149,7 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
 }
 
 /// Returns request bodies that are valid HTTP/2 but not valid gRPC messages.
-fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
+fn malformed_bodies(rng: &mut StdRng) -> Vec<(&'static str, Bytes)> {
     let framed = |flag: u8, declared: u32, payload: &[u8]| {
         Bytes::from([&[flag], &declared.to_be_bytes()[..], payload].concat())
     };
@@ -145,8 +157,8 @@ fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
         framed(0, u32::try_from(payload.len()).expect("a message is short"), payload)
     };
     let mut noise = vec![0; 4_096];
-    chance.fill_bytes(&mut noise);
-    let cut = chance.random_range(1..5);
+    rng.fill_bytes(&mut noise);
+    let cut = rng.random_range(1..5);
     // Deeply nested submessages, each with a correct length.
     let nested = (0..2_000).fold(Vec::new(), |inner: Vec<u8>, _| {
         let (low, high) = ((inner.len() & 0x7f) as u8 | 0x80, (inner.len() >> 7) as u8 & 0x7f);
@@ -172,16 +184,16 @@ fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
 }
 
 /// Sends raw bytes and briefly drains the response.
-async fn shout(address: &str, bytes: &[u8]) {
+async fn send_raw(address: &str, bytes: &[u8]) {
     let mut stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let until = Instant::now() + WAIT;
-    let talk = async {
+    let exchange = async {
         // The server may close the connection before all bytes are sent.
         drop(stream.write_all(bytes).await);
-        let mut answer = vec![0; 16 << 10];
-        while let Ok(1..) = stream.read(&mut answer).await {}
+        let mut response = vec![0; 16 << 10];
+        while let Ok(1..) = stream.read(&mut response).await {}
     };
-    drop(tokio::time::timeout_at(until.into(), talk).await);
+    drop(tokio::time::timeout_at(until.into(), exchange).await);
 }
 
 /// Calls a method with an arbitrary body. Returns the gRPC status code, or `None` if the connection
@@ -190,26 +202,32 @@ async fn call(address: &str, path: &str, body: Bytes) -> Option<String> {
     let stream = TcpStream::connect(address).await.expect("the node accepts connections");
     let (sender, connection) = h2::client::handshake(stream).await.ok()?;
     let running = tokio::spawn(connection);
-    let answer = tokio::time::timeout(Duration::from_secs(5), ask(sender, address, path, body));
-    let answer = answer.await.expect("the node responds to garbage in time");
+    let response =
+        tokio::time::timeout(Duration::from_secs(5), send_request(sender, address, path, body));
+    let response = response.await.expect("the node responds to garbage in time");
     running.abort();
-    answer
+    response
 }
 
-async fn ask(sender: SendRequest<Bytes>, address: &str, path: &str, body: Bytes) -> Option<String> {
+async fn send_request(
+    sender: SendRequest<Bytes>,
+    address: &str,
+    path: &str,
+    body: Bytes,
+) -> Option<String> {
     let mut sender = sender.ready().await.ok()?;
-    let request = greeting::call(address, path);
-    let (answer, mut up) = sender.send_request(request, false).ok()?;
+    let request = greeting::grpc_request(address, path);
+    let (response, mut request_body) = sender.send_request(request, false).ok()?;
     // The server may reject the request before the whole body is sent.
-    drop(up.send_data(body, true));
-    let answer = answer.await.ok()?;
+    drop(request_body.send_data(body, true));
+    let response = response.await.ok()?;
     let text = |headers: &tonic::codegen::http::HeaderMap| {
         Some(headers.get("grpc-status")?.to_str().ok()?.to_owned())
     };
-    if let Some(code) = text(answer.headers()) {
+    if let Some(code) = text(response.headers()) {
         return Some(code);
     }
-    let mut rest = answer.into_body();
+    let mut rest = response.into_body();
     while let Some(Ok(part)) = rest.data().await {
         drop(rest.flow_control().release_capacity(part.len()));
     }
@@ -217,20 +235,21 @@ async fn ask(sender: SendRequest<Bytes>, address: &str, path: &str, body: Bytes)
 }
 
 /// Checks that a booking at this node succeeds on the first attempt.
-async fn book(desk: &Desk, at: usize, after: &str) {
+async fn book(desk: &Desk, node_index: usize, after: &str) {
     let taken = |place: &str| {
-        let pages = desk.notes.pages();
-        pages
-            .told
+        let history = desk.history.records();
+        history
+            .outcomes
             .values()
-            .any(|told| matches!(told, Told::Booked { place: it, .. } if it == place))
+            .any(|outcome| matches!(outcome, Outcome::Booked { place: booked_place, .. } if booked_place == place))
     };
-    let slot = desk.nation.slots().find(|place| !taken(place)).expect("a free slot");
-    let person = somebody();
-    let request = booking(legs([slot]), &person);
-    let mut service = BookingServiceClient::new(desk.client.channel(at));
-    let answer = service.book(within(Duration::from_secs(5), request)).await;
-    let granted = answer.unwrap_or_else(|status| panic!("after {after}: {status:?}")).into_inner();
-    let one = &granted.grants[0];
-    desk.notes.tell(&person, Told::Booked { id: one.id, place: one.place.clone() });
+    let slot = desk.country.slots().find(|place| !taken(place)).expect("a free slot");
+    let person = random_person();
+    let request = book_request(items([slot]), &person);
+    let mut service = BookingServiceClient::new(desk.client.channel(node_index));
+    let response = service.book(with_deadline(Duration::from_secs(5), request)).await;
+    let granted =
+        response.unwrap_or_else(|status| panic!("after {after}: {status:?}")).into_inner();
+    let grant = &granted.grants[0];
+    desk.history.record(&person, Outcome::Booked { id: grant.id, place: grant.place.clone() });
 }

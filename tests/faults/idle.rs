@@ -1,12 +1,12 @@
 //! Tests with thousands of idle connections, and with a node that runs out of file descriptors.
 
-use crate::support::client::within;
-use crate::support::desk::{booking, legs};
+use crate::support::client::with_deadline;
+use crate::support::desk::{book_request, items};
 use crate::support::greeting::{PREFACE, SETTINGS};
-use crate::support::nation::somebody;
-use crate::support::observer::Told;
-use crate::support::story::said;
-use crate::support::{Cluster, Desk, Load, Nation, reason_of, verdict};
+use crate::support::nation::random_person;
+use crate::support::observer::Outcome;
+use crate::support::story::env_number;
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -23,131 +23,145 @@ const IDLE: usize = 1_000;
 const BYTES_PER_CONNECTION_MAX: u64 = 64 << 10;
 
 /// File descriptor limit of the constrained node. A quarter of them are for client connections.
-const FEW: u32 = 256;
+const LOW_DESCRIPTOR_LIMIT: u32 = 256;
 
 /// How long one request is retried.
-const PATIENCE: Duration = Duration::from_secs(20);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// An HTTP/2 SETTINGS frame with the ACK flag.
-const ACKNOWLEDGED: &[u8] = b"\0\0\0\x04\x01\0\0\0\0";
+const SETTINGS_ACK: &[u8] = b"\0\0\0\x04\x01\0\0\0\0";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn idle_connections_are_cheap_and_do_not_block_bookings() {
-    let wanted: usize = said("CUPO_IDLE").unwrap_or(IDLE);
-    let allowed = raise_descriptors();
+    let wanted: usize = env_number("CUPO_IDLE").unwrap_or(IDLE);
+    let allowed = raise_descriptor_limit();
     assert!(
         allowed > wanted as u64 + 256,
         "the limit of {allowed} file descriptors is too low for {wanted} connections: raise \
          ulimit -n"
     );
     let cluster = Cluster::start().await;
-    let nation = Nation::found(&cluster.client(), 6, 2).await;
-    let desk = Desk::new(cluster.client(), nation, PATIENCE);
+    let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
+    let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 4, 5);
-    let busy = cluster.leader().await;
+    let leader = cluster.leader().await;
     // Let the booking load reach its steady memory use before taking the baseline.
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let before = cluster.nodes[busy].memory();
-    let began = Instant::now();
+    let before = cluster.nodes[leader].memory();
+    let started = Instant::now();
     let mut idle = Vec::with_capacity(wanted);
     for _ in 0..wanted {
         idle.push(
-            greet(&cluster.nodes[busy].address).await.expect("the server accepts the connection"),
+            open_http2(&cluster.nodes[leader].address)
+                .await
+                .expect("the server accepts the connection"),
         );
     }
-    let (opened, given) = (began.elapsed(), desk.notes.given());
+    let (opened, granted) = (started.elapsed(), desk.history.granted());
     tokio::time::sleep(Duration::from_secs(1)).await;
-    assert!(desk.notes.given() > given, "no booking succeeded with {wanted} idle connections open");
-    let each = cluster.nodes[busy].memory().saturating_sub(before) / wanted as u64;
-    eprintln!("{wanted} idle connections opened in {opened:?}, {each} bytes of memory each");
-    assert!(each < BYTES_PER_CONNECTION_MAX, "an idle connection uses {each} bytes");
+    assert!(
+        desk.history.granted() > granted,
+        "no booking succeeded with {wanted} idle connections open"
+    );
+    let bytes_each = cluster.nodes[leader].memory().saturating_sub(before) / wanted as u64;
+    eprintln!("{wanted} idle connections opened in {opened:?}, {bytes_each} bytes of memory each");
+    assert!(bytes_each < BYTES_PER_CONNECTION_MAX, "an idle connection uses {bytes_each} bytes");
     drop(idle);
     load.stop().await;
-    let pages = desk.notes.pages().clone();
-    assert_eq!(pages.unanswered, [""; 0]);
-    assert!(pages.longest < Duration::from_secs(5), "the slowest request took {:?}", pages.longest);
-    assert!(!cluster.nodes[busy].words().contains("panicked"), "{}", cluster.nodes[busy].words());
+    let records = desk.history.records().clone();
+    assert_eq!(records.timed_out, [""; 0]);
+    assert!(
+        records.max_latency < Duration::from_secs(5),
+        "the slowest request took {:?}",
+        records.max_latency
+    );
+    assert!(
+        !cluster.nodes[leader].read_log().contains("panicked"),
+        "{}",
+        cluster.nodes[leader].read_log()
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_out_of_descriptors_rejects_clients_and_recovers() {
-    raise_descriptors();
-    let mut cluster = Cluster::files().await;
-    let few = 1;
-    let bounded = format!("ulimit -n {FEW} && exec \"$@\"");
-    cluster.nodes[few].run_by = ["sh", "-c", &bounded, "sh"].map(str::to_owned).into();
-    cluster.begin().await;
-    let nation = Nation::found(&cluster.client(), 2, 1).await;
-    let desk = Desk::new(cluster.client(), nation, PATIENCE);
+    raise_descriptor_limit();
+    let mut cluster = Cluster::configure().await;
+    let limited_node = 1;
+    let ulimit_script = format!("ulimit -n {LOW_DESCRIPTOR_LIMIT} && exec \"$@\"");
+    cluster.nodes[limited_node].wrapper =
+        ["sh", "-c", &ulimit_script, "sh"].map(str::to_owned).into();
+    cluster.bootstrap().await;
+    let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;
+    let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 2, 9);
-    let address = cluster.nodes[few].address.clone();
+    let address = cluster.nodes[limited_node].address.clone();
     // The load clients connect first, so they keep their connections.
     tokio::time::sleep(Duration::from_millis(300)).await;
-    let (mut seated, mut turned_away) = (Vec::new(), 0);
-    for _ in 0..2 * FEW {
-        match greet(&address).await {
-            Ok(connection) => seated.push(connection),
-            Err(_) => turned_away += 1,
+    let (mut accepted, mut rejected) = (Vec::new(), 0);
+    for _ in 0..2 * LOW_DESCRIPTOR_LIMIT {
+        match open_http2(&address).await {
+            Ok(connection) => accepted.push(connection),
+            Err(_) => rejected += 1,
         }
     }
-    eprintln!("{} connections accepted, {turned_away} rejected", seated.len());
+    eprintln!("{} connections accepted, {rejected} rejected", accepted.len());
     assert!(
-        turned_away > 0,
-        "no connection was rejected with {FEW} descriptors; {} were accepted",
-        seated.len()
+        rejected > 0,
+        "no connection was rejected with {LOW_DESCRIPTOR_LIMIT} descriptors; {} were accepted",
+        accepted.len()
     );
     // Retry until the connections that were accepted only to receive an error have been closed.
-    let told = loop {
-        let told = book_once(&desk, &address).await.expect_err("the connection limit is reached");
-        if told.code() == tonic::Code::Unavailable && reason_of(&told).is_some() {
-            break told;
+    let status = loop {
+        let status = book_once(&desk, &address).await.expect_err("the connection limit is reached");
+        if status.code() == tonic::Code::Unavailable && reason_of(&status).is_some() {
+            break status;
         }
         tokio::time::sleep(Duration::from_millis(200)).await;
     };
-    assert_eq!(reason_of(&told), Some(ErrorReason::TooManyConnections), "{told:?}");
-    let given = desk.notes.given();
+    assert_eq!(reason_of(&status), Some(ErrorReason::TooManyConnections), "{status:?}");
+    let granted = desk.history.granted();
     tokio::time::sleep(Duration::from_secs(1)).await;
-    assert!(desk.notes.given() > given, "existing connections are not served");
-    assert!(cluster.nodes[few].lives(), "{}", cluster.nodes[few].last_words());
+    assert!(desk.history.granted() > granted, "existing connections are not served");
+    assert!(cluster.nodes[limited_node].is_running(), "{}", cluster.nodes[limited_node].log_tail());
 
-    drop(seated);
-    let began = Instant::now();
+    drop(accepted);
+    let started = Instant::now();
     while let Err(status) = book_once(&desk, &address).await {
         assert!(
-            began.elapsed() < Duration::from_secs(5),
+            started.elapsed() < Duration::from_secs(5),
             "new connections are still rejected: {status:?}"
         );
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    verdict(&mut cluster, &desk, load, "out of file descriptors").await;
-    let words = cluster.nodes[few].words();
-    assert!(words.contains("others are turned away"), "{words}");
+    final_check(&mut cluster, &desk, load, "out of file descriptors").await;
+    let log = cluster.nodes[limited_node].read_log();
+    assert!(log.contains("others are turned away"), "{log}");
 }
 
 /// Opens an HTTP/2 connection and waits for the server's first frame.
-async fn greet(address: &str) -> std::io::Result<TcpStream> {
+async fn open_http2(address: &str) -> std::io::Result<TcpStream> {
     let mut stream = TcpStream::connect(address).await?;
     stream.write_all(&[PREFACE, SETTINGS].concat()).await?;
     let mut frame = [0; 9];
     stream.read_exact(&mut frame).await?;
-    stream.write_all(ACKNOWLEDGED).await?;
+    stream.write_all(SETTINGS_ACK).await?;
     Ok(stream)
 }
 
 /// Books over a new connection, without retries.
 async fn book_once(desk: &Desk, address: &str) -> Result<(), Status> {
-    let person = somebody();
-    let request = booking(legs([desk.nation.ward()]), &person);
-    desk.notes.tell(&person, Told::Nothing);
+    let person = random_person();
+    let request = book_request(items([desk.country.ward()]), &person);
+    desk.history.record(&person, Outcome::Unknown);
     let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("a valid address");
     let connected = endpoint.connect_timeout(Duration::from_secs(1)).connect().await;
     let channel = connected.map_err(|error| Status::unknown(error.to_string()))?;
     let mut service = BookingServiceClient::new(channel);
-    service.book(within(Duration::from_secs(3), request)).await.map(drop)
+    service.book(with_deadline(Duration::from_secs(3), request)).await.map(drop)
 }
 
 /// Raises this process's file descriptor limit to the hard limit and returns the resulting limit.
-fn raise_descriptors() -> u64 {
+fn raise_descriptor_limit() -> u64 {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).is_ok();
     if raised { maximum } else { current }.unwrap_or(u64::MAX)

@@ -1,7 +1,7 @@
 //! Kills servers at random times under load.
 
-use crate::support::story::{said, seed};
-use crate::support::{Cluster, Desk, Load, Nation, verdict};
+use crate::support::story::{env_number, seed};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use std::time::Duration;
@@ -10,39 +10,39 @@ use std::time::Duration;
 const KILLS: u32 = 4;
 
 /// How long one request is retried: enough for an election and a restart, plus a margin.
-const PATIENCE: Duration = Duration::from_secs(20);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_writes_survive_random_kills_exactly_once() {
-    let (seed, kills) = (seed(), said("CUPO_KILLS").unwrap_or(KILLS));
-    let story = format!("CUPO_SEED={seed} CUPO_KILLS={kills} cargo test -p tests kill");
-    eprintln!("to reproduce: {story}");
-    let mut chance = StdRng::seed_from_u64(seed);
+    let (seed, kills) = (seed(), env_number("CUPO_KILLS").unwrap_or(KILLS));
+    let repro_command = format!("CUPO_SEED={seed} CUPO_KILLS={kills} cargo test -p tests kill");
+    eprintln!("to reproduce: {repro_command}");
+    let mut rng = StdRng::seed_from_u64(seed);
 
     let mut cluster = Cluster::start().await;
     // Scale capacity with the number of kills, so that places are still free at the end.
     let clinics = 12 + kills / 8;
-    let nation = Nation::found(&cluster.client(), clinics, 4).await;
-    let desk = Desk::new(cluster.client(), nation, PATIENCE);
+    let country = SyntheticCountry::create(&cluster.client(), clinics, 4).await;
+    let desk = Desk::new(cluster.client(), country, RETRY_TIMEOUT);
     let load = Load::start(&desk, 8, seed);
     for kill in 1..=kills {
-        let before = desk.notes.given();
-        tokio::time::sleep(Duration::from_millis(chance.random_range(200..1_800))).await;
-        let victim = chance.random_range(0..cluster.nodes.len());
+        let before = desk.history.granted();
+        tokio::time::sleep(Duration::from_millis(rng.random_range(200..1_800))).await;
+        let victim = rng.random_range(0..cluster.nodes.len());
         cluster.nodes[victim].kill();
         // The node may stay down for a while, or restart before the others notice.
-        tokio::time::sleep(Duration::from_millis(chance.random_range(0..1_500))).await;
+        tokio::time::sleep(Duration::from_millis(rng.random_range(0..1_500))).await;
         cluster.nodes[victim].start();
         // Half of the time, the next kill comes before this node has caught up.
-        if chance.random_bool(0.5) {
-            cluster.ready().await;
+        if rng.random_bool(0.5) {
+            cluster.wait_until_ready().await;
         }
         eprintln!(
             "kill {kill}: node {}, {} places granted in this round",
             victim + 1,
-            desk.notes.given() - before
+            desk.history.granted() - before
         );
     }
-    verdict(&mut cluster, &desk, load, &story).await;
-    assert!(desk.notes.given() > 100, "{story}: too few bookings succeeded");
+    final_check(&mut cluster, &desk, load, &repro_command).await;
+    assert!(desk.history.granted() > 100, "{repro_command}: too few bookings succeeded");
 }

@@ -2,8 +2,8 @@
 //! and connection resets.
 
 use crate::support::proxy::Links;
-use crate::support::story::two_of_three;
-use crate::support::{Cluster, Story};
+use crate::support::story::random_node_pair;
+use crate::support::{Cluster, Scenario};
 use rand::Rng;
 use rand::rngs::StdRng;
 use std::time::Duration;
@@ -17,82 +17,86 @@ enum Fault {
     /// Delays each chunk in one direction by up to this many milliseconds.
     Slow { from: usize, to: usize, milliseconds: u64 },
     /// Limits one direction to this many bytes per second.
-    Narrow { from: usize, to: usize, rate: u32 },
+    Throttled { from: usize, to: usize, rate: u32 },
     /// Blocks one direction. Connections stay open.
     OneWay { from: usize, to: usize },
     /// Blocks both directions between two nodes. Connections stay open, and new ones are accepted.
-    Between { one: usize, other: usize },
+    Partition { first: usize, other: usize },
     /// The node can send but receives nothing.
-    Deaf { node: usize },
+    InboundBlocked { node: usize },
     /// The node can receive but sends nothing.
-    Mute { node: usize },
+    OutboundBlocked { node: usize },
     /// The node can neither send nor receive.
-    Alone { node: usize },
+    Isolated { node: usize },
     /// Resets the connections of one direction in the middle of a message.
-    Torn { from: usize, to: usize },
+    Reset { from: usize, to: usize },
 }
 
 /// Number of fault kinds.
-const KINDS: u8 = 8;
+const FAULT_KINDS: u8 = 8;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_writes_survive_link_faults_exactly_once() {
-    let story = Story::drawn(SECONDS, "cargo test -p tests links");
-    let (mut cluster, proxy) = Cluster::behind_proxy(story.seed).await;
+    let scenario = Scenario::generate(SECONDS, "cargo test -p tests links");
+    let (mut cluster, proxy) = Cluster::behind_proxy(scenario.seed).await;
     let links = &proxy.links;
-    let befall = async |kind, chance: &mut StdRng| {
-        let fault = Fault::drawn(kind, chance);
-        fault.befall(links);
-        tokio::time::sleep(Duration::from_millis(chance.random_range(200..1_200))).await;
+    let inject = async |kind, rng: &mut StdRng| {
+        let fault = Fault::generate(kind, rng);
+        fault.inject(links);
+        tokio::time::sleep(Duration::from_millis(rng.random_range(200..1_200))).await;
         // Sometimes skip healing, so that faults overlap.
-        if chance.random_bool(0.7) {
+        if rng.random_bool(0.7) {
             links.heal();
-            tokio::time::sleep(Duration::from_millis(chance.random_range(0..500))).await;
+            tokio::time::sleep(Duration::from_millis(rng.random_range(0..500))).await;
         }
         fault
     };
-    story.tell(&mut cluster, KINDS, befall, || links.heal()).await;
+    scenario.run_with_faults(&mut cluster, FAULT_KINDS, inject, || links.heal()).await;
 }
 
 impl Fault {
-    fn drawn(kind: u8, chance: &mut StdRng) -> Self {
-        let (from, to) = two_of_three(chance);
+    fn generate(kind: u8, rng: &mut StdRng) -> Self {
+        let (from, to) = random_node_pair(rng);
         let node = from;
         match kind {
-            0 => Self::Slow { from, to, milliseconds: chance.random_range(5..400) },
-            1 => Self::Narrow { from, to, rate: chance.random_range(2_000..200_000) },
+            0 => Self::Slow { from, to, milliseconds: rng.random_range(5..400) },
+            1 => Self::Throttled { from, to, rate: rng.random_range(2_000..200_000) },
             2 => Self::OneWay { from, to },
-            3 => Self::Between { one: from, other: to },
-            4 => Self::Deaf { node },
-            5 => Self::Mute { node },
-            6 => Self::Alone { node },
-            _ => Self::Torn { from, to },
+            3 => Self::Partition { first: from, other: to },
+            4 => Self::InboundBlocked { node },
+            5 => Self::OutboundBlocked { node },
+            6 => Self::Isolated { node },
+            _ => Self::Reset { from, to },
         }
     }
 
-    fn befall(self, links: &Links) {
-        let hold = |from, to| links.change(from, to, |link| link.held = true);
+    fn inject(self, links: &Links) {
+        let block = |from, to| links.change(from, to, |link| link.blocked = true);
         let others = |node: usize| [(node + 1) % 3, (node + 2) % 3];
         match self {
             Self::Slow { from, to, milliseconds } => {
                 let delay = Duration::from_millis(milliseconds);
                 links.change(from, to, |link| link.delay_max = delay);
             }
-            Self::Narrow { from, to, rate } => {
+            Self::Throttled { from, to, rate } => {
                 links.change(from, to, |link| link.rate = Some(rate));
             }
-            Self::OneWay { from, to } => hold(from, to),
-            Self::Between { one, other } => {
-                hold(one, other);
-                hold(other, one);
+            Self::OneWay { from, to } => block(from, to),
+            Self::Partition { first, other } => {
+                block(first, other);
+                block(other, first);
             }
-            Self::Deaf { node } => others(node).into_iter().for_each(|other| hold(other, node)),
-            Self::Mute { node } => others(node).into_iter().for_each(|other| hold(node, other)),
-            Self::Alone { node } => {
-                Self::Deaf { node }.befall(links);
-                Self::Mute { node }.befall(links);
+            Self::InboundBlocked { node } => {
+                others(node).into_iter().for_each(|other| block(other, node))
             }
-            Self::Torn { from, to } => links.change(from, to, |link| link.torn += 1),
+            Self::OutboundBlocked { node } => {
+                others(node).into_iter().for_each(|other| block(node, other))
+            }
+            Self::Isolated { node } => {
+                Self::InboundBlocked { node }.inject(links);
+                Self::OutboundBlocked { node }.inject(links);
+            }
+            Self::Reset { from, to } => links.change(from, to, |link| link.resets += 1),
         }
     }
 }

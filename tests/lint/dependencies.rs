@@ -13,38 +13,46 @@ const REGISTRY: &str = "registry+https://github.com/rust-lang/crates.io-index";
 fn dependencies_are_allowed() {
     let text = std::fs::read_to_string(root().join(".deny.toml")).expect(".deny.toml is readable");
     let rules: toml::Table = text.parse().expect(".deny.toml is valid TOML");
-    let told = metadata();
-    let packages = told["packages"].as_array().expect("cargo lists packages");
-    let names: BTreeMap<&str, &str> =
-        packages.iter().map(|package| (word(package, "id"), word(package, "name"))).collect();
+    let cargo_metadata = metadata();
+    let packages = cargo_metadata["packages"].as_array().expect("cargo lists packages");
+    let names: BTreeMap<&str, &str> = packages
+        .iter()
+        .map(|package| (string_field(package, "id"), string_field(package, "name")))
+        .collect();
     let licenses = rules["licenses"]["allow"].as_array().expect("licences are listed");
     let licenses: Vec<&str> = licenses.iter().filter_map(toml::Value::as_str).collect();
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     for package in packages {
-        let (name, license) = (word(package, "name"), word(package, "license"));
+        let (name, license) = (string_field(package, "name"), string_field(package, "license"));
         if !is_allowed(license, &licenses) {
-            found.push(format!("{name}: its licence is {license:?}, which is not allowed"));
+            violations.push(format!("{name}: its licence is {license:?}, which is not allowed"));
         }
         if package["source"].as_str().is_some_and(|source| source != REGISTRY) {
-            found.push(format!("{name} comes from {}", package["source"]));
+            violations.push(format!("{name} comes from {}", package["source"]));
         }
-        for used in package["dependencies"].as_array().into_iter().flatten() {
-            if word(used, "req") == "*" && used["path"].is_null() {
-                found.push(format!("{name} accepts any version of {}", word(used, "name")));
+        for dependency in package["dependencies"].as_array().into_iter().flatten() {
+            if string_field(dependency, "req") == "*" && dependency["path"].is_null() {
+                violations.push(format!(
+                    "{name} accepts any version of {}",
+                    string_field(dependency, "name")
+                ));
             }
         }
     }
-    let users = users(&told, &names);
+    let dependents = dependents(&cargo_metadata, &names);
     for rule in rules["bans"]["deny"].as_array().expect("bans are listed") {
         let banned = rule["crate"].as_str().expect("a ban names a crate");
-        let may = rule.get("wrappers").and_then(toml::Value::as_array);
-        let may =
-            |user: &str| may.is_some_and(|may| may.iter().any(|one| one.as_str() == Some(user)));
-        let users = users.get(banned).into_iter().flatten().filter(|user| !may(user));
-        found.extend(users.map(|user| format!("{user} must not use {banned}: {rule}")));
+        let permitted = rule.get("wrappers").and_then(toml::Value::as_array);
+        let permitted = |user: &str| {
+            permitted
+                .is_some_and(|permitted| permitted.iter().any(|one| one.as_str() == Some(user)))
+        };
+        let dependents =
+            dependents.get(banned).into_iter().flatten().filter(|user| !permitted(user));
+        violations.extend(dependents.map(|user| format!("{user} must not use {banned}: {rule}")));
     }
     assert!(packages.len() > 100, "only {} packages", packages.len());
-    assert!(found.is_empty(), "\n{}", found.join("\n"));
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
 }
 
 #[test]
@@ -79,18 +87,21 @@ fn metadata() -> Value {
 }
 
 /// Returns the direct dependents of each package.
-fn users<'a>(told: &'a Value, names: &BTreeMap<&str, &'a str>) -> BTreeMap<&'a str, Vec<&'a str>> {
-    let mut users: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for node in told["resolve"]["nodes"].as_array().expect("cargo resolves packages") {
-        for used in node["dependencies"].as_array().into_iter().flatten() {
-            let used = used.as_str().expect("a dependency is a package ID");
-            users.entry(names[used]).or_default().push(names[word(node, "id")]);
+fn dependents<'a>(
+    cargo_metadata: &'a Value,
+    names: &BTreeMap<&str, &'a str>,
+) -> BTreeMap<&'a str, Vec<&'a str>> {
+    let mut dependents: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for node in cargo_metadata["resolve"]["nodes"].as_array().expect("cargo resolves packages") {
+        for dependency in node["dependencies"].as_array().into_iter().flatten() {
+            let dependency = dependency.as_str().expect("a dependency is a package ID");
+            dependents.entry(names[dependency]).or_default().push(names[string_field(node, "id")]);
         }
     }
-    users
+    dependents
 }
 
-fn word<'a>(value: &'a Value, key: &str) -> &'a str {
+fn string_field<'a>(value: &'a Value, key: &str) -> &'a str {
     value[key].as_str().unwrap_or_default()
 }
 

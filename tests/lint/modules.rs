@@ -1,6 +1,6 @@
 //! Checks the module layout: one file convention, small folders, and no cycles.
 
-use super::tidy::{own_lines, sources};
+use super::tidy::{non_test_lines, sources};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -59,7 +59,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the first segment of every `crate::` path outside comments and inline tests.
 fn roots_used(text: &str) -> BTreeSet<String> {
-    let lines = text.lines().take(own_lines(text));
+    let lines = text.lines().take(non_test_lines(text));
     let code: String = lines.filter(|line| !line.trim_start().starts_with("//")).collect();
     let mut roots = BTreeSet::new();
     for path in code.split("crate::").skip(1) {

@@ -58,14 +58,14 @@ fn ignored_tests_name_a_requirement_known_to_the_runner() {
 
 #[test]
 fn architecture_doc_lists_every_crate() {
-    let map = std::fs::read_to_string(root().join("crates/ARCHITECTURE.md"))
+    let architecture = std::fs::read_to_string(root().join("crates/ARCHITECTURE.md"))
         .expect("ARCHITECTURE.md is readable");
     for manifest in manifests() {
         let folder = manifest.parent().expect("a manifest has a parent directory");
         let name = folder.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        let is_room = folder.parent().is_some_and(|parent| parent.ends_with("crates"));
-        let is_listed = map.contains(&format!("`{name}/src/"));
-        assert!(!is_room || is_listed, "{name} is missing from ARCHITECTURE.md");
+        let is_crate = folder.parent().is_some_and(|parent| parent.ends_with("crates"));
+        let is_listed = architecture.contains(&format!("`{name}/src/"));
+        assert!(!is_crate || is_listed, "{name} is missing from ARCHITECTURE.md");
     }
 }
 
@@ -74,13 +74,13 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
     for (number, line) in text.lines().enumerate() {
         let number = number + 1;
         // Test files are exempt, so that data tables can keep one row per line.
-        let is_table = path.components().any(|part| part.as_os_str() == "tests");
-        if line.chars().count() > COLUMNS_MAX && !is_table {
+        let in_tests_dir = path.components().any(|part| part.as_os_str() == "tests");
+        if line.chars().count() > COLUMNS_MAX && !in_tests_dir {
             found.push(format!("{number}: more than {COLUMNS_MAX} columns"));
         }
-        for (word, instead) in BANNED {
+        for (word, advice) in BANNED {
             if line.contains(word) && !path.ends_with("tests/tidy.rs") {
-                found.push(format!("{number}: {word}: {instead}"));
+                found.push(format!("{number}: {word}: {advice}"));
             }
         }
     }
@@ -88,10 +88,10 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
         found.push("1: a file must begin with a module comment (//!)".to_string());
     }
     let is_test = path.to_str().is_some_and(|p| p.contains("test"));
-    let own = own_lines(text);
+    let non_test = non_test_lines(text);
     let lines_max = if path.ends_with("lib.rs") { LIB_LINES_MAX } else { FILE_LINES_MAX };
-    if own > lines_max && !is_test {
-        found.push(format!("1: {own} lines outside tests; at most {lines_max}"));
+    if non_test > lines_max && !is_test {
+        found.push(format!("1: {non_test} lines outside tests; at most {lines_max}"));
     }
     if !is_test {
         found.extend(long_functions(text));
@@ -101,7 +101,7 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
 
 /// Returns the number of lines before the inline test module. `mod tests;` declarations do not
 /// count as its start.
-pub(super) fn own_lines(text: &str) -> usize {
+pub(super) fn non_test_lines(text: &str) -> usize {
     let lines: Vec<&str> = text.lines().collect();
     let begins = |pair: &[&str]| {
         pair[0] == "#[cfg(test)]" && pair[1].starts_with("mod ") && pair[1].ends_with('{')
@@ -113,7 +113,7 @@ pub(super) fn own_lines(text: &str) -> usize {
 fn long_functions(text: &str) -> Vec<String> {
     let mut found = Vec::new();
     let mut open: Option<(usize, usize)> = None;
-    for (number, line) in text.lines().take(own_lines(text)).enumerate() {
+    for (number, line) in text.lines().take(non_test_lines(text)).enumerate() {
         let indent = line.len() - line.trim_start().len();
         let head = line.trim_start();
         let begins =

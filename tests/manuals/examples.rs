@@ -1,53 +1,59 @@
 //! Runs the commands shown in the manuals and checks that they work as documented.
 
-use crate::support::cluster::turn;
-use crate::support::program::{Said, cupo, root};
+use crate::support::cluster::lock_cluster_slot;
+use crate::support::program::{CommandOutput, cupo, root};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
 /// A command in a manual, and the output shown for it.
-struct Typed {
+struct DocumentedCommand {
     command: String,
-    shown: Vec<String>,
+    documented: Vec<String>,
 }
 
 /// Returns the commands in a manual's `console` blocks: the lines that begin with `$ `.
-fn typed(page: &str) -> Vec<Typed> {
-    let text = std::fs::read_to_string(root().join(page)).expect("the manual exists");
-    let mut found: Vec<Typed> = Vec::new();
+fn documented_commands(manual: &str) -> Vec<DocumentedCommand> {
+    let text = std::fs::read_to_string(root().join(manual)).expect("the manual exists");
+    let mut commands: Vec<DocumentedCommand> = Vec::new();
     for block in text.split("```console\n").skip(1) {
         for line in block.lines().take_while(|line| *line != "```") {
-            match (line.strip_prefix("$ "), found.last_mut()) {
+            match (line.strip_prefix("$ "), commands.last_mut()) {
                 (Some(command), _) => {
-                    found.push(Typed { command: command.to_owned(), shown: Vec::new() });
+                    commands.push(DocumentedCommand {
+                        command: command.to_owned(),
+                        documented: Vec::new(),
+                    });
                 }
-                (None, Some(before)) => before.shown.push(line.to_owned()),
-                (None, None) => panic!("{page} shows output before any command: {line}"),
+                (None, Some(previous)) => previous.documented.push(line.to_owned()),
+                (None, None) => panic!("{manual} shows output before any command: {line}"),
             }
         }
     }
-    found
+    commands
 }
 
 /// Maps the IDs shown in the manual to the IDs that this cluster returned.
 #[derive(Default)]
-struct Numbers(BTreeMap<String, String>);
+struct IdMap(BTreeMap<String, String>);
 
-impl Numbers {
+impl IdMap {
     /// Matches the documented output with the actual output, line by line, and records the IDs.
-    fn learn(&mut self, typed: &Typed, answer: &str) {
-        for line in &typed.shown {
-            let (title, shown) = line.split_once(' ').expect("the line has a label and a value");
-            let given = answer.lines().find_map(|line| line.strip_prefix(title)?.strip_prefix(' '));
-            let given = given.unwrap_or_else(|| panic!("{}: no {title}: {answer}", typed.command));
-            self.0.insert(shown.trim().to_owned(), given.trim().to_owned());
+    fn learn(&mut self, command: &DocumentedCommand, output: &str) {
+        for line in &command.documented {
+            let (title, documented) =
+                line.split_once(' ').expect("the line has a label and a value");
+            let actual =
+                output.lines().find_map(|line| line.strip_prefix(title)?.strip_prefix(' '));
+            let actual =
+                actual.unwrap_or_else(|| panic!("{}: no {title}: {output}", command.command));
+            self.0.insert(documented.trim().to_owned(), actual.trim().to_owned());
         }
     }
 
     /// Returns the command with the manual's IDs replaced by this cluster's.
-    fn put_into(&self, command: &str) -> String {
+    fn substitute(&self, command: &str) -> String {
         let is_number = |c: char| c.is_ascii_hexdigit() || c == '-';
         let words = command.split_inclusive(|c| !is_number(c)).map(|word| {
             let number = word.trim_end_matches(|c| !is_number(c));
@@ -104,33 +110,40 @@ async fn guide_commands_succeed() {
 /// Runs the commands of these pages against one demo, and returns their number. Each page starts
 /// in an empty directory, with only the tutorial's cluster and language variables set.
 async fn run_pages(pages: &[String]) -> usize {
-    let _turn = turn().await;
+    let _permit = lock_cluster_slot().await;
     let folder = tempfile::tempdir().expect("a temporary directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);
     let program = cupo(&[]).get_program().to_owned();
-    let beside = Path::new(&program).parent().expect("the binary has a parent directory").display();
-    let mut numbers = Numbers::default();
+    let bin_dir =
+        Path::new(&program).parent().expect("the binary has a parent directory").display();
+    let mut ids = IdMap::default();
     let mut count = 0;
-    for page in pages {
+    for manual in pages {
         let home = tempfile::tempdir().expect("a temporary directory");
         let mut session = format!(
-            "unset ${{!CUPO_@}}; export PATH={beside}:$PATH XDG_CONFIG_HOME={}/contexts\n\
+            "unset ${{!CUPO_@}}; export PATH={bin_dir}:$PATH XDG_CONFIG_HOME={}/contexts\n\
              export CUPO_CLUSTER={}/cluster.toml CUPO_LANG=en\n",
             home.path().display(),
             data.display(),
         );
-        for typed in typed(page) {
-            let command = numbers.put_into(&typed.command);
+        for documented_commands in documented_commands(manual) {
+            let command = ids.substitute(&documented_commands.command);
             let command = command.replace("/tmp/demo", &data.display().to_string());
             if command.starts_with("export ") {
                 session.push_str(&format!("{command}\n"));
             } else if !command.starts_with("cupo demo") {
                 let mut shell = Command::new("bash");
                 shell.args(["-c", &format!("{session}{command}")]).current_dir(home.path());
-                let said = Said::from(shell.output().expect("bash is installed"));
-                assert_eq!(said.code, Some(0), "{page}: {command}\n{}{}", said.out, said.err);
-                numbers.learn(&typed, &said.out);
+                let output = CommandOutput::from(shell.output().expect("bash is installed"));
+                assert_eq!(
+                    output.code,
+                    Some(0),
+                    "{manual}: {command}\n{}{}",
+                    output.out,
+                    output.err
+                );
+                ids.learn(&documented_commands, &output.out);
                 count += 1;
             }
         }
@@ -139,29 +152,29 @@ async fn run_pages(pages: &[String]) -> usize {
 }
 
 /// Returns a manual's code blocks in the given language.
-fn blocks(page: &str, language: &str) -> Vec<String> {
-    let text = std::fs::read_to_string(root().join(page)).expect("the manual exists");
-    let begun = format!("```{language}\n");
-    let blocks = text.split(&begun).skip(1).filter_map(|rest| rest.split("```").next());
+fn blocks(manual: &str, language: &str) -> Vec<String> {
+    let text = std::fs::read_to_string(root().join(manual)).expect("the manual exists");
+    let fence = format!("```{language}\n");
+    let blocks = text.split(&fence).skip(1).filter_map(|rest| rest.split("```").next());
     blocks.map(str::to_owned).collect()
 }
 
 #[tokio::test]
 async fn the_shell_example_finds_a_place_and_books_it() {
-    examples_book(&[("sh", "bash", &["-c"])]).await;
+    assert_examples_book(&[("sh", "bash", &["-c"])]).await;
 }
 
 #[tokio::test]
 #[ignore = "needs Python and Node.js"]
 async fn the_python_and_javascript_examples_find_a_place_and_book_it() {
     let javascript = ["--input-type=module", "--eval"];
-    examples_book(&[("python", "python3", &["-c"]), ("js", "node", &javascript)]).await;
+    assert_examples_book(&[("python", "python3", &["-c"]), ("js", "node", &javascript)]).await;
 }
 
 /// Runs the API manual's first example in each language against a demo, with this interpreter and
 /// these arguments.
-async fn examples_book(interpreters: &[(&str, &str, &[&str])]) {
-    let _turn = turn().await;
+async fn assert_examples_book(interpreters: &[(&str, &str, &[&str])]) {
+    let _permit = lock_cluster_slot().await;
     let folder = tempfile::tempdir().expect("a temporary directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);
@@ -173,7 +186,7 @@ async fn examples_book(interpreters: &[(&str, &str, &[&str])]) {
         let example = blocks("proto/README.md", language).remove(0);
         let mut command = Command::new(program);
         command.args(*arguments).arg(example.replace("127.0.0.1:7401", address)).env_remove("AUTH");
-        let said = Said::from(command.output().expect(program));
-        assert!(said.out.contains("bookings/"), "{language}: {}{}", said.out, said.err);
+        let output = CommandOutput::from(command.output().expect(program));
+        assert!(output.out.contains("bookings/"), "{language}: {}{}", output.out, output.err);
     }
 }

@@ -55,7 +55,7 @@ fn cli_reference_is_current() {
 fn help(path: &[&str]) -> Vec<String> {
     let mut command = cupo(&["--lang", "en"]);
     command.args(path).arg("--help").env_remove("COLUMNS");
-    let output = run(command).done();
+    let output = run(command).expect_success();
     let lines: Vec<&str> = output.trim().lines().map(str::trim_end).collect();
     lines.join("\n").split("\n\n").map(str::to_owned).collect()
 }
@@ -99,7 +99,7 @@ fn error_reference_is_current() {
         }
         let value = line.strip_prefix("ERROR_REASON_").and_then(|rest| rest.split_once(" = "));
         if let Some((name, _)) = value.filter(|(name, _)| *name != "UNSPECIFIED") {
-            let row = wire::reason::row(wire::reason::from_name(name).expect(name));
+            let row = wire::reason::catalogue_entry(wire::reason::from_name(name).expect(name));
             rows.push([
                 format!("`{name}`"),
                 row.number.to_string(),

@@ -11,28 +11,43 @@ async fn interrupted_bootstrap_resumes_with_a_policy() {
     // The servers have formed a cluster, but no policy has been installed.
     let mut cluster = Cluster::start().await;
     let show = ["policy", "show"];
-    assert_eq!(cluster.ask(&show).await.code, Some(3), "there is no policy yet");
+    assert_eq!(cluster.cli(&show).await.code, Some(3), "there is no policy yet");
 
-    for nobody in [&[][..], &["--author", "desk:1"]] {
-        let said = cluster.ask(&[&INIT[..], nobody].concat()).await;
-        assert_eq!((said.code, said.told("reason")), (Some(8), Some("ROLE_MISSING")), "{said:?}");
-        assert!(said.told("what to do").is_some_and(|what| what.contains("--author operator")));
+    for non_operator in [&[][..], &["--author", "desk:1"]] {
+        let output = cluster.cli(&[&INIT[..], non_operator].concat()).await;
+        assert_eq!(
+            (output.code, output.stderr_field("reason")),
+            (Some(8), Some("ROLE_MISSING")),
+            "{output:?}"
+        );
+        assert!(
+            output
+                .stderr_field("what to do")
+                .is_some_and(|remedy| remedy.contains("--author operator"))
+        );
     }
-    assert_eq!(cluster.ask(&show).await.code, Some(3), "the rejected calls changed nothing");
+    assert_eq!(cluster.cli(&show).await.code, Some(3), "the rejected calls changed nothing");
 
     // Bootstrap resumes even though one node is down.
     let other = (cluster.leader().await + 1) % cluster.nodes.len();
     cluster.nodes[other].kill();
     let init = [&INIT[..], &OPERATOR].concat();
-    let said = cluster.ask(&init).await;
-    assert!(said.err.contains("version 1") && said.err.contains("cupo policy put"), "{said:?}");
+    let output = cluster.cli(&init).await;
+    assert!(
+        output.err.contains("version 1") && output.err.contains("cupo policy put"),
+        "{output:?}"
+    );
     // The feature level cannot be raised without that node, so the operator gets a warning.
-    assert!(said.err.contains("warning: the cluster is bootstrapped but"), "{said:?}");
-    assert!(said.err.contains("cupo cluster upgrade"), "{said:?}");
-    assert_eq!(said.done().lines().count(), 4, "a heading and three members");
-    let shown = cluster.ask(&show).await.done();
+    assert!(output.err.contains("warning: the cluster is bootstrapped but"), "{output:?}");
+    assert!(output.err.contains("cupo cluster upgrade"), "{output:?}");
+    assert_eq!(output.expect_success().lines().count(), 4, "a heading and three members");
+    let shown = cluster.cli(&show).await.expect_success();
     assert!(shown.starts_with("# version 1\n") && shown.contains("\"consent\""), "{shown}");
 
-    let said = cluster.ask(&init).await;
-    assert_eq!((said.code, said.told("reason")), (Some(5), Some("MEMBERSHIP_REFUSED")), "{said:?}");
+    let output = cluster.cli(&init).await;
+    assert_eq!(
+        (output.code, output.stderr_field("reason")),
+        (Some(5), Some("MEMBERSHIP_REFUSED")),
+        "{output:?}"
+    );
 }

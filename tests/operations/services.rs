@@ -1,29 +1,29 @@
 //! `cupo facility add` for wards, and the hint of `cupo place slots` on an empty day.
 
-use crate::support::program::Said;
-use crate::support::{Cluster, Nation};
+use crate::support::program::CommandOutput;
+use crate::support::{Cluster, SyntheticCountry};
 use serde_json::Value;
 
-async fn run(cluster: &Cluster, line: &str) -> Said {
+async fn run(cluster: &Cluster, line: &str) -> CommandOutput {
     let line = format!("{line} --author operator:1 --lang en");
-    cluster.ask(&line.split(' ').collect::<Vec<_>>()).await
+    cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
 }
 
 /// Starts a cluster at the newest feature level. Returns it with the CLUES of one of its
 /// facilities.
 async fn cluster_with_facility() -> (Cluster, String) {
     let cluster = Cluster::start().await;
-    let nation = Nation::found(&cluster.client(), 1, 1).await;
-    run(&cluster, "cluster upgrade").await.done();
-    (cluster, nation.facilities[0].replace("facilities/", ""))
+    let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
+    run(&cluster, "cluster upgrade").await.expect_success();
+    (cluster, country.facilities[0].replace("facilities/", ""))
 }
 
 /// Repeats a read until its output contains `text`, because a node may lag behind the leader.
-async fn read_until(cluster: &Cluster, line: &str, text: &str) -> Said {
+async fn read_until(cluster: &Cluster, line: &str, text: &str) -> CommandOutput {
     for _ in 0..100 {
-        let said = run(cluster, line).await;
-        if said.out.contains(text) || said.err.contains(text) {
-            return said;
+        let output = run(cluster, line).await;
+        if output.out.contains(text) || output.err.contains(text) {
+            return output;
         }
     }
     panic!("no {text:?} in {:?}", run(cluster, line).await)
@@ -41,12 +41,12 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
         "--beds 4 --teleconsultation",
         "--specialty cardiology --ventilator",
     ] {
-        let said = run(&cluster, &format!("{add} {wrong}")).await;
-        assert_eq!(said.code, Some(2), "{wrong}: {said:?}");
+        let output = run(&cluster, &format!("{add} {wrong}")).await;
+        assert_eq!(output.code, Some(2), "{wrong}: {output:?}");
     }
     run(&cluster, &format!("{add} --beds 4 --area intensive --age adult --ventilator"))
         .await
-        .done();
+        .expect_success();
     let again = run(&cluster, &format!("{add} --beds 9")).await;
     assert!(again.code == Some(5) && again.err.contains("facility confirm"), "{again:?}");
 
@@ -59,14 +59,20 @@ async fn added_ward_has_its_type_and_confirmed_beds() {
     // Beds can be booked only if their number is confirmed.
     let table = cluster.directory().join("count.csv");
     std::fs::write(&table, "service,free,occupied\nuci,1,3\n").expect("a new file");
-    run(&cluster, &format!("ward report {clues} --table {}", table.display())).await.done();
-    run(&cluster, &format!("booking create facilities/{clues}/services/uci")).await.done();
+    run(&cluster, &format!("ward report {clues} --table {}", table.display()))
+        .await
+        .expect_success();
+    run(&cluster, &format!("booking create facilities/{clues}/services/uci"))
+        .await
+        .expect_success();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn empty_day_names_the_next_date_with_a_free_slot() {
     let (cluster, clues) = cluster_with_facility().await;
-    run(&cluster, &format!("facility add {clues} heart --specialty cardiology")).await.done();
+    run(&cluster, &format!("facility add {clues} heart --specialty cardiology"))
+        .await
+        .expect_success();
     let slots = format!("place slots facilities/{clues}/services/heart");
     let date_in = |days: u64| {
         let time = std::time::SystemTime::now() + std::time::Duration::from_secs(days * 86_400);
@@ -77,7 +83,9 @@ async fn empty_day_names_the_next_date_with_a_free_slot() {
     let file = cluster.directory().join("hours.csv");
     std::fs::write(&file, "service,days,from,to,minutes\nheart,wed,8:00,9:00,30\n")
         .expect("a file");
-    run(&cluster, &format!("schedule publish {clues} --file {}", file.display())).await.done();
+    run(&cluster, &format!("schedule publish {clues} --file {}", file.display()))
+        .await
+        .expect_success();
     let days = read_until(&cluster, &format!("{slots} -o json"), "wednesday").await.json();
     let days = days.as_array().expect("a list").iter();
     let dates: Vec<&str> = days.map(|day| day["date"].as_str().expect("a date")).collect();
@@ -86,11 +94,11 @@ async fn empty_day_names_the_next_date_with_a_free_slot() {
     let empty = empty.expect("two days in a row are not both Wednesdays");
     let next = dates.iter().find(|date| **date > empty.as_str()).expect("later weeks have slots");
     let hint = format!("the next date with a free slot is {next}");
-    let said = read_until(&cluster, &format!("{slots} --day {empty}"), &hint).await;
-    assert_eq!(said.code, Some(4), "{said:?}");
+    let output = read_until(&cluster, &format!("{slots} --day {empty}"), &hint).await;
+    assert_eq!(output.code, Some(4), "{output:?}");
 
-    let said = run(&cluster, &format!("{slots} --day {next}")).await;
-    assert!(said.code == Some(0) && !said.err.contains("free slot"), "{said:?}");
+    let output = run(&cluster, &format!("{slots} --day {next}")).await;
+    assert!(output.code == Some(0) && !output.err.contains("free slot"), "{output:?}");
     let beyond = format!("{slots} --day {}", date_in(300));
     read_until(&cluster, &beyond, "no later date has a free slot").await;
     let afternoon = format!("{slots} --day {next} --hours afternoon");

@@ -1,7 +1,7 @@
 //! Tests a rolling upgrade under load from each released binary to the current one.
 
 use crate::support::cluster::READY_TIMEOUT;
-use crate::support::{Cluster, Desk, Load, Nation, verdict};
+use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::os::unix::fs::PermissionsExt;
@@ -31,19 +31,19 @@ async fn rolling_upgrade_from_each_release_loses_nothing() {
 
 /// Runs a release at its newest feature level, and replaces it with the current binary.
 async fn upgrade(packed: &Path) {
-    let mut cluster = Cluster::files().await;
+    let mut cluster = Cluster::configure().await;
     let released = unpack(packed, cluster.directory());
     for node in &mut cluster.nodes {
         node.program = Some(released.clone());
     }
-    cluster.begin().await;
+    cluster.bootstrap().await;
     let old = known_level(&cluster, 0).await;
     if old > 1 {
-        cluster.ask(&UPGRADE).await.done();
-        assert!(cluster.agreed().await.iter().all(|status| status.level == old));
+        cluster.cli(&UPGRADE).await.expect_success();
+        assert!(cluster.wait_until_converged().await.iter().all(|status| status.level == old));
     }
-    let nation = Nation::found(&cluster.client(), 12, 4).await;
-    let desk = Desk::new(cluster.client(), nation, DEADLINE);
+    let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
+    let desk = Desk::new(cluster.client(), country, DEADLINE);
     let load = Load::start(&desk, 4, 11);
 
     let last = cluster.leader().await;
@@ -53,81 +53,84 @@ async fn upgrade(packed: &Path) {
     // Right after a release, both binaries have the same newest feature level.
     let new = known_level(&cluster, first).await;
     assert!(new >= old, "the current binary supports level {new}, the release {old}");
-    let early = cluster.ask(&UPGRADE).await;
+    let early = cluster.cli(&UPGRADE).await;
     if new > old {
         assert_eq!(early.code, Some(5), "{early:?}");
-        let named = format!("node {} knows {old}", last + 1);
-        assert!(early.err.contains(&named), "{early:?} does not contain {named}");
+        let expected = format!("node {} knows {old}", last + 1);
+        assert!(early.err.contains(&expected), "{early:?} does not contain {expected}");
     } else {
-        early.done();
+        early.expect_success();
     }
     // A node can be downgraded as long as the feature level has not been raised.
     replace(&mut cluster, &desk, first, Some(&released)).await;
     replace(&mut cluster, &desk, first, None).await;
     replace(&mut cluster, &desk, last, None).await;
 
-    cluster.ask(&UPGRADE).await.done();
-    books_more(&desk, "after the level was raised").await;
+    cluster.cli(&UPGRADE).await.expect_success();
+    wait_for_booking(&desk, "after the level was raised").await;
     // Under load the nodes are rarely at the same revision, so poll each node's level separately.
-    for at in 0..cluster.nodes.len() {
-        let until = Instant::now() + READY_TIMEOUT;
-        while desk.client.status(at).await.expect("the node is running").level != new {
-            assert!(Instant::now() < until, "node {} does not reach level {new}", at + 1);
+    for index in 0..cluster.nodes.len() {
+        let deadline = Instant::now() + READY_TIMEOUT;
+        while desk.client.status(index).await.expect("the node is running").level != new {
+            assert!(Instant::now() < deadline, "node {} does not reach level {new}", index + 1);
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
     if new > old {
-        refuse(&mut cluster, first, &released).await;
+        assert_downgrade_rejected(&mut cluster, first, &released).await;
     }
 
-    let pages = verdict(&mut cluster, &desk, load, "rolling upgrade from a release").await;
-    for reason in pages.passing.keys() {
+    let records = final_check(&mut cluster, &desk, load, "rolling upgrade from a release").await;
+    for reason in records.transient_errors.keys() {
         let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)", "(Internal)"];
         assert!(
             harmless.contains(&reason.as_str()),
             "unexpected transient errors: {:?}",
-            pages.passing
+            records.transient_errors
         );
     }
-    assert!(pages.longest < DEADLINE, "the slowest request took {:?}", pages.longest);
+    assert!(records.max_latency < DEADLINE, "the slowest request took {:?}", records.max_latency);
 }
 
 /// Restarts a node with another binary. `None` selects the current one.
-async fn replace(cluster: &mut Cluster, desk: &Desk, at: usize, program: Option<&Path>) {
-    cluster.nodes[at].stop().await;
-    cluster.nodes[at].program = program.map(Path::to_owned);
-    cluster.nodes[at].start();
-    cluster.ready().await;
-    books_more(desk, &format!("after node {} was replaced", at + 1)).await;
+async fn replace(cluster: &mut Cluster, desk: &Desk, index: usize, program: Option<&Path>) {
+    cluster.nodes[index].stop().await;
+    cluster.nodes[index].program = program.map(Path::to_owned);
+    cluster.nodes[index].start();
+    cluster.wait_until_ready().await;
+    wait_for_booking(desk, &format!("after node {} was replaced", index + 1)).await;
 }
 
 /// Waits until the load is granted another place.
-async fn books_more(desk: &Desk, when: &str) {
-    let (before, until) = (desk.notes.given(), Instant::now() + READY_TIMEOUT);
-    while desk.notes.given() == before {
-        assert!(Instant::now() < until, "nothing was booked {when}");
+async fn wait_for_booking(desk: &Desk, when: &str) {
+    let (before, deadline) = (desk.history.granted(), Instant::now() + READY_TIMEOUT);
+    while desk.history.granted() == before {
+        assert!(Instant::now() < deadline, "nothing was booked {when}");
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
 }
 
 /// Returns the newest feature level that a node's binary supports. The first release reports none
 /// and has level 1.
-async fn known_level(cluster: &Cluster, at: usize) -> u32 {
-    cluster.client().status(at).await.expect("the node is running").known_level.max(1)
+async fn known_level(cluster: &Cluster, index: usize) -> u32 {
+    cluster.client().status(index).await.expect("the node is running").known_level.max(1)
 }
 
 /// Asserts that the released binary exits with a clear error on data of a higher feature level, and
 /// leaves the data usable.
-async fn refuse(cluster: &mut Cluster, at: usize, released: &Path) {
-    cluster.nodes[at].stop().await;
-    cluster.nodes[at].program = Some(released.to_owned());
-    cluster.nodes[at].start();
-    let ended = cluster.nodes[at].ended().await;
-    let words = cluster.nodes[at].last_words();
-    assert!(!ended.success() && words.contains("newer version of cupo"), "{ended}: {words}");
-    cluster.nodes[at].program = None;
-    cluster.nodes[at].start();
-    cluster.ready().await;
+async fn assert_downgrade_rejected(cluster: &mut Cluster, index: usize, released: &Path) {
+    cluster.nodes[index].stop().await;
+    cluster.nodes[index].program = Some(released.to_owned());
+    cluster.nodes[index].start();
+    let exit_status = cluster.nodes[index].wait_for_exit().await;
+    let log = cluster.nodes[index].log_tail();
+    assert!(
+        !exit_status.success() && log.contains("newer version of cupo"),
+        "{exit_status}: {log}"
+    );
+    cluster.nodes[index].program = None;
+    cluster.nodes[index].start();
+    cluster.wait_until_ready().await;
 }
 
 /// Unpacks a released binary into a directory.

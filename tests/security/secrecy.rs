@@ -5,8 +5,8 @@
 
 use crate::support::client::request_id;
 use crate::support::program::{cupo, run};
-use crate::support::secrets::{Secrets, Somebody};
-use crate::support::{Cluster, Nation};
+use crate::support::secrets::{Secrets, TestPerson};
+use crate::support::{Cluster, SyntheticCountry};
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use tempfile::TempDir;
@@ -19,96 +19,97 @@ use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person as Named;
 
 /// The operator who makes the registry calls.
-const ASKER: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
+const OPERATOR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
 
 /// Number of people. All are registered and affiliated; some are verified, mistyped or erased.
 const PEOPLE: usize = 300;
 
 /// Number of people who get a sealed note. Small, because each takes six CLI runs.
-const NOTED: usize = 4;
+const PEOPLE_WITH_NOTES: usize = 4;
 
 fn by_curp(text: &str) -> Option<v1::PersonReference> {
-    named(Named::Curp(text.to_owned()))
+    person_reference(Named::Curp(text.to_owned()))
 }
 
-fn named(person: Named) -> Option<v1::PersonReference> {
+fn person_reference(person: Named) -> Option<v1::PersonReference> {
     Some(v1::PersonReference { person: Some(person), ..Default::default() })
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_file_or_response_contains_a_personal_identifier() {
-    let mut cluster = Cluster::files().await;
-    give_keys(&cluster);
-    cluster.begin().await;
+    let mut cluster = Cluster::configure().await;
+    configure_identity_keys(&cluster);
+    cluster.bootstrap().await;
     let client = cluster.client();
-    let nation = Nation::found(&client, 0, 1).await;
-    let everybody: Vec<Somebody> = (0..PEOPLE).map(Somebody::new).collect();
+    let country = SyntheticCountry::create(&client, 0, 1).await;
+    let subjects: Vec<TestPerson> = (0..PEOPLE).map(TestPerson::new).collect();
     let channel = client.channel(0);
-    let mut said = String::new();
-    for (number, somebody) in everybody.iter().enumerate() {
-        let answer = register(&channel, by_curp(&somebody.curp)).await;
-        said += &format!("{:?}", answer.expect("the synthetic CURP is valid"));
+    let mut transcript = String::new();
+    for (number, subject) in subjects.iter().enumerate() {
+        let response = register(&channel, by_curp(&subject.curp)).await;
+        transcript += &format!("{:?}", response.expect("the synthetic CURP is valid"));
         if number % 3 == 0 {
-            said += &refused(&channel, somebody).await;
+            transcript += &send_invalid_requests(&channel, subject).await;
         }
     }
-    for (part, some) in everybody.chunks(100).enumerate() {
-        said += &feed(&channel, part as u64 + 1, some).await;
+    for (part, batch) in subjects.chunks(100).enumerate() {
+        transcript += &feed(&channel, part as u64 + 1, batch).await;
     }
-    said += &verified(&channel, &everybody).await;
-    said += &noted(&cluster, &nation, &everybody[1..=NOTED]).await;
-    said += &erased(&channel, &everybody).await;
+    transcript += &verify_people(&channel, &subjects).await;
+    transcript += &exchange_notes(&cluster, &country, &subjects[1..=PEOPLE_WITH_NOTES]).await;
+    transcript += &erase_people(&channel, &subjects).await;
     // A graceful stop flushes everything that is still in memory.
     for node in &mut cluster.nodes {
         node.stop().await;
     }
-    let secrets = Secrets::of(&everybody);
-    let looked_at = secrets.are_not_below(cluster.directory());
-    assert!(looked_at > 100_000, "only {looked_at} bytes were scanned");
-    assert!(said.len() > 10_000, "too little response text was collected");
-    assert_eq!(secrets.find(said.as_bytes()), None, "a response leaked an identifier");
+    let secrets = Secrets::for_people(&subjects);
+    let scanned_bytes = secrets.assert_absent_under(cluster.directory());
+    assert!(scanned_bytes > 100_000, "only {scanned_bytes} bytes were scanned");
+    assert!(transcript.len() > 10_000, "too little response text was collected");
+    assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked an identifier");
 }
 
 /// Anyone who reads a token in a log could impersonate its subject. Checks a valid token, another
 /// cluster's, a modified one and a malformed one.
 #[tokio::test(flavor = "multi_thread")]
 async fn no_log_contains_a_bearer_token() {
-    let elsewhere = TempDir::new().expect("a temporary directory");
-    let file = |name: &str| elsewhere.path().join(name).display().to_string();
+    let key_dir = TempDir::new().expect("a temporary directory");
+    let file = |name: &str| key_dir.path().join(name).display().to_string();
     let token = |cluster: &str| {
-        let own = file(cluster);
-        run(cupo(&["token", "keys", "new", cluster, "--to", &own])).done();
-        let issued = run(cupo(&["token", "issue", "--keys", &own, "--for", "desk:17"])).done();
+        let key_file = file(cluster);
+        run(cupo(&["token", "keys", "new", cluster, "--to", &key_file])).expect_success();
+        let issued = run(cupo(&["token", "issue", "--keys", &key_file, "--for", "desk:17"]))
+            .expect_success();
         issued.trim().to_owned()
     };
     let (good, foreign) = (token("three"), token("four"));
     let (keys, callers) = (file("keys.json"), file("callers.toml"));
-    let published = run(cupo(&["token", "keys", "publish", &file("three")])).done();
+    let published = run(cupo(&["token", "keys", "publish", &file("three")])).expect_success();
     fs::write(&keys, published).expect("the file is writable");
     let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
     fs::write(&callers, format!("trust_loopback = true\n{issuer}")).expect("the file is writable");
-    let mut cluster = Cluster::files().await;
-    give_keys(&cluster);
+    let mut cluster = Cluster::configure().await;
+    configure_identity_keys(&cluster);
     for node in &cluster.nodes {
         let text = fs::read_to_string(&node.config).expect("the node's configuration exists");
         fs::write(&node.config, format!("callers = {callers:?}\n{text}"))
             .expect("the file is writable");
     }
-    cluster.begin().await;
+    cluster.bootstrap().await;
 
     let changed = format!("{}x", &good[..good.len() - 1]);
     let tokens = [good, foreign, changed, "x".repeat(60)];
-    let mut said = String::new();
-    for (token, holds) in tokens.iter().zip([true, false, false, false]) {
+    let mut transcript = String::new();
+    for (token, is_valid) in tokens.iter().zip([true, false, false, false]) {
         for node in 0..3 {
             let mut request = Request::new(v1::GetCallerRequest {});
             let bearer =
                 format!("Bearer {token}").parse().expect("the token is a valid header value");
             request.metadata_mut().insert("authorization", bearer);
             let mut access = AccessServiceClient::new(cluster.client().channel(node));
-            let answer = access.get_caller(request).await;
-            assert_eq!(answer.is_ok(), holds, "{answer:?}");
-            said += &format!("{answer:?}");
+            let response = access.get_caller(request).await;
+            assert_eq!(response.is_ok(), is_valid, "{response:?}");
+            transcript += &format!("{response:?}");
         }
     }
     for node in &mut cluster.nodes {
@@ -117,13 +118,13 @@ async fn no_log_contains_a_bearer_token() {
     // Search for each part of a token separately, because a partial leak matters too.
     let parts: Vec<String> =
         tokens.iter().flat_map(|token| token.split('.')).map(str::to_owned).collect();
-    let secrets = Secrets::these("a token", &parts);
-    assert!(secrets.are_not_below(cluster.directory()) > 100_000);
-    assert_eq!(secrets.find(said.as_bytes()), None, "a response leaked a token");
+    let secrets = Secrets::for_strings("a token", &parts);
+    assert!(secrets.assert_absent_under(cluster.directory()) > 100_000);
+    assert_eq!(secrets.find(transcript.as_bytes()), None, "a response leaked a token");
 }
 
 /// Gives all nodes the same identity key, readable only by its owner, and turns on debug logging.
-fn give_keys(cluster: &Cluster) {
+fn configure_identity_keys(cluster: &Cluster) {
     let keys = cluster.directory().join("identity-keys.toml");
     let secret: String =
         (0..32_u8).map(|byte| format!("{:02x}", byte.wrapping_mul(37) ^ 0x5a)).collect();
@@ -141,32 +142,43 @@ async fn register(
     channel: &Channel,
     person: Option<v1::PersonReference>,
 ) -> Result<v1::PersonResponse, Status> {
-    let (author, request_id) = (Some(ASKER), request_id());
-    let asked = v1::RegisterPersonRequest { person, author, request_id, ..Default::default() };
+    let (author, request_id) = (Some(OPERATOR), request_id());
+    let request = v1::RegisterPersonRequest { person, author, request_id, ..Default::default() };
     let mut people = PeopleServiceClient::new(channel.clone());
-    people.register_person(asked).await.map(tonic::Response::into_inner)
+    people.register_person(request).await.map(tonic::Response::into_inner)
 }
 
 /// Sends requests that must be rejected, and returns the errors: a wrong check digit; a CURP, a
 /// social security number and a name in the wrong fields; and a fingerprint, which is never
 /// accepted.
-async fn refused(channel: &Channel, somebody: &Somebody) -> String {
-    let Somebody { curp, nss, name, fingerprint } = somebody;
+async fn send_invalid_requests(channel: &Channel, subject: &TestPerson) -> String {
+    let TestPerson { curp, nss, name, fingerprint } = subject;
     let digit = if curp.ends_with('0') { '1' } else { '0' };
-    let called = |label: &str| {
+    let with_label = |label: &str| {
         let (kind, clues) = (v1::Standing::Unidentified.into(), "OCIMB000011".into());
-        named(Named::Temporary(v1::TemporaryIdentifier { kind, clues, label: label.to_owned() }))
+        person_reference(Named::Temporary(v1::TemporaryIdentifier {
+            kind,
+            clues,
+            label: label.to_owned(),
+        }))
     };
-    let read = v1::PersonReference {
+    let with_fingerprint = v1::PersonReference {
         person: Some(Named::Curp(curp.clone())),
         fingerprint: fingerprint.clone().into(),
         ..Default::default()
     };
     let mistyped = by_curp(&format!("{}{digit}", &curp[..17]));
-    let wrong = [mistyped, by_curp(nss), by_curp(name), called(curp), called(nss), called(name)];
-    let mut said = String::new();
-    for person in wrong.into_iter().chain([Some(read)]) {
-        said += &format!(
+    let wrong = [
+        mistyped,
+        by_curp(nss),
+        by_curp(name),
+        with_label(curp),
+        with_label(nss),
+        with_label(name),
+    ];
+    let mut transcript = String::new();
+    for person in wrong.into_iter().chain([Some(with_fingerprint)]) {
+        transcript += &format!(
             "{:?}",
             register(channel, person).await.expect_err("the identifier is rejected")
         );
@@ -174,19 +186,19 @@ async fn refused(channel: &Channel, somebody: &Somebody) -> String {
     // An unsealed note is rejected as an envelope.
     let attach = v1::AttachEnvelopeRequest {
         name: "bookings/0".to_owned(),
-        sealed: somebody.note().into(),
-        author: Some(ASKER),
+        sealed: subject.note().into(),
+        author: Some(OPERATOR),
         request_id: request_id(),
         ..Default::default()
     };
     let mut desk = BookingServiceClient::new(channel.clone());
     let plain = desk.attach_envelope(attach).await.expect_err("plaintext is rejected");
-    said + &format!("{plain:?}")
+    transcript + &format!("{plain:?}")
 }
 
-async fn feed(channel: &Channel, sequence: u64, some: &[Somebody]) -> String {
-    let line = |somebody: &Somebody| v1::AffiliationLine {
-        person: by_curp(&somebody.curp),
+async fn feed(channel: &Channel, sequence: u64, batch: &[TestPerson]) -> String {
+    let line = |subject: &TestPerson| v1::AffiliationLine {
+        person: by_curp(&subject.curp),
         coverage: v1::Coverage::Active.into(),
         from_date: "2020-01-01".into(),
         until_date: String::new(),
@@ -194,74 +206,82 @@ async fn feed(channel: &Channel, sequence: u64, some: &[Somebody]) -> String {
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
         sequence,
-        lines: some.iter().map(line).collect(),
-        author: Some(ASKER),
+        lines: batch.iter().map(line).collect(),
+        author: Some(OPERATOR),
         request_id: request_id(),
         ..Default::default()
     };
     let mut people = PeopleServiceClient::new(channel.clone());
-    let answer =
+    let response =
         people.feed_affiliations(feed).await.expect("the feed part is accepted").into_inner();
-    assert_eq!((answer.changed, answer.unknown), (some.len() as u32, 0));
-    format!("{answer:?}")
+    assert_eq!((response.changed, response.unknown), (batch.len() as u32, 0));
+    format!("{response:?}")
 }
 
-async fn verified(channel: &Channel, everybody: &[Somebody]) -> String {
+async fn verify_people(channel: &Channel, subjects: &[TestPerson]) -> String {
     let mut people = PeopleServiceClient::new(channel.clone());
-    let mut said = String::new();
-    for somebody in everybody.iter().step_by(7) {
+    let mut transcript = String::new();
+    for subject in subjects.iter().step_by(7) {
         let verify = v1::VerifyRequest {
-            person: by_curp(&somebody.curp),
+            person: by_curp(&subject.curp),
             institution_code: "IMB".into(),
             ..Default::default()
         };
-        let answer = people.verify(verify).await.expect("verification succeeds").into_inner();
-        assert!(answer.permitted, "{answer:?}");
-        said += &format!("{answer:?}");
+        let response = people.verify(verify).await.expect("verification succeeds").into_inner();
+        assert!(response.permitted, "{response:?}");
+        transcript += &format!("{response:?}");
     }
-    said
+    transcript
 }
 
 /// Seals a note with each person's identifiers for the hospital where they are booked, attaches it
 /// and releases it. Returns the CLI output. The desk's and hospital's own files are outside the
 /// cluster and are not scanned.
-async fn noted(cluster: &Cluster, nation: &Nation, some: &[Somebody]) -> String {
+async fn exchange_notes(
+    cluster: &Cluster,
+    country: &SyntheticCountry,
+    batch: &[TestPerson],
+) -> String {
     let files = TempDir::new().expect("a temporary directory");
     let name = |name: &str| files.path().join(name).display().to_string();
     let (key, curp, note) = (name("key.toml"), name("curp"), name("note"));
-    let (sealed, handed) = (name("sealed"), name("handed"));
+    let (sealed, released_file) = (name("sealed"), name("handed"));
     let (desk, hospital) = (["--author", "desk:7"], ["--author", "facility:9"]);
-    let mut said = String::new();
-    let mut done = async |words: &[&str]| {
-        let told = cluster.ask(words).await;
-        said += &told.err;
-        told.done()
+    let mut transcript = String::new();
+    let mut run_ok = async |args: &[&str]| {
+        let output = cluster.cli(args).await;
+        transcript += &output.err;
+        output.expect_success()
     };
-    let clues = &nation.ward()["facilities/".len()..][..11];
-    done(&["envelope", "key", "new", "--facility", clues, "--to", &key]).await;
-    done(&[&["envelope", "key", "publish", &key], &hospital[..]].concat()).await;
-    let mut told = String::new();
-    for somebody in some {
-        fs::write(&curp, &somebody.curp).expect("the file is writable");
-        fs::write(&note, somebody.note()).expect("the file is writable");
+    let clues = &country.ward()["facilities/".len()..][..11];
+    run_ok(&["envelope", "key", "new", "--facility", clues, "--to", &key]).await;
+    run_ok(&[&["envelope", "key", "publish", &key], &hospital[..]].concat()).await;
+    let mut output = String::new();
+    for subject in batch {
+        fs::write(&curp, &subject.curp).expect("the file is writable");
+        fs::write(&note, subject.note()).expect("the file is writable");
         let register = ["person", "register", "--curp", &curp, "-o", "json"];
-        let registered = done(&[&register[..], &desk].concat()).await;
+        let registered = run_ok(&[&register[..], &desk].concat()).await;
         let person = value(&registered, "number");
-        let book = ["booking", "create", nation.ward(), "--person", &person, "-o", "json"];
-        let booked = done(&[&book[..], &desk].concat()).await;
+        let book = ["booking", "create", country.ward(), "--person", &person, "-o", "json"];
+        let booked = run_ok(&[&book[..], &desk].concat()).await;
         let booking = value(&booked, "id");
-        let of = ["--booking", &booking, "--person", &person];
-        done(&[&["envelope", "seal", &note, "--to", &sealed], &of[..]].concat()).await;
+        let target = ["--booking", &booking, "--person", &person];
+        run_ok(&[&["envelope", "seal", &note, "--to", &sealed], &target[..]].concat()).await;
         let attached =
-            done(&[&["envelope", "attach", &booking, &sealed], &desk[..]].concat()).await;
-        let release = ["envelope", "release", &booking, "--to", &handed];
-        let released = done(&[&release[..], &hospital].concat()).await;
-        told += &[registered, booked, attached, released].concat();
-        let envelope = fs::read(&handed).expect("the envelope was released");
-        told += &String::from_utf8_lossy(&envelope);
-        assert_eq!(Secrets::of(some).find(&envelope), None, "the envelope contains plaintext");
+            run_ok(&[&["envelope", "attach", &booking, &sealed], &desk[..]].concat()).await;
+        let release = ["envelope", "release", &booking, "--to", &released_file];
+        let released = run_ok(&[&release[..], &hospital].concat()).await;
+        output += &[registered, booked, attached, released].concat();
+        let envelope = fs::read(&released_file).expect("the envelope was released");
+        output += &String::from_utf8_lossy(&envelope);
+        assert_eq!(
+            Secrets::for_people(batch).find(&envelope),
+            None,
+            "the envelope contains plaintext"
+        );
     }
-    said + &told
+    transcript + &output
 }
 
 /// Returns a field of the single record that a command printed as JSON.
@@ -271,33 +291,35 @@ fn value(printed: &str, key: &str) -> String {
     record[key].as_str().map_or_else(|| record[key].to_string(), str::to_owned)
 }
 
-async fn erased(channel: &Channel, everybody: &[Somebody]) -> String {
+async fn erase_people(channel: &Channel, subjects: &[TestPerson]) -> String {
     let mut people = PeopleServiceClient::new(channel.clone());
-    let mut said = String::new();
-    for somebody in everybody.iter().step_by(50) {
-        let person = by_curp(&somebody.curp);
-        let (author, request_id) = (Some(ASKER), request_id());
+    let mut transcript = String::new();
+    for subject in subjects.iter().step_by(50) {
+        let person = by_curp(&subject.curp);
+        let (author, request_id) = (Some(OPERATOR), request_id());
         let erase = v1::ErasePersonRequest { person, author, request_id, ..Default::default() };
         people.erase_person(erase).await.expect("the person is registered");
-        let person = by_curp(&somebody.curp);
+        let person = by_curp(&subject.curp);
         let get = v1::GetPersonRequest { person, author, ..Default::default() };
-        let gone = people.get_person(get).await.expect_err("an erased person is not found");
-        said += &format!("{gone:?}");
+        let error = people.get_person(get).await.expect_err("an erased person is not found");
+        transcript += &format!("{error:?}");
     }
-    said
+    transcript
 }
 
 #[test]
 fn secret_scanner_finds_each_kind_of_identifier() {
-    let everybody: Vec<Somebody> = (0..PEOPLE).map(Somebody::new).collect();
-    for told in [|one: &Somebody| one.curp.clone(), |one: &Somebody| one.nss.clone()] {
-        let mut distinct: Vec<String> = everybody.iter().map(told).collect();
+    let subjects: Vec<TestPerson> = (0..PEOPLE).map(TestPerson::new).collect();
+    for output in
+        [|person: &TestPerson| person.curp.clone(), |person: &TestPerson| person.nss.clone()]
+    {
+        let mut distinct: Vec<String> = subjects.iter().map(output).collect();
         distinct.sort();
         distinct.dedup();
         assert_eq!(distinct.len(), PEOPLE, "identifiers are unique");
     }
-    let secrets = Secrets::of(&everybody);
-    let Somebody { curp, nss, name, fingerprint } = &everybody[7];
+    let secrets = Secrets::for_people(&subjects);
+    let TestPerson { curp, nss, name, fingerprint } = &subjects[7];
     let bytes = prost_types::Any { type_url: String::new(), value: fingerprint.clone() };
     for (text, expected) in [
         (format!("… person.curp: {curp} …").into_bytes(), Some("a CURP")),
@@ -308,7 +330,7 @@ fn secret_scanner_finds_each_kind_of_identifier() {
         (format!("{bytes:?}").into_bytes(), Some("a biometric")),
         (b"nobody".to_vec(), None),
     ] {
-        let found = secrets.find(&text).map(|(what, _)| what);
+        let found = secrets.find(&text).map(|(kind, _)| kind);
         assert_eq!(found, expected, "{}", String::from_utf8_lossy(&text));
     }
 }

@@ -1,7 +1,7 @@
 //! A test client that retries across nodes, with the same request ID, until it gets a final
 //! response.
 
-use auth::Outgoing;
+use auth::ClientTls;
 use hyper_util::rt::TokioIo;
 use std::future::Future;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -16,16 +16,16 @@ use wire::v1::{ErrorReason, GetStatusRequest, GetStatusResponse, InitializeReque
 
 /// Timeout of one attempt at one node. Longer than an election, so that a forwarded request is not
 /// abandoned too early.
-const ATTEMPT: Duration = Duration::from_secs(3);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Pause after an attempt has failed at every node.
-const PAUSE: Duration = Duration::from_millis(25);
+const RETRY_PAUSE: Duration = Duration::from_millis(25);
 
 /// Connections to all nodes.
 #[derive(Debug)]
 pub struct Client {
     channels: Vec<Channel>,
-    turn: AtomicUsize,
+    next_node: AtomicUsize,
 }
 
 impl Client {
@@ -33,71 +33,72 @@ impl Client {
     pub fn new<'a>(addresses: impl Iterator<Item = &'a str>) -> Self {
         let channel =
             |address| endpoint(address).connect_timeout(Duration::from_millis(500)).connect_lazy();
-        Self { channels: addresses.map(channel).collect(), turn: AtomicUsize::new(0) }
+        Self { channels: addresses.map(channel).collect(), next_node: AtomicUsize::new(0) }
     }
 
     /// Creates a client that connects over TLS.
-    pub fn secured<'a>(addresses: impl Iterator<Item = &'a str>, tls: &Outgoing) -> Self {
+    pub fn with_tls<'a>(addresses: impl Iterator<Item = &'a str>, tls: &ClientTls) -> Self {
         let channel = |address: &str| {
             let (tls, address) = (tls.clone(), address.to_owned());
             endpoint(&address).connect_with_connector_lazy(service_fn(move |_: Uri| {
                 let (tls, address) = (tls.clone(), address.clone());
-                async move { tls.reach(&address).await.map(TokioIo::new) }
+                async move { tls.connect(&address).await.map(TokioIo::new) }
             }))
         };
-        Self { channels: addresses.map(channel).collect(), turn: AtomicUsize::new(0) }
+        Self { channels: addresses.map(channel).collect(), next_node: AtomicUsize::new(0) }
     }
 
     /// Returns the channel to one node.
-    pub fn channel(&self, at: usize) -> Channel {
-        self.channels[at].clone()
+    pub fn channel(&self, index: usize) -> Channel {
+        self.channels[index].clone()
     }
 
     /// Returns a node's status.
-    pub async fn status(&self, at: usize) -> Result<GetStatusResponse, Status> {
-        let mut client = ClusterServiceClient::new(self.channel(at));
-        let request = within(Duration::from_secs(1), GetStatusRequest {});
+    pub async fn status(&self, index: usize) -> Result<GetStatusResponse, Status> {
+        let mut client = ClusterServiceClient::new(self.channel(index));
+        let request = with_deadline(Duration::from_secs(1), GetStatusRequest {});
         Ok(client.get_status(request).await?.into_inner())
     }
 
     /// Bootstraps a cluster from the servers with these IDs and addresses, without a policy.
-    pub async fn found(&self, members: impl Iterator<Item = (u64, String)>) {
+    pub async fn bootstrap(&self, members: impl Iterator<Item = (u64, String)>) {
         let member = |(id, address)| Member { id, address, voter: true };
         let request = InitializeRequest { members: members.map(member).collect() };
-        let founded = ClusterServiceClient::new(self.channel(0)).initialize(request).await;
-        founded.expect("the servers are not initialised yet");
+        let response = ClusterServiceClient::new(self.channel(0)).initialize(request).await;
+        response.expect("the servers are not initialised yet");
     }
 
-    /// Sends the same request to each node in turn until it gets a final response or `patience`
-    /// elapses. Passes each transient error to `passing`.
-    pub async fn insist<M, T, F>(
+    /// Sends the same request to each node in turn until it gets a final response or `timeout`
+    /// elapses. Passes each transient error to `on_transient_error`.
+    pub async fn call_with_retry<M, T, F>(
         &self,
         message: M,
-        patience: Duration,
-        mut passing: impl FnMut(&Status),
+        timeout: Duration,
+        mut on_transient_error: impl FnMut(&Status),
         call: impl Fn(Channel, Request<M>) -> F,
     ) -> Result<T, Status>
     where
         M: Clone,
         F: Future<Output = Result<Response<T>, Status>>,
     {
-        let until = Instant::now() + patience;
-        let first = self.turn.fetch_add(1, Ordering::Relaxed);
-        for turn in 1.. {
-            let left = until.saturating_duration_since(Instant::now()).min(ATTEMPT);
-            let channel = self.channel((first + turn) % self.channels.len());
-            let answer = call(channel, within(left, message.clone()));
-            let late = |_| Err(Status::deadline_exceeded("no response"));
-            let status = match tokio::time::timeout(left, answer).await.unwrap_or_else(late) {
-                Ok(answer) => return Ok(answer.into_inner()),
-                Err(status) => status,
-            };
-            if reason_of(&status).is_some_and(settles) || Instant::now() >= until {
+        let deadline = Instant::now() + timeout;
+        let first = self.next_node.fetch_add(1, Ordering::Relaxed);
+        for attempt in 1.. {
+            let remaining = deadline.saturating_duration_since(Instant::now()).min(ATTEMPT_TIMEOUT);
+            let channel = self.channel((first + attempt) % self.channels.len());
+            let response = call(channel, with_deadline(remaining, message.clone()));
+            let timed_out = |_| Err(Status::deadline_exceeded("no response"));
+            let status =
+                match tokio::time::timeout(remaining, response).await.unwrap_or_else(timed_out) {
+                    Ok(response) => return Ok(response.into_inner()),
+                    Err(status) => status,
+                };
+            if reason_of(&status).is_some_and(is_final) || Instant::now() >= deadline {
                 return Err(status);
             }
-            passing(&status);
-            if turn % self.channels.len() == 0 {
-                tokio::time::sleep(PAUSE).await;
+            on_transient_error(&status);
+            if attempt % self.channels.len() == 0 {
+                tokio::time::sleep(RETRY_PAUSE).await;
             }
         }
         unreachable!("the loop is unbounded")
@@ -113,7 +114,7 @@ fn endpoint(address: &str) -> Endpoint {
 }
 
 /// Wraps a message in a request with a deadline.
-pub fn within<M>(time: Duration, message: M) -> Request<M> {
+pub fn with_deadline<M>(time: Duration, message: M) -> Request<M> {
     let mut request = Request::new(message);
     request.set_timeout(time);
     request
@@ -125,8 +126,8 @@ pub fn reason_of(status: &Status) -> Option<ErrorReason> {
 }
 
 /// Returns whether the error is final, so that a retry would give the same result.
-pub fn settles(reason: ErrorReason) -> bool {
-    wire::reason::row(reason).settles()
+pub fn is_final(reason: ErrorReason) -> bool {
+    wire::reason::catalogue_entry(reason).is_final()
 }
 
 /// Returns a new request ID.

@@ -2,9 +2,9 @@
 
 use super::client::Client;
 use super::node::Node;
-use super::program::{Said, cupo, root, run};
+use super::program::{CommandOutput, cupo, root, run};
 use super::proxy::Proxy;
-use auth::Outgoing;
+use auth::ClientTls;
 use std::fs;
 use std::net::{Ipv4Addr, TcpListener};
 use std::os::unix::fs::PermissionsExt;
@@ -30,12 +30,12 @@ const NODES_MAX: u16 = 8;
 const PROXIED_OFFSET: u16 = 5;
 
 /// Allows one cluster at a time: on a small machine, two would starve each other of CPU.
-static TURN: Mutex<()> = Mutex::const_new(());
+static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
 
 /// Waits until no other cluster of this process is running, and blocks new ones while the guard is
 /// held. For tests whose servers run outside [`Cluster`].
-pub async fn turn() -> MutexGuard<'static, ()> {
-    TURN.lock().await
+pub async fn lock_cluster_slot() -> MutexGuard<'static, ()> {
+    CLUSTER_LOCK.lock().await
 }
 
 /// A test cluster. Dropping it kills its processes and deletes its files.
@@ -43,24 +43,24 @@ pub struct Cluster {
     /// The nodes. The first has ID 1.
     pub nodes: Vec<Node>,
     /// The clients' TLS configuration, if TLS is used.
-    pub tls: Option<Outgoing>,
+    pub tls: Option<ClientTls>,
     directory: TempDir,
     port: u16,
     host: fn(usize) -> Ipv4Addr,
-    _turn: MutexGuard<'static, ()>,
+    _permit: MutexGuard<'static, ()>,
 }
 
 impl Cluster {
     /// Starts and bootstraps three servers, and waits for a leader.
     pub async fn start() -> Self {
-        let mut cluster = Self::files().await;
-        cluster.begin().await;
+        let mut cluster = Self::configure().await;
+        cluster.bootstrap().await;
         cluster
     }
 
     /// Starts a cluster as an operator would: with the default policy and with identity keys.
     pub async fn with_identity_keys() -> Self {
-        let mut cluster = Self::files().await;
+        let mut cluster = Self::configure().await;
         let keys = cluster.directory().join("identity.toml");
         let secret = "00112233445566778899aabbccddeeff102132435465768798a9bacbdcedfe0f";
         let text = format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n");
@@ -72,26 +72,26 @@ impl Cluster {
             let text = format!("{text}identity_keys = {keys:?}\n");
             fs::write(&node.config, text).expect("the file is writable");
         }
-        cluster.run().await;
-        cluster.ask(&["cluster", "init", "--author", "operator:1"]).await.done();
-        cluster.ready().await;
+        cluster.start_nodes().await;
+        cluster.cli(&["cluster", "init", "--author", "operator:1"]).await.expect_success();
+        cluster.wait_until_ready().await;
         cluster
     }
 
     /// Writes the configuration of three servers without starting them.
-    pub async fn files() -> Self {
-        Self::files_on(|_| Ipv4Addr::LOCALHOST).await
+    pub async fn configure() -> Self {
+        Self::configure_on(|_| Ipv4Addr::LOCALHOST).await
     }
 
     /// Writes the configuration of three servers, each with the address that `host` returns.
-    pub async fn files_on(host: fn(usize) -> Ipv4Addr) -> Self {
-        let turn = turn().await;
+    pub async fn configure_on(host: fn(usize) -> Ipv4Addr) -> Self {
+        let permit = lock_cluster_slot().await;
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (nodes, port) = (Vec::new(), free_ports());
-        let mut cluster = Self { nodes, tls: None, directory, port, host, _turn: turn };
+        let mut cluster = Self { nodes, tls: None, directory, port, host, _permit: permit };
         let text = fs::read_to_string(root().join("cluster/three/cluster.toml"));
         let text = cluster.with_ports(&text.expect("cluster/three exists"));
-        fs::write(cluster.file(), text).expect("the directory is writable");
+        fs::write(cluster.config_file(), text).expect("the directory is writable");
         for number in 1..=3 {
             cluster.add(number);
         }
@@ -100,47 +100,47 @@ impl Cluster {
 
     /// Starts the servers, bootstraps the cluster, and waits until all nodes know the leader. No
     /// policy is set, because the tests book for unregistered person numbers.
-    pub async fn begin(&mut self) {
-        self.run().await;
-        let members = self.nodes.iter().map(|node| (node.number, node.address.clone()));
-        self.client().found(members).await;
-        self.ready().await;
+    pub async fn bootstrap(&mut self) {
+        self.start_nodes().await;
+        let members = self.nodes.iter().map(|node| (node.id, node.address.clone()));
+        self.client().bootstrap(members).await;
+        self.wait_until_ready().await;
     }
 
     /// Starts a cluster whose members reach each other through a proxy.
     pub async fn behind_proxy(seed: u64) -> (Self, Proxy) {
-        let mut cluster = Self::files().await;
-        cluster.run().await;
-        let proxy = Proxy::before(&cluster, seed).await;
-        let member = |(at, node): (usize, &Node)| {
-            let behind = cluster.peer_port_behind(at) - PEER_OFFSET;
-            (node.number, format!("127.0.0.1:{behind}"))
+        let mut cluster = Self::configure().await;
+        cluster.start_nodes().await;
+        let proxy = Proxy::start(&cluster, seed).await;
+        let member = |(index, node): (usize, &Node)| {
+            let proxy_port = cluster.proxy_peer_port(index) - PEER_OFFSET;
+            (node.id, format!("127.0.0.1:{proxy_port}"))
         };
-        cluster.client().found(cluster.nodes.iter().enumerate().map(member)).await;
-        cluster.ready().await;
+        cluster.client().bootstrap(cluster.nodes.iter().enumerate().map(member)).await;
+        cluster.wait_until_ready().await;
         (cluster, proxy)
     }
 
     /// Returns a node's real peer port.
-    pub fn peer_port(&self, at: usize) -> u16 {
-        self.port + PEER_OFFSET + at as u16
+    pub fn peer_port(&self, index: usize) -> u16 {
+        self.port + PEER_OFFSET + index as u16
     }
 
     /// Returns the proxy port through which peers reach a node.
-    pub fn peer_port_behind(&self, at: usize) -> u16 {
-        self.peer_port(at) + PROXIED_OFFSET
+    pub fn proxy_peer_port(&self, index: usize) -> u16 {
+        self.peer_port(index) + PROXIED_OFFSET
     }
 
     /// Starts the servers and waits until they respond.
-    async fn run(&mut self) {
+    async fn start_nodes(&mut self) {
         for node in &mut self.nodes {
             node.start();
         }
         let client = self.client();
-        let until = Instant::now() + READY_TIMEOUT;
-        for at in 0..self.nodes.len() {
-            while client.status(at).await.is_err() {
-                assert!(Instant::now() < until, "{}", self.nodes[at].last_words());
+        let deadline = Instant::now() + READY_TIMEOUT;
+        for index in 0..self.nodes.len() {
+            while client.status(index).await.is_err() {
+                assert!(Instant::now() < deadline, "{}", self.nodes[index].log_tail());
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
         }
@@ -172,13 +172,13 @@ impl Cluster {
     pub fn client(&self) -> Client {
         let addresses = self.nodes.iter().map(|node| node.address.as_str());
         match &self.tls {
-            Some(tls) => Client::secured(addresses, tls),
+            Some(tls) => Client::with_tls(addresses, tls),
             None => Client::new(addresses),
         }
     }
 
     /// Returns the path of the shared `cluster.toml`.
-    pub fn file(&self) -> PathBuf {
+    pub fn config_file(&self) -> PathBuf {
         self.directory.path().join("cluster.toml")
     }
 
@@ -188,21 +188,23 @@ impl Cluster {
     }
 
     /// Runs a CLI command against the cluster, in English unless the arguments set a language.
-    pub async fn ask(&self, words: &[&str]) -> Said {
+    pub async fn cli(&self, args: &[&str]) -> CommandOutput {
         let mut command = cupo(&[]);
-        command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", self.file()).args(words);
+        command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", self.config_file()).args(args);
         tokio::task::spawn_blocking(|| run(command))
             .await
             .expect("the blocking task does not panic")
     }
 
     /// Waits until every running node is ready, which means that it has heard from a leader.
-    pub async fn ready(&mut self) {
+    pub async fn wait_until_ready(&mut self) {
         let client = self.client();
-        let until = Instant::now() + READY_TIMEOUT;
-        for at in 0..self.nodes.len() {
-            while self.nodes[at].lives() && !client.status(at).await.is_ok_and(|s| s.ready) {
-                assert!(Instant::now() < until, "{}", self.nodes[at].last_words());
+        let deadline = Instant::now() + READY_TIMEOUT;
+        for index in 0..self.nodes.len() {
+            while self.nodes[index].is_running()
+                && !client.status(index).await.is_ok_and(|s| s.ready)
+            {
+                assert!(Instant::now() < deadline, "{}", self.nodes[index].log_tail());
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
         }
@@ -211,40 +213,48 @@ impl Cluster {
     /// Returns the leader's index in `nodes`.
     pub async fn leader(&self) -> usize {
         let client = self.client();
-        let until = Instant::now() + READY_TIMEOUT;
+        let deadline = Instant::now() + READY_TIMEOUT;
         loop {
-            for at in 0..self.nodes.len() {
-                let Ok(status) = client.status(at).await else { continue };
+            for index in 0..self.nodes.len() {
+                let Ok(status) = client.status(index).await else { continue };
                 if status.leader_id == Some(status.node_id) {
-                    return at;
+                    return index;
                 }
             }
-            assert!(Instant::now() < until, "no leader was elected");
+            assert!(Instant::now() < deadline, "no leader was elected");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
 
     /// Waits until all running nodes are at the same revision, asserts that their digests are
     /// equal, and returns their statuses.
-    pub async fn agreed(&mut self) -> Vec<GetStatusResponse> {
+    pub async fn wait_until_converged(&mut self) -> Vec<GetStatusResponse> {
         let client = self.client();
-        let until = Instant::now() + READY_TIMEOUT;
+        let deadline = Instant::now() + READY_TIMEOUT;
         loop {
-            let mut all = Vec::new();
-            for at in 0..self.nodes.len() {
-                if self.nodes[at].lives() {
-                    all.extend(client.status(at).await.ok());
+            let mut statuses = Vec::new();
+            for index in 0..self.nodes.len() {
+                if self.nodes[index].is_running() {
+                    statuses.extend(client.status(index).await.ok());
                 }
             }
-            let running = self.nodes.iter_mut().filter_map(|node| node.lives().then_some(()));
-            let whole = all.len() == running.count();
-            if whole && all.windows(2).all(|pair| pair[0].revision == pair[1].revision) {
-                for status in &all {
-                    assert_eq!(status.digest, all[0].digest, "at revision {}", status.revision);
+            let running = self.nodes.iter_mut().filter_map(|node| node.is_running().then_some(()));
+            let all_responded = statuses.len() == running.count();
+            if all_responded && statuses.windows(2).all(|pair| pair[0].revision == pair[1].revision)
+            {
+                for status in &statuses {
+                    assert_eq!(
+                        status.digest, statuses[0].digest,
+                        "at revision {}",
+                        status.revision
+                    );
                 }
-                return all;
+                return statuses;
             }
-            assert!(Instant::now() < until, "the nodes did not converge on one revision: {all:#?}");
+            assert!(
+                Instant::now() < deadline,
+                "the nodes did not converge on one revision: {statuses:#?}"
+            );
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
@@ -263,7 +273,7 @@ impl Drop for Cluster {
         for node in &mut self.nodes {
             node.kill();
             if std::thread::panicking() {
-                eprintln!("--- node {}\n{}", node.number, node.last_words());
+                eprintln!("--- node {}\n{}", node.id, node.log_tail());
             }
         }
     }

@@ -1,8 +1,8 @@
 //! Load generator: simulated booking desks that record the outcome of each request.
 
 use super::client::{Client, reason_of, request_id};
-use super::nation::{Nation, somebody};
-use super::observer::{Notes, Told};
+use super::nation::{SyntheticCountry, random_person};
+use super::observer::{History, Outcome};
 use bytes::Bytes;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -26,7 +26,7 @@ const PAUSE: Duration = Duration::from_millis(5);
 
 /// Number of contended places. They fill up quickly, and requests rejected there must never take
 /// effect.
-const WANTED: usize = 64;
+const CONTENDED_PLACES: usize = 64;
 
 /// A client that holds and books places at the synthetic country's facilities.
 #[derive(Clone, Debug)]
@@ -34,11 +34,11 @@ pub struct Desk {
     /// The client that sends the requests.
     pub client: Arc<Client>,
     /// The facilities and places to book.
-    pub nation: Arc<Nation>,
+    pub country: Arc<SyntheticCountry>,
     /// The record of request outcomes.
-    pub notes: Arc<Notes>,
+    pub history: Arc<History>,
     /// How long one request is retried.
-    pub patience: Duration,
+    pub retry_timeout: Duration,
 }
 
 /// Desks that run until they are stopped.
@@ -54,10 +54,10 @@ impl Load {
         let mut load = Self { stop: Arc::clone(&stop), desks: JoinSet::new() };
         for number in 0..desks {
             let (desk, stop) = (desk.clone(), Arc::clone(&stop));
-            let mut chance = StdRng::seed_from_u64(seed.wrapping_mul(1_000).wrapping_add(number));
+            let mut rng = StdRng::seed_from_u64(seed.wrapping_mul(1_000).wrapping_add(number));
             load.desks.spawn(async move {
                 while !stop.load(Ordering::Relaxed) {
-                    desk.serve(&mut chance).await;
+                    desk.serve(&mut rng).await;
                     tokio::time::sleep(PAUSE).await;
                 }
             });
@@ -68,139 +68,148 @@ impl Load {
     /// Stops the desks and waits for their current requests to finish.
     pub async fn stop(mut self) {
         self.stop.store(true, Ordering::Relaxed);
-        while let Some(ended) = self.desks.join_next().await {
-            ended.expect("a desk does not panic");
+        while let Some(joined) = self.desks.join_next().await {
+            joined.expect("a desk does not panic");
         }
     }
 }
 
 impl Desk {
     /// Creates a desk with an empty history.
-    pub fn new(client: Client, nation: Nation, patience: Duration) -> Self {
-        let (client, nation) = (Arc::new(client), Arc::new(nation));
-        Self { client, nation, notes: Arc::default(), patience }
+    pub fn new(client: Client, country: SyntheticCountry, retry_timeout: Duration) -> Self {
+        let (client, country) = (Arc::new(client), Arc::new(country));
+        Self { client, country, history: Arc::default(), retry_timeout }
     }
 
     /// Runs one random booking workflow for a new person and records its outcome.
-    pub async fn serve(&self, chance: &mut StdRng) {
-        let (legs, person) = (self.legs(chance), somebody());
-        let what = chance.random_range(0..100);
-        self.notes.tell(&person, Told::Nothing);
-        let began = Instant::now();
-        let told = match what {
-            0..60 => self.book(legs, &person).await.map(booked),
-            60..70 => self.book_and_cancel(legs, &person).await,
-            70..90 => self.hold_and_confirm(legs, &person).await,
-            90..95 => self.hold_and_release(legs, &person).await,
-            _ => self.hold(legs, &person).await.map(abandoned),
+    pub async fn serve(&self, rng: &mut StdRng) {
+        let (items, person) = (self.random_items(rng), random_person());
+        let roll = rng.random_range(0..100);
+        self.history.record(&person, Outcome::Unknown);
+        let started = Instant::now();
+        let outcome = match roll {
+            0..60 => self.book(items, &person).await.map(booked),
+            60..70 => self.book_and_cancel(items, &person).await,
+            70..90 => self.hold_and_confirm(items, &person).await,
+            90..95 => self.hold_and_release(items, &person).await,
+            _ => self.hold(items, &person).await.map(abandoned),
         };
-        self.notes.waited(began.elapsed());
-        match told {
-            Ok(told) => self.notes.tell(&person, told),
-            Err(status) if reason_of(&status).is_some_and(super::client::settles) => {
-                self.notes.tell(&person, Told::Refused);
+        self.history.record_latency(started.elapsed());
+        match outcome {
+            Ok(outcome) => self.history.record(&person, outcome),
+            Err(status) if reason_of(&status).is_some_and(super::client::is_final) => {
+                self.history.record(&person, Outcome::Rejected);
             }
-            Err(status) => self.notes.unanswered(&status),
+            Err(status) => self.history.record_timeout(&status),
         }
     }
 
     /// Picks up to four candidate places, half of the time from the contended ones.
-    fn legs(&self, chance: &mut StdRng) -> Vec<Leg> {
-        let all: Vec<&String> = self.nation.room.keys().collect();
-        let some = if chance.random_bool(0.5) { &all[..WANTED.min(all.len())] } else { &all };
-        let count = chance.random_range(1..=4);
-        legs(some.choose_multiple(chance, count).copied())
+    fn random_items(&self, rng: &mut StdRng) -> Vec<Leg> {
+        let all: Vec<&String> = self.country.capacities.keys().collect();
+        let pool =
+            if rng.random_bool(0.5) { &all[..CONTENDED_PLACES.min(all.len())] } else { &all };
+        let count = rng.random_range(1..=4);
+        items(pool.choose_multiple(rng, count).copied())
     }
 
     /// Books the first candidate that has free capacity.
-    pub async fn book(&self, legs: Vec<Leg>, person: &Bytes) -> Result<GrantResponse, Status> {
-        let request = booking(legs, person);
-        let passing = |status: &Status| self.notes.passing(status);
+    pub async fn book(&self, items: Vec<Leg>, person: &Bytes) -> Result<GrantResponse, Status> {
+        let request = book_request(items, person);
+        let on_transient_error = |status: &Status| self.history.record_transient_error(status);
         let book = |channel, request| async move {
             BookingServiceClient::new(channel).book(request).await
         };
-        self.client.insist(request, self.patience, passing, book).await
+        self.client.call_with_retry(request, self.retry_timeout, on_transient_error, book).await
     }
 
-    async fn book_and_cancel(&self, legs: Vec<Leg>, person: &Bytes) -> Result<Told, Status> {
-        let granted = self.book(legs, person).await?;
+    async fn book_and_cancel(&self, items: Vec<Leg>, person: &Bytes) -> Result<Outcome, Status> {
+        let granted = self.book(items, person).await?;
         let name = format!("bookings/{}", id(&granted));
         let request = CancelBookingRequest { name, request_id: request_id(), ..Default::default() };
-        let passing = |status: &Status| self.notes.passing(status);
+        let on_transient_error = |status: &Status| self.history.record_transient_error(status);
         let cancel = |channel, request| async move {
             BookingServiceClient::new(channel).cancel_booking(request).await
         };
-        match self.client.insist(request, self.patience, passing, cancel).await {
-            Ok(_) => Ok(Told::Ended { id: id(&granted) }),
+        match self
+            .client
+            .call_with_retry(request, self.retry_timeout, on_transient_error, cancel)
+            .await
+        {
+            Ok(_) => Ok(Outcome::Ended { id: id(&granted) }),
             // The cancellation missed its deadline and was not applied, so the booking remains.
             Err(status) if reason_of(&status) == Some(ErrorReason::TooLate) => Ok(booked(granted)),
             Err(status) => Err(status),
         }
     }
 
-    async fn hold(&self, legs: Vec<Leg>, person: &Bytes) -> Result<GrantResponse, Status> {
+    async fn hold(&self, items: Vec<Leg>, person: &Bytes) -> Result<GrantResponse, Status> {
         let request = CreateHoldRequest {
-            legs,
+            legs: items,
             hold_seconds: HOLD_SECONDS,
             person: person.clone(),
             request_id: request_id(),
             ..Default::default()
         };
-        let passing = |status: &Status| self.notes.passing(status);
+        let on_transient_error = |status: &Status| self.history.record_transient_error(status);
         let hold = |channel, request| async move {
             BookingServiceClient::new(channel).create_hold(request).await
         };
-        self.client.insist(request, self.patience, passing, hold).await
+        self.client.call_with_retry(request, self.retry_timeout, on_transient_error, hold).await
     }
 
-    async fn hold_and_confirm(&self, legs: Vec<Leg>, person: &Bytes) -> Result<Told, Status> {
-        let held = self.hold(legs, person).await?;
+    async fn hold_and_confirm(&self, items: Vec<Leg>, person: &Bytes) -> Result<Outcome, Status> {
+        let held = self.hold(items, person).await?;
         let (name, fencing) = (held.grants[0].name.clone(), held.fencing);
         let request =
             ConfirmHoldRequest { name, fencing, request_id: request_id(), ..Default::default() };
-        let passing = |status: &Status| self.notes.passing(status);
+        let on_transient_error = |status: &Status| self.history.record_transient_error(status);
         let confirm = |channel, request| async move {
             BookingServiceClient::new(channel).confirm_hold(request).await
         };
         // If the hold expires during an outage, the confirmation is rejected and nothing remains.
-        self.client.insist(request, self.patience, passing, confirm).await?;
+        self.client
+            .call_with_retry(request, self.retry_timeout, on_transient_error, confirm)
+            .await?;
         Ok(booked(held))
     }
 
-    async fn hold_and_release(&self, legs: Vec<Leg>, person: &Bytes) -> Result<Told, Status> {
-        let held = self.hold(legs, person).await?;
+    async fn hold_and_release(&self, items: Vec<Leg>, person: &Bytes) -> Result<Outcome, Status> {
+        let held = self.hold(items, person).await?;
         let (name, fencing) = (held.grants[0].name.clone(), held.fencing);
         let request =
             ReleaseHoldRequest { name, fencing, request_id: request_id(), ..Default::default() };
-        let passing = |status: &Status| self.notes.passing(status);
+        let on_transient_error = |status: &Status| self.history.record_transient_error(status);
         let release = |channel, request| async move {
             BookingServiceClient::new(channel).release_hold(request).await
         };
-        self.client.insist(request, self.patience, passing, release).await?;
-        Ok(Told::Ended { id: id(&held) })
+        self.client
+            .call_with_retry(request, self.retry_timeout, on_transient_error, release)
+            .await?;
+        Ok(Outcome::Ended { id: id(&held) })
     }
 }
 
 /// Builds one booking item with these places as candidates.
-pub fn legs<'a>(places: impl IntoIterator<Item = &'a String>) -> Vec<Leg> {
+pub fn items<'a>(places: impl IntoIterator<Item = &'a String>) -> Vec<Leg> {
     let place = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
     vec![Leg { candidates: places.into_iter().map(place).collect() }]
 }
 
 /// Builds a booking request for `person` with a new request ID.
-pub fn booking(legs: Vec<Leg>, person: &Bytes) -> BookRequest {
+pub fn book_request(items: Vec<Leg>, person: &Bytes) -> BookRequest {
     let (person, request_id) = (person.clone(), request_id());
-    BookRequest { legs, person, request_id, ..Default::default() }
+    BookRequest { legs: items, person, request_id, ..Default::default() }
 }
 
 fn id(granted: &GrantResponse) -> u64 {
     granted.grants[0].id
 }
 
-fn abandoned(held: GrantResponse) -> Told {
-    Told::Abandoned { id: id(&held), since: Instant::now() }
+fn abandoned(held: GrantResponse) -> Outcome {
+    Outcome::Abandoned { id: id(&held), since: Instant::now() }
 }
 
-fn booked(granted: GrantResponse) -> Told {
-    Told::Booked { id: id(&granted), place: granted.grants[0].place.clone() }
+fn booked(granted: GrantResponse) -> Outcome {
+    Outcome::Booked { id: id(&granted), place: granted.grants[0].place.clone() }
 }

@@ -9,7 +9,7 @@ pub const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 pub const SETTINGS: &[u8] = &[0, 0, 0, 4, 0, 0, 0, 0, 0];
 
 /// Builds the headers of a gRPC call.
-pub fn call(address: &str, path: &str) -> Request<()> {
+pub fn grpc_request(address: &str, path: &str) -> Request<()> {
     Request::builder()
         .version(Version::HTTP_2)
         .method("POST")

@@ -17,11 +17,11 @@ use wire::v1::{
 };
 
 /// Timeout of each setup request.
-const PATIENCE: Duration = Duration::from_secs(20);
+const SETUP_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Number of slots per clinic. `SLOT_ROOM` is the capacity of each slot.
+/// Number of slots per clinic. `SLOT_CAPACITY` is the capacity of each slot.
 const SLOTS: u32 = 14 * 32;
-const SLOT_ROOM: u32 = 2;
+const SLOT_CAPACITY: u32 = 2;
 
 /// Number of beds per hospital, all free.
 pub const BEDS: u32 = 40;
@@ -31,44 +31,47 @@ const INSTITUTION: &str = "IMB";
 
 /// The facilities and places that were created on a cluster.
 #[derive(Clone, Debug, Default)]
-pub struct Nation {
+pub struct SyntheticCountry {
     /// The facilities' resource names (`facilities/{clues}`).
     pub facilities: Vec<String>,
     /// The capacity of each place, by name.
-    pub room: BTreeMap<String, u32>,
+    pub capacities: BTreeMap<String, u32>,
 }
 
 /// Returns a random 16-byte person number.
-pub fn somebody() -> Bytes {
+pub fn random_person() -> Bytes {
     Bytes::copy_from_slice(&rand::random::<[u8; 16]>())
 }
 
-impl Nation {
+impl SyntheticCountry {
     /// Registers the clinics and hospitals, publishes agendas starting tomorrow, and reports all
     /// beds as free.
-    pub async fn found(client: &Client, clinics: u32, hospitals: u32) -> Self {
-        let mut nation = Self::default();
-        nation.register(client, clinics, hospitals).await;
-        let (visits, wards) = nation.facilities.split_at(clinics as usize);
-        let mut room = BTreeMap::new();
-        for facility in visits {
-            room.extend(publish(client, facility).await);
+    pub async fn create(client: &Client, clinics: u32, hospitals: u32) -> Self {
+        let mut country = Self::default();
+        country.register(client, clinics, hospitals).await;
+        let (clinic_names, wards) = country.facilities.split_at(clinics as usize);
+        let mut capacities = BTreeMap::new();
+        for facility in clinic_names {
+            capacities.extend(publish(client, facility).await);
         }
         for facility in wards {
-            room.extend(report(client, facility).await);
+            capacities.extend(report(client, facility).await);
         }
-        nation.room = room;
-        nation
+        country.capacities = capacities;
+        country
     }
 
     /// Returns the first hospital's ward, a place with a large capacity.
     pub fn ward(&self) -> &String {
-        self.room.keys().find(|name| name.contains("/services/")).expect("the country has a ward")
+        self.capacities
+            .keys()
+            .find(|name| name.contains("/services/"))
+            .expect("the country has a ward")
     }
 
     /// Returns all clinic slots, which have a small capacity.
     pub fn slots(&self) -> impl Iterator<Item = &String> {
-        self.room.keys().filter(|name| name.contains("/slots/"))
+        self.capacities.keys().filter(|name| name.contains("/slots/"))
     }
 
     async fn register(&mut self, client: &Client, clinics: u32, hospitals: u32) {
@@ -76,28 +79,30 @@ impl Nation {
         let facilities: Vec<_> =
             (0..clinics + hospitals).map(|nth| record(nth, nth >= clinics)).collect();
         self.facilities =
-            facilities.iter().map(|one| format!("facilities/{}", one.clues)).collect();
+            facilities.iter().map(|item| format!("facilities/{}", item.clues)).collect();
         let request =
             ImportFacilitiesRequest { facilities, request_id: request_id(), ..Default::default() };
         let put = |channel, request| async move {
             CatalogueServiceClient::new(channel).import_facilities(request).await
         };
-        let answer =
-            client.insist(request, PATIENCE, |_| {}, put).await.expect("the import succeeds");
-        assert!(answer.outcomes.iter().all(|outcome| outcome.reason == 0), "{answer:?}");
+        let response = client
+            .call_with_retry(request, SETUP_TIMEOUT, |_| {}, put)
+            .await
+            .expect("the import succeeds");
+        assert!(response.outcomes.iter().all(|outcome| outcome.reason == 0), "{response:?}");
     }
 }
 
 /// The service code that an import gives a clinic's consulting room.
-const VISITS: &str = "general-practice";
+const CLINIC_SERVICE: &str = "general-practice";
 /// The service code that an import gives a hospital's ward.
 pub const WARD: &str = "bed-general";
 
 /// Registers an institution with this code.
-pub async fn put_institution(client: &Client, letters: &str) {
+pub async fn put_institution(client: &Client, code: &str) {
     let institution = Institution {
-        name: format!("institutions/{letters}"),
-        display_name: letters.to_owned(),
+        name: format!("institutions/{code}"),
+        display_name: code.to_owned(),
         holidays: None,
     };
     let request = PutInstitutionRequest {
@@ -108,7 +113,10 @@ pub async fn put_institution(client: &Client, letters: &str) {
     let put = |channel, request| async move {
         CatalogueServiceClient::new(channel).put_institution(request).await
     };
-    client.insist(request, PATIENCE, |_| {}, put).await.expect("the institution is registered");
+    client
+        .call_with_retry(request, SETUP_TIMEOUT, |_| {}, put)
+        .await
+        .expect("the institution is registered");
 }
 
 fn record(nth: u32, hospital: bool) -> FacilityRecord {
@@ -116,7 +124,7 @@ fn record(nth: u32, hospital: bool) -> FacilityRecord {
         let bed = BedType { area: BedArea::General.into(), censable: true, ..Default::default() };
         (WARD, Kind::Bed(bed), Some(BEDS))
     } else {
-        (VISITS, Kind::Outpatient(Specialty::GeneralPractice.into()), None)
+        (CLINIC_SERVICE, Kind::Outpatient(Specialty::GeneralPractice.into()), None)
     };
     let service = ServiceRecord {
         code: code.to_owned(),
@@ -148,10 +156,10 @@ pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
         columns: 32,
         row_seconds: 86_400,
         rows: SLOTS / 32,
-        capacity: SLOT_ROOM,
+        capacity: SLOT_CAPACITY,
     };
     let request = PublishAgendaRequest {
-        service: format!("{facility}/services/{VISITS}"),
+        service: format!("{facility}/services/{CLINIC_SERVICE}"),
         shape: Some(shape),
         request_id: request_id(),
         ..Default::default()
@@ -159,21 +167,23 @@ pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     let publish = |channel, request| async move {
         CapacityServiceClient::new(channel).publish_agenda(request).await
     };
-    let agenda =
-        client.insist(request, PATIENCE, |_| {}, publish).await.expect("the agenda is published");
+    let agenda = client
+        .call_with_retry(request, SETUP_TIMEOUT, |_| {}, publish)
+        .await
+        .expect("the agenda is published");
     let name = |index| format!("{facility}/slots/{}-{index}", agenda.agenda);
-    (0..SLOTS).map(|index| (name(index), SLOT_ROOM)).collect()
+    (0..SLOTS).map(|index| (name(index), SLOT_CAPACITY)).collect()
 }
 
 /// Reports all beds of a hospital's ward as free, and returns the ward's capacity.
 pub async fn report(client: &Client, facility: &str) -> BTreeMap<String, u32> {
-    assert_eq!(say(client, facility, 1, 1).await, None, "the report is accepted");
+    assert_eq!(send_report(client, facility, 1, 1).await, None, "the report is accepted");
     BTreeMap::from([(format!("{facility}/services/{WARD}"), BEDS)])
 }
 
 /// Reports all beds of a hospital's ward as free to the given cluster incarnation. Returns the
 /// reason if the report is rejected.
-pub async fn say(
+pub async fn send_report(
     client: &Client,
     facility: &str,
     sequence: u64,
@@ -195,13 +205,14 @@ pub async fn say(
         ..Default::default()
     };
     // Keep the stream open until the response arrives.
-    let up = tokio_stream::once(request).chain(tokio_stream::pending());
+    let requests = tokio_stream::once(request).chain(tokio_stream::pending());
     let mut service = CapacityServiceClient::new(client.channel(0));
-    let answers = service.stream_capacity(up).await.expect("the stream opens");
-    let mut answers = answers.into_inner();
-    while let Some(answer) = answers.next().await {
-        if let Some(Message::Outcomes(told)) = answer.expect("the stream does not fail").message {
-            let mut reasons = told.outcomes.iter().map(|one| one.reason());
+    let responses = service.stream_capacity(requests).await.expect("the stream opens");
+    let mut responses = responses.into_inner();
+    while let Some(response) = responses.next().await {
+        if let Some(Message::Outcomes(batch)) = response.expect("the stream does not fail").message
+        {
+            let mut reasons = batch.outcomes.iter().map(|item| item.reason());
             return reasons.find(|reason| *reason != ErrorReason::Unspecified);
         }
     }

@@ -1,19 +1,19 @@
 //! One server: its files, and control over its process.
 
-use super::program::{bare, cupo};
+use super::program::{cupo, isolated_command};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
 /// How long a process may take to exit.
-const END_TIMEOUT: Duration = Duration::from_secs(20);
+const EXIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// One server of a test cluster. Dropping it kills its process.
 #[derive(Debug)]
 pub struct Node {
     /// The node ID, starting at 1.
-    pub number: u64,
+    pub id: u64,
     /// The address that clients connect to.
     pub address: String,
     /// The node's configuration file.
@@ -24,7 +24,7 @@ pub struct Node {
     pub program: Option<PathBuf>,
     /// A command that wraps the binary, for example to set resource limits. Empty by default. It
     /// must `exec` the binary, not run it as a child.
-    pub run_by: Vec<String>,
+    pub wrapper: Vec<String>,
     /// The data directory.
     pub data: PathBuf,
     /// The file that receives stdout and stderr.
@@ -34,14 +34,14 @@ pub struct Node {
 
 impl Node {
     /// Creates a stopped node whose files are named after `name`.
-    pub fn new(number: u64, address: String, directory: &Path, name: &str) -> Self {
+    pub fn new(id: u64, address: String, directory: &Path, name: &str) -> Self {
         Self {
-            number,
+            id,
             address,
             config: directory.join(format!("{name}.toml")),
             cluster: None,
             program: None,
-            run_by: Vec::new(),
+            wrapper: Vec::new(),
             data: directory.join(name),
             log: directory.join(format!("{name}.log")),
             child: None,
@@ -50,22 +50,22 @@ impl Node {
 
     /// Starts the process without waiting for it to be ready.
     pub fn start(&mut self) {
-        assert!(self.child.is_none(), "node {} is already running", self.number);
+        assert!(self.child.is_none(), "node {} is already running", self.id);
         let open = || File::options().create(true).append(true).open(&self.log);
         let (out, err) = (open().expect("a log"), open().expect("a log"));
-        let words = ["--lang", "en", "server", "run", "--config"];
+        let args = ["--lang", "en", "server", "run", "--config"];
         let mut command = match &self.program {
             Some(program) => {
-                let mut command = bare(program);
-                command.args(words);
+                let mut command = isolated_command(program);
+                command.args(args);
                 command
             }
-            None => cupo(&words),
+            None => cupo(&args),
         };
-        if let [program, words @ ..] = &self.run_by[..] {
+        if let [program, args @ ..] = &self.wrapper[..] {
             let mut outer = Command::new(program);
-            outer.args(words);
-            command = inside(outer, &command);
+            outer.args(args);
+            command = wrap_command(outer, &command);
         }
         command.arg(&self.config);
         if let Some(file) = &self.cluster {
@@ -87,20 +87,20 @@ impl Node {
     /// Sends `SIGTERM` and waits for a successful exit.
     pub async fn stop(&mut self) -> ExitStatus {
         self.signal("TERM");
-        let status = self.ended().await;
-        assert!(status.success(), "node {} stopped with {status}", self.number);
+        let status = self.wait_for_exit().await;
+        assert!(status.success(), "node {} stopped with {status}", self.id);
         status
     }
 
     /// Waits for the process to exit.
-    pub async fn ended(&mut self) -> ExitStatus {
+    pub async fn wait_for_exit(&mut self) -> ExitStatus {
         let child = self.child.as_mut().expect("the node is running");
-        let until = Instant::now() + END_TIMEOUT;
+        let deadline = Instant::now() + EXIT_TIMEOUT;
         let status = loop {
             if let Some(status) = child.try_wait().expect("waiting for the child succeeds") {
                 break status;
             }
-            assert!(Instant::now() < until, "node {} did not exit", self.number);
+            assert!(Instant::now() < deadline, "node {} did not exit", self.id);
             tokio::time::sleep(Duration::from_millis(20)).await;
         };
         self.child = None;
@@ -108,25 +108,25 @@ impl Node {
     }
 
     /// Returns whether the process is running.
-    pub fn lives(&mut self) -> bool {
-        self.child.as_mut().is_some_and(|child| child.try_wait().is_ok_and(|end| end.is_none()))
+    pub fn is_running(&mut self) -> bool {
+        self.child.as_mut().is_some_and(|child| child.try_wait().is_ok_and(|exit| exit.is_none()))
     }
 
     /// Returns the process ID.
-    pub fn process(&self) -> u32 {
+    pub fn pid(&self) -> u32 {
         self.child.as_ref().expect("the node is running").id()
     }
 
     /// Sends the named signal to the process.
     pub fn signal(&self, name: &str) {
-        let process = self.process().to_string();
-        let sent = Command::new("kill").arg(format!("-{name}")).arg(process).status();
+        let pid = self.pid().to_string();
+        let sent = Command::new("kill").arg(format!("-{name}")).arg(pid).status();
         assert!(sent.is_ok_and(|status| status.success()), "SIG{name} cannot be sent");
     }
 
     /// Returns the resident memory in bytes.
     pub fn memory(&self) -> u64 {
-        let status = fs::read_to_string(format!("/proc/{}/status", self.process()));
+        let status = fs::read_to_string(format!("/proc/{}/status", self.pid()));
         let status = status.expect("/proc has the status of a running process");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
         let kibibytes = line.and_then(|line| line.trim().strip_suffix(" kB")?.parse::<u64>().ok());
@@ -134,13 +134,13 @@ impl Node {
     }
 
     /// Returns the whole log.
-    pub fn words(&self) -> String {
+    pub fn read_log(&self) -> String {
         fs::read_to_string(&self.log).unwrap_or_default()
     }
 
     /// Returns the last 30 lines of the log.
-    pub fn last_words(&self) -> String {
-        let all = self.words();
+    pub fn log_tail(&self) -> String {
+        let all = self.read_log();
         let lines: Vec<&str> = all.lines().collect();
         lines[lines.len().saturating_sub(30)..].join("\n")
     }
@@ -153,7 +153,7 @@ impl Drop for Node {
 }
 
 /// Makes `outer` run `inner`, with the environment of `inner`.
-fn inside(mut outer: Command, inner: &Command) -> Command {
+fn wrap_command(mut outer: Command, inner: &Command) -> Command {
     outer.arg(inner.get_program()).args(inner.get_args());
     for (variable, value) in inner.get_envs() {
         match value {

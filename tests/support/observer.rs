@@ -1,7 +1,7 @@
 //! Records the outcomes that clients observed, and checks them against a node's final state.
 
-use super::client::{Client, within};
-use super::nation::Nation;
+use super::client::{Client, with_deadline};
+use super::nation::SyntheticCountry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -13,16 +13,16 @@ use wire::v1::{
 };
 
 /// How long the ledger retains ended commitments.
-const REMEMBERED: Duration = Duration::from_secs(600);
+const RETENTION: Duration = Duration::from_secs(600);
 
 /// A person number. Each request uses a new one, so a booking identifies the request that made it.
 pub type Person = Vec<u8>;
 
 /// The outcome of one request, as the client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum Outcome {
     /// The request was sent, and its outcome is unknown.
-    Nothing,
+    Unknown,
     /// The place was granted and confirmed.
     Booked { id: u64, place: String },
     /// The place has been held since `since` and will never be confirmed.
@@ -30,73 +30,81 @@ pub enum Told {
     /// The hold was released, or the booking was cancelled.
     Ended { id: u64 },
     /// The request was rejected and must have no effect.
-    Refused,
+    Rejected,
 }
 
 /// The shared, thread-safe history of requests.
 #[derive(Debug, Default)]
-pub struct Notes(Mutex<Pages>);
+pub struct History(Mutex<Records>);
 
 /// The contents of the history.
 #[derive(Clone, Debug, Default)]
-pub struct Pages {
+pub struct Records {
     /// The outcome of each request.
-    pub told: BTreeMap<Person, Told>,
+    pub outcomes: BTreeMap<Person, Outcome>,
     /// The last error of each request that timed out.
-    pub unanswered: Vec<String>,
+    pub timed_out: Vec<String>,
     /// Number of transient errors, by reason.
-    pub passing: BTreeMap<String, u32>,
+    pub transient_errors: BTreeMap<String, u32>,
     /// The longest time that a workflow took.
-    pub longest: Duration,
+    pub max_latency: Duration,
 }
 
-impl Notes {
+impl History {
     /// Records the outcome of a request.
-    pub fn tell(&self, person: &[u8], told: Told) {
-        self.pages().told.insert(person.to_vec(), told);
+    pub fn record(&self, person: &[u8], outcome: Outcome) {
+        self.records().outcomes.insert(person.to_vec(), outcome);
     }
 
     /// Records a request that timed out.
-    pub fn unanswered(&self, status: &Status) {
-        self.pages().unanswered.push(status.to_string());
+    pub fn record_timeout(&self, status: &Status) {
+        self.records().timed_out.push(status.to_string());
     }
 
     /// Records a transient error.
-    pub fn passing(&self, status: &Status) {
+    pub fn record_transient_error(&self, status: &Status) {
         let reason = super::reason_of(status)
             .map_or_else(|| format!("({:?})", status.code()), |reason| format!("{reason:?}"));
-        *self.pages().passing.entry(reason).or_default() += 1;
+        *self.records().transient_errors.entry(reason).or_default() += 1;
     }
 
     /// Records how long a workflow took.
-    pub fn waited(&self, time: Duration) {
-        let mut pages = self.pages();
-        pages.longest = pages.longest.max(time);
+    pub fn record_latency(&self, time: Duration) {
+        let mut records = self.records();
+        records.max_latency = records.max_latency.max(time);
     }
 
     /// Merges the outcomes recorded by another observer of the same country.
-    pub fn take_over(&self, others: Pages) {
-        self.pages().told.extend(others.told);
+    pub fn merge(&self, others: Records) {
+        self.records().outcomes.extend(others.outcomes);
     }
 
     /// Returns the number of places granted, including those later released.
-    pub fn given(&self) -> usize {
-        let pages = self.pages();
-        pages.told.values().filter(|told| !matches!(told, Told::Nothing | Told::Refused)).count()
+    pub fn granted(&self) -> usize {
+        let records = self.records();
+        records
+            .outcomes
+            .values()
+            .filter(|outcome| !matches!(outcome, Outcome::Unknown | Outcome::Rejected))
+            .count()
     }
 
     /// Locks and returns the records.
-    pub fn pages(&self) -> MutexGuard<'_, Pages> {
+    pub fn records(&self) -> MutexGuard<'_, Records> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 /// Lists all live holds and bookings at the country's facilities, with linearizable reads from one
 /// node.
-pub async fn live(client: &Client, at: usize, nation: &Nation) -> Vec<Commitment> {
-    let mut bookings = BookingServiceClient::new(client.channel(at));
-    let mut found = Vec::new();
-    for facility in &nation.facilities {
+pub async fn live_commitments(
+    client: &Client,
+    index: usize,
+    country: &SyntheticCountry,
+) -> Vec<Commitment> {
+    let mut bookings = BookingServiceClient::new(client.channel(index));
+    let mut commitments = Vec::new();
+    for facility in &country.facilities {
         let mut page_token = String::new();
         loop {
             let request = ListBookingsRequest {
@@ -105,104 +113,116 @@ pub async fn live(client: &Client, at: usize, nation: &Nation) -> Vec<Commitment
                 page_token,
                 consistency: Some(Consistency { want: Some(Want::Linearizable(true)) }),
             };
-            let page = bookings.list_bookings(within(Duration::from_secs(10), request)).await;
+            let page =
+                bookings.list_bookings(with_deadline(Duration::from_secs(10), request)).await;
             let page = page.expect("a ready node lists its bookings").into_inner();
-            found.extend(page.commitments);
+            commitments.extend(page.commitments);
             page_token = page.next_page_token;
             if page_token.is_empty() {
                 break;
             }
         }
     }
-    found
+    commitments
 }
 
 /// Compares the recorded outcomes with a node's state. Returns one message per violation.
-pub async fn judge(client: &Client, at: usize, nation: &Nation, pages: &Pages) -> Vec<String> {
-    let live = live(client, at, nation).await;
-    let mut broken = misplaced(nation, pages, &live);
+pub async fn check_history(
+    client: &Client,
+    index: usize,
+    country: &SyntheticCountry,
+    records: &Records,
+) -> Vec<String> {
+    let live_commitments = live_commitments(client, index, country).await;
+    let mut violations = check_live_commitments(country, records, &live_commitments);
     let mut by_person: BTreeMap<&[u8], Vec<&Commitment>> = BTreeMap::new();
-    for one in &live {
-        by_person.entry(&one.person).or_default().push(one);
+    for commitment in &live_commitments {
+        by_person.entry(&commitment.person).or_default().push(commitment);
     }
-    let mut answered = BTreeSet::new();
-    for (person, told) in &pages.told {
-        let found = by_person.get(person.as_slice()).map_or(&[][..], Vec::as_slice);
-        match told {
-            Told::Booked { id, place } => {
-                if !answered.insert(*id) {
-                    broken.push(format!("{id} was returned for two requests"));
+    let mut acknowledged = BTreeSet::new();
+    for (person, outcome) in &records.outcomes {
+        let commitments = by_person.get(person.as_slice()).map_or(&[][..], Vec::as_slice);
+        match outcome {
+            Outcome::Booked { id, place } => {
+                if !acknowledged.insert(*id) {
+                    violations.push(format!("{id} was returned for two requests"));
                 }
-                match found {
-                    [one] if one.id == *id && one.place == *place => {}
-                    [] => broken.push(format!("{id} was acknowledged but is missing")),
-                    other => broken.push(format!("{id} at {place} became {other:?}")),
+                match commitments {
+                    [commitment] if commitment.id == *id && commitment.place == *place => {}
+                    [] => violations.push(format!("{id} was acknowledged but is missing")),
+                    other => violations.push(format!("{id} at {place} became {other:?}")),
                 }
             }
-            Told::Abandoned { id, since } => {
-                if !answered.insert(*id) {
-                    broken.push(format!("{id} was returned for two requests"));
+            Outcome::Abandoned { id, since } => {
+                if !acknowledged.insert(*id) {
+                    violations.push(format!("{id} was returned for two requests"));
                 }
-                let ending = ending(client, at, *id).await;
-                let expired = match ending {
+                let final_status = commitment_status(client, index, *id).await;
+                let expired = match final_status {
                     Ok(status) => status == CommitmentStatus::Expired,
                     Err(reason) => {
-                        reason == Some(ErrorReason::Forgotten) && since.elapsed() > REMEMBERED
+                        reason == Some(ErrorReason::Forgotten) && since.elapsed() > RETENTION
                     }
                 };
-                if !found.is_empty() || !expired {
-                    broken.push(format!(
-                        "hold {id} was never confirmed, but its status is {ending:?}"
+                if !commitments.is_empty() || !expired {
+                    violations.push(format!(
+                        "hold {id} was never confirmed, but its status is {final_status:?}"
                     ));
                 }
             }
-            Told::Ended { id } if !found.is_empty() => {
-                broken.push(format!("{id} was ended but is still live: {found:?}"));
+            Outcome::Ended { id } if !commitments.is_empty() => {
+                violations.push(format!("{id} was ended but is still live: {commitments:?}"));
             }
-            Told::Refused if !found.is_empty() => {
-                broken.push(format!("a rejected request created {found:?}"));
+            Outcome::Rejected if !commitments.is_empty() => {
+                violations.push(format!("a rejected request created {commitments:?}"));
             }
-            Told::Nothing if found.len() > 1 => {
-                broken.push(format!("one request created several commitments: {found:?}"));
+            Outcome::Unknown if commitments.len() > 1 => {
+                violations
+                    .push(format!("one request created several commitments: {commitments:?}"));
             }
-            Told::Ended { .. } | Told::Refused | Told::Nothing => {}
+            Outcome::Ended { .. } | Outcome::Rejected | Outcome::Unknown => {}
         }
     }
-    broken
+    violations
 }
 
 /// Returns the violations among live commitments: never requested, still held, or over capacity.
-fn misplaced(nation: &Nation, pages: &Pages, live: &[Commitment]) -> Vec<String> {
-    let mut broken = Vec::new();
+fn check_live_commitments(
+    country: &SyntheticCountry,
+    records: &Records,
+    live_commitments: &[Commitment],
+) -> Vec<String> {
+    let mut violations = Vec::new();
     let mut taken: BTreeMap<&str, u32> = BTreeMap::new();
-    for one in live {
-        *taken.entry(&one.place).or_default() += 1;
-        if !pages.told.contains_key(one.person.as_ref()) {
-            broken.push(format!("no request was made for {one:?}"));
+    for commitment in live_commitments {
+        *taken.entry(&commitment.place).or_default() += 1;
+        if !records.outcomes.contains_key(commitment.person.as_ref()) {
+            violations.push(format!("no request was made for {commitment:?}"));
         }
-        if one.status() == CommitmentStatus::Held {
-            broken.push(format!("a hold did not expire: {one:?}"));
+        if commitment.status() == CommitmentStatus::Held {
+            violations.push(format!("a hold did not expire: {commitment:?}"));
         }
     }
     for (place, count) in taken {
-        let room = nation.room.get(place).copied().unwrap_or(0);
-        if count > room {
-            broken.push(format!("{place} has {count} commitments but a capacity of {room}"));
+        let capacity = country.capacities.get(place).copied().unwrap_or(0);
+        if count > capacity {
+            violations
+                .push(format!("{place} has {count} commitments but a capacity of {capacity}"));
         }
     }
-    broken
+    violations
 }
 
 /// Returns a commitment's status, or the reason why the lookup failed.
-async fn ending(
+async fn commitment_status(
     client: &Client,
-    at: usize,
+    index: usize,
     id: u64,
 ) -> Result<CommitmentStatus, Option<ErrorReason>> {
-    let mut bookings = BookingServiceClient::new(client.channel(at));
+    let mut bookings = BookingServiceClient::new(client.channel(index));
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetBookingRequest { name: format!("holds/{id}"), consistency };
-    let found = bookings.get_booking(within(Duration::from_secs(10), request)).await;
-    let found = found.map_err(|status| super::reason_of(&status))?.into_inner();
-    Ok(found.commitment.map_or(CommitmentStatus::Unspecified, |one| one.status()))
+    let response = bookings.get_booking(with_deadline(Duration::from_secs(10), request)).await;
+    let response = response.map_err(|status| super::reason_of(&status))?.into_inner();
+    Ok(response.commitment.map_or(CommitmentStatus::Unspecified, |commitment| commitment.status()))
 }

@@ -4,8 +4,8 @@
 //! because another test or a demo may use the documented ones, and all hosts are mapped to this
 //! machine.
 
-use super::cluster::{free_ports, turn};
-use super::program::{Said, cupo, root};
+use super::cluster::{free_ports, lock_cluster_slot};
+use super::program::{CommandOutput, cupo, root};
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -20,24 +20,24 @@ pub struct Terminal {
     exports: Vec<String>,
     /// Background processes, each with its command line.
     servers: Vec<(String, Child)>,
-    _turn: MutexGuard<'static, ()>,
+    _permit: MutexGuard<'static, ()>,
 }
 
 impl Terminal {
     /// Opens a session in a new directory.
     pub async fn open() -> Self {
-        let turn = turn().await;
+        let permit = lock_cluster_slot().await;
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (exports, servers) = (vec!["export CUPO_LANG=en".to_owned()], Vec::new());
-        let terminal = Self { folder, port: free_ports(), exports, servers, _turn: turn };
+        let terminal = Self { folder, port: free_ports(), exports, servers, _permit: permit };
         for example in ["cluster/three", "cluster/machines"] {
-            let own = terminal.folder().join(example);
-            fs::create_dir_all(&own).expect("a new directory");
+            let target = terminal.folder().join(example);
+            fs::create_dir_all(&target).expect("a new directory");
             for entry in fs::read_dir(root().join(example)).expect("the example directory exists") {
                 let file = entry.expect("an entry").path();
                 let text = fs::read_to_string(&file).expect("the example file is readable");
                 let name = file.file_name().expect("a file has a name");
-                fs::write(own.join(name), terminal.with_ports(&text))
+                fs::write(target.join(name), terminal.with_ports(&text))
                     .expect("the file is writable");
             }
         }
@@ -61,11 +61,11 @@ impl Terminal {
     }
 
     /// Runs a command line and waits for it. A line that ends with `&` runs in the background.
-    pub fn types(&mut self, line: &str) -> Said {
+    pub fn run(&mut self, line: &str) -> CommandOutput {
         let line = self.with_ports(line);
         if line.starts_with("export ") {
             self.exports.push(line);
-            return Said { code: Some(0), out: String::new(), err: String::new() };
+            return CommandOutput { code: Some(0), out: String::new(), err: String::new() };
         }
         if let Some(server) = line.strip_suffix(" &") {
             // `exec` replaces the shell, so that signals reach the server.
@@ -74,20 +74,25 @@ impl Terminal {
             let log = log.expect("a log");
             shell.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
             self.servers.push((line, shell.spawn().expect("a shell")));
-            return Said { code: Some(0), out: String::new(), err: String::new() };
+            return CommandOutput { code: Some(0), out: String::new(), err: String::new() };
         }
         self.shell(&line).output().expect("a shell").into()
     }
 
     /// Runs a section's commands in order. Each must succeed, unless the manual says that it fails
     /// with a given reason.
-    pub fn follows(&mut self, section: &Section) {
-        for Typed { line, reason } in &section.lines {
-            let said = self.types(line);
+    pub fn run_section(&mut self, section: &Section) {
+        for DocumentedCommand { line, reason } in &section.lines {
+            let output = self.run(line);
             match reason {
-                None => assert_eq!(said.code, Some(0), "{line}\n{}{}", said.out, said.err),
+                None => assert_eq!(output.code, Some(0), "{line}\n{}{}", output.out, output.err),
                 Some(reason) => {
-                    assert_eq!(said.told("reason"), Some(reason.as_str()), "{line}\n{}", said.err);
+                    assert_eq!(
+                        output.stderr_field("reason"),
+                        Some(reason.as_str()),
+                        "{line}\n{}",
+                        output.err
+                    );
                 }
             }
         }
@@ -113,21 +118,21 @@ impl Terminal {
     }
 
     /// Simulates the loss of a machine: kills the node and deletes its data.
-    pub fn lose(&mut self, node: u16) {
-        self.end(node, "KILL");
+    pub fn destroy_node(&mut self, node: u16) {
+        self.signal_and_wait(node, "KILL");
         let data = self.folder().join(format!("data/three/node-{node}"));
         fs::remove_dir_all(data).expect("the data directory exists");
     }
 
     /// Stops a node gracefully.
     pub fn stop(&mut self, node: u16) {
-        self.end(node, "TERM");
+        self.signal_and_wait(node, "TERM");
     }
 
-    fn end(&mut self, node: u16, signal: &str) {
+    fn signal_and_wait(&mut self, node: u16, signal: &str) {
         let file = format!("node-{node}.toml");
-        let at = self.servers.iter().position(|(line, _)| line.contains(&file));
-        let (_, mut server) = self.servers.remove(at.expect("the node was started"));
+        let index = self.servers.iter().position(|(line, _)| line.contains(&file));
+        let (_, mut server) = self.servers.remove(index.expect("the node was started"));
         let process = server.id().to_string();
         let sent = Command::new("kill").arg(format!("-{signal}")).arg(process).status();
         assert!(sent.is_ok_and(|sent| sent.success()), "{signal} cannot be sent");
@@ -156,7 +161,7 @@ impl Drop for Terminal {
 }
 
 /// A command in a manual.
-struct Typed {
+struct DocumentedCommand {
     line: String,
     /// The error reason that the manual says it fails with, if any.
     reason: Option<String>,
@@ -164,27 +169,27 @@ struct Typed {
 
 /// The commands under one heading of a manual.
 pub struct Section {
-    lines: Vec<Typed>,
+    lines: Vec<DocumentedCommand>,
 }
 
 impl Section {
     /// Reads the commands of a page in `cluster/docs/`, from this heading up to the next one.
-    pub fn of_cluster_page(file: &str, heading: &str) -> Self {
-        let page = fs::read_to_string(root().join("cluster/docs").join(file)).expect(file);
-        let mut lines = page.lines().skip_while(|line| *line != heading).skip(1);
-        let (mut typed, mut is_code, mut reason) = (Vec::new(), false, None);
+    pub fn from_cluster_manual(file: &str, heading: &str) -> Self {
+        let manual = fs::read_to_string(root().join("cluster/docs").join(file)).expect(file);
+        let mut lines = manual.lines().skip_while(|line| *line != heading).skip(1);
+        let (mut commands, mut is_code, mut reason) = (Vec::new(), false, None);
         for line in lines.by_ref().take_while(|line| !line.starts_with('#')) {
             if line.starts_with("```") {
                 is_code = !is_code;
             } else if let Some(command) = line.strip_prefix("$ ").filter(|_| is_code) {
                 // Strip the trailing comment.
                 let line = command.split("  #").next().unwrap_or(command).trim_end().to_owned();
-                typed.push(Typed { line, reason: reason.take() });
+                commands.push(DocumentedCommand { line, reason: reason.take() });
             } else if let Some((_, rest)) = line.split_once("fails with `") {
                 reason = rest.split_once('`').map(|(reason, _)| reason.to_owned());
             }
         }
-        assert!(!typed.is_empty(), "the manual has no commands under {heading:?}");
-        Self { lines: typed }
+        assert!(!commands.is_empty(), "the manual has no commands under {heading:?}");
+        Self { lines: commands }
     }
 }

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 /// The output and exit code of a command.
 #[derive(Clone, Debug)]
-pub struct Said {
+pub struct CommandOutput {
     /// The exit code, or `None` if a signal killed the process.
     pub code: Option<i32>,
     /// Standard output.
@@ -15,16 +15,16 @@ pub struct Said {
     pub err: String,
 }
 
-impl Said {
+impl CommandOutput {
     /// Returns the value of a `title: value` line on stderr, such as `reason`.
-    pub fn told(&self, title: &str) -> Option<&str> {
-        let head = format!("{title}: ");
-        self.err.lines().rev().find_map(|line| line.strip_prefix(&head))
+    pub fn stderr_field(&self, title: &str) -> Option<&str> {
+        let prefix = format!("{title}: ");
+        self.err.lines().rev().find_map(|line| line.strip_prefix(&prefix))
     }
 
     /// Asserts that the command succeeded and returns its stdout.
     #[track_caller]
-    pub fn done(self) -> String {
+    pub fn expect_success(self) -> String {
         assert_eq!(self.code, Some(0), "{}{}", self.out, self.err);
         self.out
     }
@@ -32,12 +32,12 @@ impl Said {
     /// Asserts that the command succeeded and parses its stdout as JSON.
     #[track_caller]
     pub fn json(self) -> serde_json::Value {
-        let out = self.done();
+        let out = self.expect_success();
         serde_json::from_str(&out).unwrap_or_else(|error| panic!("{error}: {out}"))
     }
 }
 
-impl From<Output> for Said {
+impl From<Output> for CommandOutput {
     fn from(output: Output) -> Self {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         Self { code: output.status.code(), out: text(&output.stdout), err: text(&output.stderr) }
@@ -47,13 +47,13 @@ impl From<Output> for Said {
 /// Returns a command for the built binary with these arguments, isolated from the user's cupo and
 /// locale settings.
 pub fn cupo(arguments: &[&str]) -> Command {
-    let mut command = bare(program());
+    let mut command = isolated_command(program());
     command.args(arguments);
     command
 }
 
 /// Returns a command for any program, isolated from the user's cupo and locale settings.
-pub fn bare(program: &Path) -> Command {
+pub fn isolated_command(program: &Path) -> Command {
     let mut command = Command::new(program);
     for (variable, _) in std::env::vars_os() {
         let name = variable.to_string_lossy();
@@ -66,7 +66,7 @@ pub fn bare(program: &Path) -> Command {
 }
 
 /// Runs a command to completion.
-pub fn run(mut command: Command) -> Said {
+pub fn run(mut command: Command) -> CommandOutput {
     command.output().expect("the program starts").into()
 }
 
@@ -80,8 +80,9 @@ pub fn root() -> PathBuf {
 fn program() -> &'static Path {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
     PROGRAM.get_or_init(|| {
-        let own = std::env::current_exe().expect("the path of the test executable is available");
-        let folder = own.ancestors().nth(2).expect("tests are built into target/PROFILE/deps");
+        let test_exe =
+            std::env::current_exe().expect("the path of the test executable is available");
+        let folder = test_exe.ancestors().nth(2).expect("tests are built into target/PROFILE/deps");
         let path = folder.join("cupo");
         if !path.exists() {
             let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());

@@ -6,11 +6,11 @@ use std::fs;
 use std::path::Path;
 
 /// The surname of all test people, chosen not to occur in the binary, its libraries or its files.
-const FAMILY: &str = "Tecuanhuehuetzin";
+const SURNAME: &str = "Tecuanhuehuetzin";
 
 /// A fictitious person with every kind of identifier that must not pass the gateway.
 #[derive(Clone, Debug)]
-pub struct Somebody {
+pub struct TestPerson {
     /// Their CURP.
     pub curp: String,
     /// Their social security number.
@@ -21,15 +21,15 @@ pub struct Somebody {
     pub fingerprint: Vec<u8>,
 }
 
-impl Somebody {
+impl TestPerson {
     /// Creates a person who is distinct for each `number` below 1,000.
     pub fn new(number: usize) -> Self {
-        let scrambled = |at: usize| (number * 131 + at * 29 + at * at * 7) as u8;
+        let scrambled = |offset: usize| (number * 131 + offset * 29 + offset * offset * 7) as u8;
         let minutiae = (0..48).map(scrambled);
         Self {
             curp: curp(number),
             nss: nss(number),
-            name: format!("Citlalmina {FAMILY}"),
+            name: format!("Citlalmina {SURNAME}"),
             fingerprint: b"FMR\0 20\0".iter().copied().chain(minutiae).collect(),
         }
     }
@@ -68,73 +68,74 @@ fn nss(number: usize) -> String {
 pub struct Secrets(Vec<Vec<Secret>>);
 
 struct Secret {
-    what: &'static str,
+    kind: &'static str,
     bytes: Vec<u8>,
 }
 
 impl Secrets {
     /// Builds patterns for all identifiers of these people, both raw and in common text encodings.
-    pub fn of(people: &[Somebody]) -> Self {
-        let mut found = Self((0..1 << 16).map(|_| Vec::new()).collect());
-        found.add("a name", FAMILY.into());
-        for somebody in people {
+    pub fn for_people(people: &[TestPerson]) -> Self {
+        let mut secrets = Self((0..1 << 16).map(|_| Vec::new()).collect());
+        secrets.add("a name", SURNAME.into());
+        for person in people {
             // Omit the check digit, so that a mistyped CURP is found too.
-            found.add("a CURP", somebody.curp.as_bytes()[..17].into());
-            found.add("a social security number", somebody.nss.as_bytes().into());
+            secrets.add("a CURP", person.curp.as_bytes()[..17].into());
+            secrets.add("a social security number", person.nss.as_bytes().into());
             // Skip the header, which all fingerprints share.
-            let minutiae = &somebody.fingerprint[8..40];
+            let minutiae = &person.fingerprint[8..40];
             let hexadecimal = minutiae.iter().fold(String::new(), |mut text, byte| {
                 write!(text, "{byte:02x}").expect("writing to a String cannot fail");
                 text
             });
             let listed = format!("{minutiae:?}");
-            found.add("a biometric", minutiae.into());
-            found.add("a biometric", hexadecimal.into());
-            found.add("a biometric", listed.trim_matches(['[', ']']).into());
-            found.add("a biometric", minutiae.escape_ascii().to_string().into());
+            secrets.add("a biometric", minutiae.into());
+            secrets.add("a biometric", hexadecimal.into());
+            secrets.add("a biometric", listed.trim_matches(['[', ']']).into());
+            secrets.add("a biometric", minutiae.escape_ascii().to_string().into());
         }
-        found
+        secrets
     }
 
     /// Builds patterns for these strings, plus the shared surname.
-    pub fn these(what: &'static str, texts: &[String]) -> Self {
-        let mut found = Self::of(&[]);
-        texts.iter().for_each(|text| found.add(what, text.as_bytes().into()));
-        found
+    pub fn for_strings(kind: &'static str, texts: &[String]) -> Self {
+        let mut secrets = Self::for_people(&[]);
+        texts.iter().for_each(|text| secrets.add(kind, text.as_bytes().into()));
+        secrets
     }
 
-    fn add(&mut self, what: &'static str, bytes: Vec<u8>) {
-        self.0[head(&bytes)].push(Secret { what, bytes });
+    fn add(&mut self, kind: &'static str, bytes: Vec<u8>) {
+        self.0[prefix_index(&bytes)].push(Secret { kind, bytes });
     }
 
     /// Returns the kind and offset of the first pattern found in `bytes`.
     pub fn find(&self, bytes: &[u8]) -> Option<(&'static str, usize)> {
         let pairs = 0..bytes.len().saturating_sub(1);
-        pairs.into_iter().find_map(|at| {
-            let known = self.0[head(&bytes[at..])].iter();
-            let mut found = known.filter(|secret| bytes[at..].starts_with(&secret.bytes));
-            found.next().map(|secret| (secret.what, at))
+        pairs.into_iter().find_map(|offset| {
+            let candidates = self.0[prefix_index(&bytes[offset..])].iter();
+            let mut matches =
+                candidates.filter(|secret| bytes[offset..].starts_with(&secret.bytes));
+            matches.next().map(|secret| (secret.kind, offset))
         })
     }
 
     /// Asserts that no file under a directory contains a pattern. Returns the number of bytes
     /// scanned.
     #[track_caller]
-    pub fn are_not_below(&self, directory: &Path) -> usize {
+    pub fn assert_absent_under(&self, directory: &Path) -> usize {
         let entries = fs::read_dir(directory).expect("the directory is readable");
-        let looked_at = entries.map(|entry| {
+        let sizes = entries.map(|entry| {
             let path = entry.expect("the entry is readable").path();
             if path.is_dir() {
-                return self.are_not_below(&path);
+                return self.assert_absent_under(&path);
             }
             let bytes = fs::read(&path).expect("the file is readable");
             assert_eq!(self.find(&bytes), None, "{}", path.display());
             bytes.len()
         });
-        looked_at.sum()
+        sizes.sum()
     }
 }
 
-fn head(bytes: &[u8]) -> usize {
+fn prefix_index(bytes: &[u8]) -> usize {
     usize::from(bytes[0]) << 8 | usize::from(bytes[1])
 }

@@ -18,10 +18,10 @@ fn payload(first: u64, count: u64) -> Vec<u8> {
     bytes.push(revision as u8);
     bytes.push(25);
     bytes.extend(first.to_le_bytes());
-    for further in 0..count {
+    for delta in 0..count {
         bytes.extend([34, 96, 0xf2, 0x01, 90]);
         bytes.extend([7; 90]);
-        bytes.extend([80, (further as u8 & 0x7f) | 0x80, (further >> 7) as u8]);
+        bytes.extend([80, (delta as u8 & 0x7f) | 0x80, (delta >> 7) as u8]);
     }
     bytes
 }

@@ -3,7 +3,7 @@
 
 /// A summary of a batch's events.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Count {
+pub(crate) struct EventSummary {
     /// The number of events.
     pub events: u64,
     /// The timestamp of the last event.
@@ -20,40 +20,40 @@ pub(crate) fn count(
     first: u64,
     last: u64,
     since: u64,
-) -> Result<Count, &'static str> {
+) -> Result<EventSummary, &'static str> {
     let mut input = Input(payload);
     let (mut base, mut base_moment) = (0, 0);
     let (mut events, mut revision, mut moment) = (0, first, since);
-    while let Some((number, wire)) = input.key()? {
-        match (number, wire) {
+    while let Some((number, wire_type)) = input.key()? {
+        match (number, wire_type) {
             (2, VARINT) => base = input.varint()?,
             (3, FIXED64) => base_moment = input.fixed64()?,
             (4, DELIMITED) => {
-                let (further, later) = differences(Input(input.delimited()?))?;
-                let at = base.wrapping_add(further);
-                let when = base_moment.wrapping_add(later);
-                if at < revision || at > last {
+                let (revision_delta, moment_delta) = read_deltas(Input(input.delimited()?))?;
+                let event_revision = base.wrapping_add(revision_delta);
+                let event_moment = base_moment.wrapping_add(moment_delta);
+                if event_revision < revision || event_revision > last {
                     return Err("an event's revision is not in its batch, or goes backwards");
                 }
-                if when < moment {
+                if event_moment < moment {
                     return Err("an event's moment goes backwards");
                 }
-                (events, revision, moment) = (events + 1, at, when);
+                (events, revision, moment) = (events + 1, event_revision, event_moment);
             }
-            _ => input.skip(wire)?,
+            _ => input.skip(wire_type)?,
         }
     }
-    Ok(Count { events, moment })
+    Ok(EventSummary { events, moment })
 }
 
 /// Returns an event's revision and timestamp as offsets from its batch's.
-fn differences(mut input: Input<'_>) -> Result<(u64, u64), &'static str> {
+fn read_deltas(mut input: Input<'_>) -> Result<(u64, u64), &'static str> {
     let (mut revision, mut moment) = (0, 0);
-    while let Some((number, wire)) = input.key()? {
-        match (number, wire) {
+    while let Some((number, wire_type)) = input.key()? {
+        match (number, wire_type) {
             (10, VARINT) => revision = input.varint()?,
             (11, VARINT) => moment = input.varint()?,
-            _ => input.skip(wire)?,
+            _ => input.skip(wire_type)?,
         }
     }
     Ok((revision, moment))
@@ -67,7 +67,7 @@ const FIXED32: u8 = 5;
 /// The unread bytes of a protobuf message.
 struct Input<'a>(&'a [u8]);
 
-const SHORT: &str = "the events end in the middle of a value";
+const TRUNCATED: &str = "the events end in the middle of a value";
 
 impl<'a> Input<'a> {
     fn key(&mut self) -> Result<Option<(u64, u8)>, &'static str> {
@@ -92,29 +92,29 @@ impl<'a> Input<'a> {
                 return Ok(value);
             }
         }
-        Err(SHORT)
+        Err(TRUNCATED)
     }
 
     fn fixed64(&mut self) -> Result<u64, &'static str> {
-        let (bytes, rest) = self.0.split_first_chunk().ok_or(SHORT)?;
+        let (bytes, rest) = self.0.split_first_chunk().ok_or(TRUNCATED)?;
         self.0 = rest;
         Ok(u64::from_le_bytes(*bytes))
     }
 
     fn delimited(&mut self) -> Result<&'a [u8], &'static str> {
-        let length = usize::try_from(self.varint()?).map_err(|_| SHORT)?;
-        let (bytes, rest) = self.0.split_at_checked(length).ok_or(SHORT)?;
+        let length = usize::try_from(self.varint()?).map_err(|_| TRUNCATED)?;
+        let (bytes, rest) = self.0.split_at_checked(length).ok_or(TRUNCATED)?;
         self.0 = rest;
         Ok(bytes)
     }
 
-    fn skip(&mut self, wire: u8) -> Result<(), &'static str> {
-        match wire {
+    fn skip(&mut self, wire_type: u8) -> Result<(), &'static str> {
+        match wire_type {
             VARINT => self.varint().map(drop),
             FIXED64 => self.fixed64().map(drop),
             DELIMITED => self.delimited().map(drop),
             FIXED32 => {
-                self.0 = self.0.get(4..).ok_or(SHORT)?;
+                self.0 = self.0.get(4..).ok_or(TRUNCATED)?;
                 Ok(())
             }
             _ => Err("the events contain an unknown protobuf wire type"),
@@ -124,7 +124,7 @@ impl<'a> Input<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Count, count};
+    use super::{EventSummary, count};
 
     /// Encodes a batch based at revision 5 and timestamp 100, with events at these offsets.
     pub fn batch(events: &[(u8, u8)]) -> Vec<u8> {
@@ -139,15 +139,15 @@ mod tests {
     #[test]
     fn events_are_counted_and_their_order_is_checked() {
         #[track_caller]
-        fn check(events: &[(u8, u8)], expected: Result<Count, &str>) {
-            let found = count(&batch(events), 5, 7, 90);
-            match (&found, &expected) {
-                (Err(found), Err(expected)) => assert!(found.contains(expected), "{found}"),
-                _ => assert_eq!(found, expected),
+        fn check(events: &[(u8, u8)], expected: Result<EventSummary, &str>) {
+            let result = count(&batch(events), 5, 7, 90);
+            match (&result, &expected) {
+                (Err(result), Err(expected)) => assert!(result.contains(expected), "{result}"),
+                _ => assert_eq!(result, expected),
             }
         }
-        check(&[], Ok(Count { events: 0, moment: 90 }));
-        check(&[(0, 0), (1, 0), (2, 3)], Ok(Count { events: 3, moment: 103 }));
+        check(&[], Ok(EventSummary { events: 0, moment: 90 }));
+        check(&[(0, 0), (1, 0), (2, 3)], Ok(EventSummary { events: 3, moment: 103 }));
         check(&[(3, 0)], Err("not in its batch"));
         check(&[(1, 0), (0, 0)], Err("goes back"));
         check(&[(0, 3), (0, 2)], Err("moment goes back"));
@@ -157,8 +157,8 @@ mod tests {
     fn truncated_input_never_panics() {
         let whole = batch(&[(0, 0), (1, 0)]);
         for end in 0..whole.len() {
-            if let Ok(found) = count(&whole[..end], 5, 7, 90) {
-                assert!(found.events < 2, "{end}");
+            if let Ok(result) = count(&whole[..end], 5, 7, 90) {
+                assert!(result.events < 2, "{end}");
             }
         }
         assert!(count(&[0xff; 20], 1, 2, 0).is_err());

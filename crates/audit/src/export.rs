@@ -117,13 +117,13 @@ impl Header {
 
 /// The trailer of an export: the number of batches and the header's hash, signed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct End {
+pub(crate) struct Trailer {
     pub batches: u64,
     pub header: Hash,
     pub signature: [u8; 64],
 }
 
-impl End {
+impl Trailer {
     fn signed_text(batches: u64, header: &Hash) -> String {
         let mut lines = Writer::new(END);
         lines.line("batches", batches);
@@ -139,7 +139,7 @@ impl End {
         Ok(Self { batches, header, signature })
     }
 
-    pub fn holds(&self, key: &[u8; 32]) -> bool {
+    pub fn is_signed_by(&self, key: &[u8; 32]) -> bool {
         let text = Self::signed_text(self.batches, &self.header);
         crate::head::is_signed(key, text.as_bytes(), &self.signature)
     }
@@ -167,7 +167,7 @@ pub fn head(out: &mut Vec<u8>, head: &SignedHead) {
 /// Appends the trailer, which must follow the last batch's signed head.
 pub fn end(out: &mut Vec<u8>, header: &Header, batches: u64, signer: &Signer) {
     let hash = hash_of_header(header.text().as_bytes());
-    let text = End::signed_text(batches, &hash);
+    let text = Trailer::signed_text(batches, &hash);
     let signature = hexadecimal(&signer.sign_bytes(text.as_bytes()));
     let text = format!("{text}signature = {signature}\n");
     frame::write(out, Kind::End, &[text.as_bytes()]);

@@ -35,13 +35,13 @@ impl fmt::Display for Finding {
 pub enum Problem {
     /// The file is not an export, or has another format version.
     #[error("the file is not a journal export that this version can read")]
-    Foreign,
+    UnknownFormat,
     /// The file is truncated.
     #[error("the file is truncated: it ends before the end of the export")]
-    Short,
+    Truncated,
     /// The file has data after the trailer.
     #[error("the file has extra data after the end of the export")]
-    Long,
+    TrailingData,
     /// A frame does not match its checksum.
     #[error("this frame was changed: its checksum does not match")]
     Checksum,
@@ -65,16 +65,16 @@ pub enum Problem {
     Signature,
     /// The signing key is not trusted.
     #[error("signed by a key that is not trusted")]
-    Stranger,
+    UntrustedKey,
     /// A signed head does not match the batches before it.
     #[error(
         "a signed head does not match the batches before it: they were changed together with \
          their hashes"
     )]
-    Head,
+    HeadMismatch,
     /// The trailer does not match the rest of the export.
     #[error("the end of the export does not match its content")]
-    End,
+    TrailerMismatch,
 }
 
 /// The reason why an export could not be verified.
@@ -82,7 +82,7 @@ pub enum Problem {
 pub enum VerifyError {
     /// The export is invalid.
     #[error("{0}")]
-    Found(Finding),
+    Invalid(Finding),
     /// The export could not be read.
     #[error("the export cannot be read: {0}")]
     Read(#[from] std::io::Error),

@@ -21,7 +21,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    const fn of(number: u8) -> Option<Self> {
+    const fn from_number(number: u8) -> Option<Self> {
         match number {
             1 => Some(Self::Header),
             2 => Some(Self::Batch),
@@ -37,9 +37,9 @@ pub(crate) fn write(out: &mut Vec<u8>, kind: Kind, parts: &[&[u8]]) {
     let length: usize = parts.iter().map(|part| part.len()).sum();
     assert!(length <= FRAME_BYTES_MAX, "the store limits the size of a journal batch");
     let length = u32::try_from(length).expect("FRAME_BYTES_MAX fits 32 bits");
-    let check = checksum(length, kind as u8, parts);
+    let crc = checksum(length, kind as u8, parts);
     out.extend(length.to_le_bytes());
-    out.extend(check.to_le_bytes());
+    out.extend(crc.to_le_bytes());
     out.push(kind as u8);
     for part in parts {
         out.extend_from_slice(part);
@@ -58,22 +58,22 @@ fn checksum(length: u32, kind: u8, parts: &[&[u8]]) -> u32 {
 }
 
 /// The reason why the next frame could not be read.
-pub(crate) enum Stop {
-    Found(Problem),
+pub(crate) enum FrameError {
+    Invalid(Problem),
     Read(io::Error),
 }
 
-impl From<io::Error> for Stop {
+impl From<io::Error> for FrameError {
     fn from(error: io::Error) -> Self {
         match error.kind() {
-            io::ErrorKind::UnexpectedEof => Self::Found(Problem::Short),
+            io::ErrorKind::UnexpectedEof => Self::Invalid(Problem::Truncated),
             _ => Self::Read(error),
         }
     }
 }
 
 /// Reads frames sequentially into one reused buffer.
-pub(crate) struct Frames<R> {
+pub(crate) struct FrameReader<R> {
     input: R,
     /// The file offset of the last frame read.
     pub offset: u64,
@@ -81,44 +81,48 @@ pub(crate) struct Frames<R> {
     pub content: Vec<u8>,
 }
 
-impl<R: Read> Frames<R> {
+impl<R: Read> FrameReader<R> {
     /// Checks the magic number and returns a reader positioned after it.
-    pub fn new(mut input: R) -> Result<Self, Stop> {
+    pub fn new(mut input: R) -> Result<Self, FrameError> {
         let mut magic = [0; MAGIC.len()];
         input.read_exact(&mut magic)?;
         if magic != *MAGIC {
-            return Err(Stop::Found(Problem::Foreign));
+            return Err(FrameError::Invalid(Problem::UnknownFormat));
         }
         let next = MAGIC.len() as u64;
         Ok(Self { input, offset: next, next, content: Vec::new() })
     }
 
-    /// Reads the next frame into [`Frames::content`].
-    pub fn advance(&mut self) -> Result<Kind, Stop> {
+    /// Reads the next frame into [`FrameReader::content`].
+    pub fn advance(&mut self) -> Result<Kind, FrameError> {
         self.offset = self.next;
         let mut prefix = [0; PREFIX_BYTES];
         self.input.read_exact(&mut prefix)?;
         let [a, b, c, d, e, f, g, h, number] = prefix;
         let length = u32::from_le_bytes([a, b, c, d]);
         if length as usize > FRAME_BYTES_MAX {
-            return Err(Stop::Found(Problem::Frame));
+            return Err(FrameError::Invalid(Problem::Frame));
         }
         // Grow the buffer as bytes arrive, instead of trusting the declared length.
         self.content.clear();
         let read = (&mut self.input).take(length.into()).read_to_end(&mut self.content)?;
         if read < length as usize {
-            return Err(Stop::Found(Problem::Short));
+            return Err(FrameError::Invalid(Problem::Truncated));
         }
         if checksum(length, number, &[&self.content]) != u32::from_le_bytes([e, f, g, h]) {
-            return Err(Stop::Found(Problem::Checksum));
+            return Err(FrameError::Invalid(Problem::Checksum));
         }
         self.next += PREFIX_BYTES as u64 + u64::from(length);
-        Kind::of(number).ok_or(Stop::Found(Problem::Frame))
+        Kind::from_number(number).ok_or(FrameError::Invalid(Problem::Frame))
     }
 
     /// Checks that no data follows the trailer.
-    pub fn finish(&mut self) -> Result<(), Stop> {
+    pub fn finish(&mut self) -> Result<(), FrameError> {
         self.offset = self.next;
-        if self.input.read(&mut [0])? == 0 { Ok(()) } else { Err(Stop::Found(Problem::Long)) }
+        if self.input.read(&mut [0])? == 0 {
+            Ok(())
+        } else {
+            Err(FrameError::Invalid(Problem::TrailingData))
+        }
     }
 }

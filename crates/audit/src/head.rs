@@ -83,7 +83,7 @@ impl Head {
 impl SignedHead {
     /// Returns whether the signature is valid for this key and head.
     #[must_use]
-    pub fn holds(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         is_signed(&self.key, self.head.text().as_bytes(), &self.signature)
     }
 
@@ -172,25 +172,25 @@ mod tests {
     #[test]
     fn signed_head_round_trips_and_detects_changes() {
         let signed = Signer::new(&[3; 32]).sign(head());
-        assert!(signed.holds());
+        assert!(signed.is_valid());
         assert_eq!(SignedHead::parse(&signed.text()), Ok(signed.clone()));
         let other = SignedHead { head: Head { revision: 31, ..head() }, ..signed.clone() };
-        assert!(!other.holds());
+        assert!(!other.is_valid());
         let key = Signer::new(&[4; 32]).key();
-        assert!(!SignedHead { key, ..signed }.holds());
+        assert!(!SignedHead { key, ..signed }.is_valid());
     }
 
     #[test]
     fn non_canonical_text_is_rejected() {
         let text = Signer::new(&[3; 32]).sign(head()).text();
-        let wrong = [
+        let malformed = [
             text.replace("revision = 30", "revision = 030"),
             text.replace("node = 2\n", ""),
             text.replace("MX", "mx"),
             text.to_uppercase(),
             format!("{text}\n"),
         ];
-        for text in wrong {
+        for text in malformed {
             assert!(SignedHead::parse(&text).is_err(), "{text}");
         }
     }

@@ -28,15 +28,15 @@ impl fmt::Display for Jurisdiction {
 /// The text is not a valid jurisdiction code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a jurisdiction is a two-letter ISO 3166-1 code in capitals, such as MX")]
-pub struct NoJurisdiction;
+pub struct InvalidJurisdiction;
 
 impl FromStr for Jurisdiction {
-    type Err = NoJurisdiction;
+    type Err = InvalidJurisdiction;
 
-    fn from_str(text: &str) -> Result<Self, NoJurisdiction> {
+    fn from_str(text: &str) -> Result<Self, InvalidJurisdiction> {
         match *text.as_bytes() {
-            [one @ b'A'..=b'Z', two @ b'A'..=b'Z'] => Ok(Self([one, two])),
-            _ => Err(NoJurisdiction),
+            [first @ b'A'..=b'Z', second @ b'A'..=b'Z'] => Ok(Self([first, second])),
+            _ => Err(InvalidJurisdiction),
         }
     }
 }

@@ -40,11 +40,11 @@ impl<'a> Reader<'a> {
 
     /// Returns the value of the next line.
     pub fn text(&mut self, key: &'static str) -> Result<&'a str, TextError> {
-        let wrong = TextError { key };
-        let (line, rest) = self.0.split_once('\n').ok_or_else(|| wrong.clone())?;
+        let error = TextError { key };
+        let (line, rest) = self.0.split_once('\n').ok_or_else(|| error.clone())?;
         let value = line.strip_prefix(key).and_then(|rest| rest.strip_prefix(" = "));
         self.0 = rest;
-        value.ok_or(wrong)
+        value.ok_or(error)
     }
 
     /// Parses the value of the next line, accepting only its canonical form.

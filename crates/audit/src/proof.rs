@@ -50,12 +50,12 @@ impl Inclusion {
         }
         let (mut low, mut high, mut path) = (0, size, Vec::new());
         while high - low > 1 {
-            let middle = low + half(high - low);
+            let middle = low + split_point(high - low);
             if index < middle {
-                path.push(range(nodes, middle, high)?);
+                path.push(subtree_root(nodes, middle, high)?);
                 high = middle;
             } else {
-                path.push(range(nodes, low, middle)?);
+                path.push(subtree_root(nodes, low, middle)?);
                 low = middle;
             }
         }
@@ -99,20 +99,20 @@ impl Consistency {
         if from == 0 || from > to {
             return Ok(None);
         }
-        let (mut low, mut high, mut known, mut path) = (0, to, true, Vec::new());
+        let (mut low, mut high, mut is_whole_subtree, mut path) = (0, to, true, Vec::new());
         while from != high {
-            let middle = low + half(high - low);
+            let middle = low + split_point(high - low);
             if from <= middle {
-                path.push(range(nodes, middle, high)?);
+                path.push(subtree_root(nodes, middle, high)?);
                 high = middle;
             } else {
-                path.push(range(nodes, low, middle)?);
+                path.push(subtree_root(nodes, low, middle)?);
                 low = middle;
-                known = false;
+                is_whole_subtree = false;
             }
         }
-        if !known {
-            path.push(range(nodes, low, high)?);
+        if !is_whole_subtree {
+            path.push(subtree_root(nodes, low, high)?);
         }
         path.reverse();
         Ok(Some(Self { from, to, path }))
@@ -120,7 +120,7 @@ impl Consistency {
 
     /// Returns whether the proof shows that the later tree extends the earlier one.
     #[must_use]
-    pub fn holds(&self, earlier: &Hash, later: &Hash) -> bool {
+    pub fn verify(&self, earlier: &Hash, later: &Hash) -> bool {
         if self.from == 0 || self.from > self.to {
             return false;
         }
@@ -139,39 +139,39 @@ impl Consistency {
         let mut path = self.path.iter();
         // If the earlier tree is one complete subtree, the path omits its root.
         let first = if self.from.is_power_of_two() { earlier } else { path.next()? };
-        let (mut one, mut two) = (*first, *first);
+        let (mut earlier_root, mut later_root) = (*first, *first);
         for hash in path {
             if last == 0 {
                 return None;
             }
             if at & 1 == 1 || at == last {
-                (one, two) = (join(hash, &one), join(hash, &two));
+                (earlier_root, later_root) = (join(hash, &earlier_root), join(hash, &later_root));
                 while at & 1 == 0 && at != 0 {
                     (at, last) = (at >> 1, last >> 1);
                 }
             } else {
-                two = join(&two, hash);
+                later_root = join(&later_root, hash);
             }
             (at, last) = (at >> 1, last >> 1);
         }
-        (last == 0).then_some((one, two))
+        (last == 0).then_some((earlier_root, later_root))
     }
 }
 
 /// Returns the largest power of two below `count`, which must be at least 2.
-const fn half(count: u64) -> u64 {
+const fn split_point(count: u64) -> u64 {
     1 << (63 - (count - 1).leading_zeros())
 }
 
 /// Returns the root over the leaves `low..high`. `low` must be the start of a subtree of that size.
-fn range<N: Nodes>(nodes: &N, low: u64, high: u64) -> Result<Hash, N::Error> {
+fn subtree_root<N: Nodes>(nodes: &N, low: u64, high: u64) -> Result<Hash, N::Error> {
     let count = high - low;
     if count.is_power_of_two() {
         let level = count.trailing_zeros();
         return nodes.node(level, low >> level);
     }
-    let middle = low + half(count);
-    Ok(join(&range(nodes, low, middle)?, &range(nodes, middle, high)?))
+    let middle = low + split_point(count);
+    Ok(join(&subtree_root(nodes, low, middle)?, &subtree_root(nodes, middle, high)?))
 }
 
 #[cfg(test)]
@@ -182,9 +182,9 @@ mod tests {
 
     /// All complete subtrees, by level.
     #[derive(Default)]
-    struct Kept(Vec<Vec<Hash>>);
+    struct MemoryNodes(Vec<Vec<Hash>>);
 
-    impl Nodes for Kept {
+    impl Nodes for MemoryNodes {
         type Error = Infallible;
 
         fn node(&self, level: u32, index: u64) -> Result<Hash, Infallible> {
@@ -193,37 +193,37 @@ mod tests {
     }
 
     /// Grows a tree to `size` leaves. Returns its nodes, and its root at each size from 0.
-    fn grown(size: u64) -> (Kept, Vec<Hash>) {
-        let (mut kept, mut frontier) = (Kept::default(), Frontier::default());
+    fn grow_tree(size: u64) -> (MemoryNodes, Vec<Hash>) {
+        let (mut nodes, mut frontier) = (MemoryNodes::default(), Frontier::default());
         let mut roots = vec![frontier.root()];
         for at in 0..size {
             let mut level = 0;
             frontier.push(leaf(at + 1, at + 1, &[7; 32]), |hash| {
-                if kept.0.len() == level {
-                    kept.0.push(Vec::new());
+                if nodes.0.len() == level {
+                    nodes.0.push(Vec::new());
                 }
-                kept.0[level].push(*hash);
+                nodes.0[level].push(*hash);
                 level += 1;
             });
             roots.push(frontier.root());
         }
-        (kept, roots)
+        (nodes, roots)
     }
 
     #[test]
     fn frontier_roots_match_the_recursive_definition() {
-        let (kept, roots) = grown(33);
+        let (nodes, roots) = grow_tree(33);
         for size in 1..=33 {
-            assert_eq!(Ok(roots[size as usize]), range(&kept, 0, size), "{size}");
+            assert_eq!(Ok(roots[size as usize]), subtree_root(&nodes, 0, size), "{size}");
         }
     }
 
     #[test]
     fn inclusion_proof_verifies_only_its_own_leaf() {
-        let (kept, roots) = grown(33);
+        let (nodes, roots) = grow_tree(33);
         for size in 1..=33 {
             for index in 0..size {
-                let Ok(Some(proof)) = Inclusion::prove(&kept, index, size) else {
+                let Ok(Some(proof)) = Inclusion::prove(&nodes, index, size) else {
                     panic!("{index} of {size}")
                 };
                 let own = leaf(index + 1, index + 1, &[7; 32]);
@@ -237,27 +237,27 @@ mod tests {
                 assert_ne!(longer.root(&own), Some(roots[size as usize]));
             }
         }
-        assert_eq!(Inclusion::prove(&kept, 33, 33), Ok(None));
+        assert_eq!(Inclusion::prove(&nodes, 33, 33), Ok(None));
     }
 
     #[test]
     fn consistency_proof_verifies_only_its_own_roots() {
-        let (kept, roots) = grown(33);
+        let (nodes, roots) = grow_tree(33);
         for to in 1..=33 {
             for from in 1..=to {
-                let Ok(Some(proof)) = Consistency::prove(&kept, from, to) else {
+                let Ok(Some(proof)) = Consistency::prove(&nodes, from, to) else {
                     panic!("{from} of {to}")
                 };
                 let (earlier, later) = (roots[from as usize], roots[to as usize]);
-                assert!(proof.holds(&earlier, &later), "{from} of {to}");
-                assert!(!proof.holds(&[9; 32], &later), "{from} of {to}");
-                assert!(!proof.holds(&earlier, &[9; 32]), "{from} of {to}");
+                assert!(proof.verify(&earlier, &later), "{from} of {to}");
+                assert!(!proof.verify(&[9; 32], &later), "{from} of {to}");
+                assert!(!proof.verify(&earlier, &[9; 32]), "{from} of {to}");
                 let mut longer = proof;
                 longer.path.push([0; 32]);
-                assert!(!longer.holds(&earlier, &later), "{from} of {to}");
+                assert!(!longer.verify(&earlier, &later), "{from} of {to}");
             }
         }
-        assert_eq!(Consistency::prove(&kept, 0, 3), Ok(None));
-        assert_eq!(Consistency::prove(&kept, 4, 3), Ok(None));
+        assert_eq!(Consistency::prove(&nodes, 0, 3), Ok(None));
+        assert_eq!(Consistency::prove(&nodes, 4, 3), Ok(None));
     }
 }

@@ -54,15 +54,15 @@ impl Frontier {
         &self.peaks
     }
 
-    /// Adds a leaf and calls `complete` for every subtree that it completes, from the leaf upwards.
+    /// Adds a leaf and calls `on_complete` for every subtree that it completes, from the leaf upwards.
     /// These are the nodes that the caller must store to serve proofs.
-    pub fn push(&mut self, leaf: Hash, mut complete: impl FnMut(&Hash)) {
+    pub fn push(&mut self, leaf: Hash, mut on_complete: impl FnMut(&Hash)) {
         let mut top = leaf;
-        complete(&top);
+        on_complete(&top);
         for _ in 0..self.size.trailing_ones() {
             let left = self.peaks.pop().expect("there is a peak for each bit of the size");
             top = join(&left, &top);
-            complete(&top);
+            on_complete(&top);
         }
         self.peaks.push(top);
         self.size += 1;

@@ -17,14 +17,14 @@ pub struct Caller {
     /// Whether the account holder's identity was verified. Only verified citizens may give consent.
     pub verified: bool,
     /// The token's issue time in Unix seconds; 0 for a certificate.
-    pub issued: u64,
+    pub issued_at: u64,
     /// The credential's expiry in Unix seconds.
-    pub until: u64,
+    pub expires_at: u64,
 }
 
 /// The lowest principal number derived from an external issuer's subject. Lower numbers are
 /// assigned manually.
-pub(crate) const NAMED_ELSEWHERE: u64 = 1 << 52;
+pub(crate) const EXTERNAL_PRINCIPAL_MIN: u64 = 1 << 52;
 
 /// Derives a principal number from an issuer and subject, identically on every node. It is below
 /// 2⁵³, so that every client can represent it exactly.
@@ -33,7 +33,7 @@ pub fn principal(issuer: &str, subject: &str) -> u64 {
     let digest = Sha256::new().chain_update(issuer).chain_update("\n").chain_update(subject);
     let mut first = [0; 8];
     first.copy_from_slice(&digest.finalize()[..8]);
-    NAMED_ELSEWHERE | (u64::from_be_bytes(first) & (NAMED_ELSEWHERE - 1))
+    EXTERNAL_PRINCIPAL_MIN | (u64::from_be_bytes(first) & (EXTERNAL_PRINCIPAL_MIN - 1))
 }
 
 #[cfg(test)]

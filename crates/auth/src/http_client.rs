@@ -2,7 +2,7 @@
 //! localhost.
 
 use crate::Secret;
-use crate::limits::{ANSWER_BYTES_MAX, ANSWER_PATIENCE};
+use crate::limits::{RESPONSE_BYTES_MAX, RESPONSE_TIMEOUT};
 use crate::tls::provider;
 use i18n::{Texts, t};
 use serde::Deserialize;
@@ -15,42 +15,43 @@ use ureq::{Agent, Body};
 
 /// An HTTP client for one issuer. Its error messages never include request data.
 #[derive(Debug)]
-pub struct Web {
+pub struct HttpClient {
     agent: Agent,
     /// Whether the issuer is on localhost, where plaintext is safe.
-    is_here: bool,
+    is_loopback: bool,
 }
 
 #[derive(Deserialize)]
-struct Named<T> {
+struct Discovery<T> {
     issuer: String,
     #[serde(flatten)]
     offered: T,
 }
 
-impl Web {
+impl HttpClient {
     /// Creates a client for this URL and those it refers to. Trusts the CAs in a PEM file, or else
     /// the system's.
     ///
     /// # Errors
     /// If the URL or the CA file is invalid.
     pub fn new(authorities: Option<&Path>, address: &str) -> Result<Self, Texts<String>> {
-        let is_here = is_here(address);
-        check(address, is_here)?;
-        let roots = if address.starts_with("https:") { trusted(authorities)? } else { Vec::new() };
+        let is_loopback = is_loopback(address);
+        check(address, is_loopback)?;
+        let roots =
+            if address.starts_with("https:") { trusted_roots(authorities)? } else { Vec::new() };
         let tls = TlsConfig::builder()
             .root_certs(RootCerts::from(roots))
             .unversioned_rustls_crypto_provider(provider())
             .build();
         let mut config = Agent::config_builder()
             .tls_config(tls)
-            .timeout_global(Some(ANSWER_PATIENCE))
+            .timeout_global(Some(RESPONSE_TIMEOUT))
             .max_redirects(0)
             .http_status_as_error(false);
-        if is_here {
+        if is_loopback {
             config = config.proxy(None);
         }
-        Ok(Self { agent: config.build().new_agent(), is_here })
+        Ok(Self { agent: config.build().new_agent(), is_loopback })
     }
 
     /// Returns the HTTP agent after checking that the URL is secure.
@@ -58,7 +59,7 @@ impl Web {
     /// # Errors
     /// If it is not.
     pub fn agent(&self, address: &str) -> Result<&Agent, Texts<String>> {
-        check(address, self.is_here).map(|()| &self.agent)
+        check(address, self.is_loopback).map(|()| &self.agent)
     }
 
     /// Fetches an issuer's OpenID Connect discovery document.
@@ -68,8 +69,8 @@ impl Web {
     pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, Texts<String>> {
         let path = "/.well-known/openid-configuration";
         let text = self.get(&format!("{}{path}", issuer.trim_end_matches('/')))?;
-        let silent = |error: serde_json::Error| t!("auth-publishes-no-addresses", issuer, error);
-        let Named { issuer: name, offered } = serde_json::from_str(&text).map_err(silent)?;
+        let invalid = |error: serde_json::Error| t!("auth-publishes-no-addresses", issuer, error);
+        let Discovery { issuer: name, offered } = serde_json::from_str(&text).map_err(invalid)?;
         if name == issuer { Ok(offered) } else { Err(t!("auth-calls-itself", issuer, name)) }
     }
 
@@ -78,11 +79,12 @@ impl Web {
     /// # Errors
     /// If the request fails or the status is not successful.
     pub fn get(&self, address: &str) -> Result<String, Texts<String>> {
-        check(address, self.is_here)?;
-        let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
-        let answer = self.agent.get(address).call().map_err(said)?;
-        let status = answer.status();
-        let text = read(answer.into_body()).map_err(said)?;
+        check(address, self.is_loopback)?;
+        let with_url =
+            |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
+        let response = self.agent.get(address).call().map_err(with_url)?;
+        let status = response.status();
+        let text = read(response.into_body()).map_err(with_url)?;
         if status.is_success() { Ok(text) } else { Err(t!("auth-address-status", address, status)) }
     }
 
@@ -91,11 +93,12 @@ impl Web {
     /// # Errors
     /// If the request fails.
     pub fn post(&self, address: &str, form: &[(&str, &str)]) -> Result<Secret, Texts<String>> {
-        check(address, self.is_here)?;
-        let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
+        check(address, self.is_loopback)?;
+        let with_url =
+            |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
         let request = self.agent.post(address).header("accept", "application/json");
-        let answer = request.send_form(form.iter().copied()).map_err(said)?;
-        read(answer.into_body()).map(Secret::from).map_err(said)
+        let response = request.send_form(form.iter().copied()).map_err(with_url)?;
+        read(response.into_body()).map(Secret::from).map_err(with_url)
     }
 }
 
@@ -113,17 +116,17 @@ fn file_error(path: &Path, error: &std::io::Error) -> Texts<String> {
 }
 
 fn read(mut body: Body) -> Result<String, ureq::Error> {
-    body.with_config().limit(ANSWER_BYTES_MAX as u64).read_to_string()
+    body.with_config().limit(RESPONSE_BYTES_MAX as u64).read_to_string()
 }
 
 /// Rejects a URL whose traffic could be read or modified in transit.
-fn check(address: &str, may_be_plain: bool) -> Result<(), Texts<String>> {
-    let is_safe = address.starts_with("https://") || (may_be_plain && is_here(address));
+fn check(address: &str, allow_plaintext: bool) -> Result<(), Texts<String>> {
+    let is_safe = address.starts_with("https://") || (allow_plaintext && is_loopback(address));
     if is_safe { Ok(()) } else { Err(t!("auth-https-address-needed", address)) }
 }
 
 /// Returns whether the URL's host is localhost.
-pub fn is_here(address: &str) -> bool {
+pub fn is_loopback(address: &str) -> bool {
     let uri: Option<Uri> = address.parse().ok();
     uri.as_ref().and_then(Uri::host).is_some_and(|host| {
         let bare = host.trim_start_matches('[').trim_end_matches(']');
@@ -131,14 +134,17 @@ pub fn is_here(address: &str) -> bool {
     })
 }
 
-fn trusted(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, Texts<String>> {
+fn trusted_roots(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, Texts<String>> {
     let Some(file) = authorities else {
-        let found = rustls_native_certs::load_native_certs().certs;
-        return Ok(found.iter().map(|one| Certificate::from_der(one).to_owned()).collect());
+        let system_roots = rustls_native_certs::load_native_certs().certs;
+        return Ok(system_roots
+            .iter()
+            .map(|certificate| Certificate::from_der(certificate).to_owned())
+            .collect());
     };
     let text = std::fs::read(file).map_err(|error| file_error(file, &error))?;
     let certificates = parse_pem(&text).filter_map(|item| match item {
-        Ok(PemItem::Certificate(one)) => Some(one),
+        Ok(PemItem::Certificate(certificate)) => Some(certificate),
         _ => None,
     });
     let certificates: Vec<_> = certificates.collect();
@@ -156,11 +162,11 @@ pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
     use std::io::Read;
     let mut text = String::new();
     let read = std::fs::File::open(path)
-        .and_then(|file| file.take(ANSWER_BYTES_MAX as u64 + 1).read_to_string(&mut text));
+        .and_then(|file| file.take(RESPONSE_BYTES_MAX as u64 + 1).read_to_string(&mut text));
     match read {
-        Ok(_) if text.len() <= ANSWER_BYTES_MAX => Ok(text),
+        Ok(_) if text.len() <= RESPONSE_BYTES_MAX => Ok(text),
         Ok(_) => {
-            Err(t!("auth-more-bytes", path = path.display(), answer_bytes_max = ANSWER_BYTES_MAX))
+            Err(t!("auth-more-bytes", path = path.display(), answer_bytes_max = RESPONSE_BYTES_MAX))
         }
         Err(error) => Err(file_error(path, &error)),
     }

@@ -13,8 +13,9 @@ pub const TOKEN_SECONDS_MAX: u64 = 24 * 60 * 60;
 pub const BACKDATED_SECONDS: u64 = 5 * 60;
 
 // A revocation must be remembered for as long as the revoked token is valid.
-const _: () =
-    assert!(TOKEN_SECONDS_MAX + BACKDATED_SECONDS + LEEWAY_SECONDS < ledger::limits::LOGIN_SECONDS);
+const _: () = assert!(
+    TOKEN_SECONDS_MAX + BACKDATED_SECONDS + LEEWAY_SECONDS < ledger::limits::REVOCATION_SECONDS
+);
 
 /// The maximum characters shown of a provider's error.
 pub const PROVIDER_ERROR_CHARACTERS_MAX: usize = 500;
@@ -23,7 +24,7 @@ pub const PROVIDER_ERROR_CHARACTERS_MAX: usize = 500;
 pub const LEEWAY_SECONDS: u64 = 60;
 
 /// The maximum size of a file or an issuer's response, in bytes.
-pub const ANSWER_BYTES_MAX: usize = 256 << 10;
+pub const RESPONSE_BYTES_MAX: usize = 256 << 10;
 
 /// The maximum issuers in a `callers` file.
 pub const ISSUERS_MAX: usize = 32;
@@ -32,10 +33,10 @@ pub const ISSUERS_MAX: usize = 32;
 pub const KEYS_MAX: usize = 32;
 
 /// The maximum keys of the built-in issuer, including older ones for tokens that are still valid.
-pub const OWN_KEYS_MAX: usize = 8;
+pub const BUILT_IN_KEYS_MAX: usize = 8;
 
 /// The capacity of the cache of validated tokens.
-pub const REMEMBERED_MAX: usize = 16_384;
+pub const CACHED_TOKENS_MAX: usize = 16_384;
 
 /// The maximum concurrent Llave MX sign-ins. Further citizens must retry.
 pub const SIGN_INS_MAX: usize = 64;
@@ -44,28 +45,28 @@ pub const SIGN_INS_MAX: usize = 64;
 pub const FILE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The minimum interval between reloads of a file triggered by unknown key ids.
-pub const FILE_PAUSE: Duration = Duration::from_millis(100);
+pub const FILE_INTERVAL_MIN: Duration = Duration::from_millis(100);
 
 /// The regular refresh interval of a remote issuer's keys, and so the longest that a retired key
 /// stays accepted.
 pub const KEYS_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
 /// The minimum interval between fetches of an issuer's keys triggered by unknown key ids.
-pub const KEYS_PAUSE: Duration = Duration::from_secs(10);
+pub const KEYS_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
 /// How long a call waits for a key refresh that its token triggered.
-pub const KEYS_PATIENCE: Duration = Duration::from_secs(2);
+pub const KEYS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The timeout of a request to an issuer.
-pub const ANSWER_PATIENCE: Duration = Duration::from_secs(5);
+pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The default polling interval of the device flow (RFC 8628, 3.2).
-pub const POLL_PAUSE: Duration = Duration::from_secs(5);
+pub const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The maximum time that a user has to confirm a device code, even if the provider allows more.
-pub const CODE_PATIENCE: Duration = Duration::from_secs(30 * 60);
+pub const DEVICE_CODE_TIMEOUT: Duration = Duration::from_secs(30 * 60);
 
-const _: () = assert!(KEYS_PATIENCE.as_secs() < ANSWER_PATIENCE.as_secs());
+const _: () = assert!(KEYS_TIMEOUT.as_secs() < RESPONSE_TIMEOUT.as_secs());
 
 /// The maximum DPoP proofs that a node stores for replay detection, each until it expires.
 pub const PROOFS_MAX: usize = 1 << 20;

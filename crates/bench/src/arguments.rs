@@ -2,7 +2,7 @@
 
 use crate::limits::PEOPLE_MAX;
 use clap::{Args, Subcommand};
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use std::net::SocketAddr;
@@ -12,47 +12,47 @@ use std::time::Duration;
 #[derive(Clone, Debug, Subcommand)]
 pub enum Bench {
     /// The main benchmarks, with a summary of ratios.
-    #[command(about = say(t!("help-bench-all-following-ratios")))]
+    #[command(about = localize(t!("help-bench-all-following-ratios")))]
     All(BenchScale),
     /// One booking per call.
-    #[command(about = say(t!("help-bench-booking-per-call-compared")))]
+    #[command(about = localize(t!("help-bench-booking-per-call-compared")))]
     Unary(BenchUnary),
     /// Many bookings per message.
-    #[command(about = say(t!("help-bench-many-bookings-per-message")))]
+    #[command(about = localize(t!("help-bench-many-bookings-per-message")))]
     Bulk(BenchBulk),
     /// Ward reports.
-    #[command(about = say(t!("help-bench-reports-beds")))]
+    #[command(about = localize(t!("help-bench-reports-beds")))]
     Reports(BenchBulk),
     /// One search per call.
-    #[command(about = say(t!("help-bench-search-per-call")))]
+    #[command(about = localize(t!("help-bench-search-per-call")))]
     Search(BenchUnary),
     /// Schedules, transfers and the morning peak.
-    #[command(about = say(t!("help-bench-appointments-publishing")))]
+    #[command(about = localize(t!("help-bench-appointments-publishing")))]
     Appointments(BenchAppointments),
     /// One referral per call.
-    #[command(about = say(t!("help-bench-referral-per-call-until")))]
+    #[command(about = localize(t!("help-bench-referral-per-call-until")))]
     Refer(BenchUnary),
     /// One patient verification per call.
-    #[command(about = say(t!("help-bench-verification-per-call")))]
+    #[command(about = localize(t!("help-bench-verification-per-call")))]
     Verify(BenchPeople),
     /// Bookings for registered patients, with and without the legal-basis check.
-    #[command(about = say(t!("help-bench-bookings-without-checking")))]
+    #[command(about = localize(t!("help-bench-bookings-without-checking")))]
     Permission(BenchPeople),
     /// Bookings with and without TLS and authentication.
-    #[command(about = say(t!("help-bench-bookings-without-encryption")))]
+    #[command(about = localize(t!("help-bench-bookings-without-encryption")))]
     Login(BenchUnary),
     /// Bookings while checkpoints of a large patient registry are written.
-    #[command(about = say(t!("help-bench-bookings-while-large")))]
+    #[command(about = localize(t!("help-bench-bookings-while-large")))]
     Checkpoint(BenchPeople),
     /// Time from killing the leader to the next booking.
-    #[command(about = say(t!("help-bench-time-leader-death-next")))]
+    #[command(about = localize(t!("help-bench-time-leader-death-next")))]
     Failover(BenchFailover),
     /// The baseline server, which takes calls of the same size but does no work.
-    #[command(about = say(t!("help-bench-server-only-answers")))]
+    #[command(about = localize(t!("help-bench-server-only-answers")))]
     EchoServer {
         /// The listen address.
         #[arg(long, default_value = "127.0.0.1:0", value_name = "HOST:PORT",
-            help = say(t!("help-bench-where-listen")))]
+            help = localize(t!("help-bench-where-listen")))]
         listen: SocketAddr,
     },
 }
@@ -63,14 +63,14 @@ pub struct BenchScale {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = say(t!("help-bench-how-many-facilities")))]
+        help = localize(t!("help-bench-how-many-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::duration,
-        value_name = "10s", help = say(t!("help-bench-how-long-each-measurement")))]
+        value_name = "10s", help = localize(t!("help-bench-how-long-each-measurement")))]
     pub seconds: Duration,
     /// Whether to cancel each booking later, so that the number of live bookings stays constant.
-    #[arg(long, help = say(t!("help-bench-cancel-each-booking-later")))]
+    #[arg(long, help = localize(t!("help-bench-cancel-each-booking-later")))]
     pub steady: bool,
 }
 
@@ -83,11 +83,11 @@ pub struct BenchUnary {
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64,256", value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=65_536),
-        help = say(t!("help-bench-calls-flight")))]
+        help = localize(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
     /// Calls per second (open loop). If unset, each call starts when another one ends.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
-        help = say(t!("help-bench-calls-per-second-whether")))]
+        help = localize(t!("help-bench-calls-per-second-whether")))]
     pub rate: Option<u32>,
 }
 
@@ -97,21 +97,21 @@ pub struct BenchAppointments {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = say(t!("help-bench-how-many-facilities")))]
+        help = localize(t!("help-bench-how-many-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::duration,
-        value_name = "10s", help = say(t!("help-bench-how-long-each-measurement")))]
+        value_name = "10s", help = localize(t!("help-bench-how-long-each-measurement")))]
     pub seconds: Duration,
     /// How many days ahead slots are open.
     #[arg(long, default_value_t = 30, value_name = "N",
         value_parser = clap::value_parser!(u16).range(14..=365),
-        help = say(t!("help-bench-how-many-days-ahead")))]
+        help = localize(t!("help-bench-how-many-days-ahead")))]
     pub days: u16,
     /// Bookings per second.
     #[arg(long, default_value_t = 330, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = say(t!("help-bench-bookings-second-ten")))]
+        help = localize(t!("help-bench-bookings-second-ten")))]
     pub rate: u32,
 }
 
@@ -124,16 +124,16 @@ pub struct BenchPeople {
     /// Number of registered people.
     #[arg(long, default_value_t = 100_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(PEOPLE_MAX)),
-        help = say(t!("help-bench-how-many-people")))]
+        help = localize(t!("help-bench-how-many-people")))]
     pub people: u32,
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64", value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=65_536),
-        help = say(t!("help-bench-calls-flight")))]
+        help = localize(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
     /// Calls per second (open loop). If unset, each call starts when another one ends.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
-        help = say(t!("help-bench-calls-per-second-whether")))]
+        help = localize(t!("help-bench-calls-per-second-whether")))]
     pub rate: Option<u32>,
 }
 
@@ -146,21 +146,21 @@ pub struct BenchBulk {
     /// Number of streams.
     #[arg(long, default_value_t = 8, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=256),
-        help = say(t!("help-bench-how-many-streams")))]
+        help = localize(t!("help-bench-how-many-streams")))]
     pub streams: u32,
     /// Operations per message.
     #[arg(long, default_value_t = 64, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=8_192),
-        help = say(t!("help-bench-operations-per-message")))]
+        help = localize(t!("help-bench-operations-per-message")))]
     pub per_message: u32,
     /// Messages in flight per stream.
     #[arg(long, default_value_t = 4, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=64),
-        help = say(t!("help-bench-messages-sent-ahead")))]
+        help = localize(t!("help-bench-messages-sent-ahead")))]
     pub ahead: u32,
     /// Interval for printing the servers' disk usage. If unset, it is not printed.
     #[arg(long, value_parser = values::duration, value_name = "30s",
-        help = say(t!("help-bench-how-often-show-servers")))]
+        help = localize(t!("help-bench-how-often-show-servers")))]
     pub disk_every: Option<Duration>,
 }
 
@@ -170,11 +170,11 @@ pub struct BenchFailover {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = say(t!("help-bench-how-many-facilities")))]
+        help = localize(t!("help-bench-how-many-facilities")))]
     pub facilities: u32,
     /// Number of times to kill the leader.
     #[arg(long, default_value_t = 20, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = say(t!("help-bench-how-many-deaths")))]
+        help = localize(t!("help-bench-how-many-deaths")))]
     pub kills: u32,
 }

@@ -1,9 +1,9 @@
 //! Bulk benchmark: many bookings per message.
 
 use super::echo::person;
-use super::measure::Measure;
+use super::measure::Measurement;
 use super::pool::Pool;
-use client::passes;
+use client::is_retryable;
 use demo::Connections;
 use demo::people::DESK;
 use futures::StreamExt;
@@ -30,7 +30,7 @@ const MESSAGE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// Parameters of a bulk run.
 #[derive(Clone, Copy, Debug)]
-pub struct Messages {
+pub struct BulkOptions {
     /// Number of streams.
     pub streams: u32,
     /// Operations per message.
@@ -38,7 +38,7 @@ pub struct Messages {
     /// Messages in flight per stream.
     pub ahead: u32,
     /// Duration of the run.
-    pub seconds: Duration,
+    pub duration: Duration,
     /// Whether each booking is cancelled later. Half of the operations are then cancellations.
     pub steady: bool,
 }
@@ -50,20 +50,20 @@ pub struct Messages {
 pub async fn book(
     connections: &Connections,
     pool: &Arc<Pool>,
-    messages: Messages,
-) -> Result<(Measure, Vec<u64>), Status> {
+    options: BulkOptions,
+) -> Result<(Measurement, Vec<u64>), Status> {
     let mut streams = JoinSet::new();
-    for stream in 0..messages.streams {
+    for stream in 0..options.streams {
         let channel = connections.channel(stream as usize);
-        let source = Source {
+        let source = OperationSource {
             pool: Some(Arc::clone(pool)),
             cancel: VecDeque::new(),
             author: None,
             worker: u64::from(stream),
             number: 0,
-            messages,
+            options,
         };
-        streams.spawn(drive(channel, source, messages.seconds));
+        streams.spawn(drive(channel, source, options.duration));
     }
     gather(streams).await
 }
@@ -72,34 +72,37 @@ pub async fn book(
 ///
 /// # Errors
 /// Fails if the stream breaks.
-pub async fn cancel_all(connections: &Connections, booked: Vec<u64>) -> Result<Measure, Status> {
-    let messages = Messages {
+pub async fn cancel_all(
+    connections: &Connections,
+    booked: Vec<u64>,
+) -> Result<Measurement, Status> {
+    let options = BulkOptions {
         streams: 1,
         per_message: 4_096,
         ahead: 2,
-        seconds: Duration::from_secs(600),
+        duration: Duration::from_secs(600),
         steady: false,
     };
     let (author, cancel) = (Some(DESK), booked.into());
-    let source = Source { pool: None, cancel, author, worker: 0, number: 0, messages };
-    let (measure, _) = drive(connections.channel(0), source, messages.seconds).await?;
-    Ok(measure)
+    let source = OperationSource { pool: None, cancel, author, worker: 0, number: 0, options };
+    let (measurement, _) = drive(connections.channel(0), source, options.duration).await?;
+    Ok(measurement)
 }
 
 async fn gather(
-    mut streams: JoinSet<Result<(Measure, Vec<u64>), Status>>,
-) -> Result<(Measure, Vec<u64>), Status> {
-    let (mut all, mut booked) = (Measure::new(), Vec::new());
-    while let Some(ended) = streams.join_next().await {
-        let (measure, live) = ended.map_err(|error| Status::internal(error.to_string()))??;
-        all.add(&measure);
+    mut streams: JoinSet<Result<(Measurement, Vec<u64>), Status>>,
+) -> Result<(Measurement, Vec<u64>), Status> {
+    let (mut total, mut booked) = (Measurement::new(), Vec::new());
+    while let Some(joined) = streams.join_next().await {
+        let (measurement, live) = joined.map_err(|error| Status::internal(error.to_string()))??;
+        total.merge(&measurement);
         booked.extend(live);
     }
-    Ok((all, booked))
+    Ok((total, booked))
 }
 
 /// Generates the operations of one stream.
-struct Source {
+struct OperationSource {
     /// The places to book, or `None` when only cancelling.
     pool: Option<Arc<Pool>>,
     /// Bookings to cancel.
@@ -108,22 +111,22 @@ struct Source {
     author: Option<Author>,
     worker: u64,
     number: u64,
-    messages: Messages,
+    options: BulkOptions,
 }
 
-impl Source {
+impl OperationSource {
     /// Returns the next message's operations, or an empty list when there is nothing left to do.
     fn next(&mut self) -> Vec<Operation> {
-        let count = self.messages.per_message as usize;
-        let surplus = self.cancel.len() > count * self.messages.ahead as usize;
-        let cancels = self.pool.is_none() || (self.messages.steady && surplus);
+        let count = self.options.per_message as usize;
+        let surplus = self.cancel.len() > count * self.options.ahead as usize;
+        let cancels = self.pool.is_none() || (self.options.steady && surplus);
         if cancels {
-            let some = self.cancel.drain(..count.min(self.cancel.len()));
-            return some.map(|id| Operation { operation: Some(Asked::Cancel(id)) }).collect();
+            let ids = self.cancel.drain(..count.min(self.cancel.len()));
+            return ids.map(|id| Operation { operation: Some(Asked::Cancel(id)) }).collect();
         }
         let mut operations = Vec::with_capacity(count);
         while operations.len() < count {
-            let steady = self.messages.steady;
+            let steady = self.options.steady;
             let place = |pool: &Arc<Pool>| if steady { pool.cycle() } else { pool.take() };
             let Some(place) = self.pool.as_ref().and_then(place) else { break };
             self.number += 1;
@@ -139,34 +142,34 @@ impl Source {
 }
 
 /// A message that awaits its response.
-struct UnderWay {
+struct InFlight {
     sent: Instant,
-    books: bool,
+    is_booking: bool,
     message: StreamBookingsRequest,
 }
 
 async fn drive(
     channel: Channel,
-    mut source: Source,
-    seconds: Duration,
-) -> Result<(Measure, Vec<u64>), Status> {
-    let (up, queue) = mpsc::channel(source.messages.ahead as usize + 1);
+    mut source: OperationSource,
+    duration: Duration,
+) -> Result<(Measurement, Vec<u64>), Status> {
+    let (requests, queue) = mpsc::channel(source.options.ahead as usize + 1);
     let mut client = BookingServiceClient::new(channel)
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
         .max_encoding_message_size(MESSAGE_BYTES_MAX);
     // Only the first message carries the stream ID.
     let mut stream_id = Uuid::now_v7().to_string();
-    let mut down = None;
+    let mut response_stream = None;
     let mut queue = Some(queue);
-    let mut measure = Measure::new();
-    let mut under_way: VecDeque<UnderWay> = VecDeque::new();
+    let mut measurement = Measurement::new();
+    let mut in_flight: VecDeque<InFlight> = VecDeque::new();
     let mut sequence = 1;
-    let began = Instant::now();
+    let started = Instant::now();
     loop {
-        while under_way.len() < source.messages.ahead as usize && began.elapsed() < seconds {
+        while in_flight.len() < source.options.ahead as usize && started.elapsed() < duration {
             let operations = source.next();
             let Some(first) = operations.first() else { break };
-            let books = matches!(first.operation, Some(Asked::Book(_)));
+            let is_booking = matches!(first.operation, Some(Asked::Book(_)));
             let count = u64::try_from(operations.len()).unwrap_or(0);
             let message = StreamBookingsRequest {
                 stream_id: std::mem::take(&mut stream_id),
@@ -177,58 +180,58 @@ async fn drive(
                 ..StreamBookingsRequest::default()
             };
             sequence += count;
-            send(&up, message.clone()).await?;
-            under_way.push_back(UnderWay { sent: Instant::now(), books, message });
+            send(&requests, message.clone()).await?;
+            in_flight.push_back(InFlight { sent: Instant::now(), is_booking, message });
         }
-        let Some(oldest) = under_way.front() else { break };
+        let Some(oldest) = in_flight.front() else { break };
         if let Some(queue) = queue.take() {
             let stream = client.stream_bookings(ReceiverStream::new(queue)).await?;
-            down = Some(stream.into_inner());
+            response_stream = Some(stream.into_inner());
         }
-        let Some(answers) = down.as_mut() else { break };
-        let answer = answers.next().await;
-        let answer = answer.ok_or_else(|| Status::unavailable("the stream ended"))??;
-        if let Some(millis) = answer.retry_after_millis {
+        let Some(responses) = response_stream.as_mut() else { break };
+        let response = responses.next().await;
+        let response = response.ok_or_else(|| Status::unavailable("the stream ended"))??;
+        if let Some(millis) = response.retry_after_millis {
             // The whole message was deferred. Resend it with the same sequence numbers.
-            measure.failed += u64::try_from(oldest.message.operations.len()).unwrap_or(0);
+            measurement.failed += u64::try_from(oldest.message.operations.len()).unwrap_or(0);
             tokio::time::sleep(Duration::from_millis(u64::from(millis))).await;
-            let Some(again) = under_way.pop_front() else { break };
-            send(&up, again.message.clone()).await?;
-            under_way.push_back(again);
+            let Some(deferred) = in_flight.pop_front() else { break };
+            send(&requests, deferred.message.clone()).await?;
+            in_flight.push_back(deferred);
             continue;
         }
-        let Some(done) = under_way.pop_front() else { break };
-        measure.answered(done.sent.elapsed());
-        take_outcomes(&answer, &done, &mut measure, &mut source.cancel);
+        let Some(completed) = in_flight.pop_front() else { break };
+        measurement.record_latency(completed.sent.elapsed());
+        count_outcomes(&response, &completed, &mut measurement, &mut source.cancel);
     }
-    measure.took = began.elapsed();
-    Ok((measure, source.cancel.into()))
+    measurement.elapsed = started.elapsed();
+    Ok((measurement, source.cancel.into()))
 }
 
 async fn send(
-    up: &mpsc::Sender<StreamBookingsRequest>,
+    requests: &mpsc::Sender<StreamBookingsRequest>,
     message: StreamBookingsRequest,
 ) -> Result<(), Status> {
-    up.send(message).await.map_err(|_| Status::unavailable("the stream ended"))
+    requests.send(message).await.map_err(|_| Status::unavailable("the stream ended"))
 }
 
-fn take_outcomes(
-    answer: &StreamBookingsResponse,
-    done: &UnderWay,
-    measure: &mut Measure,
+fn count_outcomes(
+    response: &StreamBookingsResponse,
+    completed: &InFlight,
+    measurement: &mut Measurement,
     booked: &mut VecDeque<u64>,
 ) {
-    for outcome in &answer.outcomes {
+    for outcome in &response.outcomes {
         match outcome.reason() {
             ErrorReason::Unspecified => {
-                measure.operations += 1;
-                if done.books {
-                    measure.counted += 1;
+                measurement.operations += 1;
+                if completed.is_booking {
+                    measurement.counted += 1;
                     booked.extend(outcome.commitment);
                 }
             }
-            reason if passes(reason) => measure.failed += 1,
-            _ => measure.refused += 1,
+            reason if is_retryable(reason) => measurement.failed += 1,
+            _ => measurement.rejected += 1,
         }
     }
 }

@@ -1,18 +1,18 @@
 //! Runs `cupo bench`.
 
-use super::bulk::{self, Messages};
+use super::bulk::{self, BulkOptions};
 use super::disk;
 use super::echo;
-use super::failover::{Deaths, failover};
+use super::failover::{FailoverResults, failover};
 use super::login;
-use super::measure::Measure;
+use super::measure::Measurement;
 use super::permission;
 use super::pool::Pool;
 use super::reports;
-use super::turns::in_turns;
-use super::unary::{self, Calls};
+use super::turns::interleave;
+use super::unary::{self, CallOptions};
 use crate::arguments::{Bench, BenchBulk, BenchFailover, BenchScale, BenchUnary};
-use demo::founding::{Founded, found_cluster, found_nation, session, status};
+use demo::founding::{LoadedCountry, bootstrap_cluster, load_country, session, status};
 use demo::{Connections, DemoError, Layout, Logins, Servers};
 use errors::Exit;
 use ledger::model::Moment;
@@ -23,7 +23,7 @@ use std::path::PathBuf;
 use std::process::Stdio;
 use std::sync::Arc;
 use std::time::Duration;
-use synthetic::Nation;
+use synthetic::SyntheticCountry;
 use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
@@ -43,127 +43,127 @@ const RESTART_PAUSE: Duration = Duration::from_secs(3);
 
 /// Operations per message in the large-message run. It matches the largest batch of the systems
 /// that cupo is compared with.
-const PEER_MESSAGE: u32 = 8_189;
+const LARGE_MESSAGE_OPERATIONS: u32 = 8_189;
 
 /// Runs the benchmark selected on the command line.
 ///
 /// # Errors
 /// Fails if the servers cannot be started or a measurement is interrupted.
-pub async fn run(wanted: &Bench, now: Moment) -> Result<Exit, DemoError> {
-    match wanted {
+pub async fn run(args: &Bench, now: Moment) -> Result<Exit, DemoError> {
+    match args {
         Bench::EchoServer { listen } => {
             echo::serve(*listen).await?;
-            Ok(Exit::Done)
+            Ok(Exit::Success)
         }
         Bench::All(scale) => {
-            on(scale.facilities, now, async |field: &Field| field.all(*scale).await).await
+            with_test_bed(scale.facilities, now, async |bed: &TestBed| bed.all(*scale).await).await
         }
-        Bench::Unary(wanted) => {
-            let measure = async |field: &Field| field.unary(wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|_| Exit::Done)
+        Bench::Unary(args) => {
+            let measure = async |bed: &TestBed| bed.unary(args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
         }
-        Bench::Bulk(wanted) => {
-            let measure = async |field: &Field| field.bulk(*wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|_| Exit::Done)
+        Bench::Bulk(args) => {
+            let measure = async |bed: &TestBed| bed.bulk(*args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
         }
-        Bench::Reports(wanted) => {
-            let measure = async |field: &Field| field.reports(*wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|_| Exit::Done)
+        Bench::Reports(args) => {
+            let measure = async |bed: &TestBed| bed.reports(*args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|_| Exit::Success)
         }
-        Bench::Search(wanted) => {
-            let measure = async |field: &Field| field.search(wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+        Bench::Search(args) => {
+            let measure = async |bed: &TestBed| bed.search(args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Appointments(wanted) => {
-            let measure = async |field: &Field| field.appointments(*wanted, now).await;
-            on(wanted.facilities, now, measure).await.map(|()| Exit::Done)
+        Bench::Appointments(args) => {
+            let measure = async |bed: &TestBed| bed.appointments(*args, now).await;
+            with_test_bed(args.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Refer(wanted) => {
-            let measure = async |field: &Field| field.refer(wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+        Bench::Refer(args) => {
+            let measure = async |bed: &TestBed| bed.refer(args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Verify(wanted) => {
-            let measure = async |field: &Field| field.verify(wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+        Bench::Verify(args) => {
+            let measure = async |bed: &TestBed| bed.verify(args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Permission(wanted) => {
-            let measure = async |field: &Field| {
-                let judged = Field::open(wanted.scale.facilities, now).await?;
-                let measured = permission::measure(field, &judged, wanted).await;
-                judged.close().await?;
+        Bench::Permission(args) => {
+            let measure = async |bed: &TestBed| {
+                let with_policy = TestBed::open(args.scale.facilities, now).await?;
+                let measured = permission::measure(bed, &with_policy, args).await;
+                with_policy.close().await?;
                 measured
             };
-            on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Login(wanted) => {
-            let measure = async |field: &Field| {
-                let secured = Field::with(wanted.scale.facilities, now, true).await?;
-                let measured = login::measure(field, &secured, wanted).await;
+        Bench::Login(args) => {
+            let measure = async |bed: &TestBed| {
+                let secured = TestBed::start(args.scale.facilities, now, true).await?;
+                let measured = login::measure(bed, &secured, args).await;
                 secured.close().await?;
                 measured
             };
-            on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Checkpoint(wanted) => {
-            let measure = async |field: &Field| field.checkpoint(wanted).await;
-            on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+        Bench::Checkpoint(args) => {
+            let measure = async |bed: &TestBed| bed.checkpoint(args).await;
+            with_test_bed(args.scale.facilities, now, measure).await.map(|()| Exit::Success)
         }
-        Bench::Failover(wanted) => {
-            let measure = async |field: &Field| field.failover(*wanted).await;
-            on(wanted.facilities, now, measure).await
+        Bench::Failover(args) => {
+            let measure = async |bed: &TestBed| bed.failover(*args).await;
+            with_test_bed(args.facilities, now, measure).await
         }
     }
 }
 
 /// Starts a test bed, runs `measure` on it, and shuts it down.
-async fn on<T>(
+async fn with_test_bed<T>(
     facilities: u32,
     now: Moment,
-    measure: impl AsyncFnOnce(&Field) -> Result<T, DemoError>,
+    measure: impl AsyncFnOnce(&TestBed) -> Result<T, DemoError>,
 ) -> Result<T, DemoError> {
-    let field = Field::open(facilities, now).await?;
-    let measured = measure(&field).await;
-    field.close().await?;
+    let bed = TestBed::open(facilities, now).await?;
+    let measured = measure(&bed).await;
+    bed.close().await?;
     measured
 }
 
 /// Three servers loaded with a synthetic country, plus an echo server.
-pub(super) struct Field {
+pub(super) struct TestBed {
     directory: TempDir,
     pub(super) servers: Servers,
     pub(super) addresses: Vec<String>,
     /// The credentials for calls, if the cluster uses TLS and authentication.
     logins: Option<Logins>,
     disks: Vec<PathBuf>,
-    pub(super) founded: Founded,
+    pub(super) country: LoadedCountry,
     pub(super) pool: Arc<Pool>,
     echo: Child,
     pub(super) echo_connections: Connections,
 }
 
-impl Field {
+impl TestBed {
     async fn open(facilities: u32, now: Moment) -> Result<Self, DemoError> {
-        Self::with(facilities, now, false).await
+        Self::start(facilities, now, false).await
     }
 
     /// Starts a test bed, with TLS and authentication if `secured` is set.
-    async fn with(facilities: u32, now: Moment, secured: bool) -> Result<Self, DemoError> {
+    async fn start(facilities: u32, now: Moment, secured: bool) -> Result<Self, DemoError> {
         let directory = tempfile::Builder::new().prefix("cupo-bench-").tempdir()?;
         let layout = Layout::create(directory.path())?;
-        let logins = secured.then(|| Logins::make(&layout)).transpose()?;
-        logins.iter().try_for_each(|logins| logins.sign_in(None, None))?;
+        let logins = secured.then(|| Logins::create(&layout)).transpose()?;
+        logins.iter().try_for_each(|logins| logins.issue_tokens(None, None))?;
         if secured {
             login::lift_rate_limits(&layout)?;
         }
-        let (tell, _) = mpsc::unbounded_channel();
-        let servers = Servers::start(&layout, RESTART_PAUSE, &tell)?;
+        let (event_sender, _) = mpsc::unbounded_channel();
+        let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
         let addresses = servers.addresses();
         let disks = layout.nodes().iter().map(|node| node.data.clone()).collect();
         let connections = Connections::new(&addresses, 1)?;
-        found_cluster(&connections, &addresses).await?;
-        let nation = Nation { seed: SEED, facilities };
-        let founded = found_nation(&session(&addresses)?, &connections, nation, now).await?;
-        let pool = Arc::new(Pool::of(&founded.agendas));
+        bootstrap_cluster(&connections, &addresses).await?;
+        let synthetic = SyntheticCountry { seed: SEED, facilities };
+        let country = load_country(&session(&addresses)?, &connections, synthetic, now).await?;
+        let pool = Arc::new(Pool::from_agendas(&country.agendas));
         let (echo, address) = start_echo().await?;
         let echo_connections = Connections::new(&[address], CONNECTIONS)?;
         Ok(Self {
@@ -172,7 +172,7 @@ impl Field {
             addresses,
             logins,
             disks,
-            founded,
+            country,
             pool,
             echo,
             echo_connections,
@@ -186,26 +186,26 @@ impl Field {
     }
 
     /// Returns connections to all servers, for reads.
-    pub(super) fn everybody(&self) -> Result<Connections, DemoError> {
+    pub(super) fn all_servers(&self) -> Result<Connections, DemoError> {
         Ok(Connections::new(&self.addresses, CONNECTIONS)?)
     }
 
     /// Returns connections to the leader only, which avoids forwarding.
     pub(super) async fn leader(&self) -> Result<Connections, DemoError> {
         let all = Connections::new(&self.addresses, 1)?;
-        let known = status(&all.channel(0)).await?;
-        let leads = |turn: usize| {
-            let channel = all.channel(turn);
+        let first_status = status(&all.channel(0)).await?;
+        let is_leader = |index: usize| {
+            let channel = all.channel(index);
             async move { status(&channel).await.is_ok_and(|s| Some(s.node_id) == s.leader_id) }
         };
-        for (turn, address) in self.addresses.iter().enumerate() {
-            if leads(turn).await {
+        for (index, address) in self.addresses.iter().enumerate() {
+            if is_leader(index).await {
                 return self.connections(std::slice::from_ref(address));
             }
         }
-        let place = known.leader_id.unwrap_or(1).saturating_sub(1);
-        let place = usize::try_from(place).unwrap_or(0) % self.addresses.len();
-        self.connections(&self.addresses[place..=place])
+        let leader_index = first_status.leader_id.unwrap_or(1).saturating_sub(1);
+        let leader_index = usize::try_from(leader_index).unwrap_or(0) % self.addresses.len();
+        self.connections(&self.addresses[leader_index..=leader_index])
     }
 
     fn connections(&self, addresses: &[String]) -> Result<Connections, DemoError> {
@@ -220,129 +220,133 @@ impl Field {
         let ratios = self.unary(&unary).await?;
         let bulk = BenchBulk { scale, streams: 8, per_message: 64, ahead: 4, disk_every: None };
         let small = self.bulk(bulk).await?;
-        let large = self.bulk(BenchBulk { streams: 2, per_message: PEER_MESSAGE, ..bulk }).await?;
+        let large = self
+            .bulk(BenchBulk { streams: 2, per_message: LARGE_MESSAGE_OPERATIONS, ..bulk })
+            .await?;
         let reports = self.reports(BenchBulk { streams: 4, per_message: 256, ..bulk }).await?;
-        say(&json!({
+        print_line(&json!({
             "measurement": "summary",
             "booking_to_echo": ratios,
             "bookings_per_second_64_per_message": small.rate().round(),
             "bookings_per_second_8189_per_message": large.rate().round(),
             "reports_per_second": reports.rate().round(),
         }));
-        let deaths = BenchFailover { facilities: scale.facilities, kills: 20 };
-        self.failover(deaths).await
+        let failovers = BenchFailover { facilities: scale.facilities, kills: 20 };
+        self.failover(failovers).await
     }
 
     /// Measures single bookings, alternating with the echo baseline. Returns their ratio for each
     /// number of calls in flight.
-    async fn unary(&self, wanted: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
+    async fn unary(&self, args: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
         let mut ratios = BTreeMap::new();
-        let steady = wanted.scale.steady;
+        let steady = args.scale.steady;
         let connections = self.leader().await?;
-        for in_flight in wanted.in_flight.iter().copied() {
-            let echo = async |seconds| {
-                let calls = Calls { in_flight, seconds, steady: false, json: false };
+        for in_flight in args.in_flight.iter().copied() {
+            let echo = async |duration| {
+                let calls = CallOptions { in_flight, duration, steady: false, json: false };
                 let (echoed, _) =
                     unary::closed_loop(&self.echo_connections, &self.pool, calls).await;
                 self.pool.rewind();
                 Ok(echoed)
             };
-            let book = async |seconds, json| {
-                let calls = Calls { in_flight, seconds, steady, json };
-                let (measured, booked) = match wanted.rate {
+            let book = async |duration, json| {
+                let calls = CallOptions { in_flight, duration, steady, json };
+                let (measured, booked) = match args.rate {
                     Some(rate) => unary::open_loop(&connections, &self.pool, calls, rate).await,
                     None => unary::closed_loop(&connections, &self.pool, calls).await,
                 };
-                self.clear(booked).await.map(|()| measured)
+                self.cancel_bookings(booked).await.map(|()| measured)
             };
             let (echoed, measured) =
-                in_turns(wanted.scale.seconds, echo, async |seconds| book(seconds, false).await)
+                interleave(args.scale.seconds, echo, async |seconds| book(seconds, false).await)
                     .await?;
-            let what = json!({ "in_flight": in_flight, "operation": "one echoed call" });
-            say(&echoed.line("echo", &what));
+            let parameters = json!({ "in_flight": in_flight, "operation": "one echoed call" });
+            print_line(&echoed.to_json("echo", &parameters));
             let operation = operation(steady, "one booking (hold and confirm in one command)");
-            let loop_kind = if wanted.rate.is_some() { "open" } else { "closed" };
-            say(&measured.line(
+            let loop_kind = if args.rate.is_some() { "open" } else { "closed" };
+            print_line(&measured.to_json(
                 "unary",
                 &json!({
-                    "in_flight": in_flight, "loop": loop_kind, "rate": wanted.rate,
+                    "in_flight": in_flight, "loop": loop_kind, "rate": args.rate,
                     "operation": operation,
                 }),
             ));
             ratios.insert(in_flight.to_string(), measured.ratio_to(&echoed));
-            if wanted.rate.is_none() {
-                let (grpc, json) = in_turns(
-                    wanted.scale.seconds,
+            if args.rate.is_none() {
+                let (grpc, json) = interleave(
+                    args.scale.seconds,
                     async |seconds| book(seconds, false).await,
                     async |seconds| book(seconds, true).await,
                 )
                 .await?;
-                let what = json!({ "in_flight": in_flight, "to_grpc": json.ratio_to(&grpc) });
-                say(&json.line("json", &what));
+                let parameters = json!({ "in_flight": in_flight, "to_grpc": json.ratio_to(&grpc) });
+                print_line(&json.to_json("json", &parameters));
             }
         }
-        say(&json!({ "measurement": "booking_to_echo", "by_in_flight": ratios }));
+        print_line(&json!({ "measurement": "booking_to_echo", "by_in_flight": ratios }));
         Ok(ratios)
     }
 
-    async fn bulk(&self, wanted: BenchBulk) -> Result<Measure, DemoError> {
-        let messages = as_messages(wanted);
+    async fn bulk(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
+        let options = bulk_options(args);
         let connections = self.leader().await?;
-        let short = Messages { seconds: messages.seconds.min(ECHO_MAX), ..messages };
+        let short = BulkOptions { duration: options.duration.min(ECHO_MAX), ..options };
         let (echoed, _) = bulk::book(&self.echo_connections, &self.pool, short).await?;
         self.pool.rewind();
         let parameters = |operation: &str| {
             json!({
-                "streams": wanted.streams, "per_message": wanted.per_message,
-                "ahead": wanted.ahead, "operation": operation, "latency_of": "a message",
+                "streams": args.streams, "per_message": args.per_message,
+                "ahead": args.ahead, "operation": operation, "latency_of": "a message",
             })
         };
-        say(&echoed.line("echo-bulk", &parameters("one echoed booking")));
+        print_line(&echoed.to_json("echo-bulk", &parameters("one echoed booking")));
         let (measured, booked) = tokio::select! {
-            booked = bulk::book(&connections, &self.pool, messages) => booked?,
-            never = self.disks(&connections, wanted.disk_every) => match never {},
+            booked = bulk::book(&connections, &self.pool, options) => booked?,
+            never = self.disks(&connections, args.disk_every) => match never {},
         };
-        self.clear(booked).await?;
-        let operation = operation(messages.steady, "one booking");
-        say(&measured.line("bulk", &parameters(&operation)));
+        self.cancel_bookings(booked).await?;
+        let operation = operation(options.steady, "one booking");
+        print_line(&measured.to_json("bulk", &parameters(&operation)));
         Ok(measured)
     }
 
     /// Prints the servers' disk usage at the given interval, if any. Never returns.
     async fn disks(&self, connections: &Connections, every: Option<Duration>) -> Infallible {
         match every {
-            Some(every) => disk::watch(&self.disks, &connections.channel(0), every, say).await,
+            Some(every) => {
+                disk::watch(&self.disks, &connections.channel(0), every, print_line).await
+            }
             None => std::future::pending().await,
         }
     }
 
-    async fn reports(&self, wanted: BenchBulk) -> Result<Measure, DemoError> {
+    async fn reports(&self, args: BenchBulk) -> Result<Measurement, DemoError> {
         let connections = self.leader().await?;
         let measured =
-            reports::report(&connections, &self.founded.wards, as_messages(wanted)).await?;
-        say(&measured.line(
+            reports::report(&connections, &self.country.wards, bulk_options(args)).await?;
+        print_line(&measured.to_json(
             "reports",
             &json!({
-                "streams": wanted.streams, "per_message": wanted.per_message,
-                "ahead": wanted.ahead, "wards": self.founded.wards.len(),
+                "streams": args.streams, "per_message": args.per_message,
+                "ahead": args.ahead, "wards": self.country.wards.len(),
                 "operation": "one report", "latency_of": "a message",
             }),
         ));
         Ok(measured)
     }
 
-    async fn failover(&self, wanted: BenchFailover) -> Result<Exit, DemoError> {
+    async fn failover(&self, args: BenchFailover) -> Result<Exit, DemoError> {
         let connections = Connections::new(&self.addresses, 1)?;
-        let (deaths, measure) =
-            failover(&self.servers, &connections, &self.founded, wanted.kills).await?;
-        let what = json!({ "operation": "one booking, retried until it gets a response" });
-        say(&measure.line("bookings-through-failover", &what));
-        say(&told(&deaths));
-        Ok(if deaths.broken.is_empty() { Exit::Done } else { Exit::Other })
+        let (failovers, measure) =
+            failover(&self.servers, &connections, &self.country, args.kills).await?;
+        let parameters = json!({ "operation": "one booking, retried until it gets a response" });
+        print_line(&measure.to_json("bookings-through-failover", &parameters));
+        print_line(&failover_summary(&failovers));
+        Ok(if failovers.violations.is_empty() { Exit::Success } else { Exit::Other })
     }
 
     /// Cancels the bookings, so that the next measurement starts with the same free capacity.
-    pub(super) async fn clear(&self, booked: Vec<u64>) -> Result<(), DemoError> {
+    pub(super) async fn cancel_bookings(&self, booked: Vec<u64>) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         bulk::cancel_all(&connections, booked).await?;
         self.pool.rewind();
@@ -350,13 +354,13 @@ impl Field {
     }
 }
 
-const fn as_messages(wanted: BenchBulk) -> Messages {
-    Messages {
-        streams: wanted.streams,
-        per_message: wanted.per_message,
-        ahead: wanted.ahead,
-        seconds: wanted.scale.seconds,
-        steady: wanted.scale.steady,
+const fn bulk_options(args: BenchBulk) -> BulkOptions {
+    BulkOptions {
+        streams: args.streams,
+        per_message: args.per_message,
+        ahead: args.ahead,
+        duration: args.scale.seconds,
+        steady: args.scale.steady,
     }
 }
 
@@ -364,28 +368,28 @@ fn operation(steady: bool, booking: &str) -> String {
     if steady { format!("{booking}, or the cancellation of one") } else { booking.to_owned() }
 }
 
-fn told(deaths: &Deaths) -> Value {
-    let mut millis: Vec<u128> = deaths.gaps.iter().map(Duration::as_millis).collect();
+fn failover_summary(failovers: &FailoverResults) -> Value {
+    let mut millis: Vec<u128> = failovers.gaps.iter().map(Duration::as_millis).collect();
     millis.sort_unstable();
     // Nearest-rank percentile.
-    let at = |percent: usize| {
-        let place = (millis.len() * percent).div_ceil(100).saturating_sub(1);
-        millis.get(place).copied().unwrap_or_default()
+    let percentile = |percent: usize| {
+        let rank = (millis.len() * percent).div_ceil(100).saturating_sub(1);
+        millis.get(rank).copied().unwrap_or_default()
     };
     json!({
         "measurement": "failover",
         "kills": millis.len(),
         "next_booking_millis": {
-            "min": at(0), "p50": at(50), "p90": at(90), "p99": at(99), "max": at(100),
+            "min": percentile(0), "p50": percentile(50), "p90": percentile(90), "p99": percentile(99), "max": percentile(100),
         },
-        "booked": deaths.booked,
-        "unanswered": deaths.unanswered,
-        "broken_promises": deaths.broken.iter().map(|one| one.texts().en).collect::<Vec<_>>(),
+        "booked": failovers.booked,
+        "unanswered": failovers.unanswered,
+        "broken_promises": failovers.violations.iter().map(|violation| violation.texts().en).collect::<Vec<_>>(),
     })
 }
 
 #[allow(clippy::print_stdout, reason = "the results are the command's output")]
-pub(super) fn say(line: &Value) {
+pub(super) fn print_line(line: &Value) {
     println!("{line}");
 }
 
@@ -397,8 +401,8 @@ async fn start_echo() -> Result<(Child, String), DemoError> {
         .stdout(Stdio::piped())
         .kill_on_drop(true)
         .spawn()?;
-    let none = || std::io::Error::other("the echo server did not print its address");
-    let stdout = child.stdout.take().ok_or_else(none)?;
-    let address = BufReader::new(stdout).lines().next_line().await?.ok_or_else(none)?;
+    let no_address = || std::io::Error::other("the echo server did not print its address");
+    let stdout = child.stdout.take().ok_or_else(no_address)?;
+    let address = BufReader::new(stdout).lines().next_line().await?.ok_or_else(no_address)?;
     Ok((child, address))
 }

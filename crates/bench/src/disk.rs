@@ -13,60 +13,60 @@ use tonic::transport::Channel;
 pub async fn watch(
     disks: &[PathBuf],
     server: &Channel,
-    every: Duration,
-    tell: impl Fn(&Value),
+    interval: Duration,
+    report: impl Fn(&Value),
 ) -> Infallible {
-    let began = Instant::now();
+    let started = Instant::now();
     loop {
-        tokio::time::sleep(every).await;
+        tokio::time::sleep(interval).await;
         // If the server is too busy to return its status, this line has no revision.
         let revision = status(server).await.map(|status| status.revision).ok();
-        let sizes: io::Result<Vec<Value>> = disks.iter().map(|disk| parts(disk)).collect();
+        let sizes: io::Result<Vec<Value>> = disks.iter().map(|disk| usage_by_entry(disk)).collect();
         match sizes {
-            Ok(nodes) => tell(&json!({
+            Ok(nodes) => report(&json!({
                 "measurement": "disk",
-                "seconds": began.elapsed().as_secs(),
+                "seconds": started.elapsed().as_secs(),
                 "revision": revision,
                 "bytes_by_node": nodes,
             })),
             Err(error) => {
-                tell(&json!({ "measurement": "disk", "error": error.to_string() }));
+                report(&json!({ "measurement": "disk", "error": error.to_string() }));
             }
         }
     }
 }
 
 /// Returns the size in bytes of each top-level entry of a data directory.
-fn parts(disk: &Path) -> io::Result<Value> {
-    let mut parts = Map::new();
+fn usage_by_entry(disk: &Path) -> io::Result<Value> {
+    let mut usage = Map::new();
     for entry in fs::read_dir(disk)? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
-        parts.insert(name, bytes(&entry.path())?.into());
+        usage.insert(name, bytes(&entry.path())?.into());
     }
-    Ok(Value::Object(parts))
+    Ok(Value::Object(usage))
 }
 
 /// Returns the size in bytes of a file or a directory tree. A file that is removed meanwhile counts
 /// as zero.
 fn bytes(path: &Path) -> io::Result<u64> {
-    let gone = |error: io::Error| match error.kind() {
+    let zero_if_missing = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound => Ok(0),
         _ => Err(error),
     };
     match fs::metadata(path) {
         Ok(file) if file.is_dir() => match fs::read_dir(path) {
             Ok(entries) => entries.map(|entry| bytes(&entry?.path())).sum(),
-            Err(error) => gone(error),
+            Err(error) => zero_if_missing(error),
         },
         Ok(file) => Ok(file.len()),
-        Err(error) => gone(error),
+        Err(error) => zero_if_missing(error),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::parts;
+    use super::usage_by_entry;
     use serde_json::json;
     use std::fs;
 
@@ -77,6 +77,6 @@ mod tests {
         fs::write(disk.path().join("log/1"), [0; 10]).unwrap();
         fs::write(disk.path().join("log/old/0"), [0; 5]).unwrap();
         fs::write(disk.path().join("identity"), [0; 3]).unwrap();
-        assert_eq!(parts(disk.path()).unwrap(), json!({ "identity": 3, "log": 15 }));
+        assert_eq!(usage_by_entry(disk.path()).unwrap(), json!({ "identity": 3, "log": 15 }));
     }
 }

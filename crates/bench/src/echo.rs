@@ -113,7 +113,7 @@ impl UnaryService<VerifyRequest> for EchoVerify {
     type Future = Ready<Result<Response<VerifyResponse>, Status>>;
 
     fn call(&mut self, request: Request<VerifyRequest>) -> Self::Future {
-        let answer = VerifyResponse {
+        let response = VerifyResponse {
             standing: Standing::Registered.into(),
             permitted: true,
             since_date: "2020-01-01".to_owned(),
@@ -123,7 +123,7 @@ impl UnaryService<VerifyRequest> for EchoVerify {
             staleness_milliseconds: 12,
             ..VerifyResponse::default()
         };
-        ready(Ok(Response::new(answer)))
+        ready(Ok(Response::new(response)))
     }
 }
 
@@ -134,8 +134,8 @@ impl UnaryService<BookRequest> for EchoBook {
     type Future = Ready<Result<Response<GrantResponse>, Status>>;
 
     fn call(&mut self, request: Request<BookRequest>) -> Self::Future {
-        let asked = request.into_inner();
-        let first = asked.legs.first().and_then(|leg| leg.candidates.first());
+        let message = request.into_inner();
+        let first = message.legs.first().and_then(|leg| leg.candidates.first());
         let place_number = match first.and_then(|place| place.place.as_ref()) {
             Some(wire::v1::place::Place::Number(number)) => *number,
             _ => 0,
@@ -147,14 +147,14 @@ impl UnaryService<BookRequest> for EchoBook {
             place: "facilities/OCIMB000123/slots/12345-67".to_owned(),
             place_number,
         };
-        let answer = GrantResponse {
+        let response = GrantResponse {
             grants: vec![grant],
             fencing: 1_234_567,
             revision: 1_234_567,
             expire_time: None,
             in_the_way: Vec::new(),
         };
-        ready(Ok(Response::new(answer)))
+        ready(Ok(Response::new(response)))
     }
 }
 
@@ -167,8 +167,8 @@ impl StreamingService<StreamBookingsRequest> for EchoStream {
     type Future = Ready<Result<Response<Self::ResponseStream>, Status>>;
 
     fn call(&mut self, request: Request<Streaming<StreamBookingsRequest>>) -> Self::Future {
-        let answers = request.into_inner().map(|asked| {
-            let asked = asked?;
+        let responses = request.into_inner().map(|message| {
+            let message = message?;
             let outcome = Outcome {
                 revision: 1_234_567,
                 commitment: Some(1_234_567),
@@ -176,12 +176,12 @@ impl StreamingService<StreamBookingsRequest> for EchoStream {
                 ..Outcome::default()
             };
             Ok(StreamBookingsResponse {
-                first_sequence: asked.first_sequence,
-                outcomes: vec![outcome; asked.operations.len()],
+                first_sequence: message.first_sequence,
+                outcomes: vec![outcome; message.operations.len()],
                 ..StreamBookingsResponse::default()
             })
         });
-        ready(Ok(Response::new(Box::pin(answers))))
+        ready(Ok(Response::new(Box::pin(responses))))
     }
 }
 

@@ -2,13 +2,13 @@
 //! booking was lost or duplicated.
 
 use super::echo;
-use super::measure::Measure;
+use super::measure::Measurement;
 use super::pool::Pool;
-use super::unary::book;
-use client::{reason_of, settles};
-use demo::check::{Broken, Room, judge, read};
-use demo::founding::{Founded, status, wait_for};
-use demo::notebook::{Notebook, Told};
+use super::unary::book_request;
+use client::{is_final, reason_of};
+use demo::check::{Capacities, Violation, find_violations, read_commitments};
+use demo::founding::{LoadedCountry, status, wait_for_server};
+use demo::notebook::{History, Outcome};
 use demo::{Connections, DemoError, Servers};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -28,17 +28,17 @@ const PAUSE: Duration = Duration::from_millis(25);
 const RETRY_PAUSE: Duration = Duration::from_millis(10);
 
 /// Timeout of one attempt.
-const TRY_TIMEOUT: Duration = Duration::from_secs(5);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long the cluster runs undisturbed before each kill.
-const CALM: Duration = Duration::from_secs(2);
+const SETTLE_TIME: Duration = Duration::from_secs(2);
 
 /// Maximum time to wait for the next booking.
-const PATIENCE: Duration = Duration::from_secs(60);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The results of the failover benchmark.
 #[derive(Clone, Debug)]
-pub struct Deaths {
+pub struct FailoverResults {
     /// Time from each kill to the first acknowledged booking that was sent after it.
     pub gaps: Vec<Duration>,
     /// Bookings acknowledged.
@@ -46,17 +46,17 @@ pub struct Deaths {
     /// Requests that never got a response.
     pub unanswered: usize,
     /// Violations found by the final check.
-    pub broken: BTreeSet<Broken>,
+    pub violations: BTreeSet<Violation>,
 }
 
 /// The time of a kill, and of the first acknowledged booking that was sent after it.
 #[derive(Clone, Copy, Debug)]
-struct Death {
+struct Kill {
     at: Instant,
-    next: Option<Instant>,
+    next_booking: Option<Instant>,
 }
 
-type Shared = Arc<Mutex<Option<Death>>>;
+type LastKill = Arc<Mutex<Option<Kill>>>;
 
 /// Kills the leader repeatedly under load, then checks every node against the outcomes that clients
 /// observed.
@@ -66,20 +66,20 @@ type Shared = Arc<Mutex<Option<Death>>>;
 pub async fn failover(
     servers: &Servers,
     connections: &Connections,
-    founded: &Founded,
+    country: &LoadedCountry,
     kills: u32,
-) -> Result<(Deaths, Measure), DemoError> {
-    let pool = Arc::new(Pool::of(&founded.agendas));
-    let notebook = Arc::new(Notebook::default());
-    let shared: Shared = Arc::default();
+) -> Result<(FailoverResults, Measurement), DemoError> {
+    let pool = Arc::new(Pool::from_agendas(&country.agendas));
+    let history = Arc::new(History::default());
+    let last_kill: LastKill = Arc::default();
     let stop = CancellationToken::new();
     let mut callers = JoinSet::new();
     for caller in 0..CALLERS {
         let caller = Caller {
             connections: connections.clone(),
             pool: Arc::clone(&pool),
-            notebook: Arc::clone(&notebook),
-            shared: Arc::clone(&shared),
+            history: Arc::clone(&history),
+            last_kill: Arc::clone(&last_kill),
             stop: stop.clone(),
             number: caller,
         };
@@ -87,63 +87,66 @@ pub async fn failover(
     }
     let mut gaps = Vec::new();
     for _ in 0..kills {
-        tokio::time::sleep(CALM).await;
-        gaps.push(kill_leader(servers, connections, &shared).await?);
-        let nodes = servers.lives().len();
+        tokio::time::sleep(SETTLE_TIME).await;
+        gaps.push(kill_leader(servers, connections, &last_kill).await?);
+        let nodes = servers.states().len();
         for node in 0..nodes {
-            wait_for(&connections.channel(node), true).await?;
+            wait_for_server(&connections.channel(node), true).await?;
         }
     }
-    tokio::time::sleep(CALM).await;
+    tokio::time::sleep(SETTLE_TIME).await;
     stop.cancel();
-    let mut measure = Measure::new();
+    let mut measurement = Measurement::new();
     while let Some(Ok(counted)) = callers.join_next().await {
-        measure.add(&counted);
+        measurement.merge(&counted);
     }
-    let deaths = compare(servers, connections, founded, &notebook, gaps).await?;
-    Ok((deaths, measure))
+    let results = compare(servers, connections, country, &history, gaps).await?;
+    Ok((results, measurement))
 }
 
 async fn kill_leader(
     servers: &Servers,
     connections: &Connections,
-    shared: &Shared,
+    last_kill: &LastKill,
 ) -> Result<Duration, DemoError> {
     let leader = status(&connections.channel(0)).await?.leader_id.unwrap_or(1);
     let at = Instant::now();
-    *shared.lock().unwrap_or_else(PoisonError::into_inner) = Some(Death { at, next: None });
+    *last_kill.lock().unwrap_or_else(PoisonError::into_inner) =
+        Some(Kill { at, next_booking: None });
     servers.kill(leader).await;
-    while at.elapsed() < PATIENCE {
+    while at.elapsed() < RECOVERY_TIMEOUT {
         tokio::time::sleep(Duration::from_millis(5)).await;
-        let death = *shared.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(next) = death.and_then(|death| death.next) {
+        let kill = *last_kill.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(next) = kill.and_then(|kill| kill.next_booking) {
             return Ok(next - at);
         }
     }
-    Err(DemoError::NoLeader { timeout: PATIENCE })
+    Err(DemoError::NoLeader { timeout: RECOVERY_TIMEOUT })
 }
 
 async fn compare(
     servers: &Servers,
     connections: &Connections,
-    founded: &Founded,
-    notebook: &Notebook,
+    country: &LoadedCountry,
+    history: &History,
     gaps: Vec<Duration>,
-) -> Result<Deaths, DemoError> {
-    let notes = notebook.pages();
-    let room = Room::of(founded);
-    let facilities: BTreeSet<String> = founded.facilities.iter().cloned().collect();
-    let mut broken = BTreeSet::new();
-    for node in 0..servers.lives().len() {
-        let found = read(connections, node, &facilities).await?;
-        broken.extend(judge(&notes, &found, &room));
+) -> Result<FailoverResults, DemoError> {
+    let outcomes = history.outcomes();
+    let capacities = Capacities::from_country(country);
+    let facilities: BTreeSet<String> = country.facilities.iter().cloned().collect();
+    let mut violations = BTreeSet::new();
+    for node in 0..servers.states().len() {
+        let commitments = read_commitments(connections, node, &facilities).await?;
+        violations.extend(find_violations(&outcomes, &commitments, &capacities));
     }
-    let count = |wanted: fn(&Told) -> bool| notes.values().filter(|told| wanted(told)).count();
-    Ok(Deaths {
+    let count = |predicate: fn(&Outcome) -> bool| {
+        outcomes.values().filter(|outcome| predicate(outcome)).count()
+    };
+    Ok(FailoverResults {
         gaps,
-        booked: count(|told| matches!(told, Told::Booked { .. })),
-        unanswered: count(|told| matches!(told, Told::Nothing)),
-        broken,
+        booked: count(|outcome| matches!(outcome, Outcome::Booked { .. })),
+        unanswered: count(|outcome| matches!(outcome, Outcome::Unknown)),
+        violations,
     })
 }
 
@@ -152,57 +155,57 @@ async fn compare(
 struct Caller {
     connections: Connections,
     pool: Arc<Pool>,
-    notebook: Arc<Notebook>,
-    shared: Shared,
+    history: Arc<History>,
+    last_kill: LastKill,
     stop: CancellationToken,
     number: u64,
 }
 
 impl Caller {
-    async fn run(self) -> Measure {
-        let mut measure = Measure::new();
-        let began = Instant::now();
+    async fn run(self) -> Measurement {
+        let mut measurement = Measurement::new();
+        let started = Instant::now();
         for nth in 0.. {
             if self.stop.is_cancelled() {
                 break;
             }
             let Some(place) = self.pool.take() else { break };
-            self.one(place, nth, &mut measure).await;
+            self.book_one(place, nth, &mut measurement).await;
             tokio::time::sleep(PAUSE).await;
         }
-        measure.took = began.elapsed();
-        measure
+        measurement.elapsed = started.elapsed();
+        measurement
     }
 
-    async fn one(&self, place: u64, nth: u64, measure: &mut Measure) {
-        let message = book(place, echo::person(self.number, nth)).into_inner();
+    async fn book_one(&self, place: u64, nth: u64, measurement: &mut Measurement) {
+        let message = book_request(place, echo::person(self.number, nth)).into_inner();
         let mut person = [0; 16];
         person.copy_from_slice(&message.person);
-        self.notebook.asking(person);
-        let asked = Instant::now();
-        for turn in 0.. {
-            if asked.elapsed() > PATIENCE {
-                measure.failed += 1;
+        self.history.record_sent(person);
+        let sent_at = Instant::now();
+        for attempt in 0.. {
+            if sent_at.elapsed() > RECOVERY_TIMEOUT {
+                measurement.failed += 1;
                 return;
             }
-            let channel = self.connections.channel(self.number as usize + turn);
+            let channel = self.connections.channel(self.number as usize + attempt);
             let mut request = tonic::Request::new(message.clone());
-            request.set_timeout(TRY_TIMEOUT);
+            request.set_timeout(ATTEMPT_TIMEOUT);
             match BookingServiceClient::new(channel).book(request).await {
-                Ok(answer) => {
-                    let answer = answer.into_inner();
-                    let Some(grant) = answer.grants.first() else { return };
-                    let told = Told::Booked { id: grant.id, place: grant.place_number };
-                    self.notebook.told(person, told);
-                    self.acknowledged(asked);
-                    measure.answered(asked.elapsed());
-                    measure.operations += 1;
-                    measure.counted += 1;
+                Ok(response) => {
+                    let response = response.into_inner();
+                    let Some(grant) = response.grants.first() else { return };
+                    let outcome = Outcome::Booked { id: grant.id, place: grant.place_number };
+                    self.history.record(person, outcome);
+                    self.acknowledged(sent_at);
+                    measurement.record_latency(sent_at.elapsed());
+                    measurement.operations += 1;
+                    measurement.counted += 1;
                     return;
                 }
-                Err(status) if reason_of(&status).is_some_and(settles) => {
-                    self.notebook.told(person, Told::Refused);
-                    measure.refused += 1;
+                Err(status) if reason_of(&status).is_some_and(is_final) => {
+                    self.history.record(person, Outcome::Rejected);
+                    measurement.rejected += 1;
                     return;
                 }
                 Err(_) => tokio::time::sleep(RETRY_PAUSE).await,
@@ -210,13 +213,13 @@ impl Caller {
         }
     }
 
-    fn acknowledged(&self, asked: Instant) {
-        let mut shared = self.shared.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(death) = shared.as_mut()
-            && asked >= death.at
-            && death.next.is_none()
+    fn acknowledged(&self, sent_at: Instant) {
+        let mut last_kill = self.last_kill.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(kill) = last_kill.as_mut()
+            && sent_at >= kill.at
+            && kill.next_booking.is_none()
         {
-            death.next = Some(Instant::now());
+            kill.next_booking = Some(Instant::now());
         }
     }
 }

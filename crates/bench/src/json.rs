@@ -29,12 +29,12 @@ pub async fn book(channel: &Channel, place: u64, person: &[u8]) -> Result<Option
     let mut channel = channel.clone();
     let failed = |error: tonic::transport::Error| Status::unavailable(error.to_string());
     poll_fn(|context| channel.poll_ready(context)).await.map_err(failed)?;
-    let answer = channel.call(request).await.map_err(failed)?;
-    let status = answer.status();
-    let body: Bytes = answer.into_body().collect().await?.to_bytes();
-    let told: Value = serde_json::from_slice(&body).unwrap_or_default();
+    let response = channel.call(request).await.map_err(failed)?;
+    let status = response.status();
+    let body: Bytes = response.into_body().collect().await?.to_bytes();
+    let parsed: Value = serde_json::from_slice(&body).unwrap_or_default();
     if !status.is_success() {
-        return Err(Status::new(Code::Unknown, told["error"]["message"].to_string()));
+        return Err(Status::new(Code::Unknown, parsed["error"]["message"].to_string()));
     }
-    Ok(told["grants"][0]["id"].as_str().and_then(|id| id.parse().ok()))
+    Ok(parsed["grants"][0]["id"].as_str().and_then(|id| id.parse().ok()))
 }

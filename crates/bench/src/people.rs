@@ -13,20 +13,20 @@ use wire::v1::person_reference::Person;
 pub const INSTITUTION: &str = "IMS";
 
 /// Number of lines per feed part.
-const LINES: usize = 256;
+const LINES_PER_PART: usize = 256;
 
 /// Registers `people` people through an affiliation feed, and returns their CURPs.
 pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]>, tonic::Status> {
     let curps: Arc<[String]> = (0..people).map(curp).collect();
     let mut client = PeopleServiceClient::new(connections.channel(0));
-    for (sequence, part) in (1..).zip(curps.chunks(LINES)) {
+    for (sequence, part) in (1..).zip(curps.chunks(LINES_PER_PART)) {
         let line = |curp: &String| v1::AffiliationLine {
-            person: Some(named(curp)),
+            person: Some(by_curp(curp)),
             coverage: v1::Coverage::Active.into(),
             from_date: "2020-01-01".to_owned(),
             until_date: String::new(),
         };
-        let asked = v1::FeedAffiliationsRequest {
+        let request = v1::FeedAffiliationsRequest {
             institution_code: INSTITUTION.to_owned(),
             sequence,
             lines: part.iter().map(line).collect(),
@@ -34,20 +34,20 @@ pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]
             request_id: Uuid::now_v7().to_string(),
             ..Default::default()
         };
-        client.feed_affiliations(asked).await?;
+        client.feed_affiliations(request).await?;
     }
     Ok(curps)
 }
 
 /// Picks the person for a worker's call. The order visits everyone before repeating and avoids
 /// consecutive entries.
-pub fn turn<T>(people: &[T], worker: usize, number: usize) -> Option<&T> {
-    let whom = worker.wrapping_mul(104_729).wrapping_add(number.wrapping_mul(7_919));
-    people.get(whom.checked_rem(people.len())?)
+pub fn pick<T>(people: &[T], worker: usize, number: usize) -> Option<&T> {
+    let index = worker.wrapping_mul(104_729).wrapping_add(number.wrapping_mul(7_919));
+    people.get(index.checked_rem(people.len())?)
 }
 
 /// Builds a reference to a person by CURP.
-pub fn named(curp: &str) -> v1::PersonReference {
+pub fn by_curp(curp: &str) -> v1::PersonReference {
     v1::PersonReference { person: Some(Person::Curp(curp.to_owned())), ..Default::default() }
 }
 
@@ -76,8 +76,8 @@ mod tests {
 
     #[test]
     fn generated_curps_are_distinct() {
-        let some = (0..PEOPLE_MAX).step_by(7_919);
-        let count = some.clone().count();
-        assert_eq!(some.map(curp).collect::<BTreeSet<_>>().len(), count);
+        let numbers = (0..PEOPLE_MAX).step_by(7_919);
+        let count = numbers.clone().count();
+        assert_eq!(numbers.map(curp).collect::<BTreeSet<_>>().len(), count);
     }
 }

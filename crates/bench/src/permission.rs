@@ -1,14 +1,14 @@
 //! Measures the cost of the legal-basis check: the same people, with the same consents, book the
 //! same places with and without a policy.
 
-use super::command::{Field, say};
-use super::measure::Measure;
-use super::people::{self, INSTITUTION, named};
-use super::turns::in_turns;
-use super::unary::{self, Calls};
+use super::command::{TestBed, print_line};
+use super::measure::Measurement;
+use super::people::{self, INSTITUTION, by_curp};
+use super::turns::interleave;
+use super::unary::{self, CallOptions};
 use crate::arguments::BenchPeople;
 use bytes::Bytes;
-use demo::people::{judge_by_all, permission};
+use demo::people::{consent_request, install_immediate_policy};
 use demo::{Connections, DemoError};
 use serde_json::json;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Number of people verified per call.
-const VERIFIED: usize = 256;
+const VERIFY_BATCH: usize = 256;
 
 /// Number of concurrent consent requests.
 const CALLERS: usize = 64;
@@ -29,23 +29,24 @@ const CALLERS: usize = 64;
 /// a policy and on one with it. Most facilities belong to other institutions, so most bookings
 /// depend on consent.
 pub async fn measure(
-    unjudged: &Field,
-    judged: &Field,
-    wanted: &BenchPeople,
+    without_policy: &TestBed,
+    with_policy: &TestBed,
+    args: &BenchPeople,
 ) -> Result<(), DemoError> {
-    let (plain, mostly) = (Side::open(unjudged, wanted).await?, Side::open(judged, wanted).await?);
-    judge_by_all(&mostly.connections).await?;
-    for in_flight in wanted.in_flight.iter().copied() {
+    let (plain, checked) =
+        (Variant::open(without_policy, args).await?, Variant::open(with_policy, args).await?);
+    install_immediate_policy(&checked.connections).await?;
+    for in_flight in args.in_flight.iter().copied() {
         let without = async |seconds| plain.book(in_flight, seconds).await;
-        let with = async |seconds| mostly.book(in_flight, seconds).await;
-        let (without, with) = in_turns(wanted.scale.seconds, without, with).await?;
-        let what = json!({
-            "in_flight": in_flight, "people": wanted.people,
+        let with = async |seconds| checked.book(in_flight, seconds).await;
+        let (without, with) = interleave(args.scale.seconds, without, with).await?;
+        let parameters = json!({
+            "in_flight": in_flight, "people": args.people,
             "operation": "one booking (hold and confirm in one command)",
         });
-        say(&without.line("booking-unjudged", &what));
-        say(&with.line("booking-judged", &what));
-        say(&json!({
+        print_line(&without.to_json("booking-unjudged", &parameters));
+        print_line(&with.to_json("booking-judged", &parameters));
+        print_line(&json!({
             "measurement": "judged_to_unjudged", "in_flight": in_flight,
             "ratio": with.ratio_to(&without),
         }));
@@ -54,27 +55,27 @@ pub async fn measure(
 }
 
 /// One of the two clusters, and the people registered there.
-struct Side<'a> {
-    field: &'a Field,
+struct Variant<'a> {
+    bed: &'a TestBed,
     connections: Connections,
     persons: Arc<[Bytes]>,
 }
 
-impl<'a> Side<'a> {
-    async fn open(field: &'a Field, wanted: &BenchPeople) -> Result<Self, DemoError> {
-        let connections = field.leader().await?;
-        let curps = people::feed(&connections, wanted.people).await?;
+impl<'a> Variant<'a> {
+    async fn open(bed: &'a TestBed, args: &BenchPeople) -> Result<Self, DemoError> {
+        let connections = bed.leader().await?;
+        let curps = people::feed(&connections, args.people).await?;
         let persons: Arc<[Bytes]> = numbers(&connections, &curps).await?.into();
-        permit_all(&connections, &persons).await?;
-        Ok(Self { field, connections, persons })
+        grant_consents(&connections, &persons).await?;
+        Ok(Self { bed, connections, persons })
     }
 
-    async fn book(&self, in_flight: u32, seconds: Duration) -> Result<Measure, DemoError> {
-        let calls = Calls { in_flight, seconds, steady: false, json: false };
-        let pool = &self.field.pool;
+    async fn book(&self, in_flight: u32, duration: Duration) -> Result<Measurement, DemoError> {
+        let calls = CallOptions { in_flight, duration, steady: false, json: false };
+        let pool = &self.bed.pool;
         let (measured, booked) =
             unary::closed_loop_for(&self.connections, pool, calls, &self.persons).await;
-        self.field.clear(booked).await.map(|()| measured)
+        self.bed.cancel_bookings(booked).await.map(|()| measured)
     }
 }
 
@@ -82,34 +83,37 @@ impl<'a> Side<'a> {
 async fn numbers(connections: &Connections, curps: &[String]) -> Result<Vec<Bytes>, Status> {
     let mut client = PeopleServiceClient::new(connections.channel(0));
     let mut numbers = Vec::with_capacity(curps.len());
-    for some in curps.chunks(VERIFIED) {
-        let requests = some.iter().map(|curp| v1::VerifyRequest {
-            person: Some(named(curp)),
+    for batch in curps.chunks(VERIFY_BATCH) {
+        let requests = batch.iter().map(|curp| v1::VerifyRequest {
+            person: Some(by_curp(curp)),
             institution_code: INSTITUTION.to_owned(),
             ..Default::default()
         });
-        let asked = v1::VerifyManyRequest { requests: requests.collect(), ..Default::default() };
-        let answers = client.verify_many(asked).await?.into_inner().responses;
-        numbers.extend(answers.into_iter().map(|answer| answer.number));
+        let request = v1::VerifyManyRequest { requests: requests.collect(), ..Default::default() };
+        let responses = client.verify_many(request).await?.into_inner().responses;
+        numbers.extend(responses.into_iter().map(|response| response.number));
     }
     Ok(numbers)
 }
 
 /// Grants every person's consent for all institutions.
-async fn permit_all(connections: &Connections, persons: &Arc<[Bytes]>) -> Result<(), DemoError> {
+async fn grant_consents(
+    connections: &Connections,
+    persons: &Arc<[Bytes]>,
+) -> Result<(), DemoError> {
     let mut callers = JoinSet::new();
     for caller in 0..CALLERS {
         let mut client = ConsentServiceClient::new(connections.channel(caller));
         let persons = Arc::clone(persons);
         callers.spawn(async move {
             for person in persons.iter().skip(caller).step_by(CALLERS) {
-                client.grant_consent(permission(person.clone())).await?;
+                client.grant_consent(consent_request(person.clone())).await?;
             }
             Ok::<_, Status>(())
         });
     }
-    while let Some(ended) = callers.join_next().await {
-        ended.map_err(|error| Status::internal(error.to_string()))??;
+    while let Some(joined) = callers.join_next().await {
+        joined.map_err(|error| Status::internal(error.to_string()))??;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! A pool of places to book. Each appears as many times as its capacity.
 
-use demo::founding::{Published, slot_number};
+use demo::founding::{PublishedAgenda, slot_number};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Place numbers, interleaved across all agendas to resemble nationwide demand.
@@ -13,17 +13,18 @@ pub struct Pool {
 impl Pool {
     /// Builds a pool from the slots of these agendas.
     #[must_use]
-    pub fn of(agendas: &[Published]) -> Self {
+    pub fn from_agendas(agendas: &[PublishedAgenda]) -> Self {
         let longest = agendas.iter().map(|agenda| agenda.shape.slots()).max().unwrap_or(0);
-        let roomiest = agendas.iter().map(|agenda| agenda.shape.capacity).max().unwrap_or(0);
+        let max_capacity = agendas.iter().map(|agenda| agenda.shape.capacity).max().unwrap_or(0);
         let mut places = Vec::new();
-        for round in 0..roomiest {
+        for round in 0..max_capacity {
             for index in 0..longest {
                 let index = u16::try_from(index).unwrap_or(u16::MAX);
-                let has =
-                    |a: &&Published| u32::from(index) < a.shape.slots() && round < a.shape.capacity;
-                let some = agendas.iter().filter(has);
-                places.extend(some.map(|agenda| slot_number(agenda.number, index)));
+                let has_capacity = |a: &&PublishedAgenda| {
+                    u32::from(index) < a.shape.slots() && round < a.shape.capacity
+                };
+                let matching = agendas.iter().filter(has_capacity);
+                places.extend(matching.map(|agenda| slot_number(agenda.number, index)));
             }
         }
         Self { places, next: AtomicUsize::new(0) }
@@ -55,7 +56,7 @@ mod tests {
 
     #[test]
     fn each_place_is_returned_as_often_as_its_capacity() {
-        let agenda = |number, columns, capacity| Published {
+        let agenda = |number, columns, capacity| PublishedAgenda {
             number,
             shape: AgendaShape {
                 start: Moment::from_seconds(1_000),
@@ -67,7 +68,7 @@ mod tests {
                 capacity,
             },
         };
-        let pool = Pool::of(&[agenda(1, 3, 1), agenda(2, 2, 3)]);
+        let pool = Pool::from_agendas(&[agenda(1, 3, 1), agenda(2, 2, 3)]);
         let mut seen: BTreeMap<u64, u32> = BTreeMap::new();
         while let Some(place) = pool.take() {
             *seen.entry(place).or_default() += 1;
@@ -77,7 +78,7 @@ mod tests {
         assert_eq!(seen.values().sum::<u32>(), 6 + 12);
         assert_eq!(pool.take(), None);
         assert_eq!(pool.cycle(), Some(slot_number(1, 1)));
-        assert_eq!(Pool::of(&[]).cycle(), None);
+        assert_eq!(Pool::from_agendas(&[]).cycle(), None);
         pool.rewind();
         assert_eq!(pool.take(), Some(slot_number(1, 0)));
     }

@@ -1,10 +1,10 @@
 //! Referral benchmark: one referral per call, for which the cluster ranks candidates, holds a place
 //! and makes an offer.
 
-use super::command::{Field, say};
-use super::measure::Measure;
-use super::turns::in_turns;
-use super::unary::{self, Calls};
+use super::command::{TestBed, print_line};
+use super::measure::Measurement;
+use super::turns::interleave;
+use super::unary::{self, CallOptions};
 use crate::arguments::BenchUnary;
 use crate::limits::TIMEOUT;
 use demo::people::DESK;
@@ -12,7 +12,7 @@ use demo::{Connections, DemoError};
 use serde_json::json;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use synthetic::Chance;
+use synthetic::SeededRng;
 use tokio::task::JoinSet;
 use tonic::Request;
 use tonic::transport::Channel;
@@ -21,32 +21,38 @@ use wire::v1;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
 
-impl Field {
+impl TestBed {
     /// Measures plain bookings alternately with bed referrals near hospitals across the country. A
     /// referral counts if its response has a place that is held and offered.
-    pub(super) async fn refer(&self, wanted: &BenchUnary) -> Result<(), DemoError> {
+    pub(super) async fn refer(&self, args: &BenchUnary) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         let places: Arc<[v1::Position]> = positions(&connections).await?.into();
-        for in_flight in wanted.in_flight.iter().copied() {
-            let calls = |seconds| Calls { in_flight, seconds, steady: false, json: false };
+        for in_flight in args.in_flight.iter().copied() {
+            let calls = |duration| CallOptions { in_flight, duration, steady: false, json: false };
             let book = async |seconds| {
                 let (booked, live) =
                     unary::closed_loop(&connections, &self.pool, calls(seconds)).await;
-                self.clear(live).await.map(|()| booked)
+                self.cancel_bookings(live).await.map(|()| booked)
             };
-            let mut turn = 0;
+            let mut round = 0;
             let refer = async |seconds| {
-                turn += 1;
-                Ok(refer(&connections, &places, calls(seconds), turn).await)
+                round += 1;
+                Ok(refer(&connections, &places, calls(seconds), round).await)
             };
-            let (booked, referred) = in_turns(wanted.scale.seconds, book, refer).await?;
-            let what = |operation: &str| json!({ "in_flight": in_flight, "operation": operation });
-            say(&booked.line("unary", &what("one booking (hold and confirm in one command)")));
-            say(&referred.line(
+            let (booked, referred) = interleave(args.scale.seconds, book, refer).await?;
+            let parameters =
+                |operation: &str| json!({ "in_flight": in_flight, "operation": operation });
+            print_line(
+                &booked
+                    .to_json("unary", &parameters("one booking (hold and confirm in one command)")),
+            );
+            print_line(&referred.to_json(
                 "refer",
-                &what("one referral: requested, ranked, a bed held and offered; latency of a call"),
+                &parameters(
+                    "one referral: requested, ranked, a bed held and offered; latency of a call",
+                ),
             ));
-            say(&json!({
+            print_line(&json!({
                 "measurement": "refer_to_booking", "in_flight": in_flight,
                 "ratio": referred.ratio_to(&booked),
             }));
@@ -63,13 +69,13 @@ pub(super) async fn positions(connections: &Connections) -> Result<Vec<v1::Posit
         offers: v1::ServiceFilter::Bed.into(),
         ..Default::default()
     };
-    let mut found = Vec::new();
+    let mut hospitals = Vec::new();
     loop {
         let page = client.list_facilities(request.clone()).await?.into_inner();
-        found.extend(page.facilities.iter().filter_map(|facility| facility.position));
+        hospitals.extend(page.facilities.iter().filter_map(|facility| facility.position));
         request.page_token = page.next_page_token;
         if request.page_token.is_empty() {
-            return Ok(found);
+            return Ok(hospitals);
         }
     }
 }
@@ -80,49 +86,49 @@ pub(super) async fn positions(connections: &Connections) -> Result<Vec<v1::Posit
 async fn refer(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
-    calls: Calls,
-    turn: u64,
-) -> Measure {
+    calls: CallOptions,
+    round: u64,
+) -> Measurement {
     let mut workers = JoinSet::new();
     for worker in 0..calls.in_flight {
-        let chance = Chance::new(worker.into(), turn);
+        let rng = SeededRng::new(worker.into(), round);
         let channel = connections.channel(worker as usize);
-        workers.spawn(work(channel, Arc::clone(places), chance, calls.seconds));
+        workers.spawn(run_worker(channel, Arc::clone(places), rng, calls.duration));
     }
-    let (mut all, mut referred) = (Measure::new(), Vec::new());
-    while let Some(Ok((measure, names))) = workers.join_next().await {
-        all.add(&measure);
+    let (mut total, mut referred) = (Measurement::new(), Vec::new());
+    while let Some(Ok((measurement, names))) = workers.join_next().await {
+        total.merge(&measurement);
         referred.push(names);
     }
     withdraw(connections, referred).await;
-    all
+    total
 }
 
-async fn work(
+async fn run_worker(
     channel: Channel,
     places: Arc<[v1::Position]>,
-    mut chance: Chance,
+    mut rng: SeededRng,
     seconds: Duration,
-) -> (Measure, Vec<String>) {
+) -> (Measurement, Vec<String>) {
     let mut client = ReferralServiceClient::new(channel);
-    let (mut measure, mut referred) = (Measure::new(), Vec::new());
-    let began = Instant::now();
-    while began.elapsed() < seconds {
-        let mut request = Request::new(asking(*chance.pick(&places)));
+    let (mut measurement, mut referred) = (Measurement::new(), Vec::new());
+    let started = Instant::now();
+    while started.elapsed() < seconds {
+        let mut request = Request::new(referral_request(*rng.pick(&places)));
         request.set_timeout(TIMEOUT);
-        let asked = Instant::now();
+        let sent_at = Instant::now();
         match client.create_referral(request).await.map(tonic::Response::into_inner) {
-            Ok(made) => {
-                measure.answered(asked.elapsed());
-                measure.operations += 1;
-                measure.counted += u64::from(!made.commitment.is_empty());
-                referred.push(made.name);
+            Ok(referral) => {
+                measurement.record_latency(sent_at.elapsed());
+                measurement.operations += 1;
+                measurement.counted += u64::from(!referral.commitment.is_empty());
+                referred.push(referral.name);
             }
-            Err(_) => measure.failed += 1,
+            Err(_) => measurement.failed += 1,
         }
     }
-    measure.took = began.elapsed();
-    (measure, referred)
+    measurement.elapsed = started.elapsed();
+    (measurement, referred)
 }
 
 /// Withdraws all referrals concurrently. Any that fail to close expire on their own.
@@ -139,7 +145,7 @@ async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
                     request_id: Uuid::now_v7().to_string(),
                     ..Default::default()
                 };
-                let _over = client.close_referral(close).await;
+                let _result = client.close_referral(close).await;
             }
         });
     }
@@ -148,7 +154,7 @@ async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
 
 /// Builds an anonymous bed referral near a hospital. Its triage is green, so one place is held
 /// while it is offered.
-fn asking(near: v1::Position) -> v1::CreateReferralRequest {
+fn referral_request(near: v1::Position) -> v1::CreateReferralRequest {
     let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
     let kind = Some(v1::need::Kind::Bed(bed));
     v1::CreateReferralRequest {

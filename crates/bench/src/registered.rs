@@ -1,13 +1,13 @@
 //! Benchmarks with a patient registry: verification, and booking while the registry is written to
 //! checkpoints.
 
-use super::command::{Field, say};
+use super::command::{TestBed, print_line};
 use super::people;
-use super::turns::in_turns;
-use super::unary::{self, Calls};
+use super::turns::interleave;
+use super::unary::{self, CallOptions};
 use super::verify;
 use crate::arguments::BenchPeople;
-use demo::people::judge;
+use demo::people::install_default_policy;
 use demo::{Connections, DemoError};
 use serde_json::json;
 use std::convert::Infallible;
@@ -19,14 +19,14 @@ use wire::v1::cluster_service_client::ClusterServiceClient;
 /// Timeout for writing a checkpoint: the longest deadline that servers accept.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);
 
-impl Field {
+impl TestBed {
     /// Measures one verification per call, alternating with the echo baseline.
-    pub(super) async fn verify(&self, wanted: &BenchPeople) -> Result<(), DemoError> {
+    pub(super) async fn verify(&self, args: &BenchPeople) -> Result<(), DemoError> {
         let connections = self.leader().await?;
-        judge(&connections).await?;
-        let curps = people::feed(&connections, wanted.people).await?;
-        for in_flight in wanted.in_flight.iter().copied() {
-            let calls = |seconds| Calls { in_flight, seconds, steady: false, json: false };
+        install_default_policy(&connections).await?;
+        let curps = people::feed(&connections, args.people).await?;
+        for in_flight in args.in_flight.iter().copied() {
+            let calls = |duration| CallOptions { in_flight, duration, steady: false, json: false };
             let echo = async |seconds| {
                 Ok::<_, DemoError>(
                     verify::closed_loop(&self.echo_connections, &curps, calls(seconds)).await,
@@ -34,15 +34,15 @@ impl Field {
             };
             let verify =
                 async |seconds| Ok(verify::closed_loop(&connections, &curps, calls(seconds)).await);
-            let (echoed, measured) = in_turns(wanted.scale.seconds, echo, verify).await?;
-            let what = |operation: &str| {
+            let (echoed, measured) = interleave(args.scale.seconds, echo, verify).await?;
+            let parameters = |operation: &str| {
                 json!({
-                    "in_flight": in_flight, "people": wanted.people, "operation": operation,
+                    "in_flight": in_flight, "people": args.people, "operation": operation,
                 })
             };
-            say(&echoed.line("echo-verify", &what("one echoed call")));
-            say(&measured.line("verify", &what("one person verified by CURP")));
-            say(&json!({
+            print_line(&echoed.to_json("echo-verify", &parameters("one echoed call")));
+            print_line(&measured.to_json("verify", &parameters("one person verified by CURP")));
+            print_line(&json!({
                 "measurement": "verify_to_echo", "in_flight": in_flight,
                 "ratio": measured.ratio_to(&echoed),
             }));
@@ -52,28 +52,28 @@ impl Field {
 
     /// Measures bookings without checkpoints, and then while the leader writes them continuously.
     /// The bookings are for unregistered people, and no policy is set.
-    pub(super) async fn checkpoint(&self, wanted: &BenchPeople) -> Result<(), DemoError> {
+    pub(super) async fn checkpoint(&self, args: &BenchPeople) -> Result<(), DemoError> {
         let connections = self.leader().await?;
-        people::feed(&connections, wanted.people).await?;
-        for in_flight in wanted.in_flight.iter().copied() {
-            self.book_while(wanted, &connections, in_flight, false).await?;
-            self.book_while(wanted, &connections, in_flight, true).await?;
+        people::feed(&connections, args.people).await?;
+        for in_flight in args.in_flight.iter().copied() {
+            self.book_while(args, &connections, in_flight, false).await?;
+            self.book_while(args, &connections, in_flight, true).await?;
         }
         Ok(())
     }
 
     async fn book_while(
         &self,
-        wanted: &BenchPeople,
+        args: &BenchPeople,
         connections: &Connections,
         in_flight: u32,
         saving: bool,
     ) -> Result<(), DemoError> {
-        let seconds = wanted.scale.seconds;
-        let calls = Calls { in_flight, seconds, steady: wanted.scale.steady, json: false };
-        let mut took = Vec::new();
+        let duration = args.scale.seconds;
+        let calls = CallOptions { in_flight, duration, steady: args.scale.steady, json: false };
+        let mut durations = Vec::new();
         let booking = async {
-            match wanted.rate {
+            match args.rate {
                 Some(rate) => unary::open_loop(connections, &self.pool, calls, rate).await,
                 None => unary::closed_loop(connections, &self.pool, calls).await,
             }
@@ -81,17 +81,17 @@ impl Field {
         let (measured, booked) = if saving {
             tokio::select! {
                 booked = booking => booked,
-                never = save(connections, &mut took) => match never? {},
+                never = save_checkpoints(connections, &mut durations) => match never? {},
             }
         } else {
             booking.await
         };
-        self.clear(booked).await?;
-        say(&measured.line(
+        self.cancel_bookings(booked).await?;
+        print_line(&measured.to_json(
             if saving { "booking-while-saving" } else { "booking-while-not-saving" },
             &json!({
-                "in_flight": in_flight, "rate": wanted.rate, "people": wanted.people,
-                "checkpoints": took.len(), "checkpoint_millis": took,
+                "in_flight": in_flight, "rate": args.rate, "people": args.people,
+                "checkpoints": durations.len(), "checkpoint_millis": durations,
                 "operation": "one booking (hold and confirm in one command)",
             }),
         ));
@@ -100,13 +100,16 @@ impl Field {
 }
 
 /// Saves checkpoints continuously, and records each one's duration in milliseconds.
-async fn save(connections: &Connections, took: &mut Vec<u64>) -> Result<Infallible, DemoError> {
+async fn save_checkpoints(
+    connections: &Connections,
+    durations: &mut Vec<u64>,
+) -> Result<Infallible, DemoError> {
     let mut client = ClusterServiceClient::new(connections.channel(0));
     loop {
-        let began = Instant::now();
+        let started = Instant::now();
         let mut request = Request::new(SaveSnapshotRequest {});
         request.set_timeout(CHECKPOINT_TIMEOUT);
         client.save_snapshot(request).await?;
-        took.push(u64::try_from(began.elapsed().as_millis()).unwrap_or(u64::MAX));
+        durations.push(u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX));
     }
 }

@@ -1,14 +1,14 @@
 //! Report benchmark: many ward reports per message.
 
-use super::bulk::Messages;
-use super::measure::Measure;
-use client::passes;
+use super::bulk::BulkOptions;
+use super::measure::Measurement;
+use client::is_retryable;
 use demo::Connections;
 use demo::founding::{Ward, report_message};
 use futures::StreamExt;
 use std::collections::VecDeque;
 use std::time::Instant;
-use synthetic::Statement;
+use synthetic::Census;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio_stream::wrappers::ReceiverStream;
@@ -28,90 +28,90 @@ use wire::v1::{CapacityItem, ErrorReason, StreamCapacityRequest};
 pub async fn report(
     connections: &Connections,
     wards: &[Ward],
-    messages: Messages,
-) -> Result<Measure, Status> {
+    options: BulkOptions,
+) -> Result<Measurement, Status> {
     let mut streams = JoinSet::new();
-    let share = wards.len().div_ceil(messages.streams as usize).max(1);
+    let share = wards.len().div_ceil(options.streams as usize).max(1);
     for (stream, wards) in wards.chunks(share).enumerate() {
-        streams.spawn(drive(connections.channel(stream), wards.to_vec(), messages));
+        streams.spawn(drive(connections.channel(stream), wards.to_vec(), options));
     }
-    let mut all = Measure::new();
-    while let Some(ended) = streams.join_next().await {
-        let measure = ended.map_err(|error| Status::internal(error.to_string()))??;
-        all.add(&measure);
+    let mut total = Measurement::new();
+    while let Some(joined) = streams.join_next().await {
+        let measurement = joined.map_err(|error| Status::internal(error.to_string()))??;
+        total.merge(&measurement);
     }
-    Ok(all)
+    Ok(total)
 }
 
 async fn drive(
     channel: Channel,
     mut wards: Vec<Ward>,
-    messages: Messages,
-) -> Result<Measure, Status> {
-    let (up, queue) = mpsc::channel(messages.ahead as usize + 1);
+    options: BulkOptions,
+) -> Result<Measurement, Status> {
+    let (requests, queue) = mpsc::channel(options.ahead as usize + 1);
     let opening =
         StreamCapacityRequest { stream_id: Uuid::now_v7().to_string(), ..Default::default() };
-    let gone = |_| Status::unavailable("the stream ended");
-    up.send(opening).await.map_err(gone)?;
+    let closed = |_| Status::unavailable("the stream ended");
+    requests.send(opening).await.map_err(closed)?;
     let mut client = CapacityServiceClient::new(channel);
-    let mut down = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
+    let mut responses = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
     let mut incarnation = None;
-    let mut measure = Measure::new();
-    let mut under_way: VecDeque<Instant> = VecDeque::new();
-    let (mut sequence, mut turn) = (0, 0);
-    let mut began = Instant::now();
+    let mut measurement = Measurement::new();
+    let mut in_flight: VecDeque<Instant> = VecDeque::new();
+    let (mut sequence, mut ward_index) = (0, 0);
+    let mut started = Instant::now();
     loop {
         if let Some(incarnation) = incarnation {
-            while under_way.len() < messages.ahead as usize && began.elapsed() < messages.seconds {
-                let items = (0..messages.per_message).map(|_| {
-                    turn += 1;
+            while in_flight.len() < options.ahead as usize && started.elapsed() < options.duration {
+                let items = (0..options.per_message).map(|_| {
+                    ward_index += 1;
                     sequence += 1;
                     let count = wards.len();
-                    let item = news(&mut wards[turn % count], incarnation);
+                    let item = next_report(&mut wards[ward_index % count], incarnation);
                     CapacityItem { sequence, item: Some(item) }
                 });
                 let items = items.collect();
                 let message = StreamCapacityRequest { items, ..Default::default() };
-                under_way.push_back(Instant::now());
-                up.send(message).await.map_err(gone)?;
+                in_flight.push_back(Instant::now());
+                requests.send(message).await.map_err(closed)?;
             }
-            if under_way.is_empty() {
+            if in_flight.is_empty() {
                 break;
             }
         }
-        let answer = down.next().await;
-        let answer = answer.ok_or_else(|| Status::unavailable("the stream ended"))??;
-        match answer.message {
+        let response = responses.next().await;
+        let response = response.ok_or_else(|| Status::unavailable("the stream ended"))??;
+        match response.message {
             Some(Message::Opened(opened)) => {
                 incarnation = Some(opened.incarnation);
-                began = Instant::now();
+                started = Instant::now();
             }
-            Some(Message::Outcomes(answered)) => {
-                let sent = under_way.pop_front().unwrap_or(began);
-                measure.answered(sent.elapsed());
-                for outcome in answered.outcomes {
+            Some(Message::Outcomes(batch)) => {
+                let sent = in_flight.pop_front().unwrap_or(started);
+                measurement.record_latency(sent.elapsed());
+                for outcome in batch.outcomes {
                     match outcome.reason() {
                         ErrorReason::Unspecified => {
-                            measure.operations += 1;
-                            measure.counted += 1;
+                            measurement.operations += 1;
+                            measurement.counted += 1;
                         }
-                        reason if passes(reason) => measure.failed += 1,
-                        _ => measure.refused += 1,
+                        reason if is_retryable(reason) => measurement.failed += 1,
+                        _ => measurement.rejected += 1,
                     }
                 }
             }
             _ => {}
         }
     }
-    measure.took = began.elapsed();
-    Ok(measure)
+    measurement.elapsed = started.elapsed();
+    Ok(measurement)
 }
 
 /// Builds a ward's next report, with one bed more or fewer than the last.
-fn news(ward: &mut Ward, incarnation: u64) -> Item {
-    let mut said: Statement = ward.simulated.count();
-    if said.sequence.is_multiple_of(2) && said.available > 0 {
-        said.available -= 1;
+fn next_report(ward: &mut Ward, incarnation: u64) -> Item {
+    let mut census: Census = ward.simulated.count();
+    if census.sequence.is_multiple_of(2) && census.available > 0 {
+        census.available -= 1;
     }
-    Item::Report(report_message(&ward.service, incarnation, &said))
+    Item::Report(report_message(&ward.service, incarnation, &census))
 }

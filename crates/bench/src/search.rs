@@ -1,9 +1,9 @@
 //! Search benchmark: one search for the nearest suitable places per call.
 
-use super::command::{Field, say};
-use super::measure::Measure;
+use super::command::{TestBed, print_line};
+use super::measure::Measurement;
 use super::refer::positions;
-use super::unary::Calls;
+use super::unary::CallOptions;
 use crate::arguments::BenchUnary;
 use crate::limits::TIMEOUT;
 use demo::{Connections, DemoError};
@@ -11,7 +11,7 @@ use serde_json::json;
 use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use synthetic::Chance;
+use synthetic::SeededRng;
 use tokio::runtime::Builder;
 use tokio::task::JoinSet;
 use tonic::Request;
@@ -23,11 +23,11 @@ use wire::v1::need::Kind;
 /// Number of results requested: the same as the SQL query of the compared systems returns.
 const LIMIT: i32 = 8;
 
-impl Field {
+impl TestBed {
     /// Measures searches for a common bed, a rare bed and an appointment, near hospitals across the
     /// country.
-    pub(super) async fn search(&self, wanted: &BenchUnary) -> Result<(), DemoError> {
-        let places: Arc<[v1::Position]> = positions(&self.everybody()?).await?.into();
+    pub(super) async fn search(&self, args: &BenchUnary) -> Result<(), DemoError> {
+        let places: Arc<[v1::Position]> = positions(&self.all_servers()?).await?.into();
         let bed =
             |area: v1::BedArea| Kind::Bed(v1::BedNeed { area: area.into(), ..Default::default() });
         let specialty = v1::Specialty::GeneralPractice.into();
@@ -37,20 +37,20 @@ impl Field {
             ("rare", bed(v1::BedArea::Burns)),
             ("appointment", visit),
         ];
-        for in_flight in wanted.in_flight.iter().copied() {
+        for in_flight in args.in_flight.iter().copied() {
             for (name, need) in needs {
-                let seconds = wanted.scale.seconds;
-                let calls = Calls { in_flight, seconds, steady: false, json: false };
+                let duration = args.scale.seconds;
+                let calls = CallOptions { in_flight, duration, steady: false, json: false };
                 let (addresses, places) = (self.addresses.clone(), Arc::clone(&places));
                 let measured = on_one_thread(async move || {
                     let connections = Connections::new(&addresses, 1)?;
                     Ok(search(&connections, &places, &need, calls).await)
                 });
                 let measured = measured.await?;
-                say(&measured.line(
+                print_line(&measured.to_json(
                     "search",
                     &json!({
-                        "in_flight": in_flight, "need": name, "facilities": wanted.scale.facilities,
+                        "in_flight": in_flight, "need": name, "facilities": args.scale.facilities,
                         "operation": "one search for the eight best places",
                     }),
                 ));
@@ -77,44 +77,45 @@ async fn search(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
     need: &Kind,
-    calls: Calls,
-) -> Measure {
+    calls: CallOptions,
+) -> Measurement {
     let mut workers = JoinSet::new();
     for worker in 0..calls.in_flight {
         let channel = connections.channel(worker as usize);
         let places = Arc::clone(places);
-        workers.spawn(work(channel, places, *need, u64::from(worker), calls.seconds));
+        workers.spawn(run_worker(channel, places, *need, u64::from(worker), calls.duration));
     }
-    let mut all = Measure::new();
+    let mut total = Measurement::new();
     while let Some(Ok(measure)) = workers.join_next().await {
-        all.add(&measure);
+        total.merge(&measure);
     }
-    all
+    total
 }
 
-async fn work(
+async fn run_worker(
     channel: Channel,
     places: Arc<[v1::Position]>,
     need: Kind,
     worker: u64,
     seconds: Duration,
-) -> Measure {
+) -> Measurement {
     let mut client = BookingServiceClient::new(channel);
-    let mut measure = Measure::new();
-    let mut chance = Chance::new(worker, 6);
-    let began = Instant::now();
-    while began.elapsed() < seconds && !places.is_empty() {
-        let mut request = Request::new(asking(*chance.pick(&places), need));
+    let mut measure = Measurement::new();
+    let mut rng = SeededRng::new(worker, 6);
+    let started = Instant::now();
+    while started.elapsed() < seconds && !places.is_empty() {
+        let mut request = Request::new(search_request(*rng.pick(&places), need));
         request.set_timeout(TIMEOUT);
-        let asked = Instant::now();
-        let found = measure.count(asked, client.search_places(request).await);
-        measure.refused += u64::from(found.is_some_and(|found| found.candidates.is_empty()));
+        let sent_at = Instant::now();
+        let response = measure.count(sent_at, client.search_places(request).await);
+        measure.rejected +=
+            u64::from(response.is_some_and(|response| response.candidates.is_empty()));
     }
-    measure.took = began.elapsed();
+    measure.elapsed = started.elapsed();
     measure
 }
 
-fn asking(near: v1::Position, kind: Kind) -> v1::SearchPlacesRequest {
+fn search_request(near: v1::Position, kind: Kind) -> v1::SearchPlacesRequest {
     v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near: Some(near), ..Default::default() }),
         limit: LIMIT,

@@ -2,8 +2,8 @@
 
 use super::echo::person;
 use super::json;
-use super::measure::Measure;
-use super::people::turn;
+use super::measure::Measurement;
+use super::people::pick;
 use super::pool::Pool;
 use crate::limits::TIMEOUT;
 use bytes::Bytes;
@@ -22,18 +22,18 @@ use wire::v1::place::Place as PlaceName;
 use wire::v1::{BookRequest, CancelBookingRequest, Leg, Place};
 
 /// Number of live bookings per worker in steady-state mode, beyond which the oldest is cancelled.
-const KEPT: usize = 16;
+const LIVE_PER_WORKER: usize = 16;
 
 /// Timer ticks per second in an open loop.
 const TICKS_PER_SECOND: u32 = 500;
 
 /// Parameters of a unary run.
 #[derive(Clone, Copy, Debug)]
-pub struct Calls {
+pub struct CallOptions {
     /// Number of concurrent calls.
     pub in_flight: u32,
     /// Duration of the run.
-    pub seconds: Duration,
+    pub duration: Duration,
     /// Whether each booking is cancelled later. Cancellations then count as operations too.
     pub steady: bool,
     /// Whether to book through the JSON API, as apps without gRPC do.
@@ -45,8 +45,8 @@ pub struct Calls {
 pub async fn closed_loop(
     connections: &Connections,
     pool: &Arc<Pool>,
-    calls: Calls,
-) -> (Measure, Vec<u64>) {
+    calls: CallOptions,
+) -> (Measurement, Vec<u64>) {
     closed_loop_for(connections, pool, calls, &Arc::default()).await
 }
 
@@ -54,59 +54,60 @@ pub async fn closed_loop(
 pub async fn closed_loop_for(
     connections: &Connections,
     pool: &Arc<Pool>,
-    calls: Calls,
+    calls: CallOptions,
     registered: &Arc<[Bytes]>,
-) -> (Measure, Vec<u64>) {
+) -> (Measurement, Vec<u64>) {
     let mut workers = JoinSet::new();
     for worker in 0..calls.in_flight {
         let (connections, registered) = (connections.clone(), Arc::clone(registered));
-        workers.spawn(work(connections, Arc::clone(pool), worker, calls, registered));
+        workers.spawn(run_worker(connections, Arc::clone(pool), worker, calls, registered));
     }
-    let (mut all, mut booked) = (Measure::new(), Vec::new());
-    while let Some(Ok((measure, live))) = workers.join_next().await {
-        all.add(&measure);
+    let (mut total, mut booked) = (Measurement::new(), Vec::new());
+    while let Some(Ok((measurement, live))) = workers.join_next().await {
+        total.merge(&measurement);
         booked.extend(live);
     }
-    (all, booked)
+    (total, booked)
 }
 
-async fn work(
+async fn run_worker(
     connections: Connections,
     pool: Arc<Pool>,
     worker: u32,
-    calls: Calls,
+    calls: CallOptions,
     registered: Arc<[Bytes]>,
-) -> (Measure, Vec<u64>) {
+) -> (Measurement, Vec<u64>) {
     let channel = connections.channel(worker as usize);
     let mut client = BookingServiceClient::new(channel.clone());
-    let mut measure = Measure::new();
+    let mut measurement = Measurement::new();
     let mut live = VecDeque::new();
-    let began = Instant::now();
+    let started = Instant::now();
     for number in 0.. {
-        if began.elapsed() >= calls.seconds {
+        if started.elapsed() >= calls.duration {
             break;
         }
         let place = if calls.steady { pool.cycle() } else { pool.take() };
         let Some(place) = place else { break };
-        let whom = whom(&registered, worker.into(), number);
-        let asked = Instant::now();
-        let answer = if calls.json {
-            json::book(&channel, place, &whom).await
+        let patient = next_person(&registered, worker.into(), number);
+        let sent_at = Instant::now();
+        let response = if calls.json {
+            json::book(&channel, place, &patient).await
         } else {
-            let answer = client.book(connections.signed(book(place, whom))).await;
-            answer.map(|granted| granted.into_inner().grants.first().map(|grant| grant.id))
+            let response =
+                client.book(connections.authenticated(book_request(place, patient))).await;
+            response.map(|granted| granted.into_inner().grants.first().map(|grant| grant.id))
         };
-        live.extend(measure.count(asked, answer.map(Response::new)).flatten());
-        if calls.steady && live.len() > KEPT {
+        live.extend(measurement.count(sent_at, response.map(Response::new)).flatten());
+        if calls.steady && live.len() > LIVE_PER_WORKER {
             let oldest = live.pop_front().unwrap_or_default();
-            match client.cancel_booking(connections.signed(cancel(oldest))).await {
-                Ok(_) => measure.operations += 1,
-                Err(status) => measure.count_error(&status),
+            match client.cancel_booking(connections.authenticated(cancel_request(oldest))).await {
+                Ok(_) => measurement.operations += 1,
+                Err(status) => measurement.count_error(&status),
             }
         }
     }
-    measure.took = began.elapsed();
-    (measure, live.into())
+    measurement.elapsed = started.elapsed();
+    (measurement, live.into())
 }
 
 /// Runs an open loop at `rate` calls per second. Latency is measured from when a call was due,
@@ -114,56 +115,56 @@ async fn work(
 pub async fn open_loop(
     connections: &Connections,
     pool: &Arc<Pool>,
-    calls: Calls,
+    calls: CallOptions,
     rate: u32,
-) -> (Measure, Vec<u64>) {
+) -> (Measurement, Vec<u64>) {
     let ticks = rate.min(TICKS_PER_SECOND);
     let mut timer = tokio::time::interval(Duration::from_secs(1) / ticks);
     timer.set_missed_tick_behavior(MissedTickBehavior::Burst);
-    let room = Arc::new(Semaphore::new(calls.in_flight as usize));
-    let mut under_way = JoinSet::new();
-    let (mut all, mut booked) = (Measure::new(), Vec::new());
-    let began = Instant::now();
-    let (mut owed, mut number) = (0, 0_u64);
-    while began.elapsed() < calls.seconds {
+    let permits = Arc::new(Semaphore::new(calls.in_flight as usize));
+    let mut in_flight = JoinSet::new();
+    let (mut total, mut booked) = (Measurement::new(), Vec::new());
+    let started = Instant::now();
+    let (mut credit, mut number) = (0, 0_u64);
+    while started.elapsed() < calls.duration {
         let due = timer.tick().await.into_std();
-        owed += rate;
-        while owed >= ticks {
-            owed -= ticks;
+        credit += rate;
+        while credit >= ticks {
+            credit -= ticks;
             number += 1;
             let Some(place) = pool.take() else { break };
             let mut client = BookingServiceClient::new(connections.channel(number as usize));
-            let room = Arc::clone(&room);
-            under_way.spawn(async move {
-                let mut measure = Measure::new();
-                let Ok(_permit) = room.acquire_owned().await else { return (measure, None) };
-                let answer = client.book(book(place, person(u64::MAX - 1, number))).await;
-                let granted = measure.count(due, answer).unwrap_or_default();
-                (measure, granted.grants.first().map(|grant| grant.id))
+            let permits = Arc::clone(&permits);
+            in_flight.spawn(async move {
+                let mut measurement = Measurement::new();
+                let Ok(_permit) = permits.acquire_owned().await else { return (measurement, None) };
+                let response = client.book(book_request(place, person(u64::MAX - 1, number))).await;
+                let granted = measurement.count(due, response).unwrap_or_default();
+                (measurement, granted.grants.first().map(|grant| grant.id))
             });
         }
-        while let Some(Ok((measure, live))) = under_way.try_join_next() {
-            all.add(&measure);
+        while let Some(Ok((measurement, live))) = in_flight.try_join_next() {
+            total.merge(&measurement);
             booked.extend(live);
         }
     }
-    while let Some(Ok((measure, live))) = under_way.join_next().await {
-        all.add(&measure);
+    while let Some(Ok((measurement, live))) = in_flight.join_next().await {
+        total.merge(&measurement);
         booked.extend(live);
     }
-    all.took = began.elapsed();
-    (all, booked)
+    total.elapsed = started.elapsed();
+    (total, booked)
 }
 
 /// Returns the person for a worker's next booking.
-fn whom(registered: &[Bytes], worker: u64, number: u64) -> Bytes {
-    let known = turn(registered, worker as usize, number as usize).cloned();
-    known.unwrap_or_else(|| person(worker, number))
+fn next_person(registered: &[Bytes], worker: u64, number: u64) -> Bytes {
+    let picked = pick(registered, worker as usize, number as usize).cloned();
+    picked.unwrap_or_else(|| person(worker, number))
 }
 
 /// Builds a desk's request to book one place for `person`.
 #[must_use]
-pub fn book(place: u64, person: Bytes) -> Request<BookRequest> {
+pub fn book_request(place: u64, person: Bytes) -> Request<BookRequest> {
     let candidate = Place { place: Some(PlaceName::Number(place)) };
     let mut request = Request::new(BookRequest {
         legs: vec![Leg { candidates: vec![candidate] }],
@@ -176,7 +177,7 @@ pub fn book(place: u64, person: Bytes) -> Request<BookRequest> {
     request
 }
 
-fn cancel(id: u64) -> Request<CancelBookingRequest> {
+fn cancel_request(id: u64) -> Request<CancelBookingRequest> {
     let mut request = Request::new(CancelBookingRequest {
         name: format!("bookings/{id}"),
         author: Some(DESK),

@@ -1,9 +1,9 @@
 //! Verification benchmark: a clinic's desk verifies one patient of its own institution per call, by
 //! CURP.
 
-use super::measure::Measure;
-use super::people::{INSTITUTION, named, turn};
-use super::unary::Calls;
+use super::measure::Measurement;
+use super::people::{INSTITUTION, by_curp, pick};
+use super::unary::CallOptions;
 use crate::limits::TIMEOUT;
 use demo::Connections;
 use std::sync::Arc;
@@ -18,50 +18,55 @@ use wire::v1::people_service_client::PeopleServiceClient;
 pub async fn closed_loop(
     connections: &Connections,
     people: &Arc<[String]>,
-    calls: Calls,
-) -> Measure {
+    calls: CallOptions,
+) -> Measurement {
     let mut workers = JoinSet::new();
     for worker in 0..calls.in_flight as usize {
-        workers.spawn(work(connections.channel(worker), Arc::clone(people), worker, calls.seconds));
+        workers.spawn(run_worker(
+            connections.channel(worker),
+            Arc::clone(people),
+            worker,
+            calls.duration,
+        ));
     }
-    let mut all = Measure::new();
-    while let Some(Ok(measure)) = workers.join_next().await {
-        all.add(&measure);
+    let mut total = Measurement::new();
+    while let Some(Ok(measurement)) = workers.join_next().await {
+        total.merge(&measurement);
     }
-    all
+    total
 }
 
-async fn work(
+async fn run_worker(
     channel: Channel,
     people: Arc<[String]>,
     worker: usize,
-    seconds: Duration,
-) -> Measure {
+    duration: Duration,
+) -> Measurement {
     let mut client = PeopleServiceClient::new(channel);
-    let mut measure = Measure::new();
-    let began = Instant::now();
+    let mut measurement = Measurement::new();
+    let started = Instant::now();
     for number in 0_usize.. {
-        if began.elapsed() >= seconds {
+        if started.elapsed() >= duration {
             break;
         }
-        let Some(curp) = turn(&people, worker, number) else { break };
+        let Some(curp) = pick(&people, worker, number) else { break };
         let mut request = Request::new(VerifyRequest {
-            person: Some(named(curp)),
+            person: Some(by_curp(curp)),
             institution_code: INSTITUTION.to_owned(),
             ..VerifyRequest::default()
         });
         request.set_timeout(TIMEOUT);
-        let asked = Instant::now();
+        let sent_at = Instant::now();
         match client.verify(request).await {
-            Ok(answer) if answer.get_ref().permitted => {
-                measure.answered(asked.elapsed());
-                measure.operations += 1;
-                measure.counted += 1;
+            Ok(response) if response.get_ref().permitted => {
+                measurement.record_latency(sent_at.elapsed());
+                measurement.operations += 1;
+                measurement.counted += 1;
             }
-            Ok(_) => measure.refused += 1,
-            Err(_) => measure.failed += 1,
+            Ok(_) => measurement.rejected += 1,
+            Err(_) => measurement.failed += 1,
         }
     }
-    measure.took = began.elapsed();
-    measure
+    measurement.elapsed = started.elapsed();
+    measurement
 }

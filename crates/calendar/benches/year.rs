@@ -8,7 +8,7 @@ use calendar::Zone;
 use calendar::schedule::{lay_out, roll, sessions};
 use ledger::model::*;
 use ledger::operations::*;
-use ledger::{Act, Command, Ledger, Outcome};
+use ledger::{Command, Ledger, Operation, Outcome};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -27,13 +27,14 @@ const MORNINGS: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: false,
-    quotas: Added(None),
-    practitioner: Added(None),
+    quotas: Since(None),
+    practitioner: Since(None),
 };
 
-fn apply(ledger: &mut Ledger, now: Moment, act: Act) {
+fn apply(ledger: &mut Ledger, now: Moment, operation: Operation) {
     let author = Some(Author { principal: 1, role: Role::Operator });
-    let applied = ledger.apply(now, &[Command { author, ..Command::natural(act) }], &mut vec![]);
+    let applied =
+        ledger.apply(now, &[Command { author, ..Command::unkeyed(operation) }], &mut vec![]);
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
 }
 
@@ -43,32 +44,37 @@ fn resident_bytes() -> f64 {
 }
 
 /// Returns a ledger with `facilities` facilities of ten services each.
-fn founded(facilities: u32) -> Ledger {
+fn ledger_with(facilities: u32) -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("valid institution code");
     let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
-    apply(&mut ledger, NOW, Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
-    apply(&mut ledger, NOW, Act::PutInstitution(PutInstitution { code, institution }));
+    apply(&mut ledger, NOW, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
+    apply(&mut ledger, NOW, Operation::PutInstitution(PutInstitution { code, institution }));
     for number in 0..facilities {
         let room = |n| PutService::new(&format!("room-{n}"), ServiceKind::Outpatient(Specialty(n)));
         let clinic =
             PutFacility::example(&format!("OCIMB{number:06}"), (1..=10).map(room).collect());
-        apply(&mut ledger, NOW, Act::PutFacility(clinic));
+        apply(&mut ledger, NOW, Operation::PutFacility(clinic));
     }
     ledger
 }
 
 /// Returns the operation that publishes a service's schedule or, if it has one, releases the slots
 /// that are due.
-fn due(ledger: &Ledger, service: ServiceId, hours: &Schedule, now: Moment) -> Act {
+fn next_operation(
+    ledger: &Ledger,
+    service: ServiceId,
+    schedule: &Schedule,
+    now: Moment,
+) -> Operation {
     // One service in ten is in a zone with daylight saving.
     let border = Zone::parse("America/Tijuana").ok().filter(|_| service.0.is_multiple_of(10));
-    let there = border.unwrap_or(Zone::CAPITAL).into();
-    let quotas = |from, until| Added(sessions(hours, there, from, until).expect("sessions"));
-    if let Some(known) = ledger.service(service).and_then(|one| one.timetable.0.as_ref()) {
-        let (horizon, shapes) = roll(hours, there, now, &known.horizon).expect("hours");
-        let (version, sessions) = (known.version, quotas(known.horizon.until, horizon.until));
-        return Act::RollSchedule(RollSchedule {
+    let calendar = border.unwrap_or(Zone::CAPITAL).into();
+    let quotas = |from, until| Since(sessions(schedule, calendar, from, until).expect("sessions"));
+    if let Some(current) = ledger.service(service).and_then(|record| record.timetable.0.as_ref()) {
+        let (horizon, shapes) = roll(schedule, calendar, now, &current.horizon).expect("hours");
+        let (version, sessions) = (current.version, quotas(current.horizon.until, horizon.until));
+        return Operation::RollSchedule(RollSchedule {
             service,
             version,
             horizon,
@@ -77,38 +83,38 @@ fn due(ledger: &Ledger, service: ServiceId, hours: &Schedule, now: Moment) -> Ac
             practitioners: Default::default(),
         });
     }
-    let (horizon, shapes) = lay_out(hours, there, now, Moment::ZERO).expect("hours");
+    let (horizon, shapes) = lay_out(schedule, calendar, now, Moment::ZERO).expect("hours");
     let sessions = quotas(now, horizon.until);
-    let timetable = Timetable { schedule: hours.clone(), horizon, ..Timetable::default() };
+    let timetable = Timetable { schedule: schedule.clone(), horizon, ..Timetable::default() };
     let timetable = Arc::new(timetable);
-    Act::PutSchedule(PutSchedule {
+    Operation::PutSchedule(PutSchedule {
         service,
         timetable,
         shapes,
         sessions,
         practitioners: Default::default(),
-        strands: false,
+        allow_stranding: false,
     })
 }
 
 /// Publishes the schedules and advances their horizon for `days` days. Returns the ledger, so that
 /// the next measurement cannot reuse its memory.
-fn measure(what: &str, facilities: u32, hours: &Schedule, days: u64) -> Ledger {
-    let (mut ledger, mut times) = (founded(facilities), Vec::new());
+fn measure(label: &str, facilities: u32, schedule: &Schedule, days: u64) -> Ledger {
+    let (mut ledger, mut times) = (ledger_with(facilities), Vec::new());
     let (before, mut now) = (resident_bytes(), NOW);
     for day in 0..=days {
         now = NOW.plus_seconds(day * 86_400);
-        let began = Instant::now();
+        let started = Instant::now();
         for service in (0..facilities * 10).map(ServiceId) {
-            let act = due(&ledger, service, hours, now);
-            apply(&mut ledger, now, act);
+            let operation = next_operation(&ledger, service, schedule, now);
+            apply(&mut ledger, now, operation);
         }
-        times.push(began.elapsed());
+        times.push(started.elapsed());
     }
     let agendas = ledger.agendas_from(AgendaId(0));
-    let open: u32 = agendas.map(|(_, one)| one.shape.between(now, Moment::MAX)).sum();
+    let open: u32 = agendas.map(|(_, agenda)| agenda.shape.count_between(now, Moment::MAX)).sum();
     let bytes = (resident_bytes() - before) / f64::from(open);
-    println!("{what}: {open} open slots at {bytes:.2} B each, published in {:.2?}", times[0]);
+    println!("{label}: {open} open slots at {bytes:.2} B each, published in {:.2?}", times[0]);
     if let Some(rolled) = times[1..].iter().sum::<Duration>().checked_div(days as u32) {
         println!("  each of {days} more days was released in {rolled:.2?}");
     }
@@ -116,13 +122,18 @@ fn measure(what: &str, facilities: u32, hours: &Schedule, days: u64) -> Ledger {
 }
 
 fn main() {
-    let part: u32 = std::env::args().find_map(|word| word.parse().ok()).unwrap_or(1);
-    let hours =
+    let divisor: u32 = std::env::args().find_map(|argument| argument.parse().ok()).unwrap_or(1);
+    let schedule_of =
         |shift, horizon_days| Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() };
-    let quotas = Added(Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() }));
-    let _kept = [
-        measure("a year", 31_000 / part, &hours(MORNINGS, 365), 0),
-        measure("90 days", 2_700 / part, &hours(MORNINGS, 90), 120),
-        measure("90 days with quotas", 2_700 / part, &hours(Shift { quotas, ..MORNINGS }, 90), 120),
+    let quotas = Since(Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() }));
+    let _ledgers = [
+        measure("a year", 31_000 / divisor, &schedule_of(MORNINGS, 365), 0),
+        measure("90 days", 2_700 / divisor, &schedule_of(MORNINGS, 90), 120),
+        measure(
+            "90 days with quotas",
+            2_700 / divisor,
+            &schedule_of(Shift { quotas, ..MORNINGS }, 90),
+            120,
+        ),
     ];
 }

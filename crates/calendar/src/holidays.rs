@@ -24,7 +24,7 @@ impl Holiday {
 #[must_use]
 pub fn holiday(date: LocalDate) -> Option<Holiday> {
     let monday = date.weekday() == Weekday::Monday;
-    let (fraction, name) = match date.numbers() {
+    let (fraction, name) = match date.year_month_day() {
         (_, 1, 1) => ("I", "Año Nuevo"),
         (_, 2, 1..=7) if monday => ("II", "Día de la Constitución"),
         (_, 3, 15..=21) if monday => ("III", "Natalicio de Benito Juárez"),

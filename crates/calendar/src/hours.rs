@@ -21,7 +21,7 @@ pub struct Hours {
 
 /// A half-open time interval within one day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stretch {
+pub struct DayInterval {
     /// The local date.
     pub date: LocalDate,
     /// The start, inclusive.
@@ -36,26 +36,28 @@ impl Hours {
 
     /// Returns the matching intervals between two times, one per day and in order. Covers at most
     /// [`PATTERN_DAYS_MAX`] days from `earliest`.
-    pub fn stretches(
+    pub fn intervals(
         self,
         zone: Zone,
         earliest: Moment,
         latest: Moment,
-    ) -> impl Iterator<Item = Stretch> {
+    ) -> impl Iterator<Item = DayInterval> {
         let first = zone.local(earliest).date;
         let days = (0..PATTERN_DAYS_MAX).map_while(move |day| first.plus_days(day));
         let all = days.map_while(move |date| {
-            let (from, until) = self.of_day(zone, date)?;
-            (from < latest).then_some(Stretch {
+            let (from, until) = self.bounds_on(zone, date)?;
+            (from < latest).then_some(DayInterval {
                 date,
                 from: from.max(earliest),
                 until: until.min(latest),
             })
         });
-        all.filter(move |one| self.days.has(one.date.weekday()) && one.from < one.until)
+        all.filter(move |interval| {
+            self.days.contains(interval.date.weekday()) && interval.from < interval.until
+        })
     }
 
-    fn of_day(&self, zone: Zone, date: LocalDate) -> Option<(Moment, Moment)> {
+    fn bounds_on(&self, zone: Zone, date: LocalDate) -> Option<(Moment, Moment)> {
         let at = |minute: u16| {
             let date = date.plus_days(minute / DAY_MINUTES)?;
             let time = LocalTime::from_second_of_day(u32::from(minute) * 60);
@@ -79,14 +81,18 @@ mod tests {
         let days = Weekdays::NONE.with(Weekday::Thursday);
         let mornings = Hours { days, from_minute: 8 * 60, until_minute: 12 * 60 };
         let tijuana = Zone::parse("America/Tijuana").expect("valid zone");
-        let told = |from: &str, until: &str| -> Vec<String> {
-            let found = mornings.stretches(tijuana, at(from), at(until));
-            let shown = |at| rfc3339::format_local(at, tijuana);
-            found.map(|one| format!("{} {}", shown(one.from), shown(one.until))).collect()
+        let formatted = |from: &str, until: &str| -> Vec<String> {
+            let matching = mornings.intervals(tijuana, at(from), at(until));
+            let format_time = |at| rfc3339::format_local(at, tijuana);
+            matching
+                .map(|interval| {
+                    format!("{} {}", format_time(interval.from), format_time(interval.until))
+                })
+                .collect()
         };
         // Clocks change on Sunday, 14 March.
         assert_eq!(
-            told("2027-03-09T00:00:00Z", "2027-03-20T00:00:00Z"),
+            formatted("2027-03-09T00:00:00Z", "2027-03-20T00:00:00Z"),
             [
                 "2027-03-11T08:00:00-08:00 2027-03-11T12:00:00-08:00",
                 "2027-03-18T08:00:00-07:00 2027-03-18T12:00:00-07:00",
@@ -94,20 +100,20 @@ mod tests {
         );
         // Intervals are clipped to the window.
         assert_eq!(
-            told("2027-03-11T10:00:00-08:00", "2027-03-11T11:00:00-08:00"),
+            formatted("2027-03-11T10:00:00-08:00", "2027-03-11T11:00:00-08:00"),
             ["2027-03-11T10:00:00-08:00 2027-03-11T11:00:00-08:00"]
         );
-        assert_eq!(told("2027-03-11T12:00:00-08:00", "2027-03-12T00:00:00Z"), [""; 0]);
+        assert_eq!(formatted("2027-03-11T12:00:00-08:00", "2027-03-12T00:00:00Z"), [""; 0]);
     }
 
     #[test]
     fn all_hours_cover_the_whole_window() {
         let zone = Zone::CAPITAL;
         let (from, until) = (at("2027-01-05T23:00:00-06:00"), at("2027-01-08T01:00:00-06:00"));
-        let found: Vec<_> = Hours::ALL.stretches(zone, from, until).collect();
-        assert_eq!((found.len(), found[0].from, found[3].until), (4, from, until));
-        assert!(found.windows(2).all(|pair| pair[0].until == pair[1].from));
-        let years = Hours::ALL.stretches(zone, from, Moment::MAX);
+        let matching: Vec<_> = Hours::ALL.intervals(zone, from, until).collect();
+        assert_eq!((matching.len(), matching[0].from, matching[3].until), (4, from, until));
+        assert!(matching.windows(2).all(|pair| pair[0].until == pair[1].from));
+        let years = Hours::ALL.intervals(zone, from, Moment::MAX);
         assert_eq!(years.count(), usize::from(PATTERN_DAYS_MAX));
     }
 }

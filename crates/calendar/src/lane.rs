@@ -8,35 +8,43 @@ use std::collections::BTreeSet;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lane {
     /// All shifts.
-    Everyone,
+    All,
     /// The shifts of one practitioner, or those without a practitioner.
-    Of(Option<u32>),
+    Practitioner(Option<u32>),
 }
 
 impl Lane {
     /// Returns the lanes of a schedule, ordered by staff number.
     pub fn all(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
-        let numbers = schedule.shifts.iter().chain(&schedule.extras).map(|one| one.practitioner.0);
+        let numbers =
+            schedule.shifts.iter().chain(&schedule.extras).map(|shift| shift.practitioner.0);
         if !by_practitioner || numbers.clone().all(|number| number.is_none()) {
-            return vec![Self::Everyone];
+            return vec![Self::All];
         }
-        numbers.collect::<BTreeSet<_>>().into_iter().map(Self::Of).collect()
+        numbers.collect::<BTreeSet<_>>().into_iter().map(Self::Practitioner).collect()
     }
 
-    pub fn has(self, shift: &Shift) -> bool {
-        self == Self::Everyone || self == Self::Of(shift.practitioner.0)
+    pub fn contains(self, shift: &Shift) -> bool {
+        self == Self::All || self == Self::Practitioner(shift.practitioner.0)
     }
 
     /// Returns whether an extra session replaces this lane's regular slots at that time. Another
-    /// practitioner's session is a substitution, unless the day's `usual` shifts run in parallel.
-    pub fn yields_to<'a>(self, extra: &Shift, usual: impl Iterator<Item = &'a Shift>) -> bool {
-        if self.has(extra) || self == Self::Of(None) || extra.practitioner.0.is_none() {
+    /// practitioner's session is a substitution, unless the day's `regular` shifts run in parallel.
+    pub fn is_replaced_by<'a>(
+        self,
+        extra: &Shift,
+        regular: impl Iterator<Item = &'a Shift>,
+    ) -> bool {
+        if self.contains(extra)
+            || self == Self::Practitioner(None)
+            || extra.practitioner.0.is_none()
+        {
             return true;
         }
-        let span = |one: &Shift| (one.from_minute, end(one.from_minute, one.until_minute));
-        let mut spans: Vec<_> = usual.map(span).collect();
+        let span = |shift: &Shift| (shift.from_minute, end(shift.from_minute, shift.until_minute));
+        let mut spans: Vec<_> = regular.map(span).collect();
         spans.sort_unstable();
-        spans.is_sorted_by(|one, next| one.1 <= next.0)
+        spans.is_sorted_by(|shift, next| shift.1 <= next.0)
     }
 }
 

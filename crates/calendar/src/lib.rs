@@ -27,7 +27,7 @@ mod tests;
 
 pub use error::{DateError, LocalTimeError, PatternError, UnknownZone};
 pub use holidays::{Holiday, holiday};
-pub use hours::{DAY_MINUTES, Hours, Stretch};
+pub use hours::{DAY_MINUTES, DayInterval, Hours};
 pub use local::{Local, LocalDate, LocalTime, Weekday, Weekdays};
 pub use mexico::{BORDER_MUNICIPALITIES, MEXICAN_ZONES, zone_of_municipality};
 pub use pattern::WeeklyPattern;

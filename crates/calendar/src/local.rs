@@ -19,11 +19,11 @@ impl LocalDate {
     /// # Errors
     /// Fails if the year is outside 1970 to 9999 or the month has no such day.
     pub fn new(year: i32, month: u32, day: u32) -> Result<Self, DateError> {
-        let wrong = DateError::NoSuchDate { year, month, day };
+        let error = DateError::NoSuchDate { year, month, day };
         if !(YEAR_MIN..=YEAR_MAX).contains(&year) {
-            return Err(wrong);
+            return Err(error);
         }
-        NaiveDate::from_ymd_opt(year, month, day).map(Self).ok_or(wrong)
+        NaiveDate::from_ymd_opt(year, month, day).map(Self).ok_or(error)
     }
 
     /// Parses a date in the format `YYYY-MM-DD`.
@@ -31,7 +31,7 @@ impl LocalDate {
     /// # Errors
     /// Fails if the format is wrong or the date is invalid.
     pub fn parse(text: &str) -> Result<Self, DateError> {
-        let [year, month, day] = numbers(text, '-', [4, 2, 2]).ok_or(DateError::NotADate)?;
+        let [year, month, day] = parse_numbers(text, '-', [4, 2, 2]).ok_or(DateError::NotADate)?;
         Self::new(i32::try_from(year).map_err(|_| DateError::NotADate)?, month, day)
     }
 
@@ -44,7 +44,7 @@ impl LocalDate {
 
     /// Converts a ledger day number to a date.
     #[must_use]
-    pub fn of(day: Day) -> Self {
+    pub fn from_day(day: Day) -> Self {
         Self(FIRST_DAY + Days::new(day.0.into()))
     }
 
@@ -60,7 +60,7 @@ impl LocalDate {
     }
 
     /// Returns the year, month and day of the month.
-    pub(crate) fn numbers(self) -> (i32, u32, u32) {
+    pub(crate) fn year_month_day(self) -> (i32, u32, u32) {
         (self.0.year(), self.0.month(), self.0.day())
     }
 
@@ -105,10 +105,11 @@ impl LocalTime {
     /// # Errors
     /// Fails if the format is wrong or the time is invalid.
     pub fn parse(text: &str) -> Result<Self, DateError> {
-        if let Some([hour, minute]) = numbers(text, ':', [2, 2]) {
+        if let Some([hour, minute]) = parse_numbers(text, ':', [2, 2]) {
             return Self::new(hour, minute, 0);
         }
-        let [hour, minute, second] = numbers(text, ':', [2, 2, 2]).ok_or(DateError::NotATime)?;
+        let [hour, minute, second] =
+            parse_numbers(text, ':', [2, 2, 2]).ok_or(DateError::NotATime)?;
         Self::new(hour, minute, second)
     }
 
@@ -206,7 +207,7 @@ impl Weekdays {
 
     /// Returns whether the set contains `day`.
     #[must_use]
-    pub const fn has(self, day: Weekday) -> bool {
+    pub const fn contains(self, day: Weekday) -> bool {
         self.0 & 1 << day as u8 != 0
     }
 
@@ -219,17 +220,21 @@ impl Weekdays {
 
 /// Parses the numbers of a text like `2026-03-08`. Each must have exactly the given number of
 /// digits.
-fn numbers<const N: usize>(text: &str, separator: char, digits: [usize; N]) -> Option<[u32; N]> {
-    let mut found = [0; N];
+fn parse_numbers<const N: usize>(
+    text: &str,
+    separator: char,
+    digits: [usize; N],
+) -> Option<[u32; N]> {
+    let mut values = [0; N];
     let mut parts = text.split(separator);
-    for (number, digits) in found.iter_mut().zip(digits) {
+    for (number, digits) in values.iter_mut().zip(digits) {
         let part = parts.next()?;
         if part.len() != digits || !part.bytes().all(|b| b.is_ascii_digit()) {
             return None;
         }
         *number = part.parse().ok()?;
     }
-    parts.next().is_none().then_some(found)
+    parts.next().is_none().then_some(values)
 }
 
 #[cfg(test)]
@@ -240,15 +245,15 @@ mod tests {
     fn dates_are_parsed_and_formatted() {
         #[track_caller]
         fn check(text: &str, expected: Result<&str, DateError>) {
-            let read = LocalDate::parse(text).map(|date| date.to_string());
-            assert_eq!(read, expected.map(str::to_owned), "{text}");
+            let parsed = LocalDate::parse(text).map(|date| date.to_string());
+            assert_eq!(parsed, expected.map(str::to_owned), "{text}");
         }
-        let none = |year, month, day| Err(DateError::NoSuchDate { year, month, day });
+        let no_such_date = |year, month, day| Err(DateError::NoSuchDate { year, month, day });
         check("2026-03-08", Ok("2026-03-08"));
         check("2028-02-29", Ok("2028-02-29"));
-        check("2026-02-29", none(2026, 2, 29));
-        check("1969-12-31", none(1969, 12, 31));
-        check("2026-13-01", none(2026, 13, 1));
+        check("2026-02-29", no_such_date(2026, 2, 29));
+        check("1969-12-31", no_such_date(1969, 12, 31));
+        check("2026-13-01", no_such_date(2026, 13, 1));
         check("2026-3-8", Err(DateError::NotADate));
         check("2026-03-08T00", Err(DateError::NotADate));
         check("+026-03-08", Err(DateError::NotADate));
@@ -259,8 +264,8 @@ mod tests {
     fn times_are_parsed_and_formatted() {
         #[track_caller]
         fn check(text: &str, expected: Result<&str, DateError>) {
-            let read = LocalTime::parse(text).map(|time| time.to_string());
-            assert_eq!(read, expected.map(str::to_owned), "{text}");
+            let parsed = LocalTime::parse(text).map(|time| time.to_string());
+            assert_eq!(parsed, expected.map(str::to_owned), "{text}");
         }
         check("08:00", Ok("08:00:00"));
         check("23:59:59", Ok("23:59:59"));
@@ -273,8 +278,8 @@ mod tests {
     fn weekdays_behave_as_a_set() {
         let weekend = Weekdays::NONE.with(Weekday::Saturday).with(Weekday::Sunday);
         for day in Weekday::ALL {
-            assert_ne!(weekend.has(day), Weekdays::WORKING.has(day));
-            assert!(Weekdays::ALL.has(day));
+            assert_ne!(weekend.contains(day), Weekdays::WORKING.contains(day));
+            assert!(Weekdays::ALL.contains(day));
         }
         assert_eq!(LocalDate::parse("2026-03-08").expect("valid date").weekday(), Weekday::Sunday);
     }

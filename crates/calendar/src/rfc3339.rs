@@ -45,9 +45,9 @@ pub fn format_local(moment: Moment, zone: Zone) -> String {
 /// Converts a UTC timestamp text to human-readable local time. Returns `None` for any other text,
 /// and for the timestamp that means "never".
 #[must_use]
-pub fn shown(text: &str, zone: Zone) -> Option<String> {
+pub fn display_local(text: &str, zone: Zone) -> Option<String> {
     let moment = text.ends_with('Z').then(|| parse(text).ok()).flatten()?;
-    (utc(moment).year() < YEAR_MAX).then(|| zone.told(moment))
+    (utc(moment).year() < YEAR_MAX).then(|| zone.display(moment))
 }
 
 #[cfg(test)]
@@ -74,11 +74,11 @@ mod tests {
 
     #[test]
     fn utc_timestamps_are_displayed_in_local_time() {
-        let told = |text| shown(text, Zone::CAPITAL);
+        let display = |text| display_local(text, Zone::CAPITAL);
         let evening = Some("2027-01-05 23:30 (America/Mexico_City)".to_owned());
-        assert_eq!(told("2027-01-06T05:30:00Z"), evening);
+        assert_eq!(display("2027-01-06T05:30:00Z"), evening);
         for text in ["2027-01-05T23:30:00-06:00", "9999-12-30T23:59:59Z", "IMZ", ""] {
-            assert_eq!(told(text), None, "{text}");
+            assert_eq!(display(text), None, "{text}");
         }
     }
 

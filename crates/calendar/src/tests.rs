@@ -10,7 +10,7 @@ use std::ops::Range;
 
 const YEARS: Range<i64> = 1_640_995_200..2_082_758_400;
 
-fn theirs(zone: Zone) -> TimeZone {
+fn jiff_zone(zone: Zone) -> TimeZone {
     TimeZone::get(zone.name()).unwrap()
 }
 
@@ -18,24 +18,24 @@ fn moment(at: Timestamp) -> Moment {
     Moment::from_seconds(at.as_second().unsigned_abs())
 }
 
-fn ours(shown: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
+fn from_jiff(civil: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
     let [month, day, hour, minute, second] =
-        [shown.month(), shown.day(), shown.hour(), shown.minute(), shown.second()]
+        [civil.month(), civil.day(), civil.hour(), civil.minute(), civil.second()]
             .map(|n| n as u32);
     (
-        LocalDate::new(shown.year().into(), month, day).unwrap(),
+        LocalDate::new(civil.year().into(), month, day).unwrap(),
         LocalTime::new(hour, minute, second).unwrap(),
     )
 }
 
 /// Checks both conversions: `second` as a timestamp, and `second` as a local time.
-fn check(zone: Zone, theirs: &TimeZone, second: i64) {
+fn check(zone: Zone, jiff_zone: &TimeZone, second: i64) {
     let at = Timestamp::from_second(second).unwrap();
     let local = zone.local(moment(at));
-    assert_eq!((local.date, local.time), ours(theirs.to_datetime(at)), "{zone} at {at}");
+    assert_eq!((local.date, local.time), from_jiff(jiff_zone.to_datetime(at)), "{zone} at {at}");
 
-    let shown = TimeZone::UTC.to_datetime(at);
-    let read = || theirs.to_ambiguous_timestamp(shown);
+    let civil = TimeZone::UTC.to_datetime(at);
+    let read = || jiff_zone.to_ambiguous_timestamp(civil);
     let (earlier, later) = (read().earlier().unwrap(), read().later().unwrap());
     let expected = match read().offset() {
         AmbiguousOffset::Unambiguous { .. } => Ok(moment(earlier)),
@@ -43,25 +43,28 @@ fn check(zone: Zone, theirs: &TimeZone, second: i64) {
             Err(LocalTimeError::Fold { earlier: moment(earlier), later: moment(later) })
         }
         AmbiguousOffset::Gap { .. } => {
-            let change = theirs.following(earlier).next().unwrap();
+            let change = jiff_zone.following(earlier).next().unwrap();
             Err(LocalTimeError::Gap { resumes: moment(change.timestamp()) })
         }
     };
-    let (date, time) = ours(shown);
-    assert_eq!(zone.moment(date, time), expected, "{zone} at local time {shown}");
+    let (date, time) = from_jiff(civil);
+    assert_eq!(zone.moment(date, time), expected, "{zone} at local time {civil}");
 }
 
 #[test]
 fn matches_jiff_around_every_clock_change() {
     let mut changes = 0;
     for zone in MEXICAN_ZONES {
-        let theirs = theirs(zone);
-        let all = theirs.following(Timestamp::from_second(YEARS.start).unwrap());
-        for at in all.map(|one| one.timestamp().as_second()).take_while(|at| *at < YEARS.end) {
+        let jiff_zone = jiff_zone(zone);
+        let all = jiff_zone.following(Timestamp::from_second(YEARS.start).unwrap());
+        for at in all
+            .map(|transition| transition.timestamp().as_second())
+            .take_while(|at| *at < YEARS.end)
+        {
             // Local time is up to eight hours behind UTC.
             for second in (at - 10 * 3_600..at + 2 * 3_600).step_by(1_800) {
-                check(zone, &theirs, second - 1);
-                check(zone, &theirs, second);
+                check(zone, &jiff_zone, second - 1);
+                check(zone, &jiff_zone, second);
             }
             changes += 1;
         }
@@ -74,8 +77,8 @@ proptest! {
     #[test]
     fn matches_jiff_at_any_second(seconds in prop::collection::vec(YEARS, 50)) {
         for zone in MEXICAN_ZONES {
-            let theirs = theirs(zone);
-            seconds.iter().for_each(|second| check(zone, &theirs, *second));
+            let jiff_zone = jiff_zone(zone);
+            seconds.iter().for_each(|second| check(zone, &jiff_zone, *second));
         }
     }
 }

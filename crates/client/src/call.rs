@@ -13,7 +13,7 @@ macro_rules! call {
         $crate::call!($client::$rpc, $request, request)
     };
     ($client:ident :: $rpc:ident, $request:ident, $how:ident) => {
-        |asked: $crate::Asked| {
+        |asked: $crate::Attempt| {
             let request = asked.$how($request.clone());
             async move { $client::new(asked.channel).$rpc(request).await }
         }

@@ -45,7 +45,7 @@ pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityReco
 /// effect: an import neither reopens a service nor changes a confirmed number of beds.
 #[must_use]
 pub fn conflict(facility: &Facility, service: &str, is_ward: bool) -> Option<Texts<String>> {
-    let existing = facility.services.iter().find(|one| code(&one.name) == service)?;
+    let existing = facility.services.iter().find(|entry| code(&entry.name) == service)?;
     let has_beds = matches!(existing.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_)));
     let clues = code(&facility.name);
     if existing.status() == ServiceStatus::Closed {

@@ -7,19 +7,21 @@ use tonic::codegen::http::Uri;
 /// The servers of `cluster/three`, the local demo cluster.
 pub const DEFAULT_ENDPOINTS: &str = "127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403";
 
-/// Returns whether every server in the setting `asked` is also in the setting `known`.
+/// Returns whether every server in the setting `requested` is also in the setting `allowed`.
 #[must_use]
-pub fn are_among(asked: &str, known: &str) -> bool {
-    let (asked, known) = (endpoints(asked), endpoints(known));
-    asked.is_ok_and(|asked| known.is_ok_and(|known| asked.iter().all(|one| known.contains(one))))
+pub fn is_subset(requested: &str, allowed: &str) -> bool {
+    let (requested, allowed) = (endpoints(requested), endpoints(allowed));
+    requested.is_ok_and(|requested| {
+        allowed.is_ok_and(|allowed| requested.iter().all(|address| allowed.contains(address)))
+    })
 }
 
 /// The prefix of an address that requires TLS.
-const SECURED: &str = "https://";
+const TLS_PREFIX: &str = "https://";
 
 /// Returns whether a setting requires TLS.
-pub fn is_secured(setting: &str) -> bool {
-    setting.split(',').any(|part| part.trim().starts_with(SECURED))
+pub fn uses_tls(setting: &str) -> bool {
+    setting.split(',').any(|part| part.trim().starts_with(TLS_PREFIX))
 }
 
 /// Parses a setting into server addresses. It is either a comma-separated list of `host:port`, each
@@ -28,22 +30,22 @@ pub fn is_secured(setting: &str) -> bool {
 /// # Errors
 /// Fails if the file cannot be read, the list is empty, or an address is invalid.
 pub fn endpoints(setting: &str) -> Result<Vec<String>, ClientError> {
-    let named: Vec<String> = if setting.ends_with(".toml") {
+    let addresses: Vec<String> = if setting.ends_with(".toml") {
         let cluster = configuration::read_cluster(Path::new(setting))?;
         cluster.members.iter().map(|member| member.address.to_string()).collect()
     } else {
         let parts = setting.split(',').map(str::trim).filter(|part| !part.is_empty());
-        parts.map(|part| part.strip_prefix(SECURED).unwrap_or(part).into()).collect()
+        parts.map(|part| part.strip_prefix(TLS_PREFIX).unwrap_or(part).into()).collect()
     };
-    if named.is_empty() {
+    if addresses.is_empty() {
         return Err(ClientError::NoEndpoints { setting: setting.to_owned() });
     }
-    for address in &named {
-        let whole = format!("http://{address}");
-        let uri: Option<Uri> = whole.parse().ok();
+    for address in &addresses {
+        let url = format!("http://{address}");
+        let uri: Option<Uri> = url.parse().ok();
         if uri.is_none_or(|uri| uri.port().is_none() || uri.path() != "/") {
             return Err(ClientError::BadEndpoint { address: address.clone() });
         }
     }
-    Ok(named)
+    Ok(addresses)
 }

@@ -1,13 +1,13 @@
 //! Client errors and their user-facing explanations.
 
-use super::purpose::Purpose;
+use super::purpose::CallKind;
 use super::reason::reason_of;
-use super::status::{heard, slow};
-use auth::{FileError, Problem, Unsecured};
+use super::status::{describe, timed_out_text};
+use auth::{FileError, FileProblem, TlsError};
 use calendar::Zone;
 use configuration::ConfigurationError;
 use errors::Exit;
-use errors::{Code, Facts};
+use errors::{Code, Metadata};
 use errors::{Explain, Explanation};
 use i18n::Texts;
 use i18n::{Message, t};
@@ -16,7 +16,7 @@ use std::time::Duration;
 use tonic::Status;
 use tonic_types::StatusExt;
 use uuid::Uuid;
-use wire::reason::row;
+use wire::reason::catalogue_entry;
 use wire::v1::ErrorReason;
 
 /// The reason why a call to the cluster failed.
@@ -45,7 +45,7 @@ pub enum ClientError {
     BadToken,
     /// The token would be sent over an unencrypted connection.
     #[error("the connection to {address} is not encrypted")]
-    InTheOpen {
+    TokenOverPlaintext {
         /// The server's address.
         address: String,
     },
@@ -53,7 +53,7 @@ pub enum ClientError {
     #[error("no server can be reached")]
     Unreachable {
         /// The servers that did not respond, each with its last error.
-        silent: Vec<Silent>,
+        servers: Vec<UnresponsiveServer>,
         /// The request ID.
         request: Uuid,
     },
@@ -63,15 +63,15 @@ pub enum ClientError {
         /// The last server tried.
         address: String,
         /// The TLS problem.
-        why: Unsecured,
+        why: TlsError,
         /// The request ID.
         request: Uuid,
     },
     /// The deadline passed without a response.
     #[error("{address} did not respond within {timeout:?}")]
-    Late {
+    Timeout {
         /// The kind of call.
-        purpose: Purpose,
+        purpose: CallKind,
         /// The last server tried.
         address: String,
         /// The call's timeout.
@@ -83,7 +83,7 @@ pub enum ClientError {
     },
     /// A server rejected the request.
     #[error("{}", status.message())]
-    Refused {
+    Rejected {
         /// The gRPC status that it returned.
         status: Box<Status>,
         /// The request ID.
@@ -91,7 +91,7 @@ pub enum ClientError {
     },
     /// The requested revision is ahead of every server.
     #[error("no server has reached revision {revision}; the newest is {newest}")]
-    Ahead {
+    RevisionAhead {
         /// The requested revision.
         revision: u64,
         /// The highest revision of any server.
@@ -101,7 +101,7 @@ pub enum ClientError {
     },
     /// A response lacks a required field.
     #[error("the answer misses {what}")]
-    Incomplete {
+    IncompleteResponse {
         /// The missing field.
         what: &'static str,
     },
@@ -109,45 +109,45 @@ pub enum ClientError {
 
 /// A server that did not respond.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Silent {
+pub struct UnresponsiveServer {
     /// The server's address.
     pub address: String,
     /// The last error seen from it.
-    pub heard: Texts<String>,
+    pub last_error: Texts<String>,
 }
 
 impl ClientError {
     /// Returns a short description of the error, for a call made to a single server.
     #[must_use]
-    pub fn heard(&self) -> Texts<String> {
+    pub fn summary(&self) -> Texts<String> {
         match self {
-            Self::Unreachable { silent, .. } => match silent.last() {
-                Some(one) => one.heard.clone(),
-                None => Self::unheard(),
+            Self::Unreachable { servers, .. } => match servers.last() {
+                Some(server) => server.last_error.clone(),
+                None => Self::no_response(),
             },
-            Self::Late { .. } => slow(),
-            Self::Refused { status, .. } => heard(status),
+            Self::Timeout { .. } => timed_out_text(),
+            Self::Rejected { status, .. } => describe(status),
             Self::Unsecured { why, .. } => why.texts(),
-            _ => self.explain().what,
+            _ => self.explain().description,
         }
     }
 
     /// Returns the server's error reason, or `None` if the error is not a rejection.
     #[must_use]
     pub fn reason(&self) -> Option<ErrorReason> {
-        if let Self::Refused { status, .. } = self { reason_of(status) } else { None }
+        if let Self::Rejected { status, .. } = self { reason_of(status) } else { None }
     }
 
     /// Returns the description of a server for which no error is known.
     #[must_use]
-    pub fn unheard() -> Texts<String> {
+    pub fn no_response() -> Texts<String> {
         t!("client-not-answer").into()
     }
 
     /// Describes the server at `address` as having failed with this error.
     #[must_use]
-    pub fn silence(&self, address: &str) -> Silent {
-        Silent { address: address.to_owned(), heard: self.heard() }
+    pub fn to_unresponsive(&self, address: &str) -> UnresponsiveServer {
+        UnresponsiveServer { address: address.to_owned(), last_error: self.summary() }
     }
 
     /// Returns whether a stream that ended with this error can be resumed.
@@ -155,7 +155,7 @@ impl ClientError {
     pub fn is_transient(&self) -> bool {
         match self {
             Self::Unreachable { .. } => true,
-            Self::Refused { status, .. } => {
+            Self::Rejected { status, .. } => {
                 status.code() == tonic::Code::Unavailable
                     || reason_of(status) == Some(ErrorReason::SlowReader)
             }
@@ -174,14 +174,14 @@ impl Explain for ClientError {
                 "NO_ENDPOINTS",
                 t!("client-names-no-server", setting = format!("{setting:?}")),
                 Texts::default(),
-                ENDPOINTS_REMEDY,
+                ENDPOINTS_HINT,
             ),
             Self::BadEndpoint { address } => Explanation::new(
                 Exit::Usage,
                 "BAD_ENDPOINT",
                 t!("client-not-address", address = format!("{address:?}")),
                 Texts::default(),
-                ENDPOINTS_REMEDY,
+                ENDPOINTS_HINT,
             ),
             Self::BadToken => Explanation::new(
                 Exit::Usage,
@@ -190,25 +190,27 @@ impl Explain for ClientError {
                 Texts::default(),
                 SIGN_IN,
             ),
-            Self::InTheOpen { address } => Explanation::new(
+            Self::TokenOverPlaintext { address } => Explanation::new(
                 Exit::Denied,
                 "TOKEN_IN_THE_OPEN",
                 t!("client-login-not-sent", address),
                 t!("client-connection-not-encrypted"),
                 t!("client-use-server-machine-sign"),
             ),
-            Self::Unreachable { silent, request } => unreachable(silent, *request),
+            Self::Unreachable { servers, request } => unreachable(servers, *request),
             Self::Unsecured { address, why, request } => unsecured(address, why, *request),
-            Self::Late { purpose: Purpose::Read, address, timeout, no_quorum, request } => {
-                unanswered(address, *timeout, *no_quorum, *request)
+            Self::Timeout { purpose: CallKind::Read, address, timeout, no_quorum, request } => {
+                read_timeout(address, *timeout, *no_quorum, *request)
             }
-            Self::Late { purpose, address, timeout, no_quorum, request } => {
-                let late = late(*purpose, address, *timeout, *request);
-                if *no_quorum { without_quorum(late) } else { late }
+            Self::Timeout { purpose, address, timeout, no_quorum, request } => {
+                let change_timeout = change_timeout(*purpose, address, *timeout, *request);
+                if *no_quorum { without_quorum(change_timeout) } else { change_timeout }
             }
-            Self::Refused { status, request } => refused(status, *request),
-            Self::Ahead { revision, newest, request } => ahead(*revision, *newest, *request),
-            Self::Incomplete { what } => Explanation::new(
+            Self::Rejected { status, request } => rejected(status, *request),
+            Self::RevisionAhead { revision, newest, request } => {
+                ahead(*revision, *newest, *request)
+            }
+            Self::IncompleteResponse { what } => Explanation::new(
                 Exit::Other,
                 "INCOMPLETE_ANSWER",
                 t!("client-answer-misses", what),
@@ -223,10 +225,10 @@ const SIGN_IN: Message = t!("client-sign-again");
 fn certificates(FileError { file, problem }: &FileError) -> Explanation {
     let file = file.display();
     let (exit, reason) = match problem {
-        Problem::System(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+        FileProblem::Io(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             (Exit::Conflict, "FILE_EXISTS")
         }
-        Problem::System(error) if error.kind() == io::ErrorKind::NotFound => {
+        FileProblem::Io(error) if error.kind() == io::ErrorKind::NotFound => {
             (Exit::NotFound, "NO_FILE")
         }
         _ => (Exit::Usage, "CERTIFICATE_FILE"),
@@ -240,28 +242,28 @@ fn certificates(FileError { file, problem }: &FileError) -> Explanation {
     )
 }
 
-const ENDPOINTS_REMEDY: Message = t!("client-say-cluster-host-port");
+const ENDPOINTS_HINT: Message = t!("client-say-cluster-host-port");
 
-fn unreachable(silent: &[Silent], request: Uuid) -> Explanation {
-    let seen = |language| {
-        let seen: Vec<String> = silent
+fn unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
+    let describe = |language| {
+        let describe: Vec<String> = servers
             .iter()
-            .map(|one| format!("{} ({})", one.address, one.heard.get(language)))
+            .map(|server| format!("{} ({})", server.address, server.last_error.get(language)))
             .collect();
-        seen.join(", ")
+        describe.join(", ")
     };
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "UNREACHABLE",
         t!("client-no-server-answers"),
-        Texts::each(seen),
+        Texts::each(describe),
         t!("client-tell-run-cluster-say"),
     );
     explanation.request = Some(request);
     explanation
 }
 
-fn unsecured(address: &str, why: &Unsecured, request: Uuid) -> Explanation {
+fn unsecured(address: &str, why: &TlsError, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::Denied,
         "NOT_SECURED",
@@ -274,7 +276,7 @@ fn unsecured(address: &str, why: &Unsecured, request: Uuid) -> Explanation {
 }
 
 /// Explains a read that timed out.
-fn unanswered(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) -> Explanation {
+fn read_timeout(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "NO_ANSWER",
@@ -283,21 +285,22 @@ fn unanswered(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) 
         t!("client-repeat-command-more"),
     );
     if no_quorum {
-        let row = row(ErrorReason::NoQuorum);
-        explanation.what = Texts::each(|language| row.what(&Facts::default(), language));
+        let entry = catalogue_entry(ErrorReason::NoQuorum);
+        explanation.description =
+            Texts::each(|language| entry.description(&Metadata::default(), language));
     }
     explanation.request = Some(request);
     explanation
 }
 
 fn ahead(revision: u64, newest: u64, request: Uuid) -> Explanation {
-    let row = row(ErrorReason::RevisionAhead);
+    let entry = catalogue_entry(ErrorReason::RevisionAhead);
     Explanation {
-        remedy: row.remedy_here(&Facts::new()),
+        hint: entry.cli_hint(&Metadata::new()),
         request: Some(request),
         ..Explanation::new(
-            row.exit,
-            row.name,
+            entry.exit,
+            entry.name,
             t!("client-revision-not-happened", revision),
             t!("client-servers-answer", newest),
             Texts::default(),
@@ -305,8 +308,13 @@ fn ahead(revision: u64, newest: u64, request: Uuid) -> Explanation {
     }
 }
 
-fn late(purpose: Purpose, address: &str, timeout: Duration, request: Uuid) -> Explanation {
-    let remedy = if purpose == Purpose::Membership {
+fn change_timeout(
+    purpose: CallKind,
+    address: &str,
+    timeout: Duration,
+    request: Uuid,
+) -> Explanation {
+    let hint = if purpose == CallKind::Membership {
         t!("client-see-done-cupo-cluster").into()
     } else {
         t!("client-repeat-command-request-id", request)
@@ -316,47 +324,48 @@ fn late(purpose: Purpose, address: &str, timeout: Duration, request: Uuid) -> Ex
         "OUTCOME_UNKNOWN",
         t!("client-no-answer-within", timeout = format!("{timeout:?}")),
         t!("client-not-answer-time-whether", address),
-        remedy,
+        hint,
     );
     explanation.request = Some(request);
     explanation
 }
 
 /// Explains a change that timed out while the cluster had no quorum.
-fn without_quorum(late: Explanation) -> Explanation {
-    let what = t!("client-cluster-no-majority").into();
-    Explanation { exit: Exit::NoQuorum, what, ..late }
+fn without_quorum(change_timeout: Explanation) -> Explanation {
+    let description = t!("client-cluster-no-majority").into();
+    Explanation { exit: Exit::NoQuorum, description, ..change_timeout }
 }
 
-fn refused(status: &Status, request: Uuid) -> Explanation {
+fn rejected(status: &Status, request: Uuid) -> Explanation {
     let details = status.get_error_details();
     let reason = reason_of(status);
-    let row = row(reason.unwrap_or_default());
+    let entry = catalogue_entry(reason.unwrap_or_default());
     let info = details.error_info();
-    let facts: Facts = info.into_iter().flat_map(|info| info.metadata.clone()).collect();
-    let localized = details.localized_message().map(|said| said.message.as_str());
-    let what = row.without_remedy(localized.unwrap_or_else(|| status.message()), &facts);
+    let metadata: Metadata = info.into_iter().flat_map(|info| info.metadata.clone()).collect();
+    let localized = details.localized_message().map(|message| message.message.as_str());
+    let what = entry.strip_hint(localized.unwrap_or_else(|| status.message()), &metadata);
     let mut why = Texts::<Vec<String>>::default();
     if let Some(bad) = details.bad_request() {
         // Field violations are described in English only; the localized message already covers
         // them.
-        for wrong in &bad.field_violations {
-            why.es.push(wrong.field.clone());
-            why.en.push(format!("{}: {}", wrong.field, wrong.description));
+        for violation in &bad.field_violations {
+            why.es.push(violation.field.clone());
+            why.en.push(format!("{}: {}", violation.field, violation.description));
         }
     }
-    let named = details.resource_info().map(|resource| resource.resource_name.clone());
+    let resource_name = details.resource_info().map(|resource| resource.resource_name.clone());
     // A nested problem is already part of the message, in the caller's language.
-    let told = facts.iter().filter(|(key, _)| !["problem", "timeZone"].contains(&key.as_str()));
-    let zone = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
-    let told = told.map(|(key, value)| {
-        let shown = calendar::rfc3339::shown(value, zone.unwrap_or(Zone::CAPITAL));
+    let shown_metadata =
+        metadata.iter().filter(|(key, _)| !["problem", "timeZone"].contains(&key.as_str()));
+    let zone = metadata.get("timeZone").and_then(|name| Zone::parse(name).ok());
+    let shown_metadata = shown_metadata.map(|(key, value)| {
+        let shown = calendar::rfc3339::display_local(value, zone.unwrap_or(Zone::CAPITAL));
         format!("{key} = {}", shown.as_ref().unwrap_or(value))
     });
-    let further: Vec<String> = named.into_iter().chain(told).collect();
+    let further: Vec<String> = resource_name.into_iter().chain(shown_metadata).collect();
     let why = Texts::each(|language| [&why.get(language)[..], &further].concat().join("; "));
     let (exit, code) = match (reason, info) {
-        (Some(_), _) => (row.exit, row.name.to_owned()),
+        (Some(_), _) => (entry.exit, entry.name.to_owned()),
         // Proxies send no reason, and newer servers may send an unknown one.
         (None, Some(info)) => (Code::exit(status.code().into()), info.reason.clone()),
         (None, None) => {
@@ -364,7 +373,7 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
         }
     };
     Explanation {
-        remedy: row.remedy_here(&facts),
+        hint: entry.cli_hint(&metadata),
         request: Some(request),
         ..Explanation::new(exit, &code, Texts::same(what), why, Texts::default())
     }

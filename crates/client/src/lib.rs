@@ -14,11 +14,11 @@ mod reason;
 mod session;
 mod status;
 
-pub use endpoints::{DEFAULT_ENDPOINTS, are_among};
+pub use endpoints::{DEFAULT_ENDPOINTS, is_subset};
 pub use error::ClientError;
-pub use purpose::Purpose;
-pub use reason::{passes, reason_of, settles};
-pub use session::{Asked, Session};
+pub use purpose::CallKind;
+pub use reason::{is_final, is_retryable, reason_of};
+pub use session::{Attempt, Session};
 
 #[cfg(test)]
 mod tests;

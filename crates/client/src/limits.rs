@@ -14,16 +14,16 @@ const _: () = assert!(RETRY_PAUSE.as_millis() <= RETRY_PAUSE_MAX.as_millis());
 /// The deadline is divided by this to get one server's timeout before failover. That is enough for
 /// a cross-country response or a short election, and limits the cost of a hung server. The timeout
 /// doubles with each round of the servers.
-pub const ATTEMPT_SHARE: u32 = 8;
+pub const ATTEMPT_TIMEOUT_DIVISOR: u32 = 8;
 
 /// The minimum timeout per server, however short the deadline.
-pub const ATTEMPT_MIN: Duration = Duration::from_millis(250);
+pub const ATTEMPT_TIMEOUT_MIN: Duration = Duration::from_millis(250);
 
 /// How long to retry servers that refuse connections. A starting server binds its port within this
 /// time, and a wrong address should be reported quickly.
-pub const FUTILE_PATIENCE: Duration = Duration::from_millis(500);
+pub const CONNECTION_REFUSED_TIMEOUT: Duration = Duration::from_millis(500);
 
-const _: () = assert!(FUTILE_PATIENCE.as_millis() >= RETRY_PAUSE_MAX.as_millis());
+const _: () = assert!(CONNECTION_REFUSED_TIMEOUT.as_millis() >= RETRY_PAUSE_MAX.as_millis());
 
 /// The largest page size that a server allows for lists.
 pub const PAGE_SIZE_MAX: i32 = 1_000;

@@ -2,7 +2,7 @@
 
 /// The kind of a call, which determines its timeout per server and what a missing response means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Purpose {
+pub enum CallKind {
     /// A read.
     Read,
     /// A change with a request ID, which makes retries safe.

@@ -12,12 +12,12 @@ pub fn reason_of(status: &Status) -> Option<ErrorReason> {
 
 /// Returns whether the error is transient, so that the same item should be sent again.
 #[must_use]
-pub fn passes(reason: ErrorReason) -> bool {
-    wire::reason::row(reason).again.is_some()
+pub fn is_retryable(reason: ErrorReason) -> bool {
+    wire::reason::catalogue_entry(reason).retry_after.is_some()
 }
 
 /// Returns whether the error is final, so that the same request would fail again.
 #[must_use]
-pub fn settles(reason: ErrorReason) -> bool {
-    wire::reason::row(reason).settles()
+pub fn is_final(reason: ErrorReason) -> bool {
+    wire::reason::catalogue_entry(reason).is_final()
 }

@@ -1,12 +1,12 @@
 //! One command's session with the cluster.
 
-use super::endpoints::{endpoints, is_secured};
-use super::error::{ClientError, Silent};
-use super::purpose::Purpose;
+use super::endpoints::{endpoints, uses_tls};
+use super::error::{ClientError, UnresponsiveServer};
+use super::purpose::CallKind;
 use super::reason::reason_of;
 use super::status;
 use crate::limits;
-use auth::{Outgoing, Unsecured, connector};
+use auth::{ClientTls, TlsError, connector};
 use configuration::limits::CONNECT_TIMEOUT;
 use i18n::process;
 use i18n::{Language, Texts};
@@ -39,7 +39,7 @@ pub struct Session {
     /// The caller's identity metadata, sent with every call.
     caller: MetadataMap,
     /// The TLS configuration; `None` for plaintext connections.
-    tls: Option<Outgoing>,
+    tls: Option<ClientTls>,
 }
 
 #[derive(Debug)]
@@ -50,7 +50,7 @@ struct Server {
 
 /// One attempt of a call on one server.
 #[derive(Clone, Debug)]
-pub struct Asked {
+pub struct Attempt {
     /// The connection.
     pub channel: Channel,
     /// The server's address, for error messages.
@@ -61,7 +61,7 @@ pub struct Asked {
     caller: MetadataMap,
 }
 
-impl Asked {
+impl Attempt {
     /// Builds a request with this attempt's deadline, language and request ID.
     pub fn request<T>(&self, message: T) -> Request<T> {
         let mut request = self.endless(message);
@@ -104,15 +104,15 @@ impl Session {
         author: Option<Author>,
         institution: String,
     ) -> Result<Self, ClientError> {
-        let session = Self::with(endpoints(cluster)?, timeout, request)?;
+        let session = Self::from_addresses(endpoints(cluster)?, timeout, request)?;
         let session = Self { author, institution, ..session };
         let author = author.as_ref().map(wire::convert::request::author_text);
-        Ok(session.saying("x-cupo-author", author))
+        Ok(session.with_metadata("x-cupo-author", author))
     }
 
     /// Adds caller metadata to every call. The keys are documented in `proto/README.md`.
     #[must_use]
-    pub fn saying(mut self, key: &'static str, value: Option<String>) -> Self {
+    pub fn with_metadata(mut self, key: &'static str, value: Option<String>) -> Self {
         if let Some(value) = value.and_then(|value| MetadataValue::try_from(value).ok()) {
             self.caller.insert(key, value);
         }
@@ -123,12 +123,12 @@ impl Session {
     ///
     /// # Errors
     /// Fails if the token is malformed or would be sent unencrypted to another machine.
-    pub fn signed_in(mut self, token: &str) -> Result<Self, ClientError> {
+    pub fn with_token(mut self, token: &str) -> Result<Self, ClientError> {
         let bearer: Result<MetadataValue<Ascii>, _> = format!("Bearer {token}").parse();
         let mut bearer = bearer.map_err(|_| ClientError::BadToken)?;
         bearer.set_sensitive(true);
         self.caller.insert(TOKEN, bearer);
-        self.guarded()
+        self.check_token_transport()
     }
 
     /// Returns whether calls carry a token.
@@ -138,12 +138,13 @@ impl Session {
     }
 
     /// Fails if the token would be sent unencrypted to another machine.
-    fn guarded(self) -> Result<Self, ClientError> {
-        let is_open = |server: &&Server| self.tls.is_none() && !is_here(&server.address);
-        let mut open = self.servers.iter().filter(is_open);
-        match open.next() {
+    fn check_token_transport(self) -> Result<Self, ClientError> {
+        let is_plaintext =
+            |server: &&Server| self.tls.is_none() && !is_local_address(&server.address);
+        let mut plaintext = self.servers.iter().filter(is_plaintext);
+        match plaintext.next() {
             Some(server) if self.is_signed_in() => {
-                Err(ClientError::InTheOpen { address: server.address.clone() })
+                Err(ClientError::TokenOverPlaintext { address: server.address.clone() })
             }
             _ => Ok(self),
         }
@@ -155,23 +156,23 @@ impl Session {
     ///
     /// # Errors
     /// Fails if a certificate file is invalid.
-    pub fn secured(
+    pub fn with_tls(
         self,
         cluster: &str,
         authority: Option<&Path>,
-        own: Option<(&Path, &Path)>,
+        identity: Option<(&Path, &Path)>,
     ) -> Result<Self, ClientError> {
-        if authority.is_none() && own.is_none() && !is_secured(cluster) {
+        if authority.is_none() && identity.is_none() && !uses_tls(cluster) {
             return Ok(self);
         }
-        self.over(Some(Outgoing::new(authority, own)?))
+        self.reconnect(Some(ClientTls::new(authority, identity)?))
     }
 
-    fn over(self, tls: Option<Outgoing>) -> Result<Self, ClientError> {
-        let again = |Server { address, .. }| {
+    fn reconnect(self, tls: Option<ClientTls>) -> Result<Self, ClientError> {
+        let rebuild = |Server { address, .. }| {
             Ok::<_, ClientError>(Server { channel: channel(&address, tls.as_ref())?, address })
         };
-        let servers = self.servers.into_iter().map(again).collect::<Result<_, _>>()?;
+        let servers = self.servers.into_iter().map(rebuild).collect::<Result<_, _>>()?;
         Ok(Self { servers, tls, ..self })
     }
 
@@ -179,7 +180,7 @@ impl Session {
     ///
     /// # Errors
     /// Fails if an address is invalid.
-    pub fn with(
+    pub fn from_addresses(
         addresses: Vec<String>,
         timeout: Duration,
         request: Uuid,
@@ -192,7 +193,7 @@ impl Session {
             servers,
             preferred: AtomicUsize::new(0),
             timeout,
-            language: process::spoken(),
+            language: process::current(),
             request,
             author: None,
             institution: String::new(),
@@ -224,12 +225,12 @@ impl Session {
     ///
     /// # Errors
     /// Fails if a server rejects it or none responds in time.
-    pub async fn ask<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
+    pub async fn send<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.ask_for(Purpose::Change, attempt).await
+        self.send_as(CallKind::Change, attempt).await
     }
 
     /// Sends a read-only call.
@@ -238,10 +239,10 @@ impl Session {
     /// Fails if a server rejects it or none responds in time.
     pub async fn read<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.ask_for(Purpose::Read, attempt).await
+        self.send_as(CallKind::Read, attempt).await
     }
 
     /// Tries the servers in turn until one responds or the deadline passes. A membership change,
@@ -249,133 +250,138 @@ impl Session {
     ///
     /// # Errors
     /// Fails if a server rejects the call or none responds in time.
-    pub async fn ask_for<T, F, A>(&self, purpose: Purpose, attempt: F) -> Result<T, ClientError>
+    pub async fn send_as<T, F, A>(&self, purpose: CallKind, attempt: F) -> Result<T, ClientError>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        let mut asked = self.ask_in_turn(purpose, attempt).await;
+        let mut result = self.try_in_turn(purpose, attempt).await;
         // A server waits for a leader until the deadline, so it has not reported a lack of quorum
         // yet.
-        if let Err(ClientError::Late { no_quorum: no_quorum @ false, .. }) = &mut asked {
-            *no_quorum = self.lacks_a_majority().await;
+        if let Err(ClientError::Timeout { no_quorum: no_quorum @ false, .. }) = &mut result {
+            *no_quorum = self.lacks_quorum().await;
         }
-        asked
+        result
     }
 
     /// Returns whether some servers respond but none is ready.
-    async fn lacks_a_majority(&self) -> bool {
-        let all = self.ask_each(limits::ATTEMPT_MIN, Asked::status).await;
-        let ready: Vec<_> = all.into_iter().filter_map(|(_, one)| Some(one.ok()?.ready)).collect();
+    async fn lacks_quorum(&self) -> bool {
+        let results = self.call_each(limits::ATTEMPT_TIMEOUT_MIN, Attempt::status).await;
+        let ready: Vec<_> =
+            results.into_iter().filter_map(|(_, result)| Some(result.ok()?.ready)).collect();
         !ready.is_empty() && !ready.contains(&true)
     }
 
-    async fn ask_in_turn<T, F, A>(&self, purpose: Purpose, attempt: F) -> Result<T, ClientError>
+    async fn try_in_turn<T, F, A>(&self, purpose: CallKind, attempt: F) -> Result<T, ClientError>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
         let until = Instant::now() + self.timeout;
         let first = self.preferred.load(Ordering::Relaxed);
-        let mut silent: Vec<Silent> = Vec::new();
-        let (mut left_behind, mut no_quorum) = (false, false);
+        let mut unresponsive: Vec<UnresponsiveServer> = Vec::new();
+        let (mut abandoned_attempt, mut no_quorum) = (false, false);
         let began = Instant::now();
         let mut futile = 0;
         for turn in 0.. {
-            let at = (first + turn) % self.servers.len();
+            let index = (first + turn) % self.servers.len();
             let remaining = until.saturating_duration_since(Instant::now());
             // Send the server the full remaining deadline, so that a merely slow call is not
             // rejected as too late.
-            let asked = self.asked(at, remaining);
-            let address = asked.address.clone();
-            let share = self.share(purpose, turn).min(remaining);
-            let status = match tokio::time::timeout(share, attempt(asked)).await {
+            let current = self.new_attempt(index, remaining);
+            let address = current.address.clone();
+            let attempt_timeout = self.attempt_timeout(purpose, turn).min(remaining);
+            let status = match tokio::time::timeout(attempt_timeout, attempt(current)).await {
                 Ok(Ok(response)) => {
-                    self.preferred.store(at, Ordering::Relaxed);
+                    self.preferred.store(index, Ordering::Relaxed);
                     return Ok(response.into_inner());
                 }
                 Ok(Err(status)) => status,
-                Err(_) if share < remaining => {
-                    left_behind = true;
-                    noted(&mut silent, address, status::slow());
+                Err(_) if attempt_timeout < remaining => {
+                    abandoned_attempt = true;
+                    record_failure(&mut unresponsive, address, status::timed_out_text());
                     continue;
                 }
-                Err(_) => return Err(self.late(purpose, &address, no_quorum)),
+                Err(_) => return Err(self.timeout_error(purpose, &address, no_quorum)),
             };
-            no_quorum = reason_of(&status).map_or(no_quorum, |it| it == ErrorReason::NoQuorum);
+            no_quorum =
+                reason_of(&status).map_or(no_quorum, |reason| reason == ErrorReason::NoQuorum);
             let left = until.saturating_duration_since(Instant::now());
-            let pause = status::pause(&status, turn + 1, self.servers.len());
+            let pause = status::retry_delay(&status, turn + 1, self.servers.len());
             futile = if is_futile(purpose, &status) { futile + 1 } else { 0 };
-            let patient = futile < self.servers.len() || began.elapsed() < limits::FUTILE_PATIENCE;
-            let Some(pause) = pause.filter(|pause| *pause < left && patient) else {
-                let settled = !status::is_transport(&status) && status.code() != Code::Unavailable;
-                let in_doubt = left_behind && purpose != Purpose::Read && !settled;
-                let unreached = no_quorum && status::is_transport(&status);
-                if in_doubt || unreached || status::ran_out(&status) {
-                    return Err(self.late(purpose, &address, no_quorum));
+            let keep_trying =
+                futile < self.servers.len() || began.elapsed() < limits::CONNECTION_REFUSED_TIMEOUT;
+            let Some(pause) = pause.filter(|pause| *pause < left && keep_trying) else {
+                let is_final = !status::is_transport(&status) && status.code() != Code::Unavailable;
+                let in_doubt = abandoned_attempt && purpose != CallKind::Read && !is_final;
+                let lost_without_quorum = no_quorum && status::is_transport(&status);
+                if in_doubt || lost_without_quorum || status::is_timeout(&status) {
+                    return Err(self.timeout_error(purpose, &address, no_quorum));
                 }
-                return Err(self.refused(purpose, status, silent, address));
+                return Err(self.status_error(purpose, status, unresponsive, address));
             };
-            noted(&mut silent, address, status::heard(&status));
+            record_failure(&mut unresponsive, address, status::describe(&status));
             tokio::time::sleep(pause).await;
         }
-        Err(self.late(purpose, "", no_quorum))
+        Err(self.timeout_error(purpose, "", no_quorum))
     }
 
     /// Returns the timeout of one attempt, after which the next server is tried.
-    fn share(&self, purpose: Purpose, turn: usize) -> Duration {
-        if self.servers.len() < 2 || purpose == Purpose::Membership {
+    fn attempt_timeout(&self, purpose: CallKind, turn: usize) -> Duration {
+        if self.servers.len() < 2 || purpose == CallKind::Membership {
             return self.timeout;
         }
         let round = u32::try_from(turn / self.servers.len()).unwrap_or(u32::MAX);
         let factor = 1_u32.checked_shl(round).unwrap_or(u32::MAX);
-        self.first_share().saturating_mul(factor)
+        self.first_attempt_timeout().saturating_mul(factor)
     }
 
-    fn first_share(&self) -> Duration {
-        (self.timeout / limits::ATTEMPT_SHARE).max(limits::ATTEMPT_MIN).min(self.timeout)
+    fn first_attempt_timeout(&self) -> Duration {
+        (self.timeout / limits::ATTEMPT_TIMEOUT_DIVISOR)
+            .max(limits::ATTEMPT_TIMEOUT_MIN)
+            .min(self.timeout)
     }
 
     /// Calls every server once, with the full deadline.
-    pub async fn ask_all<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
+    pub async fn broadcast<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.ask_each(self.timeout, attempt).await
+        self.call_each(self.timeout, attempt).await
     }
 
     /// Calls every server once, with the timeout of a single attempt.
-    pub async fn glance_all<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
+    pub async fn probe_all<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        self.ask_each(self.first_share(), attempt).await
+        self.call_each(self.first_attempt_timeout(), attempt).await
     }
 
-    async fn ask_each<T, F, A>(
+    async fn call_each<T, F, A>(
         &self,
-        within: Duration,
+        limit: Duration,
         attempt: F,
     ) -> Vec<(String, Result<T, ClientError>)>
     where
-        F: Fn(Asked) -> A,
+        F: Fn(Attempt) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
-        let each = (0..self.servers.len()).map(|at| {
-            let asked = self.asked(at, within);
-            let address = asked.address.clone();
-            let answer = attempt(asked);
+        let each = (0..self.servers.len()).map(|index| {
+            let current = self.new_attempt(index, limit);
+            let address = current.address.clone();
+            let response = attempt(current);
             async move {
-                let answer = match tokio::time::timeout(within, answer).await {
+                let response = match tokio::time::timeout(limit, response).await {
                     Ok(Ok(response)) => Ok(response.into_inner()),
                     Ok(Err(status)) => {
-                        Err(self.refused(Purpose::Read, status, Vec::new(), address.clone()))
+                        Err(self.status_error(CallKind::Read, status, Vec::new(), address.clone()))
                     }
-                    Err(_) => Err(self.late(Purpose::Read, &address, false)),
+                    Err(_) => Err(self.timeout_error(CallKind::Read, &address, false)),
                 };
-                (address, answer)
+                (address, response)
             }
         });
         futures::future::join_all(each).await
@@ -386,26 +392,27 @@ impl Session {
     /// # Errors
     /// Fails if an address is invalid.
     pub fn with_servers(&self, addresses: Vec<String>) -> Result<Self, ClientError> {
-        let session = Self::with(addresses, self.timeout, self.request)?.over(self.tls.clone())?;
+        let session = Self::from_addresses(addresses, self.timeout, self.request)?
+            .reconnect(self.tls.clone())?;
         let (author, institution) = (self.author, self.institution.clone());
-        Self { author, institution, caller: self.caller.clone(), ..session }.guarded()
+        Self { author, institution, caller: self.caller.clone(), ..session }.check_token_transport()
     }
 
     /// Converts the status that ended a stream to a client error.
     #[must_use]
-    pub fn cut(&self, status: Status) -> ClientError {
-        let at = self.preferred.load(Ordering::Relaxed) % self.servers.len();
-        self.refused(Purpose::Read, status, Vec::new(), self.servers[at].address.clone())
+    pub fn stream_error(&self, status: Status) -> ClientError {
+        let index = self.preferred.load(Ordering::Relaxed) % self.servers.len();
+        self.status_error(CallKind::Read, status, Vec::new(), self.servers[index].address.clone())
     }
 
     /// Makes the next server the preferred one.
-    pub fn leave(&self) {
+    pub fn rotate_server(&self) {
         self.preferred.fetch_add(1, Ordering::Relaxed);
     }
 
-    fn asked(&self, at: usize, remaining: Duration) -> Asked {
-        let Server { address, channel } = &self.servers[at];
-        Asked {
+    fn new_attempt(&self, index: usize, remaining: Duration) -> Attempt {
+        let Server { address, channel } = &self.servers[index];
+        Attempt {
             channel: channel.clone(),
             address: address.clone(),
             // Servers reject longer deadlines.
@@ -416,46 +423,50 @@ impl Session {
         }
     }
 
-    fn late(&self, purpose: Purpose, address: &str, no_quorum: bool) -> ClientError {
+    fn timeout_error(&self, purpose: CallKind, address: &str, no_quorum: bool) -> ClientError {
         let (address, timeout) = (address.to_owned(), self.timeout);
-        ClientError::Late { purpose, address, timeout, no_quorum, request: self.request }
+        ClientError::Timeout { purpose, address, timeout, no_quorum, request: self.request }
     }
 
-    fn refused(
+    fn status_error(
         &self,
-        purpose: Purpose,
+        purpose: CallKind,
         status: Status,
-        mut silent: Vec<Silent>,
+        mut servers: Vec<UnresponsiveServer>,
         address: String,
     ) -> ClientError {
-        if status::ran_out(&status) {
-            return self.late(purpose, &address, false);
+        if status::is_timeout(&status) {
+            return self.timeout_error(purpose, &address, false);
         }
-        if let Some(why) = Unsecured::behind(&status) {
+        if let Some(why) = TlsError::find_in(&status) {
             return ClientError::Unsecured { address, why, request: self.request };
         }
         if status::is_transport(&status) {
-            noted(&mut silent, address, status::heard(&status));
-            return ClientError::Unreachable { silent, request: self.request };
+            record_failure(&mut servers, address, status::describe(&status));
+            return ClientError::Unreachable { servers, request: self.request };
         }
-        ClientError::Refused { status: Box::new(status), request: self.request }
+        ClientError::Rejected { status: Box::new(status), request: self.request }
     }
 }
 
 /// Records the latest error of a server.
-fn noted(silent: &mut Vec<Silent>, address: String, heard: Texts<String>) {
-    silent.retain(|known| known.address != address);
-    silent.push(Silent { address, heard });
+fn record_failure(
+    unresponsive: &mut Vec<UnresponsiveServer>,
+    address: String,
+    last_error: Texts<String>,
+) {
+    unresponsive.retain(|server| server.address != address);
+    unresponsive.push(UnresponsiveServer { address, last_error });
 }
 
 /// Returns whether the address is a loopback address.
-fn is_here(address: &str) -> bool {
+fn is_local_address(address: &str) -> bool {
     let is_loopback = |address: SocketAddr| address.ip().is_loopback();
     address.starts_with("localhost:") || address.parse().is_ok_and(is_loopback)
 }
 
 /// Creates a lazily connected channel, with keep-alives that detect a dead connection quickly.
-fn channel(address: &str, tls: Option<&Outgoing>) -> Result<Channel, ClientError> {
+fn channel(address: &str, tls: Option<&ClientTls>) -> Result<Channel, ClientError> {
     let bad = |_| ClientError::BadEndpoint { address: address.to_owned() };
     let scheme = if tls.is_some() { "https" } else { "http" };
     let endpoint = Endpoint::from_shared(format!("{scheme}://{address}"))
@@ -469,12 +480,12 @@ fn channel(address: &str, tls: Option<&Outgoing>) -> Result<Channel, ClientError
     let (tls, address) = (tls.clone(), address.to_owned());
     Ok(endpoint.connect_with_connector_lazy(connector(CONNECT_TIMEOUT, move || {
         let (tls, address) = (tls.clone(), address.clone());
-        async move { tls.reach(&address).await }
+        async move { tls.connect(&address).await }
     })))
 }
 
 /// Returns whether a retry is unlikely to help.
-fn is_futile(purpose: Purpose, status: &Status) -> bool {
-    let refused = purpose == Purpose::Membership && status::is_membership_refused(status);
-    refused || status::is_unbound(status)
+fn is_futile(purpose: CallKind, status: &Status) -> bool {
+    let rejected = purpose == CallKind::Membership && status::is_membership_rejected(status);
+    rejected || status::is_connection_refused(status)
 }

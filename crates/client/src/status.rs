@@ -2,7 +2,7 @@
 
 use super::reason::reason_of;
 use crate::limits;
-use auth::Unsecured;
+use auth::TlsError;
 use i18n::Texts;
 use i18n::t;
 use std::error::Error;
@@ -13,31 +13,31 @@ use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 
 /// Describes a failure: the server's own message, or the connection error.
-pub(super) fn heard(status: &Status) -> Texts<String> {
-    if let Some(said) = status.get_details_localized_message() {
-        return Texts { es: said.message.clone(), en: said.message };
+pub(super) fn describe(status: &Status) -> Texts<String> {
+    if let Some(localized) = status.get_details_localized_message() {
+        return Texts { es: localized.message.clone(), en: localized.message };
     }
-    if let Some(unsecured) = Unsecured::behind(status) {
+    if let Some(unsecured) = TlsError::find_in(status) {
         let texts = unsecured.texts();
         return texts;
     }
-    if is_unbound(status) {
+    if is_connection_refused(status) {
         return t!("client-nobody-listens").into();
     }
-    if has(status, io::ErrorKind::TimedOut) {
-        return slow();
+    if has_io_error(status, io::ErrorKind::TimedOut) {
+        return timed_out_text();
     }
     let message = status.message();
     t!("client-connection-lost", message)
 }
 
 /// Returns the description of a server that timed out.
-pub(super) fn slow() -> Texts<String> {
+pub(super) fn timed_out_text() -> Texts<String> {
     t!("client-not-answer-time-2").into()
 }
 
 /// Returns whether the deadline passed without a response.
-pub(super) fn ran_out(status: &Status) -> bool {
+pub(super) fn is_timeout(status: &Status) -> bool {
     causes(status).any(|error| error.is::<TimeoutExpired>())
         || (status.code() == Code::DeadlineExceeded && status.get_details_error_info().is_none())
 }
@@ -50,28 +50,28 @@ pub(super) fn is_transport(status: &Status) -> bool {
 }
 
 /// Returns whether the connection was refused.
-pub(super) fn is_unbound(status: &Status) -> bool {
-    has(status, io::ErrorKind::ConnectionRefused)
+pub(super) fn is_connection_refused(status: &Status) -> bool {
+    has_io_error(status, io::ErrorKind::ConnectionRefused)
 }
 
 /// Returns whether a membership change was rejected, which needs an operator's intervention.
-pub(super) fn is_membership_refused(status: &Status) -> bool {
+pub(super) fn is_membership_rejected(status: &Status) -> bool {
     reason_of(status) == Some(ErrorReason::MembershipRefused)
 }
 
 /// Returns the delay before the next attempt, or `None` if a retry would not help. There is no
 /// delay within a round of the servers, since the next one may respond.
-pub(super) fn pause(status: &Status, asked: usize, servers: usize) -> Option<Duration> {
-    if status.code() == Code::Unimplemented || Unsecured::behind(status).is_some() {
+pub(super) fn retry_delay(status: &Status, attempts: usize, servers: usize) -> Option<Duration> {
+    if status.code() == Code::Unimplemented || TlsError::find_in(status).is_some() {
         // During an upgrade, another server may already have the newer version or the newer
         // certificates.
-        return (asked < servers).then_some(Duration::ZERO);
+        return (attempts < servers).then_some(Duration::ZERO);
     }
     let transient = is_transport(status) || status.code() == Code::Unavailable;
-    if !transient || ran_out(status) {
+    if !transient || is_timeout(status) {
         return None;
     }
-    if !asked.is_multiple_of(servers) {
+    if !attempts.is_multiple_of(servers) {
         return Some(Duration::ZERO);
     }
     let advised = status.get_details_retry_info().and_then(|info| info.retry_delay);
@@ -83,8 +83,8 @@ fn causes(status: &Status) -> impl Iterator<Item = &(dyn Error + 'static)> {
     std::iter::successors(Error::source(status), |&error| error.source())
 }
 
-fn has(status: &Status, kind: io::ErrorKind) -> bool {
-    causes(status).filter_map(kind_of).any(|found| found == kind)
+fn has_io_error(status: &Status, kind: io::ErrorKind) -> bool {
+    causes(status).filter_map(kind_of).any(|actual| actual == kind)
 }
 
 fn kind_of(error: &(dyn Error + 'static)) -> Option<io::ErrorKind> {

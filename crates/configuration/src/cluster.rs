@@ -1,7 +1,7 @@
 //! Cluster-wide settings.
 
 use super::error::ConfigurationError;
-use super::origin::{Located, layered};
+use super::origin::{SourcedValue, layered};
 use crate::limits;
 use audit::Jurisdiction;
 use i18n::{Texts, t};
@@ -28,7 +28,7 @@ pub struct Cluster {
     pub consensus: Consensus,
     /// The initial members, used for bootstrap and by clients. Not part of the fingerprint, because
     /// the cluster tracks its own membership afterwards.
-    pub members: Vec<FirstMember>,
+    pub members: Vec<InitialMember>,
 }
 
 /// Consensus timing. Nodes with different values would depose each other's leaders.
@@ -47,7 +47,7 @@ pub struct Consensus {
 /// An initial member of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct FirstMember {
+pub struct InitialMember {
     /// The node id, starting at 1.
     pub node: u64,
     /// The node's client address.
@@ -89,7 +89,7 @@ impl Cluster {
             election_minimum_milliseconds,
             election_maximum_milliseconds,
         } = consensus;
-        let equal = [
+        let values = [
             ("consensus.election_maximum_milliseconds", election_maximum_milliseconds.to_string()),
             ("consensus.election_minimum_milliseconds", election_minimum_milliseconds.to_string()),
             ("consensus.heartbeat_milliseconds", heartbeat_milliseconds.to_string()),
@@ -98,7 +98,7 @@ impl Cluster {
             ("peer_port_offset", peer_port_offset.to_string()),
         ];
         let mut hash = Sha256::new();
-        for (key, value) in equal {
+        for (key, value) in values {
             hash.update(format!("{key} = {value}\n"));
         }
         // Omit the default, so that data created before this setting existed keeps its fingerprint.
@@ -122,24 +122,24 @@ impl Cluster {
     }
 
     fn check_jurisdictions(&self) -> Result<(), ConfigurationError> {
-        let known = self.allowed();
-        if !known.is_empty() && known.iter().map(Jurisdiction::as_str).eq(&self.jurisdictions) {
+        let parsed = self.allowed();
+        if !parsed.is_empty() && parsed.iter().map(Jurisdiction::as_str).eq(&self.jurisdictions) {
             return Ok(());
         }
-        Err(ConfigurationError::OutOfBounds {
+        Err(ConfigurationError::OutOfRange {
             key: "jurisdictions",
             value: format!("{:?}", self.jurisdictions),
-            bound: t!("config-mx-iso-3166").into(),
+            range: t!("config-mx-iso-3166").into(),
         })
     }
 
     fn check(&self) -> Result<(), ConfigurationError> {
         self.check_jurisdictions()?;
         if !is_cluster_name(&self.name) {
-            return Err(ConfigurationError::OutOfBounds {
+            return Err(ConfigurationError::OutOfRange {
                 key: "name",
                 value: format!("{:?}", self.name),
-                bound: Texts::same(format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX)),
+                range: Texts::same(format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX)),
             });
         }
         let Consensus { heartbeat_milliseconds: heartbeat, .. } = self.consensus;
@@ -147,23 +147,35 @@ impl Cluster {
             self.consensus.election_minimum_milliseconds,
             self.consensus.election_maximum_milliseconds,
         );
-        bounded("incarnation", self.incarnation, 1, u64::MAX, "")?;
-        bounded("peer_port_offset", self.peer_port_offset.into(), 1, 10_000, "")?;
-        bounded("consensus.heartbeat_milliseconds", heartbeat, 10, 10_000, "ms")?;
-        bounded("consensus.election_minimum_milliseconds", shortest, 3 * heartbeat, 60_000, "ms")?;
-        bounded("consensus.election_maximum_milliseconds", longest, shortest + 1, 120_000, "ms")?;
-        let mut numbers: Vec<u64> = self.members.iter().map(|member| member.node).collect();
-        numbers.sort_unstable();
-        let count = numbers.len();
-        numbers.dedup();
-        if numbers.len() != count || numbers.first() == Some(&0) {
-            return Err(ConfigurationError::OutOfBounds {
+        check_range("incarnation", self.incarnation, 1, u64::MAX, "")?;
+        check_range("peer_port_offset", self.peer_port_offset.into(), 1, 10_000, "")?;
+        check_range("consensus.heartbeat_milliseconds", heartbeat, 10, 10_000, "ms")?;
+        check_range(
+            "consensus.election_minimum_milliseconds",
+            shortest,
+            3 * heartbeat,
+            60_000,
+            "ms",
+        )?;
+        check_range(
+            "consensus.election_maximum_milliseconds",
+            longest,
+            shortest + 1,
+            120_000,
+            "ms",
+        )?;
+        let mut ids: Vec<u64> = self.members.iter().map(|member| member.node).collect();
+        ids.sort_unstable();
+        let count = ids.len();
+        ids.dedup();
+        if ids.len() != count || ids.first() == Some(&0) {
+            return Err(ConfigurationError::OutOfRange {
                 key: "members",
-                value: format!("{numbers:?}"),
-                bound: t!("config-node-1-each-once").into(),
+                value: format!("{ids:?}"),
+                range: t!("config-node-1-each-once").into(),
             });
         }
-        bounded("members", count as u64, 0, limits::MEMBERS_MAX as u64, "")?;
+        check_range("members", count as u64, 0, limits::MEMBERS_MAX as u64, "")?;
         let members = self.members.iter().map(|member| (member.node, member.address));
         check_addresses(&members.collect::<Vec<_>>(), self.peer_port_offset)
     }
@@ -172,8 +184,8 @@ impl Cluster {
 /// Returns whether `name` is a valid cluster name.
 #[must_use]
 pub fn is_cluster_name(name: &str) -> bool {
-    let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    (1..=limits::CLUSTER_NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(fits)
+    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+    (1..=limits::CLUSTER_NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(is_allowed)
 }
 
 /// Rejects unreachable or conflicting member addresses. Each member needs its client port and a
@@ -188,18 +200,18 @@ pub fn check_addresses(
     let mut taken: BTreeMap<(IpAddr, u32), u64> = BTreeMap::new();
     for (node, address) in members {
         if address.ip().is_unspecified() {
-            return Err(ConfigurationError::OutOfBounds {
+            return Err(ConfigurationError::OutOfRange {
                 key: "members",
                 value: address.to_string(),
-                bound: t!("config-address-others-reach").into(),
+                range: t!("config-address-others-reach").into(),
             });
         }
         let port = u32::from(address.port());
         let ports = [port, port + u32::from(peer_port_offset)];
         for port in ports.into_iter().take(if peer_port_offset == 0 { 1 } else { 2 }) {
-            if let Some(one) = taken.insert((address.ip(), port), *node) {
+            if let Some(first) = taken.insert((address.ip(), port), *node) {
                 let address = format!("{}:{port}", address.ip());
-                return Err(ConfigurationError::SharedAddress { one, other: *node, address });
+                return Err(ConfigurationError::SharedAddress { first, second: *node, address });
             }
         }
     }
@@ -207,26 +219,22 @@ pub fn check_addresses(
 }
 
 /// Rejects a value outside the given range.
-pub(super) fn bounded(
+pub(super) fn check_range(
     key: &'static str,
     value: u64,
-    least: u64,
-    most: u64,
+    min: u64,
+    max: u64,
     unit: &str,
 ) -> Result<(), ConfigurationError> {
-    if (least..=most).contains(&value) {
+    if (min..=max).contains(&value) {
         return Ok(());
     }
-    let bound = format!("{least}..={most} {unit}").trim_end().to_owned();
-    Err(ConfigurationError::OutOfBounds {
-        key,
-        value: value.to_string(),
-        bound: Texts::same(bound),
-    })
+    let bound = format!("{min}..={max} {unit}").trim_end().to_owned();
+    Err(ConfigurationError::OutOfRange { key, value: value.to_string(), range: Texts::same(bound) })
 }
 
 /// Reads and validates the file.
-pub(super) fn read(file: &Path) -> Result<(Cluster, Vec<Located>), ConfigurationError> {
+pub(super) fn read(file: &Path) -> Result<(Cluster, Vec<SourcedValue>), ConfigurationError> {
     let (cluster, values): (Cluster, _) = layered(file, Vec::new())?;
     cluster.check()?;
     Ok((cluster, values))

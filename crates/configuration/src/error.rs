@@ -54,28 +54,28 @@ pub enum ConfigurationError {
         expected: Box<Texts<String>>,
     },
     /// A value outside its allowed range.
-    #[error("{key}: {value} is not within {}", bound.en)]
-    OutOfBounds {
+    #[error("{key}: {value} is not within {}", range.en)]
+    OutOfRange {
         /// The key.
         key: &'static str,
         /// The value.
         value: String,
         /// The allowed range and unit, in Spanish and English.
-        bound: Texts<String>,
+        range: Texts<String>,
     },
     /// Two members whose ports conflict.
-    #[error("members: nodes {one} and {other} both need {address}")]
+    #[error("members: nodes {first} and {second} both need {address}")]
     SharedAddress {
         /// The first node's id.
-        one: u64,
+        first: u64,
         /// The second node's id.
-        other: u64,
+        second: u64,
         /// The client or peer address that both need.
         address: String,
     },
     /// A node's listen address differs from its member address.
     #[error("listen: {listen} differs from {member}, the address of node {node} in cluster.toml")]
-    OtherListen {
+    ListenMismatch {
         /// The node id.
         node: u64,
         /// The configured listen address.

@@ -33,34 +33,36 @@ impl Explain for ConfigurationError {
                 "CONFIGURATION_TYPE",
                 t!("config-not-take", key, origin, found = **found),
                 t!("config-expected", expected = **expected),
-                CORRECT,
+                FIX_VALUE_HINT,
             ),
-            Self::OutOfBounds { key, value, bound } => Explanation::new(
+            Self::OutOfRange { key, value, range } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_OUT_OF_BOUNDS",
                 t!("config-key-cannot-value", key, value),
-                t!("config-takes-bound", bound),
-                CORRECT,
+                t!("config-takes-bound", bound = range),
+                FIX_VALUE_HINT,
             ),
-            Self::SharedAddress { one, other, address } => shared_address(*one, *other, address),
-            Self::OtherListen { node, listen, member } => other_listen(*node, listen, member),
-            Self::OutsideJurisdiction { here, allowed } => outside(here, allowed),
+            Self::SharedAddress { first, second, address } => {
+                shared_address(*first, *second, address)
+            }
+            Self::ListenMismatch { node, listen, member } => listen_mismatch(*node, listen, member),
+            Self::OutsideJurisdiction { here, allowed } => outside_jurisdiction(here, allowed),
             Self::NotLoopback { address, missing } => not_loopback(address, missing),
         }
     }
 }
 
-fn unknown(reason: &str, what: Texts<String>, nearest: &str) -> Explanation {
+fn unknown(reason: &str, summary: Texts<String>, nearest: &str) -> Explanation {
     Explanation::new(
         Exit::Usage,
         reason,
-        what,
+        summary,
         t!("config-misspelt-no-effect-refused"),
         t!("config-mean-nearest", nearest),
     )
 }
 
-fn outside(here: &str, allowed: &str) -> Explanation {
+fn outside_jurisdiction(here: &str, allowed: &str) -> Explanation {
     Explanation::new(
         Exit::Denied,
         "JURISDICTION_REFUSED",
@@ -70,17 +72,17 @@ fn outside(here: &str, allowed: &str) -> Explanation {
     )
 }
 
-fn shared_address(one: u64, other: u64, address: &str) -> Explanation {
+fn shared_address(first: u64, second: u64, address: &str) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "MEMBERS_SHARE_ADDRESS",
-        t!("config-nodes-both-need-address", one, other, address),
+        t!("config-nodes-both-need-address", one = first, other = second, address),
         t!("config-each-node-listens-port"),
         t!("config-give-each-ports-own"),
     )
 }
 
-fn other_listen(node: u64, listen: &str, member: &str) -> Explanation {
+fn listen_mismatch(node: u64, listen: &str, member: &str) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "LISTEN_IS_NOT_MEMBER",
@@ -100,4 +102,4 @@ fn not_loopback(address: &str, missing: &str) -> Explanation {
     )
 }
 
-const CORRECT: Message = t!("config-correct-value");
+const FIX_VALUE_HINT: Message = t!("config-correct-value");

@@ -16,8 +16,8 @@ mod variables;
 pub use cluster::{Cluster, check_addresses, is_cluster_name};
 pub use error::ConfigurationError;
 pub use node::{Admission, Node, NodeFlags, Tls};
-pub use origin::Located;
-pub use variables::{UnknownVariable, known_variables, refuse_unknown, unknown_here};
+pub use origin::SourcedValue;
+pub use variables::{UnknownVariable, known_variables, reject_unknown, unknown_in_environment};
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -30,7 +30,7 @@ pub struct Configuration {
     /// The per-node settings.
     pub node: Node,
     /// Every value with its origin, sorted by key, cluster settings first.
-    pub values: Vec<Located>,
+    pub values: Vec<SourcedValue>,
 }
 
 /// The name of the cluster-wide file, expected next to the node's file.
@@ -43,22 +43,23 @@ pub fn read(
     cluster_file: Option<&Path>,
     flags: &NodeFlags,
 ) -> Result<Configuration, ConfigurationError> {
-    let beside = || node_file.parent().map_or_else(PathBuf::new, PathBuf::from).join(CLUSTER_FILE);
-    let cluster_file = cluster_file.map_or_else(beside, Path::to_path_buf);
-    let (node, own) = node::read(node_file, flags, variables::environment())?;
+    let default_path =
+        || node_file.parent().map_or_else(PathBuf::new, PathBuf::from).join(CLUSTER_FILE);
+    let cluster_file = cluster_file.map_or_else(default_path, Path::to_path_buf);
+    let (node, node_values) = node::read(node_file, flags, variables::environment())?;
     let (cluster, mut values) = cluster::read(&cluster_file)?;
-    values.extend(own);
+    values.extend(node_values);
     for member in &cluster.members {
-        node.check_reach(member.address)?;
+        node.check_exposure(member.address)?;
     }
-    let known = cluster.members.iter().find(|member| member.node == node.node);
+    let own_member = cluster.members.iter().find(|member| member.node == node.node);
     // A wildcard listen address matches the member address if the ports are equal.
-    let everywhere = node.listen.ip().is_unspecified();
-    let hears = |member: SocketAddr| {
-        member == node.listen || everywhere && member.port() == node.listen.port()
+    let is_wildcard = node.listen.ip().is_unspecified();
+    let listens_on = |member: SocketAddr| {
+        member == node.listen || is_wildcard && member.port() == node.listen.port()
     };
-    if let Some(member) = known.filter(|member| !hears(member.address)) {
-        return Err(ConfigurationError::OtherListen {
+    if let Some(member) = own_member.filter(|member| !listens_on(member.address)) {
+        return Err(ConfigurationError::ListenMismatch {
             node: node.node,
             listen: node.listen.to_string(),
             member: member.address.to_string(),

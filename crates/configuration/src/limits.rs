@@ -27,4 +27,4 @@ pub const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The maximum per-caller quota of places. All of a caller's places are scanned whenever it
 /// requests more.
-pub const SHARE_PLACES_MAX: u64 = 16_384;
+pub const QUOTA_PLACES_MAX: u64 = 16_384;

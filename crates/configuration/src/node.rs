@@ -1,8 +1,8 @@
 //! Per-node settings.
 
-use super::cluster::bounded;
+use super::cluster::check_range;
 use super::error::ConfigurationError;
-use super::origin::{Located, Origin, Override, layered};
+use super::origin::{Origin, Override, SourcedValue, layered};
 use super::rates::LoopbackRates;
 use crate::limits;
 use audit::Jurisdiction;
@@ -119,7 +119,7 @@ pub struct Checkpoints {
     pub log_mebibytes: u64,
 }
 
-fn half_the_machine() -> u64 {
+fn half_the_cores() -> u64 {
     let cores = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     u64::try_from(cores / 2).unwrap_or(1).clamp(1, limits::WORKER_THREADS_MAX)
 }
@@ -135,7 +135,7 @@ impl Default for Node {
             measured_ways: PathBuf::new(),
             jurisdiction: Jurisdiction::MEXICO.to_string(),
             signing_key: PathBuf::new(),
-            worker_threads: half_the_machine(),
+            worker_threads: half_the_cores(),
             stop_seconds: 10,
             log: "info,openraft=error".to_owned(),
             origins: String::new(),
@@ -189,7 +189,7 @@ pub(super) fn read(
     file: &Path,
     flags: &NodeFlags,
     environment: impl Iterator<Item = (String, String)>,
-) -> Result<(Node, Vec<Located>), ConfigurationError> {
+) -> Result<(Node, Vec<SourcedValue>), ConfigurationError> {
     let mut variables: Vec<(String, String)> =
         environment.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)).collect();
     variables.sort_unstable();
@@ -201,11 +201,11 @@ pub(super) fn read(
             origin: Origin::Environment(name),
         })
         .collect();
-    let said = [
+    let flag_values = [
         ("listen", flags.listen.map(|address| address.to_string())),
         ("data", flags.data.as_ref().map(|path| path.display().to_string())),
     ];
-    overrides.extend(said.into_iter().filter_map(|(key, value)| {
+    overrides.extend(flag_values.into_iter().filter_map(|(key, value)| {
         Some(Override { key: key.into(), value: value?, origin: Origin::Flag(key.into()) })
     }));
     let (mut node, mut values): (Node, _) = layered(file, overrides)?;
@@ -222,8 +222,8 @@ impl Node {
     }
 
     /// Returns the origins allowed to call from a browser.
-    pub fn sites(&self) -> impl Iterator<Item = &str> {
-        self.origins.split(',').map(str::trim).filter(|site| !site.is_empty())
+    pub fn allowed_origins(&self) -> impl Iterator<Item = &str> {
+        self.origins.split(',').map(str::trim).filter(|origin| !origin.is_empty())
     }
 
     /// Returns whether TLS is configured.
@@ -233,7 +233,7 @@ impl Node {
     }
 
     /// Rejects a non-loopback address unless TLS and authentication are configured.
-    pub(super) fn check_reach(&self, address: SocketAddr) -> Result<(), ConfigurationError> {
+    pub(super) fn check_exposure(&self, address: SocketAddr) -> Result<(), ConfigurationError> {
         let needed = [("tls.certificate", &self.tls.certificate), ("callers", &self.callers)];
         let missing = needed.into_iter().find(|(_, file)| file.as_os_str().is_empty());
         match missing {
@@ -259,57 +259,59 @@ impl Node {
         }
         let any = is_set(revoked) || needed.iter().any(|(_, file)| is_set(file));
         match needed.into_iter().find(|(_, file)| any && !is_set(file)) {
-            Some((key, _)) => Err(ConfigurationError::OutOfBounds {
+            Some((key, _)) => Err(ConfigurationError::OutOfRange {
                 key,
                 value: "\"\"".to_owned(),
-                bound: t!("config-file-pem").into(),
+                range: t!("config-file-pem").into(),
             }),
             None => Ok(()),
         }
     }
 
     fn check(&self) -> Result<(), ConfigurationError> {
-        bounded("node", self.node, 1, u64::MAX, "")?;
+        check_range("node", self.node, 1, u64::MAX, "")?;
         if self.data.as_os_str().is_empty() {
-            return Err(ConfigurationError::OutOfBounds {
+            return Err(ConfigurationError::OutOfRange {
                 key: "data",
                 value: "\"\"".to_owned(),
-                bound: t!("config-directory").into(),
+                range: t!("config-directory").into(),
             });
         }
         if self.jurisdiction.parse::<Jurisdiction>().is_err() {
-            return Err(ConfigurationError::OutOfBounds {
+            return Err(ConfigurationError::OutOfRange {
                 key: "jurisdiction",
                 value: format!("{:?}", self.jurisdiction),
-                bound: Texts::same("MX …: ISO 3166-1"),
+                range: Texts::same("MX …: ISO 3166-1"),
             });
         }
         self.check_tls()?;
-        self.check_reach(self.listen)?;
-        bounded("listen", self.listen.port().into(), 1, 55_535, "(TCP)")?;
-        bounded("worker_threads", self.worker_threads, 1, limits::WORKER_THREADS_MAX, "")?;
+        self.check_exposure(self.listen)?;
+        check_range("listen", self.listen.port().into(), 1, 55_535, "(TCP)")?;
+        check_range("worker_threads", self.worker_threads, 1, limits::WORKER_THREADS_MAX, "")?;
         if EnvFilter::try_new(&self.log).is_err() {
-            return Err(ConfigurationError::OutOfBounds {
+            return Err(ConfigurationError::OutOfRange {
                 key: "log",
                 value: format!("{:?}", self.log),
-                bound: Texts::same("info, replica=debug,warn …"),
+                range: Texts::same("info, replica=debug,warn …"),
             });
         }
         // A browser never sends an origin with a path or trailing slash.
-        let is_site = |site: &str| site.split_once("://").is_some_and(|(_, at)| !at.contains('/'));
-        if let Some(wrong) = self.sites().find(|site| !is_site(site)) {
-            return Err(ConfigurationError::OutOfBounds {
+        let is_origin = |origin: &str| {
+            origin.split_once("://").is_some_and(|(_, authority)| !authority.contains('/'))
+        };
+        if let Some(invalid) = self.allowed_origins().find(|origin| !is_origin(origin)) {
+            return Err(ConfigurationError::OutOfRange {
                 key: "origins",
-                value: format!("{wrong:?}"),
-                bound: Texts::same("https://citas.example.mx, http://localhost:3000 …"),
+                value: format!("{invalid:?}"),
+                range: Texts::same("https://citas.example.mx, http://localhost:3000 …"),
             });
         }
-        bounded("stop_seconds", self.stop_seconds, 1, 300, "s")?;
+        check_range("stop_seconds", self.stop_seconds, 1, 300, "s")?;
         self.admission.check_rates()?;
         let Admission { citizen_places, caller_holds, in_flight, .. } = self.admission;
-        bounded("admission.citizen_places", citizen_places, 1, limits::SHARE_PLACES_MAX, "")?;
-        bounded("admission.caller_holds", caller_holds, 1, limits::SHARE_PLACES_MAX, "")?;
-        bounded("admission.in_flight", in_flight, 1, limits::IN_FLIGHT_MAX, "")?;
-        bounded("checkpoints.log_mebibytes", self.checkpoints.log_mebibytes, 8, 65_536, "MiB")
+        check_range("admission.citizen_places", citizen_places, 1, limits::QUOTA_PLACES_MAX, "")?;
+        check_range("admission.caller_holds", caller_holds, 1, limits::QUOTA_PLACES_MAX, "")?;
+        check_range("admission.in_flight", in_flight, 1, limits::IN_FLIGHT_MAX, "")?;
+        check_range("checkpoints.log_mebibytes", self.checkpoints.log_mebibytes, 8, 65_536, "MiB")
     }
 }

@@ -35,7 +35,7 @@ impl fmt::Display for Origin {
 
 /// A configuration value with its origin.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Located {
+pub struct SourcedValue {
     /// The dotted key.
     pub key: String,
     /// The value as text.
@@ -61,80 +61,81 @@ pub struct Override {
 pub fn layered<T>(
     file: &Path,
     overrides: Vec<Override>,
-) -> Result<(T, Vec<Located>), ConfigurationError>
+) -> Result<(T, Vec<SourcedValue>), ConfigurationError>
 where
     T: Default + Serialize + DeserializeOwned,
 {
-    let shown = file.display().to_string();
+    let path_text = file.display().to_string();
     let text = std::fs::read_to_string(file)
-        .map_err(|error| ConfigurationError::Unreadable { file: shown.clone(), error })?;
-    let broken = |error: config::ConfigError| ConfigurationError::Syntax {
-        file: shown.clone(),
+        .map_err(|error| ConfigurationError::Unreadable { file: path_text.clone(), error })?;
+    let syntax_error = |error: config::ConfigError| ConfigurationError::Syntax {
+        file: path_text.clone(),
         problem: Texts::same(error),
     };
     i18n::from_toml::<toml::Table>(&text, &[])
-        .map_err(|problem| ConfigurationError::Syntax { file: shown.clone(), problem })?;
-    let said = Config::builder()
+        .map_err(|problem| ConfigurationError::Syntax { file: path_text.clone(), problem })?;
+    let from_file = Config::builder()
         .add_source(File::from_str(&text, FileFormat::Toml))
         .build()
-        .map_err(broken)?;
+        .map_err(syntax_error)?;
     let defaults = toml::to_string(&T::default()).unwrap_or_default();
     let defaults = Config::builder()
         .add_source(File::from_str(&defaults, FileFormat::Toml))
         .build()
-        .map_err(broken)?;
+        .map_err(syntax_error)?;
 
     let known = flattened(defaults.cache.clone());
-    let in_file = flattened(said.cache.clone());
+    let in_file = flattened(from_file.cache.clone());
     let mut origins: BTreeMap<String, Origin> =
         known.keys().map(|key| (key.clone(), Origin::Default)).collect();
     for key in in_file.keys() {
-        claim(&mut origins, key, Origin::File(shown.clone()))?;
+        set_origin(&mut origins, key, Origin::File(path_text.clone()))?;
     }
-    let mut builder = Config::builder().add_source(defaults).add_source(said);
+    let mut builder = Config::builder().add_source(defaults).add_source(from_file);
     for Override { key, value, origin } in overrides {
-        claim(&mut origins, &key, origin)?;
-        builder = builder.set_override(&key, value).map_err(broken)?;
+        set_origin(&mut origins, &key, origin)?;
+        builder = builder.set_override(&key, value).map_err(syntax_error)?;
     }
-    let whole = builder.build().map_err(broken)?;
-    let values = flattened(whole.cache.clone());
-    let typed =
-        whole.try_deserialize().map_err(|error| wrong_type(&error, &values, &origins, &shown))?;
-    let located = origins.into_iter().map(|(key, origin)| {
-        let value = values.get(&key).map(written).unwrap_or_default();
-        Located { key, value, origin }
+    let merged = builder.build().map_err(syntax_error)?;
+    let values = flattened(merged.cache.clone());
+    let typed = merged
+        .try_deserialize()
+        .map_err(|error| wrong_type(&error, &values, &origins, &path_text))?;
+    let sourced = origins.into_iter().map(|(key, origin)| {
+        let value = values.get(&key).map(format_value).unwrap_or_default();
+        SourcedValue { key, value, origin }
     });
-    Ok((typed, located.collect()))
+    Ok((typed, sourced.collect()))
 }
 
-fn claim(
+fn set_origin(
     origins: &mut BTreeMap<String, Origin>,
     key: &str,
     origin: Origin,
 ) -> Result<(), ConfigurationError> {
-    if let Some(known) = origins.get_mut(key) {
-        *known = origin;
+    if let Some(current) = origins.get_mut(key) {
+        *current = origin;
         return Ok(());
     }
     let nearest = nearest(origins.keys(), key);
     Err(ConfigurationError::UnknownKey { key: key.to_owned(), origin, nearest })
 }
 
-/// Returns the known name most similar to `given`.
-pub fn nearest<'a>(known: impl Iterator<Item = &'a String>, given: &str) -> String {
-    known.min_by_key(|known| difference(known, given)).cloned().unwrap_or_default()
+/// Returns the known name most similar to `name`.
+pub fn nearest<'a>(known: impl Iterator<Item = &'a String>, name: &str) -> String {
+    known.min_by_key(|known| distance(known, name)).cloned().unwrap_or_default()
 }
 
 /// Returns all dotted keys of a configuration type, sorted.
 pub fn keys_of<T: Default + Serialize>() -> Vec<String> {
     let text = toml::to_string(&T::default()).unwrap_or_default();
-    let read = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).build();
-    read.map(|config| flattened(config.cache).into_keys().collect()).unwrap_or_default()
+    let config = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).build();
+    config.map(|config| flattened(config.cache).into_keys().collect()).unwrap_or_default()
 }
 
 /// Returns the number of bytes outside two keys' common prefix and suffix. This distance is good
 /// enough for suggestions.
-fn difference(known: &str, key: &str) -> usize {
+fn distance(known: &str, key: &str) -> usize {
     let head = known.bytes().zip(key.bytes()).take_while(|(a, b)| a == b).count();
     let tail = known.bytes().rev().zip(key.bytes().rev()).take_while(|(a, b)| a == b).count();
     known.len().max(key.len()).saturating_sub(head + tail)
@@ -171,12 +172,13 @@ fn found(value: Option<&Value>) -> Texts<String> {
 }
 
 /// Formats a value for display: list items in sequence, table fields sorted.
-fn written(value: &Value) -> String {
+fn format_value(value: &Value) -> String {
     match &value.kind {
-        ValueKind::Array(items) => items.iter().map(written).collect::<Vec<_>>().join(", "),
+        ValueKind::Array(items) => items.iter().map(format_value).collect::<Vec<_>>().join(", "),
         ValueKind::Table(fields) => {
             let sorted: BTreeMap<_, _> = fields.iter().collect();
-            let fields = sorted.into_iter().map(|(key, value)| format!("{key} {}", written(value)));
+            let fields =
+                sorted.into_iter().map(|(key, value)| format!("{key} {}", format_value(value)));
             fields.collect::<Vec<_>>().join(" ")
         }
         _ => value.to_string(),

@@ -1,7 +1,7 @@
 //! Rate limits: how unset ones follow from those that the operator set.
 
-use crate::cluster::bounded;
-use crate::origin::{Located, Origin};
+use crate::cluster::check_range;
+use crate::origin::{Origin, SourcedValue};
 use crate::{Admission, ConfigurationError};
 
 /// A rate, in commands per second, that no node reaches.
@@ -48,8 +48,9 @@ impl Admission {
 
     /// Adjusts the unset limits, here and in `values`, so that none undercuts an explicit one.
     /// A node that authenticates no callers has no default limits.
-    pub(crate) fn resolve_rates(&mut self, authenticates: bool, values: &mut [Located]) {
-        let is_set = |key| values.iter().any(|one| one.key == key && one.origin != Origin::Default);
+    pub(crate) fn resolve_rates(&mut self, authenticates: bool, values: &mut [SourcedValue]) {
+        let is_set =
+            |key| values.iter().any(|value| value.key == key && value.origin != Origin::Default);
         let default = |rate| if authenticates { rate } else { UNLIMITED };
         let total = is_set(TOTAL).then_some(self.commands_per_second);
         let caller = is_set(CALLER).then_some(self.caller_commands_per_second);
@@ -81,11 +82,11 @@ impl Admission {
 
     /// Checks the bounds of the resolved limits.
     pub(crate) fn check_rates(&self) -> Result<(), ConfigurationError> {
-        let (total, most) = (self.commands_per_second, u32::MAX.into());
-        bounded(TOTAL, total, 1, most, "1/s")?;
+        let (total, max) = (self.commands_per_second, u32::MAX.into());
+        check_range(TOTAL, total, 1, max, "1/s")?;
         for (key, rate) in PER_CALLER.into_iter().zip(self.clone().per_caller()) {
-            bounded(key, *rate, 1, total, "1/s")?;
+            check_range(key, *rate, 1, total, "1/s")?;
         }
-        bounded(INSTITUTION, self.institution_commands_per_second, 1, most, "1/s")
+        check_range(INSTITUTION, self.institution_commands_per_second, 1, max, "1/s")
     }
 }

@@ -23,8 +23,8 @@ impl Files {
     }
 }
 
-fn example(of: &str, file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cluster").join(of).join(file)
+fn example(directory: &str, file: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cluster").join(directory).join(file)
 }
 
 #[test]
@@ -33,8 +33,8 @@ fn invalid_configuration_error_names_the_problem() {
     fn check(cluster: &str, node: &str, expected: &str) {
         let files = Files::new(cluster, node);
         let error = read(&files.node(), None, &NodeFlags::default()).expect_err(expected);
-        let said = error.to_string().replace(&files.0.path().display().to_string(), "");
-        assert!(said.contains(expected), "{said:?} does not contain {expected:?}");
+        let message = error.to_string().replace(&files.0.path().display().to_string(), "");
+        assert!(message.contains(expected), "{message:?} does not contain {expected:?}");
     }
     check("nome = \"three\"", NODE, "unknown key nome (/cluster.toml); did you mean name?");
     check("", NODE, "name: \"\" is not within");
@@ -69,8 +69,8 @@ fn invalid_configuration_error_names_the_problem() {
              [[members]]\nnode = 2\naddress = \"{other}\""
         )
     };
-    let outside = "is not a loopback address, and tls.certificate is not set";
-    check(&members("127.0.0.1:1", "10.0.0.1:2"), NODE, outside);
+    let not_loopback = "is not a loopback address, and tls.certificate is not set";
+    check(&members("127.0.0.1:1", "10.0.0.1:2"), NODE, not_loopback);
     check(&members("127.0.0.1:1", "0.0.0.0:2"), NODE, "members: 0.0.0.0:2 is not within the addr");
     check(&members("127.0.0.1:1", "127.0.0.1:1"), NODE, "nodes 1 and 2 both need 127.0.0.1:1");
     check(&members("127.0.0.1:1", "127.0.0.1:101"), NODE, "1 and 2 both need 127.0.0.1:101");
@@ -79,8 +79,8 @@ fn invalid_configuration_error_names_the_problem() {
         "node = 2\ndata = \"x\"\nlisten = \"127.0.0.1:7411\"",
         "127.0.0.1:7411 differs from 127.0.0.1:7412, the address of node 2 in cluster.toml",
     );
-    for wrong in ["[]", "[\"mx\"]", "[\"US\", \"MX\"]", "[\"MX\", \"MX\"]"] {
-        let cluster = format!("name = \"a\"\njurisdictions = {wrong}");
+    for invalid in ["[]", "[\"mx\"]", "[\"US\", \"MX\"]", "[\"MX\", \"MX\"]"] {
+        let cluster = format!("name = \"a\"\njurisdictions = {invalid}");
         check(&cluster, NODE, "is not within [\"MX\", …]: ISO 3166-1");
     }
     let abroad = |country: &str| format!("node = 1\ndata = \"x\"\njurisdiction = {country:?}");
@@ -96,9 +96,9 @@ fn invalid_configuration_error_names_the_problem() {
     check(CLUSTER, "node = 1", "data: \"\" is not within a directory");
     check(CLUSTER, "node = 1\ndatos = \"here\"", "did you mean data?");
     check(CLUSTER, "node = 1\ndata = \"x\"\nworker_thread = 2", "did you mean worker_threads?");
-    check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"0.0.0.0:7401\"", outside);
-    let half = "node = 1\ndata = \"x\"\n[tls]\ncertificate = \"node.pem\"";
-    check(CLUSTER, half, "tls.key: \"\" is not within a file (PEM)");
+    check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"0.0.0.0:7401\"", not_loopback);
+    let partial_tls = "node = 1\ndata = \"x\"\n[tls]\ncertificate = \"node.pem\"";
+    check(CLUSTER, partial_tls, "tls.key: \"\" is not within a file (PEM)");
     check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"127.0.0.1:0\"", "listen: 0 is not within");
     check(CLUSTER, "node = 1\ndata = \"x\"\nlisten = \"localhost\"", "/node.toml");
     check(CLUSTER, "node = 1\ndata = \"x\"\nworker_threads = 0", "worker_threads: 0 is not");
@@ -118,16 +118,19 @@ fn non_loopback_listen_needs_tls_callers_and_member_address() {
         let files = Files::new(members, &node);
         read(&files.node(), None, &NodeFlags::default()).map(|read| read.node.has_tls())
     };
-    let known = "callers = \"c.toml\"\n";
+    let with_callers = "callers = \"c.toml\"\n";
     for address in ["10.0.0.1:7401", "0.0.0.0:7401", "[::]:7401"] {
-        assert!(listens(address, known).expect("it matches the member address"), "{address}");
+        assert!(
+            listens(address, with_callers).expect("it matches the member address"),
+            "{address}"
+        );
     }
     for address in ["10.0.0.2:7401", "0.0.0.0:7402"] {
-        let refused = listens(address, known).expect_err("it differs from the member address");
-        assert!(matches!(refused, ConfigurationError::OtherListen { .. }), "{refused}");
+        let error = listens(address, with_callers).expect_err("it differs from the member address");
+        assert!(matches!(error, ConfigurationError::ListenMismatch { .. }), "{error}");
     }
-    let refused = listens("10.0.0.1:7401", "").expect_err("callers are not authenticated");
-    assert!(refused.to_string().ends_with("callers is not set"), "{refused}");
+    let error = listens("10.0.0.1:7401", "").expect_err("callers are not authenticated");
+    assert!(error.to_string().ends_with("callers is not set"), "{error}");
 }
 
 #[test]
@@ -153,8 +156,8 @@ fn precedence_is_flags_variables_files_defaults() {
     assert_eq!(node.data, Path::new("of the flag"));
     assert_eq!(node.admission.in_flight, 17);
     let origin = |key: &str| {
-        let found = values.iter().find(|value| value.key == key).expect("every key is listed");
-        found.origin.clone()
+        let entry = values.iter().find(|value| value.key == key).expect("every key is listed");
+        entry.origin.clone()
     };
     assert_eq!(origin("data"), Origin::Flag("data".into()));
     assert_eq!(
@@ -195,15 +198,15 @@ fn fingerprint_covers_only_cluster_wide_values() {
 
 #[test]
 fn example_configurations_are_valid() {
-    is_well_said("three");
-    is_well_said("machines");
+    assert_example_is_valid("three");
+    assert_example_is_valid("machines");
 }
 
 #[track_caller]
-fn is_well_said(of: &str) {
+fn assert_example_is_valid(directory: &str) {
     let mut fingerprints = Vec::new();
     for number in 1..=3 {
-        let file = example(of, &format!("node-{number}.toml"));
+        let file = example(directory, &format!("node-{number}.toml"));
         let read = read(&file, None, &NodeFlags::default()).expect("the example files are valid");
         assert_eq!(read.node.node, number);
         let member = read.cluster.members.iter().find(|member| member.node == number);
@@ -225,13 +228,13 @@ fn default_rate_limits_yield_to_explicit_ones() {
         let read = read(&files.node(), None, &NodeFlags::default()).expect("a valid file");
         let kinds =
             ["", "institution_", "caller_", "anonymous_", "citizen_", "facility_", "operator_"];
-        let shown = kinds.map(|kind| {
+        let reported = kinds.map(|kind| {
             let key = format!("admission.{kind}commands_per_second");
-            let found = read.values.iter().find(|value| value.key == key).expect("a listed key");
-            found.value.parse::<u64>().expect("a number")
+            let entry = read.values.iter().find(|value| value.key == key).expect("a listed key");
+            entry.value.parse::<u64>().expect("a number")
         });
-        assert_eq!(shown[4], read.node.admission.citizen_commands_per_second);
-        (shown, [read.node.admission.loopback.total, read.node.admission.loopback.caller])
+        assert_eq!(reported[4], read.node.admission.citizen_commands_per_second);
+        (reported, [read.node.admission.loopback.total, read.node.admission.loopback.caller])
     };
     assert_eq!(rates("", ""), ([OFF; 7], [OFF; 2]));
     assert_eq!(rates("c", ""), ([20_000, 5_000, 100, 100, 20, 1_000, 2_000], [OFF; 2]));
@@ -245,10 +248,10 @@ fn default_rate_limits_yield_to_explicit_ones() {
 
 #[test]
 fn public_certificate_needs_its_key_and_the_node_certificate() {
-    let own = "certificate = 'a'\nkey = 'b'\nauthorities = 'c'\n";
+    let node_tls = "certificate = 'a'\nkey = 'b'\nauthorities = 'c'\n";
     for (tls, missing) in [
-        (format!("{own}public_certificate = 'd'"), "tls.public_key"),
-        (format!("{own}public_key = 'e'"), "tls.public_certificate"),
+        (format!("{node_tls}public_certificate = 'd'"), "tls.public_key"),
+        (format!("{node_tls}public_key = 'e'"), "tls.public_certificate"),
         ("public_certificate = 'd'\npublic_key = 'e'".to_owned(), "tls.certificate"),
     ] {
         let files = Files::new(CLUSTER, &format!("{NODE}[tls]\n{tls}"));

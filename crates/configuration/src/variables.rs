@@ -39,17 +39,17 @@ impl From<UnknownVariable> for ConfigurationError {
 #[must_use]
 pub fn known_variables() -> Vec<String> {
     let keys = keys_of::<Node>();
-    let own = keys
+    let node_variables = keys
         .iter()
         .map(|key| format!("{VARIABLE_PREFIX}{}", key.replace('.', "__").to_ascii_uppercase()));
-    let mut all: Vec<String> = COMMON.map(String::from).into_iter().chain(own).collect();
+    let mut all: Vec<String> = COMMON.map(String::from).into_iter().chain(node_variables).collect();
     all.sort_unstable();
     all
 }
 
 /// Returns the unknown `CUPO_` variables in this process's environment.
 #[must_use]
-pub fn unknown_here() -> Vec<UnknownVariable> {
+pub fn unknown_in_environment() -> Vec<UnknownVariable> {
     unknown_variables(environment().map(|(name, _)| name))
 }
 
@@ -57,8 +57,8 @@ pub fn unknown_here() -> Vec<UnknownVariable> {
 ///
 /// # Errors
 /// The first such variable.
-pub fn refuse_unknown() -> Result<(), ConfigurationError> {
-    unknown_here().into_iter().next().map_or(Ok(()), |unknown| Err(unknown.into()))
+pub fn reject_unknown() -> Result<(), ConfigurationError> {
+    unknown_in_environment().into_iter().next().map_or(Ok(()), |unknown| Err(unknown.into()))
 }
 
 /// Returns the names that have cupo's prefix but are not known.
@@ -71,7 +71,7 @@ pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVari
             UnknownVariable { name, nearest }
         })
         .collect();
-    unknown.sort_unstable_by(|one, other| one.name.cmp(&other.name));
+    unknown.sort_unstable_by(|a, b| a.name.cmp(&b.name));
     unknown
 }
 
@@ -90,8 +90,8 @@ mod tests {
     fn misspelt_variable_is_reported_with_a_suggestion() {
         #[track_caller]
         fn check(name: &str, expected: Option<&str>) {
-            let found = unknown_variables([name.to_owned()].into_iter());
-            let nearest = found.first().map(|unknown| unknown.nearest.as_str());
+            let unknown_found = unknown_variables([name.to_owned()].into_iter());
+            let nearest = unknown_found.first().map(|unknown| unknown.nearest.as_str());
             assert_eq!(nearest, expected, "{name}");
         }
         check("CUPO_WORKER_THREADS", Some("CUPO_NODE_WORKER_THREADS"));

@@ -2,8 +2,8 @@
 //! command. The file is owner-only because it holds tokens.
 
 use crate::messages::Notice;
-use auth::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
-use errors::PeopleError;
+use auth::{FileError, FileProblem, Provider, Secret, Tokens, UnverifiedClaims, secret_text};
+use errors::LocalError;
 use i18n::process;
 use i18n::t;
 use input::files::replace;
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use wire::v1::Author;
 
 /// A token is renewed when it expires within this many seconds, the longest that a command takes.
-const RENEWED_BEFORE: u64 = 60;
+const RENEW_MARGIN_SECONDS: u64 = 60;
 
 /// A user's saved contexts.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -28,13 +28,13 @@ pub struct Contexts {
     pub current: String,
     /// The contexts by name.
     #[serde(rename = "context")]
-    pub all: BTreeMap<String, Kept>,
+    pub all: BTreeMap<String, SavedContext>,
 }
 
 /// The saved defaults for options that a command omits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct Kept {
+pub struct SavedContext {
     /// The servers, or the file that lists them, for `--cluster`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cluster: Option<String>,
@@ -58,13 +58,13 @@ pub struct Kept {
     pub token: Option<Secret>,
     /// The identity provider used to sign in.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub provider: Option<SignedIn>,
+    pub provider: Option<ProviderSession>,
 }
 
 /// The settings and refresh token of an OpenID Connect provider.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SignedIn {
+pub struct ProviderSession {
     /// The provider's issuer URL.
     pub issuer: String,
     /// This program's OAuth client ID.
@@ -84,27 +84,27 @@ impl Contexts {
     ///
     /// # Errors
     /// Fails if the file is unreadable, corrupt, or readable by other users.
-    pub fn read() -> Result<Self, PeopleError> {
+    pub fn read() -> Result<Self, LocalError> {
         match file() {
             Some(file) => Self::read_from(&file),
             None => Ok(Self::default()),
         }
     }
 
-    fn read_from(file: &Path) -> Result<Self, PeopleError> {
+    fn read_from(file: &Path) -> Result<Self, LocalError> {
         let name = || file.display().to_string();
-        let wrong = |texts| PeopleError::Wrong { file: name(), problem: texts };
+        let invalid = |texts| LocalError::InvalidFile { file: name(), problem: texts };
         let text = match secret_text(file) {
             Ok(text) => text,
-            Err(FileError { problem: Problem::System(error), .. }) => {
+            Err(FileError { problem: FileProblem::Io(error), .. }) => {
                 return match error.kind() {
                     io::ErrorKind::NotFound => Ok(Self::default()),
-                    _ => Err(PeopleError::Unreadable { file: name(), error }),
+                    _ => Err(LocalError::Unreadable { file: name(), error }),
                 };
             }
             Err(FileError { problem, .. }) => {
                 let texts = problem.texts();
-                return Err(wrong(texts));
+                return Err(invalid(texts));
             }
         };
         toml::from_str(&text).map_err(|error| {
@@ -112,7 +112,7 @@ impl Contexts {
             // tokens.
             let at = error.span().map_or(0, |span| span.start.min(text.len()));
             let line = text[..at].lines().count().max(1);
-            wrong(t!("cli-line-no-context", line))
+            invalid(t!("cli-line-no-context", line))
         })
     }
 
@@ -120,12 +120,11 @@ impl Contexts {
     ///
     /// # Errors
     /// Returns the closure's error, or fails if the file cannot be read or written.
-    pub fn change<T, E: From<PeopleError>>(
-        change: impl FnOnce(&mut Self) -> Result<T, E>,
+    pub fn update<T, E: From<LocalError>>(
+        update: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
-        let file = file().ok_or_else(|| PeopleError::impossible(t!("cli-no-place-contexts")))?;
-        let unwritable =
-            |error| PeopleError::Unwritable { file: file.display().to_string(), error };
+        let file = file().ok_or_else(|| LocalError::impossible(t!("cli-no-place-contexts")))?;
+        let unwritable = |error| LocalError::Unwritable { file: file.display().to_string(), error };
         let folder = file.parent().unwrap_or(Path::new("."));
         let lock = DirBuilder::new().recursive(true).mode(0o700).create(folder).and_then(|()| {
             let mut open = OpenOptions::new();
@@ -136,9 +135,9 @@ impl Contexts {
         });
         let _lock: File = lock.map_err(unwritable)?;
         let mut contexts = Self::read_from(&file)?;
-        let changed = change(&mut contexts)?;
+        let result = update(&mut contexts)?;
         contexts.write(&file).map_err(unwritable)?;
-        Ok(changed)
+        Ok(result)
     }
 
     /// Writes the contexts file atomically.
@@ -151,20 +150,20 @@ impl Contexts {
     ///
     /// # Errors
     /// Fails if no context has this name.
-    pub fn chosen(&self, named: Option<&str>) -> Result<Kept, PeopleError> {
-        let name = named.unwrap_or(&self.current);
+    pub fn get(&self, requested_name: Option<&str>) -> Result<SavedContext, LocalError> {
+        let name = requested_name.unwrap_or(&self.current);
         match self.all.get(name) {
-            Some(kept) => Ok(kept.clone()),
-            None if name.is_empty() => Ok(Kept::default()),
-            None => Err(PeopleError::NoContext { name: name.to_owned(), known: self.names() }),
+            Some(saved) => Ok(saved.clone()),
+            None if name.is_empty() => Ok(SavedContext::default()),
+            None => Err(LocalError::NoContext { name: name.to_owned(), existing: self.names() }),
         }
     }
 
     /// Returns the given name, or else the current context's, or else `default`.
     #[must_use]
-    pub fn name<'a>(&'a self, named: Option<&'a str>) -> &'a str {
+    pub fn name<'a>(&'a self, requested_name: Option<&'a str>) -> &'a str {
         let current = Some(self.current.as_str()).filter(|name| !name.is_empty());
-        named.or(current).unwrap_or("default")
+        requested_name.or(current).unwrap_or("default")
     }
 
     fn names(&self) -> String {
@@ -172,24 +171,24 @@ impl Contexts {
     }
 }
 
-impl Kept {
+impl SavedContext {
     /// Parses the saved author.
-    pub fn author(&self) -> Result<Option<Author>, PeopleError> {
+    pub fn author(&self) -> Result<Option<Author>, LocalError> {
         read("author", self.author.as_deref(), values::author)
     }
 
     /// Parses the saved facility.
-    pub fn facility(&self) -> Result<Option<Clues>, PeopleError> {
+    pub fn facility(&self) -> Result<Option<Clues>, LocalError> {
         read("facility", self.facility.as_deref(), values::clues)
     }
 
     /// Parses the saved institution.
-    pub fn on_behalf_of(&self) -> Result<Option<String>, PeopleError> {
+    pub fn on_behalf_of(&self) -> Result<Option<String>, LocalError> {
         read("on_behalf_of", self.on_behalf_of.as_deref(), choices::institution)
     }
 
     /// Stores the tokens that a provider returned.
-    pub fn take(&mut self, tokens: Tokens) {
+    pub fn store_tokens(&mut self, tokens: Tokens) {
         self.token = Some(tokens.access);
         // If the provider returns no new refresh token, the old one stays valid (RFC 6749, section
         // 6).
@@ -200,36 +199,40 @@ impl Kept {
 
     /// Returns whether the access token has expired or is about to.
     fn is_stale(&self, now: u64) -> bool {
-        let said = self.token.as_ref().and_then(|token| Said::read(token.reveal()));
-        said.and_then(|said| said.until()).is_some_and(|until| until < now + RENEWED_BEFORE)
+        let claims = self.token.as_ref().and_then(|token| UnverifiedClaims::read(token.reveal()));
+        claims
+            .and_then(|claims| claims.expires_at())
+            .is_some_and(|until| until < now + RENEW_MARGIN_SECONDS)
     }
 
     /// Returns the context with a refreshed token if the current one is about to expire. If the
     /// refresh fails, prints the provider's error as a warning and keeps the old token.
     #[must_use]
-    pub fn renewed(self, named: Option<&str>, now: u64) -> Self {
-        let can_renew = |kept: &Self| {
-            let provider = kept.provider.as_ref();
-            kept.is_stale(now) && provider.is_some_and(|provider| provider.refresh.is_some())
+    pub fn renewed(self, requested_name: Option<&str>, now: u64) -> Self {
+        let can_renew = |saved: &Self| {
+            let provider = saved.provider.as_ref();
+            saved.is_stale(now) && provider.is_some_and(|provider| provider.refresh.is_some())
         };
         if !can_renew(&self) {
             return self;
         }
-        let renewed = Contexts::change(|contexts| {
-            let name = contexts.name(named).to_owned();
-            let kept = contexts.all.entry(name).or_default();
+        let renewed = Contexts::update(|contexts| {
+            let name = contexts.name(requested_name).to_owned();
+            let saved = contexts.all.entry(name).or_default();
             // Another process may have renewed it before this one got the lock.
-            if can_renew(kept)
-                && let Some(provider) = kept.provider.clone()
+            if can_renew(saved)
+                && let Some(provider) = saved.provider.clone()
                 && let Some(refresh) = &provider.refresh
             {
-                let found = Provider::find(&provider.issuer, &provider.client);
-                match found.and_then(|known| known.renew(refresh.reveal())) {
-                    Ok(tokens) => kept.take(tokens),
-                    Err(error) => Notice::NotRenewed(error.texts()).tell(process::spoken()),
+                let discovered = Provider::discover(&provider.issuer, &provider.client);
+                match discovered
+                    .and_then(|provider_client| provider_client.refresh_tokens(refresh.reveal()))
+                {
+                    Ok(tokens) => saved.store_tokens(tokens),
+                    Err(error) => Notice::NotRenewed(error.texts()).print(process::current()),
                 }
             }
-            Ok::<_, PeopleError>(kept.clone())
+            Ok::<_, LocalError>(saved.clone())
         });
         renewed.unwrap_or(self)
     }
@@ -240,18 +243,18 @@ fn read<T, E: ToString>(
     key: &str,
     text: Option<&str>,
     read: impl Fn(&str) -> Result<T, E>,
-) -> Result<Option<T>, PeopleError> {
-    let wrong = |error: E| {
+) -> Result<Option<T>, LocalError> {
+    let invalid = |error: E| {
         let error = error.to_string();
-        PeopleError::impossible(t!("cli-key-context-error", key, error))
+        LocalError::impossible(t!("cli-key-context-error", key, error))
     };
-    text.map(read).transpose().map_err(wrong)
+    text.map(read).transpose().map_err(invalid)
 }
 
 /// Returns the path of `cupo/contexts.toml` in the XDG configuration directory.
 fn file() -> Option<PathBuf> {
-    let said = std::env::var_os("XDG_CONFIG_HOME").map(PathBuf::from);
-    let folder = said.filter(|folder| folder.is_absolute());
+    let config_home = std::env::var_os("XDG_CONFIG_HOME").map(PathBuf::from);
+    let folder = config_home.filter(|folder| folder.is_absolute());
     let folder = folder.or_else(|| std::env::home_dir().map(|home| home.join(".config")))?;
     Some(folder.join("cupo").join("contexts.toml"))
 }

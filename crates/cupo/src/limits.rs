@@ -5,4 +5,4 @@ pub const CHUNK_MESSAGE_BYTES_MAX: usize = replica::codec::limits::CHUNK_BYTES_M
 
 /// Maximum number of history pages fetched for one referral. That is 10,000 events, more than an
 /// hour at one decision per second, and about as much as a user can read.
-pub const STORY_PAGES_MAX: usize = 20;
+pub const HISTORY_PAGES_MAX: usize = 20;

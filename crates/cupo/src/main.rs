@@ -14,7 +14,7 @@ mod contexts;
 mod limits;
 mod messages;
 
-use arguments::{Mistake, translated_help};
+use arguments::{UsageError, translated_help};
 use clap::error::ErrorKind;
 use errors::Exit;
 use errors::Explain;
@@ -29,24 +29,26 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let arguments: Vec<String> =
         std::env::args_os().map(|argument| argument.to_string_lossy().into_owned()).collect();
-    let language = process::settle(&arguments);
+    let language = process::init(&arguments);
     let explanation = match arguments::parse(&arguments) {
-        Ok(read) => match commands::run(&read.common, read.command, arguments::grammar()) {
-            Ok(exit) => return exit.into(),
-            Err(failure) if failure.is_closed_pipe() => return Exit::Done.into(),
-            Err(failure) => failure.explain(),
-        },
-        Err(Mistake::Grammar(error)) if asks_for_help(&error) => {
+        Ok(parsed) => {
+            match commands::run(&parsed.common, parsed.command, arguments::cli_definition()) {
+                Ok(exit) => return exit.into(),
+                Err(failure) if failure.is_closed_pipe() => return Exit::Success.into(),
+                Err(failure) => failure.explain(),
+            }
+        }
+        Err(UsageError::Clap(error)) if is_help_request(&error) => {
             return show_help(&error, language).into();
         }
-        Err(mistake) => mistake.explain(),
+        Err(usage_error) => usage_error.explain(),
     };
     // If stderr is closed, there is nowhere to report the error.
     let _ = explanation.print(io::stderr(), language);
     explanation.exit.into()
 }
 
-fn asks_for_help(error: &clap::Error) -> bool {
+fn is_help_request(error: &clap::Error) -> bool {
     matches!(
         error.kind(),
         ErrorKind::DisplayHelp
@@ -61,7 +63,7 @@ fn show_help(error: &clap::Error, language: Language) -> Exit {
     // If the stream is closed, there is nowhere to report the error.
     if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) {
         let _ = io::stdout().write_all(text.as_bytes());
-        Exit::Done
+        Exit::Success
     } else {
         let _ = io::stderr().write_all(text.as_bytes());
         Exit::Usage

@@ -1,6 +1,6 @@
 //! Command-line arguments of `cupo demo`.
 
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use std::path::PathBuf;
@@ -12,27 +12,27 @@ pub struct Demo {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = say(t!("help-demo-how-many-facilities")))]
+        help = localize(t!("help-demo-how-many-facilities")))]
     pub facilities: u32,
     /// Seed for generating the synthetic country.
-    #[arg(long, default_value_t = 1, value_name = "N", help = say(t!("help-demo-seed-made")))]
+    #[arg(long, default_value_t = 1, value_name = "N", help = localize(t!("help-demo-seed-made")))]
     pub seed: u64,
     /// Bookings per second.
     #[arg(long, default_value_t = 100, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=100_000),
-        help = say(t!("help-demo-bookings-per-second")))]
+        help = localize(t!("help-demo-bookings-per-second")))]
     pub rate: u32,
     /// Data directory. Defaults to a temporary directory.
-    #[arg(long, value_name = "DIR", help = say(t!("help-demo-directory-data")))]
+    #[arg(long, value_name = "DIR", help = localize(t!("help-demo-directory-data")))]
     pub data: Option<PathBuf>,
     /// Keep the data on exit.
-    #[arg(long, help = say(t!("help-demo-keep-data-end")))]
+    #[arg(long, help = localize(t!("help-demo-keep-data-end")))]
     pub keep: bool,
     /// Exit after this duration.
     #[arg(long = "for", value_parser = values::duration, value_name = "60s",
-        help = say(t!("help-demo-end-after-long")))]
+        help = localize(t!("help-demo-end-after-long")))]
     pub duration: Option<Duration>,
     /// Kill and restart the leader repeatedly, then verify that no booking was lost.
-    #[arg(long, help = say(t!("help-demo-without-screen")))]
+    #[arg(long, help = localize(t!("help-demo-without-screen")))]
     pub check: bool,
 }

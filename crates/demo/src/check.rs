@@ -1,8 +1,8 @@
 //! Checks each node's final state against the outcomes that clients observed.
 
 use super::connections::Connections;
-use super::founding::{Founded, slot_number};
-use super::notebook::{Person, Told};
+use super::founding::{LoadedCountry, slot_number};
+use super::notebook::{Outcome, Person};
 use i18n::Texts;
 use i18n::t;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,17 +12,17 @@ use wire::v1::consistency::Want;
 use wire::v1::{Commitment, CommitmentStatus, Consistency, ListBookingsRequest};
 
 /// Page size when listing bookings.
-const PAGE: i32 = 1_000;
+const PAGE_SIZE: i32 = 1_000;
 
 /// Number of concurrent list requests.
-const AT_ONCE: usize = 16;
+const CONCURRENT_LISTS: usize = 16;
 
 /// Timeout of one list request.
 const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(15);
 
 /// A violated guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Broken {
+pub enum Violation {
     /// An acknowledged booking is missing.
     Lost {
         /// The booking's ID.
@@ -34,39 +34,39 @@ pub enum Broken {
         id: u64,
     },
     /// One request created more than one booking.
-    Doubled {
+    Duplicated {
         /// The bookings' IDs.
         ids: Vec<u64>,
     },
     /// A rejected request created a booking.
-    Unasked {
+    CreatedDespiteRejection {
         /// The booking's ID.
         id: u64,
     },
     /// A booking is still live although its cancellation was acknowledged.
-    Undead {
+    CancelledButLive {
         /// The booking's ID.
         id: u64,
     },
     /// The same booking was returned for two requests.
-    Shared {
+    ReturnedTwice {
         /// The booking's ID.
         id: u64,
     },
     /// A place has more commitments than its capacity.
-    Overfull {
+    Overbooked {
         /// The place: a slot's number, or a service's name.
         place: String,
         /// Number of live holds and bookings at the place.
         live: u64,
         /// The place's capacity.
-        room: u64,
+        capacity: u64,
     },
 }
 
 /// A hold or booking as a node reports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct ObservedCommitment {
     /// The commitment's ID.
     pub id: u64,
     /// The patient's person number.
@@ -88,27 +88,27 @@ pub enum Place {
 
 /// The capacity of each place, as known from loading the country.
 #[derive(Clone, Debug, Default)]
-pub struct Room {
+pub struct Capacities {
     slots: BTreeMap<u32, u64>,
     beds: BTreeMap<String, u64>,
 }
 
-impl Room {
+impl Capacities {
     /// Collects the capacities of a loaded country. A ward's capacity is the number of beds in its
     /// first report, because during a check there are no walk-ins and no discharges.
     #[must_use]
-    pub fn of(founded: &Founded) -> Self {
-        let slots = founded.agendas.iter().map(|a| (a.number, u64::from(a.shape.capacity)));
-        let beds = founded.wards.iter();
+    pub fn from_country(country: &LoadedCountry) -> Self {
+        let slots = country.agendas.iter().map(|a| (a.number, u64::from(a.shape.capacity)));
+        let beds = country.wards.iter();
         Self {
             slots: slots.collect(),
             beds: beds
-                .map(|ward| (ward.service.clone(), ward.simulated.said().available.into()))
+                .map(|ward| (ward.service.clone(), ward.simulated.last_report().available.into()))
                 .collect(),
         }
     }
 
-    fn at(&self, place: &Place) -> Option<u64> {
+    fn capacity_of(&self, place: &Place) -> Option<u64> {
         match place {
             Place::Bed(service) => self.beds.get(service).copied(),
             Place::Slot(number) => {
@@ -123,127 +123,144 @@ impl Room {
 ///
 /// # Errors
 /// Returns the node's error if a request fails.
-pub async fn read(
+pub async fn read_commitments(
     connections: &Connections,
     node: usize,
     facilities: &BTreeSet<String>,
-) -> Result<Vec<Found>, Status> {
-    let mut found = Vec::new();
+) -> Result<Vec<ObservedCommitment>, Status> {
+    let mut commitments = Vec::new();
     let names: Vec<&String> = facilities.iter().collect();
-    for some in names.chunks(AT_ONCE) {
-        let lists = some.iter().map(|facility| list(connections, node, facility));
+    for batch in names.chunks(CONCURRENT_LISTS) {
+        let lists = batch.iter().map(|facility| list(connections, node, facility));
         for list in futures::future::try_join_all(lists).await? {
-            found.extend(list);
+            commitments.extend(list);
         }
     }
-    Ok(found)
+    Ok(commitments)
 }
 
 async fn list(
     connections: &Connections,
     node: usize,
     facility: &str,
-) -> Result<Vec<Found>, Status> {
+) -> Result<Vec<ObservedCommitment>, Status> {
     let mut client = BookingServiceClient::new(connections.channel(node));
-    let mut found = Vec::new();
+    let mut commitments = Vec::new();
     let mut page_token = String::new();
     loop {
         let consistency = Consistency { want: Some(Want::Linearizable(true)) };
         let mut request = tonic::Request::new(ListBookingsRequest {
             parent: facility.to_owned(),
-            page_size: PAGE,
+            page_size: PAGE_SIZE,
             page_token,
             consistency: Some(consistency),
         });
         request.set_timeout(TIMEOUT);
         let page = client.list_bookings(request).await?.into_inner();
-        found.extend(page.commitments.into_iter().map(as_found));
+        commitments.extend(page.commitments.into_iter().map(to_observed));
         page_token = page.next_page_token;
         if page_token.is_empty() {
-            return Ok(found);
+            return Ok(commitments);
         }
     }
 }
 
-fn as_found(commitment: Commitment) -> Found {
+fn to_observed(commitment: Commitment) -> ObservedCommitment {
     let held = commitment.status() == CommitmentStatus::Held;
     let slot = commitment.place.split_once("/slots/").and_then(|(_, slot)| {
         let (agenda, index) = slot.split_once('-')?;
         Some(slot_number(agenda.parse().ok()?, index.parse().ok()?))
     });
     let place = slot.map_or_else(|| Place::Bed(commitment.service.clone()), Place::Slot);
-    Found { id: commitment.id, person: commitment.person.to_vec(), held, place }
+    ObservedCommitment { id: commitment.id, person: commitment.person.to_vec(), held, place }
 }
 
 /// Compares one node's commitments with the recorded outcomes, and returns the violations.
 #[must_use]
-pub fn judge(notes: &BTreeMap<Person, Told>, found: &[Found], room: &Room) -> BTreeSet<Broken> {
-    let mut broken = BTreeSet::new();
-    let mut by_person: BTreeMap<&[u8], Vec<&Found>> = BTreeMap::new();
+pub fn find_violations(
+    history: &BTreeMap<Person, Outcome>,
+    commitments: &[ObservedCommitment],
+    capacity: &Capacities,
+) -> BTreeSet<Violation> {
+    let mut violations = BTreeSet::new();
+    let mut by_person: BTreeMap<&[u8], Vec<&ObservedCommitment>> = BTreeMap::new();
     let mut by_place: BTreeMap<&Place, u64> = BTreeMap::new();
-    for one in found {
-        *by_place.entry(&one.place).or_default() += 1;
-        if !one.held {
-            by_person.entry(&one.person).or_default().push(one);
+    for commitment in commitments {
+        *by_place.entry(&commitment.place).or_default() += 1;
+        if !commitment.held {
+            by_person.entry(&commitment.person).or_default().push(commitment);
         }
     }
     let mut acknowledged = BTreeSet::new();
-    for (person, told) in notes {
+    for (person, outcome) in history {
         let live = by_person.get(person.as_slice()).map_or(&[][..], Vec::as_slice);
         if live.len() > 1 {
-            broken.insert(Broken::Doubled { ids: live.iter().map(|one| one.id).collect() });
+            violations.insert(Violation::Duplicated {
+                ids: live.iter().map(|commitment| commitment.id).collect(),
+            });
         }
-        match told {
-            Told::Booked { id, place } => {
+        match outcome {
+            Outcome::Booked { id, place } => {
                 if !acknowledged.insert(*id) {
-                    broken.insert(Broken::Shared { id: *id });
+                    violations.insert(Violation::ReturnedTwice { id: *id });
                 }
-                match live.iter().find(|one| one.id == *id) {
+                match live.iter().find(|commitment| commitment.id == *id) {
                     None => {
-                        broken.insert(Broken::Lost { id: *id });
+                        violations.insert(Violation::Lost { id: *id });
                     }
-                    Some(Found { place: Place::Slot(number), .. }) if number != place => {
-                        broken.insert(Broken::Moved { id: *id });
+                    Some(ObservedCommitment { place: Place::Slot(number), .. })
+                        if number != place =>
+                    {
+                        violations.insert(Violation::Moved { id: *id });
                     }
                     Some(_) => {}
                 }
             }
-            Told::Cancelled { id, surely } => {
+            Outcome::Cancelled { id, confirmed } => {
                 if !acknowledged.insert(*id) {
-                    broken.insert(Broken::Shared { id: *id });
+                    violations.insert(Violation::ReturnedTwice { id: *id });
                 }
-                broken.extend(live.iter().filter(|_| *surely).map(|o| Broken::Undead { id: o.id }));
+                violations.extend(
+                    live.iter()
+                        .filter(|_| *confirmed)
+                        .map(|o| Violation::CancelledButLive { id: o.id }),
+                );
             }
-            Told::Refused => {
-                broken.extend(live.iter().map(|one| Broken::Unasked { id: one.id }));
+            Outcome::Rejected => {
+                violations
+                    .extend(live.iter().map(|commitment| Violation::CreatedDespiteRejection {
+                        id: commitment.id,
+                    }));
             }
-            Told::Nothing => {}
+            Outcome::Unknown => {}
         }
     }
     for (place, live) in by_place {
-        if let Some(room) = room.at(place).filter(|room| live > *room) {
+        if let Some(capacity) = capacity.capacity_of(place).filter(|capacity| live > *capacity) {
             let place = match place {
                 Place::Bed(service) => service.clone(),
                 Place::Slot(number) => number.to_string(),
             };
-            broken.insert(Broken::Overfull { place, live, room });
+            violations.insert(Violation::Overbooked { place, live, capacity });
         }
     }
-    broken
+    violations
 }
 
-impl Broken {
+impl Violation {
     /// Returns the violation's description in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Lost { id } => t!("demo-bookings-acknowledged-not", id),
             Self::Moved { id } => t!("demo-bookings-another-place", id),
-            Self::Doubled { ids } => t!("demo-request-made-several", ids = format!("{ids:?}")),
-            Self::Unasked { id } => t!("demo-bookings-came-request", id),
-            Self::Undead { id } => t!("demo-bookings-cancelled-lives", id),
-            Self::Shared { id } => t!("demo-bookings-answer-two", id),
-            Self::Overfull { place, live, room } => t!("demo-commitments-room", place, live, room),
+            Self::Duplicated { ids } => t!("demo-request-made-several", ids = format!("{ids:?}")),
+            Self::CreatedDespiteRejection { id } => t!("demo-bookings-came-request", id),
+            Self::CancelledButLive { id } => t!("demo-bookings-cancelled-lives", id),
+            Self::ReturnedTwice { id } => t!("demo-bookings-answer-two", id),
+            Self::Overbooked { place, live, capacity } => {
+                t!("demo-commitments-room", place, live, room = capacity)
+            }
         }
     }
 }
@@ -254,62 +271,96 @@ mod tests {
 
     const AGENDA: u32 = 7;
 
-    fn room() -> Room {
-        Room {
+    fn capacity() -> Capacities {
+        Capacities {
             slots: BTreeMap::from([(AGENDA, 1)]),
             beds: BTreeMap::from([("ward".to_owned(), 2)]),
         }
     }
 
-    fn at(id: u64, person: u8, index: u16) -> Found {
+    fn slot_booking(id: u64, person: u8, index: u16) -> ObservedCommitment {
         let place = Place::Slot(slot_number(AGENDA, index));
-        Found { id, person: vec![person; 16], held: false, place }
+        ObservedCommitment { id, person: vec![person; 16], held: false, place }
     }
 
-    fn bed(id: u64, person: u8) -> Found {
-        Found { place: Place::Bed("ward".to_owned()), ..at(id, person, 0) }
+    fn bed(id: u64, person: u8) -> ObservedCommitment {
+        ObservedCommitment { place: Place::Bed("ward".to_owned()), ..slot_booking(id, person, 0) }
     }
 
-    const fn booked(id: u64, index: u16) -> Told {
-        Told::Booked { id, place: slot_number(AGENDA, index) }
+    const fn booked(id: u64, index: u16) -> Outcome {
+        Outcome::Booked { id, place: slot_number(AGENDA, index) }
     }
 
     #[track_caller]
-    fn check(notes: &[(u8, Told)], found: &[Found], expected: &[Broken]) {
-        let notes = notes.iter().map(|(person, told)| ([*person; 16], told.clone())).collect();
-        let judged: Vec<Broken> = judge(&notes, found, &room()).into_iter().collect();
-        assert_eq!(judged, expected);
+    fn check(
+        history: &[(u8, Outcome)],
+        commitments: &[ObservedCommitment],
+        expected: &[Violation],
+    ) {
+        let history =
+            history.iter().map(|(person, outcome)| ([*person; 16], outcome.clone())).collect();
+        let violations: Vec<Violation> =
+            find_violations(&history, commitments, &capacity()).into_iter().collect();
+        assert_eq!(violations, expected);
     }
 
     #[test]
     fn consistent_histories_have_no_violations() {
-        check(&[(1, booked(10, 0)), (2, booked(11, 1))], &[at(10, 1, 0), at(11, 2, 1)], &[]);
+        check(
+            &[(1, booked(10, 0)), (2, booked(11, 1))],
+            &[slot_booking(10, 1, 0), slot_booking(11, 2, 1)],
+            &[],
+        );
         // A request without a response may or may not have created a booking.
-        check(&[(1, Told::Nothing), (2, Told::Nothing)], &[at(10, 1, 0)], &[]);
-        check(&[(1, Told::Cancelled { id: 10, surely: true }), (2, Told::Refused)], &[], &[]);
-        check(&[(1, Told::Cancelled { id: 10, surely: false })], &[at(10, 1, 0)], &[]);
+        check(&[(1, Outcome::Unknown), (2, Outcome::Unknown)], &[slot_booking(10, 1, 0)], &[]);
+        check(
+            &[(1, Outcome::Cancelled { id: 10, confirmed: true }), (2, Outcome::Rejected)],
+            &[],
+            &[],
+        );
+        check(
+            &[(1, Outcome::Cancelled { id: 10, confirmed: false })],
+            &[slot_booking(10, 1, 0)],
+            &[],
+        );
         // An unconfirmed hold is not a booking, and other clients' bookings are ignored.
-        check(&[(1, Told::Refused)], &[Found { held: true, ..at(10, 1, 0) }], &[]);
-        check(&[], &[at(10, 9, 0), bed(11, 8), bed(12, 7)], &[]);
+        check(
+            &[(1, Outcome::Rejected)],
+            &[ObservedCommitment { held: true, ..slot_booking(10, 1, 0) }],
+            &[],
+        );
+        check(&[], &[slot_booking(10, 9, 0), bed(11, 8), bed(12, 7)], &[]);
     }
 
     #[test]
     fn each_kind_of_violation_is_detected() {
-        check(&[(1, booked(10, 0))], &[], &[Broken::Lost { id: 10 }]);
-        check(&[(1, booked(10, 0))], &[at(10, 2, 0)], &[Broken::Lost { id: 10 }]);
-        check(&[(1, booked(10, 0))], &[at(10, 1, 1)], &[Broken::Moved { id: 10 }]);
-        let twice = [at(10, 1, 0), at(11, 1, 1)];
-        check(&[(1, booked(10, 0))], &twice, &[Broken::Doubled { ids: vec![10, 11] }]);
-        check(&[(1, Told::Nothing)], &twice, &[Broken::Doubled { ids: vec![10, 11] }]);
-        check(&[(1, Told::Refused)], &[at(10, 1, 0)], &[Broken::Unasked { id: 10 }]);
-        let cancelled = Told::Cancelled { id: 10, surely: true };
-        check(&[(1, cancelled)], &[at(10, 1, 0)], &[Broken::Undead { id: 10 }]);
-        let shared = [Broken::Lost { id: 10 }, Broken::Shared { id: 10 }];
-        check(&[(1, booked(10, 0)), (2, booked(10, 0))], &[at(10, 1, 0)], &shared);
+        check(&[(1, booked(10, 0))], &[], &[Violation::Lost { id: 10 }]);
+        check(&[(1, booked(10, 0))], &[slot_booking(10, 2, 0)], &[Violation::Lost { id: 10 }]);
+        check(&[(1, booked(10, 0))], &[slot_booking(10, 1, 1)], &[Violation::Moved { id: 10 }]);
+        let twice = [slot_booking(10, 1, 0), slot_booking(11, 1, 1)];
+        check(&[(1, booked(10, 0))], &twice, &[Violation::Duplicated { ids: vec![10, 11] }]);
+        check(&[(1, Outcome::Unknown)], &twice, &[Violation::Duplicated { ids: vec![10, 11] }]);
+        check(
+            &[(1, Outcome::Rejected)],
+            &[slot_booking(10, 1, 0)],
+            &[Violation::CreatedDespiteRejection { id: 10 }],
+        );
+        let cancelled = Outcome::Cancelled { id: 10, confirmed: true };
+        check(
+            &[(1, cancelled)],
+            &[slot_booking(10, 1, 0)],
+            &[Violation::CancelledButLive { id: 10 }],
+        );
+        let shared = [Violation::Lost { id: 10 }, Violation::ReturnedTwice { id: 10 }];
+        check(&[(1, booked(10, 0)), (2, booked(10, 0))], &[slot_booking(10, 1, 0)], &shared);
         let slot = slot_number(AGENDA, 0).to_string();
-        let full = Broken::Overfull { place: slot, live: 2, room: 1 };
-        check(&[], &[at(10, 1, 0), Found { held: true, ..at(11, 2, 0) }], &[full]);
-        let ward = Broken::Overfull { place: "ward".to_owned(), live: 3, room: 2 };
+        let full = Violation::Overbooked { place: slot, live: 2, capacity: 1 };
+        check(
+            &[],
+            &[slot_booking(10, 1, 0), ObservedCommitment { held: true, ..slot_booking(11, 2, 0) }],
+            &[full],
+        );
+        let ward = Violation::Overbooked { place: "ward".to_owned(), live: 3, capacity: 2 };
         check(&[], &[bed(1, 1), bed(2, 2), bed(3, 3)], &[ward]);
     }
 }

@@ -7,28 +7,28 @@ use std::path::{Path, PathBuf};
 use store::identity::{DirectoryLock, IdentityError};
 
 /// The lock file. It contains the demo's process ID.
-const FILE: &str = "demo.lock";
+const LOCK_FILE: &str = "demo.lock";
 
 /// An exclusive lock on a demo's directory, released on drop.
 #[derive(Debug)]
-pub struct Claim {
+pub struct DemoLock {
     path: PathBuf,
     /// Kept open to hold the lock. The OS releases it even if the process is killed.
     _file: File,
 }
 
-impl Claim {
+impl DemoLock {
     /// Locks a directory for this process. Servers can outlive a killed demo, so this also fails
     /// while a server uses one of the data directories in `nodes`.
     ///
     /// # Errors
     /// Fails if the directory is in use, or on an I/O error.
-    pub fn of(directory: &Path, nodes: &[PathBuf]) -> Result<Self, DemoError> {
+    pub fn acquire(directory: &Path, nodes: &[PathBuf]) -> Result<Self, DemoError> {
         let busy = |process: Option<u32>| DemoError::Busy {
             directory: directory.display().to_string(),
             process,
         };
-        let path = directory.join(FILE);
+        let path = directory.join(LOCK_FILE);
         let mut options = OpenOptions::new();
         options.create(true).truncate(false).read(true).write(true);
         let mut file = options.open(&path)?;

@@ -1,17 +1,17 @@
 //! Runs `cupo demo`.
 
-use super::check::{Broken, Room, judge, read};
+use super::check::{Capacities, Violation, find_violations, read_commitments};
 use super::connections::Connections;
 use super::desk::Desks;
 use super::error::DemoError;
-use super::figures::Figures;
-use super::founding::{Founded, found_cluster, found_nation, session, status};
+use super::figures::Counters;
+use super::founding::{LoadedCountry, bootstrap_cluster, load_country, session, status};
 use super::layout::Layout;
 use super::logins::Logins;
-use super::notebook::{Notebook, Told};
-use super::people::{admit, citizen, judge_by_all};
-use super::screen::{Picture, Screen};
-use super::servers::{Happening, Servers};
+use super::notebook::{History, Outcome};
+use super::people::{install_immediate_policy, register_citizen, register_with_consent};
+use super::screen::{Dashboard, Screen};
+use super::servers::{ServerEvent, Servers};
 use super::wards::Hospital;
 use crate::arguments::Demo;
 use client::Session;
@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU128;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use synthetic::{Habits, Nation};
+use synthetic::{SyntheticCountry, WardRates};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc::{self, UnboundedReceiver};
 use tokio::task::JoinSet;
@@ -49,14 +49,16 @@ const COUNT_EVERY: u32 = 5;
 const KILL_EVERY_MIN: Duration = Duration::from_secs(10);
 
 /// How long to wait for the last killed server to recover before the check reads.
-const SETTLE: Duration = Duration::from_secs(30);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Ward behaviour in a normal demo, with walk-ins and discharges.
-const LIVELY: Habits = Habits { notice: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
+const DEMO_HABITS: WardRates =
+    WardRates { notice: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
 
 /// Ward behaviour during a check: no walk-ins and no discharges, so that live commitments can be
 /// counted.
-const WATCHED: Habits = Habits { notice: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
+const CHECK_HABITS: WardRates =
+    WardRates { notice: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
 
 /// Runs the demo until its duration elapses or it receives Ctrl-C, SIGTERM or SIGHUP.
 ///
@@ -74,10 +76,10 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     let mut terminate = signal(SignalKind::terminate())?;
     let mut hang_up = signal(SignalKind::hangup())?;
     let layout = Layout::create(&directory)?;
-    let logins = Logins::make(&layout)?;
-    let (tell, happenings) = mpsc::unbounded_channel();
-    let servers = Servers::start(&layout, RESTART_PAUSE, &tell)?;
-    let stage = Stage {
+    let logins = Logins::create(&layout)?;
+    let (event_sender, events) = mpsc::unbounded_channel();
+    let servers = Servers::start(&layout, RESTART_PAUSE, &event_sender)?;
+    let demo_run = DemoRun {
         demo,
         layout: &layout,
         logins: &logins,
@@ -86,17 +88,17 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
         language,
     };
     let exit = tokio::select! {
-        ended = stage.play(happenings, now) => ended,
+        result = demo_run.run(events, now) => result,
         // The code below stops the servers and cleans up in every case.
-        _ = tokio::signal::ctrl_c() => Ok(Exit::Done),
-        _ = terminate.recv() => Ok(Exit::Done),
+        _ = tokio::signal::ctrl_c() => Ok(Exit::Success),
+        _ = terminate.recv() => Ok(Exit::Success),
         // The terminal was closed.
-        _ = hang_up.recv() => Ok(Exit::Done),
+        _ = hang_up.recv() => Ok(Exit::Success),
     };
     servers.stop().await;
     if demo.keep {
-        let kept = layout.cluster_file().display().to_string();
-        let texts = t!("demo-data-stay-beside", kept);
+        let cluster_file = layout.cluster_file().display().to_string();
+        let texts = t!("demo-data-stay-beside", kept = cluster_file);
         eprintln!("{}", texts.into_language(language));
     } else {
         layout.remove()?;
@@ -105,7 +107,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
 }
 
 /// The resources of a running demo.
-struct Stage<'a> {
+struct DemoRun<'a> {
     demo: &'a Demo,
     layout: &'a Layout,
     logins: &'a Logins,
@@ -114,70 +116,77 @@ struct Stage<'a> {
     language: Language,
 }
 
-impl Stage<'_> {
-    async fn play(
+impl DemoRun<'_> {
+    async fn run(
         &self,
-        mut happenings: UnboundedReceiver<Happening>,
+        mut events: UnboundedReceiver<ServerEvent>,
         now: Moment,
     ) -> Result<Exit, DemoError> {
         let mut screen = Screen::new(self.language);
         let addresses = self.servers.addresses();
         let desk_session = Arc::new(session(&addresses)?);
-        found_cluster(&self.connections, &addresses).await?;
-        let nation = Nation { seed: self.demo.seed, facilities: self.demo.facilities };
-        let founded = found_nation(&desk_session, &self.connections, nation, now).await?;
-        judge_by_all(&self.connections).await?;
-        let visitor = admit(&desk_session).await?;
-        let by_hand = self.sign_in(&desk_session, &founded).await?;
-        screen.say(self.welcome(&founded, Uuid::from_bytes(visitor)));
-        let figures = Arc::new(Figures::default());
-        let notebook = Arc::new(Notebook::default());
+        bootstrap_cluster(&self.connections, &addresses).await?;
+        let country = SyntheticCountry { seed: self.demo.seed, facilities: self.demo.facilities };
+        let loaded = load_country(&desk_session, &self.connections, country, now).await?;
+        install_immediate_policy(&self.connections).await?;
+        let visitor = register_with_consent(&desk_session).await?;
+        let manual_facility = self.sign_in(&desk_session, &loaded).await?;
+        screen.print(self.welcome(&loaded, Uuid::from_bytes(visitor)));
+        let counters = Arc::new(Counters::default());
+        let history = Arc::new(History::default());
         let stop = CancellationToken::new();
-        let mut people = JoinSet::new();
-        let habits = if self.demo.check { WATCHED } else { LIVELY };
-        let simulated = founded.wards.iter().filter(|ward| ward.facility != by_hand).cloned();
-        let hospitals = Hospital::of(&simulated.collect::<Vec<_>>(), self.demo.seed, habits);
-        for (turn, hospital) in hospitals.into_iter().enumerate() {
-            let (connections, figures) = (self.connections.clone(), Arc::clone(&figures));
-            people.spawn(hospital.run(connections, turn, figures, stop.clone()));
+        let mut tasks = JoinSet::new();
+        let habits = if self.demo.check { CHECK_HABITS } else { DEMO_HABITS };
+        let simulated =
+            loaded.wards.iter().filter(|ward| ward.facility != manual_facility).cloned();
+        let hospitals =
+            Hospital::from_wards(&simulated.collect::<Vec<_>>(), self.demo.seed, habits);
+        for (server_index, hospital) in hospitals.into_iter().enumerate() {
+            let (connections, counters) = (self.connections.clone(), Arc::clone(&counters));
+            tasks.spawn(hospital.run(connections, server_index, counters, stop.clone()));
         }
-        people.spawn(super::hours::publish(Arc::clone(&desk_session), nation, now, stop.clone()));
+        tasks.spawn(super::hours::publish(Arc::clone(&desk_session), country, now, stop.clone()));
         let (rate, seed) = (self.demo.rate, self.demo.seed);
-        let desks = Desks::new(desk_session, Arc::clone(&figures), Arc::clone(&notebook), rate);
+        let desks = Desks::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate);
         let booking_stop = stop.clone();
-        people.spawn(async move { desks.run(rate, seed, booking_stop).await });
-        self.watch(&mut screen, &mut happenings, &figures).await?;
+        tasks.spawn(async move { desks.run(rate, seed, booking_stop).await });
+        self.monitor(&mut screen, &mut events, &counters).await?;
         stop.cancel();
-        while people.join_next().await.is_some() {}
+        while tasks.join_next().await.is_some() {}
         if !self.demo.check {
-            return Ok(Exit::Done);
+            return Ok(Exit::Success);
         }
-        self.prove(&mut screen, &founded, &notebook).await
+        self.verify(&mut screen, &loaded, &history).await
     }
 
     /// Issues a token for each role, and returns the staff's facility: a hospital with intensive
     /// care. Its wards are not simulated, so that the user can report its beds.
-    async fn sign_in(&self, session: &Session, founded: &Founded) -> Result<String, DemoError> {
-        let intensive = founded.wards.iter().find(|ward| ward.service.contains("intensive"));
-        let facility = intensive.or(founded.wards.first()).map_or("", |ward| &ward.facility);
-        let person = NonZeroU128::new(u128::from_be_bytes(citizen(session).await?)).map(PersonId);
-        self.logins.sign_in(Clues::parse(wire::names::code(facility)).ok(), person)?;
+    async fn sign_in(
+        &self,
+        session: &Session,
+        loaded: &LoadedCountry,
+    ) -> Result<String, DemoError> {
+        let intensive = loaded.wards.iter().find(|ward| ward.service.contains("intensive"));
+        let facility = intensive.or(loaded.wards.first()).map_or("", |ward| &ward.facility);
+        let person =
+            NonZeroU128::new(u128::from_be_bytes(register_citizen(session).await?)).map(PersonId);
+        self.logins.issue_tokens(Clues::parse(wire::names::code(facility)).ok(), person)?;
         Ok(facility.to_owned())
     }
 
     /// Returns the welcome text, with commands to try in another terminal. `visitor` is a patient
     /// who has given consent.
-    fn welcome(&self, founded: &Founded, visitor: Uuid) -> Texts<String> {
+    fn welcome(&self, loaded: &LoadedCountry, visitor: Uuid) -> Texts<String> {
         let file = self.layout.cluster_file().display().to_string();
         let pids: Vec<String> = self
             .servers
-            .lives()
+            .states()
             .into_iter()
-            .filter_map(|(_, life)| life.process.map(|process| process.to_string()))
+            .filter_map(|(_, state)| state.pid.map(|process| process.to_string()))
             .collect();
         let (pids, facilities) = (pids.join(" "), self.demo.facilities);
-        let beds: u32 = founded.wards.iter().map(|ward| ward.beds).sum();
-        let slots: u64 = founded.agendas.iter().map(|a| u64::from(a.shape.slots())).sum();
+        let beds: u32 = loaded.wards.iter().map(|ward| ward.beds).sum();
+        let slots: u64 = loaded.agendas.iter().map(|a| u64::from(a.shape.slots())).sum();
         // Print the binary's path as it was invoked, so that it also works in the other terminal.
         let cupo = std::env::args().next().unwrap_or_else(|| "cupo".to_owned());
         let commands = format!(
@@ -188,13 +197,13 @@ impl Stage<'_> {
         );
         let logins = self.logins.directory().display();
         let logins = format!("  {cupo} login --token {logins}/desk.token\n");
-        let pages = self.servers.addresses().into_iter().next().unwrap_or_default();
+        let web_address = self.servers.addresses().into_iter().next().unwrap_or_default();
         t!(
             "demo-facilities-beds-slots-open",
             facilities,
             beds,
             slots,
-            pages,
+            pages = web_address,
             commands,
             pids,
             logins
@@ -203,52 +212,52 @@ impl Stage<'_> {
 
     /// Updates the screen until the duration elapses. During a check, also kills the leader
     /// periodically.
-    async fn watch(
+    async fn monitor(
         &self,
         screen: &mut Screen,
-        happenings: &mut UnboundedReceiver<Happening>,
-        figures: &Figures,
+        events: &mut UnboundedReceiver<ServerEvent>,
+        counters: &Counters,
     ) -> Result<(), DemoError> {
         let duration = match (self.demo.duration, self.demo.check) {
             (Some(duration), _) => Some(duration),
             (None, true) => Some(CHECK_DURATION),
             (None, false) => None,
         };
-        let kill_every = duration.map_or(Duration::MAX, |all| (all / 5).max(KILL_EVERY_MIN));
-        let began = Instant::now();
-        let (mut last, mut killed) = (began, began);
-        let mut picture = Picture::default();
+        let kill_every = duration.map_or(Duration::MAX, |total| (total / 5).max(KILL_EVERY_MIN));
+        let started = Instant::now();
+        let (mut last, mut killed) = (started, started);
+        let mut dashboard = Dashboard::default();
         let mut redraw = tokio::time::interval(REDRAW);
         for round in 0_u32.. {
             loop {
                 tokio::select! {
                     _ = redraw.tick() => break,
-                    Some(happening) = happenings.recv() => screen.tell(&happening),
+                    Some(event) = events.recv() => screen.show_event(&event),
                 }
             }
-            if duration.is_some_and(|all| began.elapsed() >= all) {
+            if duration.is_some_and(|total| started.elapsed() >= total) {
                 break;
             }
-            let looked = self.look().await;
-            picture.saw(looked.map(|status| (status.leader_id, status.revision)));
-            picture.servers = self.servers.lives();
-            picture.before = std::mem::replace(&mut picture.figures, figures.look());
-            picture.between = last.elapsed();
+            let current = self.cluster_status().await;
+            dashboard.update(current.map(|status| (status.leader_id, status.revision)));
+            dashboard.servers = self.servers.states();
+            dashboard.previous = std::mem::replace(&mut dashboard.counters, counters.snapshot());
+            dashboard.interval = last.elapsed();
             last = Instant::now();
             if round.is_multiple_of(COUNT_EVERY) {
-                picture.free = self.free_beds().await.unwrap_or(picture.free);
+                dashboard.free = self.free_beds().await.unwrap_or(dashboard.free);
             }
-            screen.draw(&picture)?;
-            let left = duration.map(|all| all.saturating_sub(began.elapsed()));
+            screen.draw(&dashboard)?;
+            let remaining = duration.map(|total| total.saturating_sub(started.elapsed()));
             // Do not kill near the end, so that the server has time to restart.
-            let in_time = left.is_some_and(|left| left > KILL_EVERY_MIN / 2);
+            let in_time = remaining.is_some_and(|remaining| remaining > KILL_EVERY_MIN / 2);
             if self.demo.check
                 && in_time
                 && killed.elapsed() >= kill_every
-                && let Some(leader) = picture.leader
+                && let Some(leader) = dashboard.leader
             {
                 killed = Instant::now();
-                screen.say(t!("demo-kill-9-leader-node", leader));
+                screen.print(t!("demo-kill-9-leader-node", leader));
                 self.servers.kill(leader).await;
             }
         }
@@ -256,9 +265,9 @@ impl Stage<'_> {
     }
 
     /// Returns the status of the first server that knows a leader.
-    async fn look(&self) -> Option<GetStatusResponse> {
-        for turn in 0..self.servers.lives().len() {
-            if let Ok(status) = status(&self.connections.channel(turn)).await
+    async fn cluster_status(&self) -> Option<GetStatusResponse> {
+        for server_index in 0..self.servers.states().len() {
+            if let Ok(status) = status(&self.connections.channel(server_index)).await
                 && status.leader_id.is_some()
             {
                 return Some(status);
@@ -269,8 +278,8 @@ impl Stage<'_> {
 
     /// Returns the number of free beds by institution, from the first server that responds.
     async fn free_beds(&self) -> Option<BTreeMap<String, u64>> {
-        for turn in 0..self.servers.lives().len() {
-            if let Ok(free) = free_beds(&self.connections, turn).await {
+        for server_index in 0..self.servers.states().len() {
+            if let Ok(free) = free_beds(&self.connections, server_index).await {
                 return Some(free);
             }
         }
@@ -278,53 +287,55 @@ impl Stage<'_> {
     }
 
     /// Reads every node's commitments and compares them with the recorded outcomes.
-    async fn prove(
+    async fn verify(
         &self,
         screen: &mut Screen,
-        founded: &Founded,
-        notebook: &Notebook,
+        loaded: &LoadedCountry,
+        history: &History,
     ) -> Result<Exit, DemoError> {
-        self.settle().await?;
-        let notes = notebook.pages();
-        let room = Room::of(founded);
-        let facilities: BTreeSet<String> = founded.facilities.iter().cloned().collect();
-        let mut broken: BTreeSet<Broken> = BTreeSet::new();
-        let nodes = self.servers.lives().len();
+        self.wait_until_ready().await?;
+        let outcomes = history.outcomes();
+        let capacities = Capacities::from_country(loaded);
+        let facilities: BTreeSet<String> = loaded.facilities.iter().cloned().collect();
+        let mut violations: BTreeSet<Violation> = BTreeSet::new();
+        let nodes = self.servers.states().len();
         for node in 0..nodes {
-            let found = read(&self.connections, node, &facilities).await?;
-            broken.extend(judge(&notes, &found, &room));
+            let commitments = read_commitments(&self.connections, node, &facilities).await?;
+            violations.extend(find_violations(&outcomes, &commitments, &capacities));
         }
-        for one in &broken {
-            screen.say(one.texts());
+        for violation in &violations {
+            screen.print(violation.texts());
         }
-        let count = |wanted: fn(&Told) -> bool| notes.values().filter(|told| wanted(told)).count();
-        let booked = count(|told| matches!(told, Told::Booked { .. }));
-        let unknown = count(|told| matches!(told, Told::Nothing));
-        let starts: u32 = self.servers.lives().iter().map(|(_, life)| life.starts).sum();
+        let count = |predicate: fn(&Outcome) -> bool| {
+            outcomes.values().filter(|outcome| predicate(outcome)).count()
+        };
+        let booked = count(|outcome| matches!(outcome, Outcome::Booked { .. }));
+        let unknown = count(|outcome| matches!(outcome, Outcome::Unknown));
+        let starts: u32 = self.servers.states().iter().map(|(_, state)| state.starts).sum();
         let kills = u64::from(starts).saturating_sub(u64::try_from(nodes).unwrap_or(0));
-        let asked = notes.len();
-        screen.say(t!(
+        let requests = outcomes.len();
+        screen.print(t!(
             "demo-requests-bookings-acknowledged",
-            asked,
+            asked = requests,
             booked,
             unknown,
             kills,
-            broken_count = broken.len()
+            broken_count = violations.len()
         ));
         // A check without any booking or kill proves nothing.
-        let proved = broken.is_empty() && booked > 0 && kills > 0;
-        Ok(if proved { Exit::Done } else { Exit::Other })
+        let passed = violations.is_empty() && booked > 0 && kills > 0;
+        Ok(if passed { Exit::Success } else { Exit::Other })
     }
 
     /// Waits until every server is ready and knows a leader.
-    async fn settle(&self) -> Result<(), DemoError> {
-        let until = Instant::now() + SETTLE;
-        for turn in 0..self.servers.lives().len() {
+    async fn wait_until_ready(&self) -> Result<(), DemoError> {
+        let deadline = Instant::now() + RECOVERY_TIMEOUT;
+        for server_index in 0..self.servers.states().len() {
             loop {
-                match status(&self.connections.channel(turn)).await {
+                match status(&self.connections.channel(server_index)).await {
                     Ok(status) if status.ready && status.leader_id.is_some() => break,
-                    _ if Instant::now() < until => tokio::time::sleep(REDRAW / 4).await,
-                    Ok(_) => return Err(DemoError::NoLeader { timeout: SETTLE }),
+                    _ if Instant::now() < deadline => tokio::time::sleep(REDRAW / 4).await,
+                    Ok(_) => return Err(DemoError::NoLeader { timeout: RECOVERY_TIMEOUT }),
                     Err(status) => return Err(status.into()),
                 }
             }
@@ -335,9 +346,9 @@ impl Stage<'_> {
 
 async fn free_beds(
     connections: &Connections,
-    turn: usize,
+    server_index: usize,
 ) -> Result<BTreeMap<String, u64>, tonic::Status> {
-    let mut client = CapacityServiceClient::new(connections.channel(turn));
+    let mut client = CapacityServiceClient::new(connections.channel(server_index));
     let mut free: BTreeMap<String, u64> = BTreeMap::new();
     let mut page_token = String::new();
     loop {

@@ -1,7 +1,7 @@
 //! Direct connections to every server, for high-rate calls and long streams that do not use a
 //! session.
 
-use auth::{Outgoing, connector};
+use auth::{ClientTls, connector};
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Request;
@@ -27,13 +27,13 @@ pub struct Connections {
 }
 
 impl Connections {
-    /// Creates `each` connections to every address. One HTTP/2 connection has a single writer task,
+    /// Creates `per_server` connections to every address. One HTTP/2 connection has a single writer task,
     /// so several are faster at high rates.
     ///
     /// # Errors
     /// Fails if an address is invalid.
-    pub fn new(addresses: &[String], each: usize) -> Result<Self, Error> {
-        let channels = channels(addresses, each, "http", |endpoint, _| {
+    pub fn new(addresses: &[String], per_server: usize) -> Result<Self, Error> {
+        let channels = channels(addresses, per_server, "http", |endpoint, _| {
             endpoint.connect_timeout(CONNECT_TIMEOUT).connect_lazy()
         })?;
         Ok(Self { channels, token: None })
@@ -43,31 +43,31 @@ impl Connections {
     ///
     /// # Errors
     /// Fails if an address is invalid.
-    pub fn secured(
+    pub fn with_tls(
         addresses: &[String],
-        each: usize,
-        tls: &Outgoing,
+        per_server: usize,
+        tls: &ClientTls,
         token: MetadataValue<Ascii>,
     ) -> Result<Self, Error> {
-        let channels = channels(addresses, each, "https", |endpoint, address| {
+        let channels = channels(addresses, per_server, "https", |endpoint, address| {
             let (tls, address) = (tls.clone(), address.to_owned());
             endpoint.connect_with_connector_lazy(connector(CONNECT_TIMEOUT, move || {
                 let (tls, address) = (tls.clone(), address.clone());
-                async move { tls.reach(&address).await }
+                async move { tls.connect(&address).await }
             }))
         })?;
         Ok(Self { channels, token: Some(token) })
     }
 
-    /// Returns a connection. Consecutive values of `turn` cycle through the servers.
+    /// Returns a connection. Consecutive values of `index` cycle through the servers.
     #[must_use]
-    pub fn channel(&self, turn: usize) -> Channel {
-        self.channels[turn % self.channels.len()].clone()
+    pub fn channel(&self, index: usize) -> Channel {
+        self.channels[index % self.channels.len()].clone()
     }
 
     /// Adds the bearer token, if any, to a request.
     #[must_use]
-    pub fn signed<T>(&self, mut request: Request<T>) -> Request<T> {
+    pub fn authenticated<T>(&self, mut request: Request<T>) -> Request<T> {
         if let Some(token) = &self.token {
             request.metadata_mut().insert("authorization", token.clone());
         }
@@ -77,11 +77,11 @@ impl Connections {
 
 fn channels(
     addresses: &[String],
-    each: usize,
+    per_server: usize,
     scheme: &str,
     connect: impl Fn(Endpoint, &str) -> Channel,
 ) -> Result<Arc<[Channel]>, Error> {
-    let wanted = (0..each).flat_map(|_| addresses);
+    let targets = (0..per_server).flat_map(|_| addresses);
     let channel = |address: &String| {
         let endpoint = Endpoint::from_shared(format!("{scheme}://{address}"))?
             .tcp_nodelay(true)
@@ -91,5 +91,5 @@ fn channels(
             .keep_alive_timeout(KEEP_ALIVE);
         Ok(connect(endpoint, address))
     };
-    wanted.map(channel).collect()
+    targets.map(channel).collect()
 }

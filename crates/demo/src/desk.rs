@@ -2,16 +2,16 @@
 //!
 //! Retries reuse the request ID, so a response lost in a crash never leads to a second booking.
 
-use super::figures::Figures;
-use super::notebook::{Notebook, Person, Told};
-use super::people::{DESK, admit};
+use super::figures::Counters;
+use super::notebook::{History, Outcome, Person};
+use super::people::{DESK, register_with_consent};
 use bytes::Bytes;
-use client::{ClientError, Session, call, settles};
+use client::{ClientError, Session, call, is_final};
 use geography::STATES;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use synthetic::Chance;
+use synthetic::SeededRng;
 use tokio::sync::{Mutex, Semaphore};
 use tokio::task::JoinSet;
 use tokio::time::MissedTickBehavior;
@@ -39,21 +39,21 @@ const TRIES_MAX: usize = 6;
 const TICKS_PER_SECOND: u32 = 100;
 
 /// The oldest bookings are cancelled once more are live than are made in this many seconds.
-const KEPT_SECONDS: u32 = 60;
+const LIVE_SECONDS: u32 = 60;
 
 /// The load generator: all simulated desks.
 #[derive(Debug)]
 pub struct Desks {
     session: Arc<Session>,
-    figures: Arc<Figures>,
-    notebook: Arc<Notebook>,
-    kept: Arc<Mutex<VecDeque<Kept>>>,
-    kept_max: usize,
+    counters: Arc<Counters>,
+    history: Arc<History>,
+    live: Arc<Mutex<VecDeque<LiveBooking>>>,
+    live_max: usize,
 }
 
 /// A live booking that will be cancelled later.
 #[derive(Clone, Copy, Debug)]
-struct Kept {
+struct LiveBooking {
     id: u64,
     person: Person,
 }
@@ -63,13 +63,13 @@ impl Desks {
     #[must_use]
     pub fn new(
         session: Arc<Session>,
-        figures: Arc<Figures>,
-        notebook: Arc<Notebook>,
+        counters: Arc<Counters>,
+        history: Arc<History>,
         rate: u32,
     ) -> Self {
-        let kept_max = usize::try_from(rate * KEPT_SECONDS).unwrap_or(usize::MAX);
-        let kept = Arc::new(Mutex::new(VecDeque::new()));
-        Self { session, figures, notebook, kept, kept_max }
+        let live_max = usize::try_from(rate * LIVE_SECONDS).unwrap_or(usize::MAX);
+        let live = Arc::new(Mutex::new(VecDeque::new()));
+        Self { session, counters, history, live, live_max }
     }
 
     /// Sends `rate` requests per second until `stop` is cancelled, then waits for those in flight.
@@ -78,53 +78,53 @@ impl Desks {
         let ticks = rate.clamp(1, TICKS_PER_SECOND);
         let mut timer = tokio::time::interval(Duration::from_secs(1) / ticks);
         timer.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let room = Arc::new(Semaphore::new(IN_FLIGHT_MAX));
-        let mut chance = Chance::new(seed, 1 << 41);
-        let mut under_way = JoinSet::new();
-        let mut owed = 0;
+        let permits = Arc::new(Semaphore::new(IN_FLIGHT_MAX));
+        let mut rng = SeededRng::new(seed, 1 << 41);
+        let mut in_flight = JoinSet::new();
+        let mut credit = 0;
         loop {
             tokio::select! {
                 () = stop.cancelled() => break,
-                _ = timer.tick() => owed += rate,
-                Some(_) = under_way.join_next() => continue,
+                _ = timer.tick() => credit += rate,
+                Some(_) = in_flight.join_next() => continue,
             }
-            while owed >= ticks {
-                owed -= ticks;
-                let Ok(permit) = Arc::clone(&room).try_acquire_owned() else { break };
-                let wish = Wish::draw(&mut chance);
+            while credit >= ticks {
+                credit -= ticks;
+                let Ok(permit) = Arc::clone(&permits).try_acquire_owned() else { break };
+                let patient_request = PatientRequest::generate(&mut rng);
                 let desk = self.desk();
-                under_way.spawn(async move {
-                    desk.serve(wish).await;
+                in_flight.spawn(async move {
+                    desk.serve(patient_request).await;
                     drop(permit);
                 });
             }
         }
-        while under_way.join_next().await.is_some() {}
+        while in_flight.join_next().await.is_some() {}
     }
 
     fn desk(&self) -> Desk {
         Desk {
             session: Arc::clone(&self.session),
-            figures: Arc::clone(&self.figures),
-            notebook: Arc::clone(&self.notebook),
-            kept: Arc::clone(&self.kept),
-            kept_max: self.kept_max,
+            counters: Arc::clone(&self.counters),
+            history: Arc::clone(&self.history),
+            live: Arc::clone(&self.live),
+            live_max: self.live_max,
         }
     }
 }
 
 /// A generated patient request.
 #[derive(Clone, Debug)]
-struct Wish {
+struct PatientRequest {
     need: Need,
     /// Whether the desk holds the place first and then confirms it.
     in_two_steps: bool,
 }
 
-impl Wish {
-    fn draw(chance: &mut Chance) -> Self {
-        let state = chance.weighted(STATES.iter().map(|state| state.thousands));
-        let town = chance.weighted(STATES[state].towns.iter().map(|town| town.thousands));
+impl PatientRequest {
+    fn generate(rng: &mut SeededRng) -> Self {
+        let state = rng.weighted(STATES.iter().map(|state| state.population_thousands));
+        let town = rng.weighted(STATES[state].towns.iter().map(|town| town.population_thousands));
         let town = &STATES[state].towns[town];
         let near = Position {
             latitude: f64::from(town.north_e2) / 100.0,
@@ -136,7 +136,7 @@ impl Wish {
             let (area, age_group) = (area.into(), age.into());
             Kind::Bed(BedNeed { area, age_group, ..BedNeed::default() })
         };
-        let kind = match chance.below(100) {
+        let kind = match rng.below(100) {
             0..10 => bed(BedArea::General, AgeGroup::Adult),
             10..14 => bed(BedArea::Intensive, AgeGroup::Adult),
             14..18 => bed(BedArea::Emergency, AgeGroup::Adult),
@@ -148,7 +148,7 @@ impl Wish {
             _ => Kind::Teleconsultation(slot(Specialty::FamilyMedicine)),
         };
         let need = Need { kind: Some(kind), near: Some(near), ..Need::default() };
-        Self { need, in_two_steps: chance.percent(40) }
+        Self { need, in_two_steps: rng.percent(40) }
     }
 }
 
@@ -156,35 +156,37 @@ impl Wish {
 #[derive(Debug)]
 struct Desk {
     session: Arc<Session>,
-    figures: Arc<Figures>,
-    notebook: Arc<Notebook>,
-    kept: Arc<Mutex<VecDeque<Kept>>>,
-    kept_max: usize,
+    counters: Arc<Counters>,
+    history: Arc<History>,
+    live: Arc<Mutex<VecDeque<LiveBooking>>>,
+    live_max: usize,
 }
 
 impl Desk {
-    async fn serve(&self, wish: Wish) {
-        let Some(legs) = self.search(wish.need).await else { return };
-        let Ok(person) = admit(&self.session).await else { return self.figures.failed() };
-        self.notebook.asking(person);
-        let began = Instant::now();
-        let answer = match wish.in_two_steps {
-            true => self.hold_and_confirm(legs, person).await,
-            false => self.book(legs, person).await,
+    async fn serve(&self, patient_request: PatientRequest) {
+        let Some(items) = self.search(patient_request.need).await else { return };
+        let Ok(person) = register_with_consent(&self.session).await else {
+            return self.counters.failed();
         };
-        match answer {
+        self.history.record_sent(person);
+        let started = Instant::now();
+        let response = match patient_request.in_two_steps {
+            true => self.hold_and_confirm(items, person).await,
+            false => self.book(items, person).await,
+        };
+        match response {
             Ok(granted) => {
-                let Some(grant) = granted.grants.first() else { return self.figures.failed() };
-                self.figures.booked(began.elapsed());
-                let told = Told::Booked { id: grant.id, place: grant.place_number };
-                self.notebook.told(person, told);
-                self.keep(Kept { id: grant.id, person }).await;
+                let Some(grant) = granted.grants.first() else { return self.counters.failed() };
+                self.counters.booked(started.elapsed());
+                let outcome = Outcome::Booked { id: grant.id, place: grant.place_number };
+                self.history.record(person, outcome);
+                self.track(LiveBooking { id: grant.id, person }).await;
             }
-            Err(error) if is_settled(&error) => {
-                self.figures.refused();
-                self.notebook.told(person, Told::Refused);
+            Err(error) if is_final_error(&error) => {
+                self.counters.rejected();
+                self.history.record(person, Outcome::Rejected);
             }
-            Err(_) => self.figures.failed(),
+            Err(_) => self.counters.failed(),
         }
     }
 
@@ -196,46 +198,47 @@ impl Desk {
             view: CandidateView::Basic.into(),
             ..SearchPlacesRequest::default()
         };
-        let found = self.session.read(call!(BookingServiceClient::search_places, request)).await;
-        let Ok(found) = found else {
-            self.figures.failed();
+        let result = self.session.read(call!(BookingServiceClient::search_places, request)).await;
+        let Ok(result) = result else {
+            self.counters.failed();
             return None;
         };
         let by_number = |number| Place { place: Some(PlaceName::Number(number)) };
         let candidates: Vec<Place> =
-            found.candidates.iter().map(|found| by_number(found.place_number)).collect();
+            result.candidates.iter().map(|result| by_number(result.place_number)).collect();
         if candidates.is_empty() {
-            self.figures.refused();
+            self.counters.rejected();
             return None;
         }
         Some(vec![Leg { candidates }])
     }
 
-    async fn book(&self, legs: Vec<Leg>, person: Person) -> Result<GrantResponse, ClientError> {
+    async fn book(&self, items: Vec<Leg>, person: Person) -> Result<GrantResponse, ClientError> {
         let request = BookRequest {
-            legs,
+            legs: items,
             person: Bytes::copy_from_slice(&person),
             author: Some(DESK),
             request_id: Uuid::now_v7().to_string(),
             ..BookRequest::default()
         };
-        insist(|| self.session.ask(call!(BookingServiceClient::book, request))).await
+        with_retry(|| self.session.send(call!(BookingServiceClient::book, request))).await
     }
 
     async fn hold_and_confirm(
         &self,
-        legs: Vec<Leg>,
+        items: Vec<Leg>,
         person: Person,
     ) -> Result<GrantResponse, ClientError> {
         let request = CreateHoldRequest {
-            legs,
+            legs: items,
             person: Bytes::copy_from_slice(&person),
             author: Some(DESK),
             request_id: Uuid::now_v7().to_string(),
             ..CreateHoldRequest::default()
         };
         let granted =
-            insist(|| self.session.ask(call!(BookingServiceClient::create_hold, request))).await?;
+            with_retry(|| self.session.send(call!(BookingServiceClient::create_hold, request)))
+                .await?;
         let name = granted.grants.first().map(|grant| grant.name.clone()).unwrap_or_default();
         let request = ConfirmHoldRequest {
             name,
@@ -244,49 +247,51 @@ impl Desk {
             request_id: Uuid::now_v7().to_string(),
             ..ConfirmHoldRequest::default()
         };
-        insist(|| self.session.ask(call!(BookingServiceClient::confirm_hold, request))).await?;
+        with_retry(|| self.session.send(call!(BookingServiceClient::confirm_hold, request)))
+            .await?;
         Ok(granted)
     }
 
     /// Records a live booking, and cancels the oldest one if there are too many.
-    async fn keep(&self, booking: Kept) {
+    async fn track(&self, booking: LiveBooking) {
         let oldest = {
-            let mut kept = self.kept.lock().await;
-            kept.push_back(booking);
-            if kept.len() > self.kept_max { kept.pop_front() } else { None }
+            let mut live = self.live.lock().await;
+            live.push_back(booking);
+            if live.len() > self.live_max { live.pop_front() } else { None }
         };
-        let Some(Kept { id, person }) = oldest else { return };
-        self.notebook.told(person, Told::Cancelled { id, surely: false });
+        let Some(LiveBooking { id, person }) = oldest else { return };
+        self.history.record(person, Outcome::Cancelled { id, confirmed: false });
         let request = CancelBookingRequest {
             name: format!("bookings/{id}"),
             author: Some(DESK),
             request_id: Uuid::now_v7().to_string(),
             ..CancelBookingRequest::default()
         };
-        let answer =
-            insist(|| self.session.ask(call!(BookingServiceClient::cancel_booking, request))).await;
-        if answer.is_ok() {
-            self.notebook.told(person, Told::Cancelled { id, surely: true });
+        let response =
+            with_retry(|| self.session.send(call!(BookingServiceClient::cancel_booking, request)))
+                .await;
+        if response.is_ok() {
+            self.history.record(person, Outcome::Cancelled { id, confirmed: true });
         }
     }
 }
 
 /// Retries the same request until it gets a final response, up to `TRIES_MAX` attempts.
-pub(super) async fn insist<T, A>(ask: impl Fn() -> A) -> Result<T, ClientError>
+pub(super) async fn with_retry<T, A>(attempt: impl Fn() -> A) -> Result<T, ClientError>
 where
     A: Future<Output = Result<T, ClientError>>,
 {
-    let mut answer = ask().await;
+    let mut response = attempt().await;
     for _ in 1..TRIES_MAX {
-        match &answer {
-            Err(error) if !is_settled(error) => answer = ask().await,
+        match &response {
+            Err(error) if !is_final_error(error) => response = attempt().await,
             _ => break,
         }
     }
-    answer
+    response
 }
 
 /// Returns whether the error is final, so that a retry would give the same result.
-fn is_settled(error: &ClientError) -> bool {
-    error.reason().is_some_and(settles)
+fn is_final_error(error: &ClientError) -> bool {
+    error.reason().is_some_and(is_final)
 }

@@ -29,7 +29,7 @@ pub enum DemoError {
     Address(#[from] tonic::transport::Error),
     /// A server does not respond.
     #[error("a server does not respond: {}", .0.message())]
-    Silent(Box<tonic::Status>),
+    Unreachable(Box<tonic::Status>),
     /// The servers did not elect a leader.
     #[error("the servers did not elect a leader within {timeout:?}")]
     NoLeader {
@@ -38,7 +38,7 @@ pub enum DemoError {
     },
     /// The cluster rejected part of the synthetic data.
     #[error("the cluster rejected part of the synthetic data: {reason}")]
-    Refused {
+    Rejected {
         /// The name of the error reason.
         reason: &'static str,
     },
@@ -49,7 +49,7 @@ pub enum DemoError {
 
 impl From<tonic::Status> for DemoError {
     fn from(status: tonic::Status) -> Self {
-        Self::Silent(Box::new(status))
+        Self::Unreachable(Box::new(status))
     }
 }
 
@@ -61,7 +61,7 @@ impl Explain for DemoError {
         if let Self::Busy { directory, process } = self {
             return busy(directory, *process);
         }
-        let why = match self {
+        let cause = match self {
             Self::Io(error) => i18n::io_error(error),
             other => i18n::error_chain(other),
         };
@@ -72,14 +72,14 @@ impl Explain for DemoError {
             },
             "DEMO",
             t!("demo-demo-cannot-go"),
-            why,
+            cause,
             t!("demo-look-files-node-n"),
         )
     }
 }
 
 fn busy(directory: &str, process: Option<u32>) -> Explanation {
-    let why = match process {
+    let cause = match process {
         Some(process) => t!("demo-another-demo-uses-pid", process),
         None => t!("demo-servers-demo-killed-still").into(),
     };
@@ -87,6 +87,6 @@ fn busy(directory: &str, process: Option<u32>) -> Explanation {
         Some(process) => t!("demo-end-kill-use-another", process),
         None => t!("demo-end-pgrep-f-shows", directory),
     };
-    let what = t!("demo-directory-use", directory);
-    Explanation::new(Exit::Conflict, "DIRECTORY_IN_USE", what, why, remedy)
+    let summary = t!("demo-directory-use", directory);
+    Explanation::new(Exit::Conflict, "DIRECTORY_IN_USE", summary, cause, remedy)
 }

@@ -4,7 +4,7 @@
 //! next server with the same numbers, so each is applied once.
 
 use super::connections::Connections;
-use client::passes;
+use client::is_retryable;
 use futures::StreamExt;
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -26,10 +26,10 @@ pub const ITEMS_PER_MESSAGE: usize = 1_024;
 const QUEUE_MESSAGES: usize = 4;
 
 /// The pause before the next server is tried.
-const PAUSE: Duration = Duration::from_millis(200);
+const RETRY_PAUSE: Duration = Duration::from_millis(200);
 
 /// How long to wait for a response before dropping the connection.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Maximum number of consecutive attempts without progress: about a minute of pauses.
 const TRIES_MAX: u32 = 300;
@@ -39,15 +39,15 @@ const TRIES_MAX: u32 = 300;
 pub struct Feed {
     connections: Connections,
     stream_id: Uuid,
-    turn: usize,
+    server_index: usize,
     sequence: u64,
-    open: Option<Open>,
+    open: Option<OpenStream>,
 }
 
 #[derive(Debug)]
-struct Open {
-    up: mpsc::Sender<StreamCapacityRequest>,
-    down: Streaming<StreamCapacityResponse>,
+struct OpenStream {
+    requests: mpsc::Sender<StreamCapacityRequest>,
+    responses: Streaming<StreamCapacityResponse>,
     incarnation: u64,
 }
 
@@ -55,7 +55,7 @@ impl Feed {
     /// Creates a feed. The stream is opened on first use.
     #[must_use]
     pub fn new(connections: Connections) -> Self {
-        Self { connections, stream_id: Uuid::now_v7(), turn: 0, sequence: 0, open: None }
+        Self { connections, stream_id: Uuid::now_v7(), server_index: 0, sequence: 0, open: None }
     }
 
     /// Returns the cluster's incarnation, which every report must include.
@@ -65,9 +65,9 @@ impl Feed {
     pub async fn incarnation(&mut self) -> Result<u64, Status> {
         let mut tries = 0;
         loop {
-            match self.opened().await {
+            match self.ensure_open().await {
                 Ok(open) => return Ok(open.incarnation),
-                Err(status) => self.stumble(&mut tries, status).await?,
+                Err(status) => self.fail_over(&mut tries, status).await?,
             }
         }
     }
@@ -77,19 +77,19 @@ impl Feed {
     /// # Errors
     /// Returns the last error if no server is reachable after `TRIES_MAX` attempts.
     pub async fn send(&mut self, items: Vec<Item>) -> Result<Vec<Outcome>, Status> {
-        let mut waiting: VecDeque<CapacityItem> = VecDeque::with_capacity(items.len());
+        let mut pending: VecDeque<CapacityItem> = VecDeque::with_capacity(items.len());
         for item in items {
             self.sequence += 1;
-            waiting.push_back(CapacityItem { sequence: self.sequence, item: Some(item) });
+            pending.push_back(CapacityItem { sequence: self.sequence, item: Some(item) });
         }
-        let mut outcomes = Vec::with_capacity(waiting.len());
+        let mut outcomes = Vec::with_capacity(pending.len());
         let mut tries = 0;
-        while !waiting.is_empty() {
-            let before = waiting.len();
-            if let Err(status) = self.exchange(&mut waiting, &mut outcomes).await {
+        while !pending.is_empty() {
+            let before = pending.len();
+            if let Err(status) = self.exchange(&mut pending, &mut outcomes).await {
                 self.open = None;
-                tries = if waiting.len() < before { 0 } else { tries };
-                self.stumble(&mut tries, status).await?;
+                tries = if pending.len() < before { 0 } else { tries };
+                self.fail_over(&mut tries, status).await?;
             }
         }
         Ok(outcomes)
@@ -98,29 +98,34 @@ impl Feed {
     /// Sends the pending items over one connection, and removes each one that gets a final outcome.
     async fn exchange(
         &mut self,
-        waiting: &mut VecDeque<CapacityItem>,
+        pending: &mut VecDeque<CapacityItem>,
         outcomes: &mut Vec<Outcome>,
     ) -> Result<(), Status> {
-        let open = self.opened().await?;
+        let open = self.ensure_open().await?;
         let mut sent = 0;
-        while !waiting.is_empty() {
-            while sent < waiting.len().min(ITEMS_PER_MESSAGE * QUEUE_MESSAGES) {
-                let some = waiting.iter().skip(sent).take(ITEMS_PER_MESSAGE).cloned();
-                let message = StreamCapacityRequest { items: some.collect(), ..Default::default() };
+        while !pending.is_empty() {
+            while sent < pending.len().min(ITEMS_PER_MESSAGE * QUEUE_MESSAGES) {
+                let batch = pending.iter().skip(sent).take(ITEMS_PER_MESSAGE).cloned();
+                let message =
+                    StreamCapacityRequest { items: batch.collect(), ..Default::default() };
                 let count = message.items.len();
-                open.up.send(message).await.map_err(|_| Status::cancelled("the stream ended"))?;
+                open.requests
+                    .send(message)
+                    .await
+                    .map_err(|_| Status::cancelled("the stream ended"))?;
                 sent += count;
             }
-            let Some(Message::Outcomes(answered)) = next(&mut open.down).await?.message else {
+            let Some(Message::Outcomes(response)) = next(&mut open.responses).await?.message else {
                 continue;
             };
-            let settled = answered.outcomes.iter().take_while(|outcome| !passes(outcome.reason()));
-            let count = settled.count().min(waiting.len());
-            let whole = count == answered.outcomes.len();
-            waiting.drain(..count);
+            let finished =
+                response.outcomes.iter().take_while(|outcome| !is_retryable(outcome.reason()));
+            let count = finished.count().min(pending.len());
+            let all_final = count == response.outcomes.len();
+            pending.drain(..count);
             sent -= count.min(sent);
-            outcomes.extend(answered.outcomes.into_iter().take(count));
-            if !whole {
+            outcomes.extend(response.outcomes.into_iter().take(count));
+            if !all_final {
                 // Later items may have been applied. The server deduplicates them by sequence
                 // number.
                 return Err(Status::unavailable("an item failed with a retryable error"));
@@ -129,48 +134,52 @@ impl Feed {
         Ok(())
     }
 
-    async fn opened(&mut self) -> Result<&mut Open, Status> {
+    async fn ensure_open(&mut self) -> Result<&mut OpenStream, Status> {
         let open = match self.open.take() {
             Some(open) => open,
-            None => open(&self.connections, self.turn, self.stream_id).await?,
+            None => open(&self.connections, self.server_index, self.stream_id).await?,
         };
         Ok(self.open.insert(open))
     }
 
     /// Pauses and switches to the next server, or fails after too many attempts.
-    async fn stumble(&mut self, tries: &mut u32, status: Status) -> Result<(), Status> {
+    async fn fail_over(&mut self, tries: &mut u32, status: Status) -> Result<(), Status> {
         *tries += 1;
         if *tries > TRIES_MAX {
             return Err(status);
         }
-        self.turn += 1;
-        tokio::time::sleep(PAUSE).await;
+        self.server_index += 1;
+        tokio::time::sleep(RETRY_PAUSE).await;
         Ok(())
     }
 }
 
-async fn open(connections: &Connections, turn: usize, stream_id: Uuid) -> Result<Open, Status> {
-    let (up, queue) = mpsc::channel(QUEUE_MESSAGES);
+async fn open(
+    connections: &Connections,
+    server_index: usize,
+    stream_id: Uuid,
+) -> Result<OpenStream, Status> {
+    let (requests, queue) = mpsc::channel(QUEUE_MESSAGES);
     let first = StreamCapacityRequest { stream_id: stream_id.to_string(), ..Default::default() };
-    up.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
-    let mut client = CapacityServiceClient::new(connections.channel(turn));
+    requests.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
+    let mut client = CapacityServiceClient::new(connections.channel(server_index));
     let opening = client.stream_capacity(ReceiverStream::new(queue));
-    let late = |_| Status::deadline_exceeded("no response");
-    let answer = tokio::time::timeout(ANSWER_TIMEOUT, opening).await.map_err(late)??;
-    let mut down = answer.into_inner();
-    match next(&mut down).await?.message {
+    let timed_out = |_| Status::deadline_exceeded("no response");
+    let response = tokio::time::timeout(RESPONSE_TIMEOUT, opening).await.map_err(timed_out)??;
+    let mut responses = response.into_inner();
+    match next(&mut responses).await?.message {
         Some(Message::Opened(StreamOpened { incarnation, .. })) => {
-            Ok(Open { up, down, incarnation })
+            Ok(OpenStream { requests, responses, incarnation })
         }
         _ => Err(Status::internal("the first response is not StreamOpened")),
     }
 }
 
 async fn next(
-    down: &mut Streaming<StreamCapacityResponse>,
+    responses: &mut Streaming<StreamCapacityResponse>,
 ) -> Result<StreamCapacityResponse, Status> {
-    match tokio::time::timeout(ANSWER_TIMEOUT, down.next()).await {
-        Ok(Some(answer)) => answer,
+    match tokio::time::timeout(RESPONSE_TIMEOUT, responses.next()).await {
+        Ok(Some(response)) => response,
         Ok(None) => Err(Status::unavailable("the stream ended")),
         Err(_) => Err(Status::deadline_exceeded("no response")),
     }

@@ -10,9 +10,9 @@ const LATENCY_MICROS_MAX: u64 = 60_000_000;
 
 /// Counters shared by all tasks.
 #[derive(Debug)]
-pub struct Figures {
+pub struct Counters {
     booked: AtomicU64,
-    refused: AtomicU64,
+    rejected: AtomicU64,
     failed: AtomicU64,
     reported: AtomicU64,
     latency: Mutex<Histogram<u64>>,
@@ -24,7 +24,7 @@ pub struct Snapshot {
     /// Bookings acknowledged.
     pub booked: u64,
     /// Requests that were rejected or found no free place.
-    pub refused: u64,
+    pub rejected: u64,
     /// Requests that failed or timed out.
     pub failed: u64,
     /// Reports, arrivals and other facility items that were applied.
@@ -35,13 +35,13 @@ pub struct Snapshot {
     pub p99_micros: u64,
 }
 
-impl Default for Figures {
+impl Default for Counters {
     fn default() -> Self {
         let latency =
             Histogram::new_with_max(LATENCY_MICROS_MAX, 3).expect("the histogram bounds are valid");
         Self {
             booked: AtomicU64::new(0),
-            refused: AtomicU64::new(0),
+            rejected: AtomicU64::new(0),
             failed: AtomicU64::new(0),
             reported: AtomicU64::new(0),
             latency: Mutex::new(latency),
@@ -49,19 +49,19 @@ impl Default for Figures {
     }
 }
 
-impl Figures {
+impl Counters {
     /// Records an acknowledged booking and its latency.
-    pub fn booked(&self, after: Duration) {
+    pub fn booked(&self, elapsed: Duration) {
         self.booked.fetch_add(1, Ordering::Relaxed);
-        let micros = u64::try_from(after.as_micros()).unwrap_or(LATENCY_MICROS_MAX);
+        let micros = u64::try_from(elapsed.as_micros()).unwrap_or(LATENCY_MICROS_MAX);
         // The histogram is consistent after each record, so a poisoned lock is safe to use.
         let mut latency = self.latency.lock().unwrap_or_else(PoisonError::into_inner);
         latency.saturating_record(micros);
     }
 
     /// Records a request that was rejected or found no free place.
-    pub fn refused(&self) {
-        self.refused.fetch_add(1, Ordering::Relaxed);
+    pub fn rejected(&self) {
+        self.rejected.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Records a request that failed or timed out.
@@ -75,11 +75,11 @@ impl Figures {
     }
 
     /// Returns the current counters and resets the latency histogram.
-    pub fn look(&self) -> Snapshot {
+    pub fn snapshot(&self) -> Snapshot {
         let mut latency = self.latency.lock().unwrap_or_else(PoisonError::into_inner);
         let snapshot = Snapshot {
             booked: self.booked.load(Ordering::Relaxed),
-            refused: self.refused.load(Ordering::Relaxed),
+            rejected: self.rejected.load(Ordering::Relaxed),
             failed: self.failed.load(Ordering::Relaxed),
             reported: self.reported.load(Ordering::Relaxed),
             p50_micros: latency.value_at_quantile(0.5),
@@ -96,21 +96,21 @@ mod tests {
 
     #[test]
     fn snapshot_keeps_counts_and_resets_latencies() {
-        let figures = Figures::default();
+        let counters = Counters::default();
         for millis in 1..=100 {
-            figures.booked(Duration::from_millis(millis));
+            counters.booked(Duration::from_millis(millis));
         }
-        figures.refused();
-        figures.failed();
-        figures.reported(7);
-        let first = figures.look();
-        assert_eq!((first.booked, first.refused, first.failed, first.reported), (100, 1, 1, 7));
+        counters.rejected();
+        counters.failed();
+        counters.reported(7);
+        let first = counters.snapshot();
+        assert_eq!((first.booked, first.rejected, first.failed, first.reported), (100, 1, 1, 7));
         assert!((49_000..52_000).contains(&first.p50_micros), "{first:?}");
         assert!((98_000..101_000).contains(&first.p99_micros), "{first:?}");
-        figures.booked(Duration::from_secs(3_600));
-        let second = figures.look();
+        counters.booked(Duration::from_secs(3_600));
+        let second = counters.snapshot();
         assert_eq!(second.booked, 101);
         assert!(second.p99_micros >= 59_000_000, "{second:?}");
-        assert_eq!(figures.look().p50_micros, 0);
+        assert_eq!(counters.snapshot().p50_micros, 0);
     }
 }

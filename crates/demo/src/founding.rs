@@ -7,11 +7,11 @@ use super::feed::Feed;
 use super::people::OPERATOR;
 use client::{ClientError, Session};
 use input::import::{BATCH_ROWS, import_batch, put_institutions};
-use ledger::model::{Added, AgendaShape, Moment, ServiceKind, Text};
+use ledger::model::{AgendaShape, Moment, ServiceKind, Since, Text};
 use ledger::operations::PutFacility;
 use output::progress;
 use std::time::{Duration, Instant};
-use synthetic::{Chance, Establishment, Nation, SimulatedWard, Statement};
+use synthetic::{Census, Establishment, SeededRng, SimulatedWard, SyntheticCountry};
 use tonic::transport::Channel;
 use wire::v1::capacity_item::Item;
 use wire::v1::cluster_service_client::ClusterServiceClient;
@@ -32,18 +32,18 @@ const READY_PAUSE: Duration = Duration::from_millis(100);
 
 /// The synthetic country as loaded into a cluster.
 #[derive(Debug, Default)]
-pub struct Founded {
+pub struct LoadedCountry {
     /// The facilities' resource names (`facilities/{clues}`).
     pub facilities: Vec<String>,
     /// The published agendas.
-    pub agendas: Vec<Published>,
+    pub agendas: Vec<PublishedAgenda>,
     /// The wards.
     pub wards: Vec<Ward>,
 }
 
 /// A published agenda.
 #[derive(Clone, Copy, Debug)]
-pub struct Published {
+pub struct PublishedAgenda {
     /// The agenda's number.
     pub number: u32,
     /// The layout of its slots.
@@ -74,20 +74,20 @@ pub const fn slot_number(agenda: u32, index: u16) -> u64 {
 ///
 /// # Errors
 /// Fails after `READY_TIMEOUT`.
-pub async fn wait_for(
+pub async fn wait_for_server(
     channel: &Channel,
     with_leader: bool,
 ) -> Result<GetStatusResponse, DemoError> {
-    let until = Instant::now() + READY_TIMEOUT;
+    let deadline = Instant::now() + READY_TIMEOUT;
     loop {
-        let asked = status(channel).await;
-        match asked {
+        let result = status(channel).await;
+        match result {
             Ok(status) if !with_leader || (status.leader_id.is_some() && status.ready) => {
                 return Ok(status);
             }
-            _ if Instant::now() < until => tokio::time::sleep(READY_PAUSE).await,
+            _ if Instant::now() < deadline => tokio::time::sleep(READY_PAUSE).await,
             Ok(_) => return Err(DemoError::NoLeader { timeout: READY_TIMEOUT }),
-            Err(status) => return Err(DemoError::Silent(Box::new(status))),
+            Err(status) => return Err(DemoError::Unreachable(Box::new(status))),
         }
     }
 }
@@ -106,30 +106,30 @@ pub async fn status(channel: &Channel) -> Result<GetStatusResponse, tonic::Statu
 ///
 /// # Errors
 /// Fails if they do not respond or elect a leader in time.
-pub async fn found_cluster(
+pub async fn bootstrap_cluster(
     connections: &Connections,
     addresses: &[String],
 ) -> Result<(), DemoError> {
     let mut members = Vec::new();
-    let mut founded = false;
-    for (turn, address) in addresses.iter().enumerate() {
-        let status = wait_for(&connections.channel(turn), false).await?;
-        founded |= status.leader_id.is_some() || status.revision > 0;
+    let mut initialized = false;
+    for (index, address) in addresses.iter().enumerate() {
+        let status = wait_for_server(&connections.channel(index), false).await?;
+        initialized |= status.leader_id.is_some() || status.revision > 0;
         members.push(Member { id: status.node_id, address: address.clone(), voter: true });
     }
-    if !founded {
+    if !initialized {
         let mut request = tonic::Request::new(InitializeRequest { members });
         request.set_timeout(READY_TIMEOUT);
-        let answer = ClusterServiceClient::new(connections.channel(0)).initialize(request).await;
+        let response = ClusterServiceClient::new(connections.channel(0)).initialize(request).await;
         // A cluster restarted on existing data may not have known its leader when it was polled.
-        if let Err(refused) = answer
-            && wait_for(&connections.channel(0), true).await.is_err()
+        if let Err(error) = response
+            && wait_for_server(&connections.channel(0), true).await.is_err()
         {
-            return Err(DemoError::Silent(Box::new(refused)));
+            return Err(DemoError::Unreachable(Box::new(error)));
         }
     }
-    for turn in 0..addresses.len() {
-        wait_for(&connections.channel(turn), true).await?;
+    for index in 0..addresses.len() {
+        wait_for_server(&connections.channel(index), true).await?;
     }
     // Raise the feature level. This fails harmlessly if a server runs an older version.
     let mut request =
@@ -144,57 +144,69 @@ pub async fn found_cluster(
 ///
 /// # Errors
 /// Fails if the cluster rejects a request or is unreachable.
-pub async fn found_nation(
+pub async fn load_country(
     session: &Session,
     connections: &Connections,
-    nation: Nation,
+    country: SyntheticCountry,
     now: Moment,
-) -> Result<Founded, DemoError> {
-    let mut establishments: Vec<Establishment> = nation.establishments().collect();
-    for (one, number) in establishments.iter_mut().zip(1..) {
+) -> Result<LoadedCountry, DemoError> {
+    let mut establishments: Vec<Establishment> = country.establishments().collect();
+    for (establishment, number) in establishments.iter_mut().zip(1..) {
         // No real area code begins with a zero.
-        one.record.profile.telephone = Added(Text::new(&format!("000 {number:07}")).ok());
-        one.record.profile.address = Added(Text::new(&format!("Calle del Ejemplo {number}")).ok());
+        establishment.record.profile.telephone = Since(Text::new(&format!("000 {number:07}")).ok());
+        establishment.record.profile.address =
+            Since(Text::new(&format!("Calle del Ejemplo {number}")).ok());
     }
-    let codes = establishments.iter().map(|one| one.record.profile.institution).collect();
+    let codes = establishments
+        .iter()
+        .map(|establishment| establishment.record.profile.institution)
+        .collect();
     put_institutions(session, &codes).await?;
-    let bar = progress(u64::from(nation.facilities) * 3);
+    let bar = progress(u64::from(country.facilities) * 3);
     for batch in establishments.chunks(BATCH_ROWS) {
-        let rows: Vec<&PutFacility> = batch.iter().map(|one| &one.record).collect();
+        let rows: Vec<&PutFacility> =
+            batch.iter().map(|establishment| &establishment.record).collect();
         let outcomes = import_batch(session, &rows, false).await?;
-        done(&outcomes, &[])?;
+        check_outcomes(&outcomes, &[])?;
         bar.inc(u64::try_from(batch.len()).unwrap_or(0));
     }
     let mut feed = Feed::new(connections.clone());
-    let named = establishments.iter().map(|one| format!("facilities/{}", one.record.clues));
-    let mut founded = Founded { facilities: named.collect(), ..Founded::default() };
-    let mut chance = Chance::new(nation.seed, u64::from(u32::MAX));
+    let names = establishments
+        .iter()
+        .map(|establishment| format!("facilities/{}", establishment.record.clues));
+    let mut loaded = LoadedCountry { facilities: names.collect(), ..LoadedCountry::default() };
+    let mut rng = SeededRng::new(country.seed, u64::from(u32::MAX));
     for batch in establishments.chunks(BATCH_ROWS) {
-        publish(&mut feed, batch, now, &mut founded).await?;
+        publish(&mut feed, batch, now, &mut loaded).await?;
         bar.inc(u64::try_from(batch.len()).unwrap_or(0));
-        report(&mut feed, batch, now, &mut chance, &mut founded).await?;
+        report(&mut feed, batch, now, &mut rng, &mut loaded).await?;
         bar.inc(u64::try_from(batch.len()).unwrap_or(0));
     }
     bar.finish_and_clear();
-    Ok(founded)
+    Ok(loaded)
 }
 
 async fn publish(
     feed: &mut Feed,
     batch: &[Establishment],
     now: Moment,
-    founded: &mut Founded,
+    loaded: &mut LoadedCountry,
 ) -> Result<(), DemoError> {
     let mut shapes = Vec::new();
     let mut items = Vec::new();
-    for one in batch {
+    for establishment in batch {
         // Start tomorrow in the facility's local time, because slots that have begun cannot be
         // booked.
-        let first =
-            one.zone.local(now).date.plus_days(1).ok_or(calendar::PatternError::OutOfRange)?;
-        for pattern in &one.patterns {
-            let service = format!("facilities/{}/services/{}", one.record.clues, pattern.service);
-            for shape in pattern.weekly.agendas(one.zone, first, AGENDA_DAYS)? {
+        let first = establishment
+            .zone
+            .local(now)
+            .date
+            .plus_days(1)
+            .ok_or(calendar::PatternError::OutOfRange)?;
+        for pattern in &establishment.patterns {
+            let service =
+                format!("facilities/{}/services/{}", establishment.record.clues, pattern.service);
+            for shape in pattern.weekly.agendas(establishment.zone, first, AGENDA_DAYS)? {
                 let shape_message = Some(wire::convert::agenda::shape_message(&shape));
                 items.push(Item::Publication(AgendaPublication {
                     service: service.clone(),
@@ -206,10 +218,10 @@ async fn publish(
     }
     let outcomes = feed.send(items).await?;
     // Existing data may already have the slots of some days.
-    done(&outcomes, &[ErrorReason::AgendaOverlaps])?;
+    check_outcomes(&outcomes, &[ErrorReason::AgendaOverlaps])?;
     for (outcome, shape) in outcomes.iter().zip(shapes) {
         if let Some(number) = outcome.agenda {
-            founded.agendas.push(Published { number, shape });
+            loaded.agendas.push(PublishedAgenda { number, shape });
         }
     }
     Ok(())
@@ -219,55 +231,56 @@ async fn report(
     feed: &mut Feed,
     batch: &[Establishment],
     now: Moment,
-    chance: &mut Chance,
-    founded: &mut Founded,
+    rng: &mut SeededRng,
+    loaded: &mut LoadedCountry,
 ) -> Result<(), DemoError> {
     let incarnation = feed.incarnation().await?;
     let mut items = Vec::new();
-    for one in batch {
-        for service in &one.record.services {
+    for establishment in batch {
+        for service in &establishment.record.services {
             let (ServiceKind::Bed(_), Some(beds)) = (service.profile.kind, service.beds) else {
                 continue;
             };
-            let name = format!("facilities/{}/services/{}", one.record.clues, service.code);
-            let mut simulated = SimulatedWard::new(beds, chance);
+            let name =
+                format!("facilities/{}/services/{}", establishment.record.clues, service.code);
+            let mut simulated = SimulatedWard::new(beds, rng);
             // Use the time as the sequence number, so that it exceeds those of an earlier demo on
             // the same data.
             simulated.resume(now.seconds(), 0);
             items.push(Item::Report(report_message(&name, incarnation, &simulated.count())));
-            let facility = format!("facilities/{}", one.record.clues);
-            founded.wards.push(Ward { facility, service: name, simulated, beds });
+            let facility = format!("facilities/{}", establishment.record.clues);
+            loaded.wards.push(Ward { facility, service: name, simulated, beds });
         }
     }
     let outcomes = feed.send(items).await?;
     // With existing data, the cluster knows reports and commitments that this ward does not.
-    done(&outcomes, &[ErrorReason::WatermarkWentBack])?;
+    check_outcomes(&outcomes, &[ErrorReason::WatermarkWentBack])?;
     Ok(())
 }
 
 /// Converts a ward's census to a `Report` message.
 #[must_use]
-pub fn report_message(service: &str, incarnation: u64, said: &Statement) -> Report {
+pub fn report_message(service: &str, incarnation: u64, census: &Census) -> Report {
     Report {
         service: Some(Service::ServiceName(service.to_owned())),
-        sequence: said.sequence,
+        sequence: census.sequence,
         incarnation,
-        beds: Some(wire::convert::capacity::bed_count_message(&said.beds)),
-        available: said.available,
-        accounted_through: said.accounted_through,
-        exceptions: said.exceptions.clone(),
+        beds: Some(wire::convert::capacity::bed_count_message(&census.beds)),
+        available: census.available,
+        accounted_through: census.accounted_through,
+        exceptions: census.exceptions.clone(),
         counted_time: None,
     }
 }
 
 /// Fails if any outcome has an error reason that is not in `expected`.
-fn done(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), DemoError> {
-    let wrong = outcomes
+fn check_outcomes(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), DemoError> {
+    let unexpected = outcomes
         .iter()
         .map(Outcome::reason)
         .find(|reason| *reason != ErrorReason::Unspecified && !expected.contains(reason));
-    match wrong {
-        Some(reason) => Err(DemoError::Refused { reason: wire::reason::name(reason) }),
+    match unexpected {
+        Some(reason) => Err(DemoError::Rejected { reason: wire::reason::name(reason) }),
         None => Ok(()),
     }
 }
@@ -277,5 +290,5 @@ fn done(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), DemoError>
 /// # Errors
 /// Fails if an address is invalid.
 pub fn session(addresses: &[String]) -> Result<Session, ClientError> {
-    Session::with(addresses.to_vec(), Duration::from_secs(30), uuid::Uuid::now_v7())
+    Session::from_addresses(addresses.to_vec(), Duration::from_secs(30), uuid::Uuid::now_v7())
 }

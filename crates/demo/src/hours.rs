@@ -7,10 +7,10 @@ use super::founding::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
 use client::{ClientError, Session, call};
 use ledger::model::{Moment, ServiceKind};
-use output::tell;
+use output::print_stderr;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use synthetic::{Establishment, Nation};
+use synthetic::{Establishment, SyntheticCountry};
 use tokio_util::sync::CancellationToken;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
@@ -22,62 +22,66 @@ const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
 /// whatever an anonymous search finds.
 const QUOTAS: Quotas = Quotas { walk_in: 1, desk: 0, app: 0, first_visit: 1, follow_up: 1 };
 
-/// Publishes the schedules of a country that was loaded at `founded`, one clinic at a time.
+/// Publishes the schedules of a country that was loaded at `loaded_at`, one clinic at a time.
 pub async fn publish(
     session: Arc<Session>,
-    nation: Nation,
-    founded: Moment,
+    country: SyntheticCountry,
+    loaded_at: Moment,
     stop: CancellationToken,
 ) {
-    let mut all: Vec<_> = nation.establishments().collect();
+    let mut all: Vec<_> = country.establishments().collect();
     // The manual's examples are in Oaxaca.
-    all.sort_by_key(|one| one.record.clues.state() != "OC");
-    for one in all {
-        match stop.run_until_cancelled(of_clinic(&session, &one, founded)).await {
+    all.sort_by_key(|clinic| clinic.record.clues.state() != "OC");
+    for clinic in all {
+        match stop.run_until_cancelled(publish_clinic(&session, &clinic, loaded_at)).await {
             Some(Ok(())) => tokio::time::sleep(PAUSE).await,
             // The clinic keeps its existing slots.
             Some(Err(error)) => {
-                tell(&format!("cupo schedule publish {}: {error}", one.record.clues))
+                print_stderr(&format!("cupo schedule publish {}: {error}", clinic.record.clues))
             }
             None => return,
         }
     }
 }
 
-async fn of_clinic(
+async fn publish_clinic(
     session: &Session,
-    one: &Establishment,
-    founded: Moment,
+    clinic: &Establishment,
+    loaded_at: Moment,
 ) -> Result<(), ClientError> {
-    let parent = format!("facilities/{}", one.record.clues);
+    let parent = format!("facilities/{}", clinic.record.clues);
     let request = GetSchedulesRequest { parent, consistency: None };
-    let known = session.read(call!(CapacityServiceClient::get_schedules, request));
+    let existing = session.read(call!(CapacityServiceClient::get_schedules, request));
     // Keep schedules that the user or an earlier demo has published.
-    let known = known.await?.schedules;
-    let mut wanted = requests(one, founded, AGENDA_DAYS);
-    wanted.retain(|request| known.iter().all(|known| known.service != request.service));
-    for request in wanted {
-        session.ask(call!(CapacityServiceClient::publish_schedule, request)).await?;
+    let existing = existing.await?.schedules;
+    let mut missing = requests(clinic, loaded_at, AGENDA_DAYS);
+    missing.retain(|request| existing.iter().all(|existing| existing.service != request.service));
+    for request in missing {
+        session.send(call!(CapacityServiceClient::publish_schedule, request)).await?;
     }
     Ok(())
 }
 
-/// Builds a schedule request for each service of a clinic that was loaded at `founded`, with slots
+/// Builds a schedule request for each service of a clinic that was loaded at `loaded_at`, with slots
 /// open `days` days ahead.
 #[must_use]
-pub fn requests(one: &Establishment, founded: Moment, days: u16) -> Vec<PublishScheduleRequest> {
-    let first = one.zone.local(founded).date.plus_days(1).map(|day| day.to_string());
+pub fn requests(
+    clinic: &Establishment,
+    loaded_at: Moment,
+    days: u16,
+) -> Vec<PublishScheduleRequest> {
+    let first = clinic.zone.local(loaded_at).date.plus_days(1).map(|day| day.to_string());
     let mut services = BTreeMap::<_, Vec<_>>::new();
-    for pattern in &one.patterns {
-        let name = format!("facilities/{}/services/{}", one.record.clues, pattern.service);
+    for pattern in &clinic.patterns {
+        let name = format!("facilities/{}/services/{}", clinic.record.clues, pattern.service);
         let shifts = services.entry(name).or_default();
         shifts.push(shift(&pattern.weekly, first.clone().unwrap_or_default()));
     }
     let request = |(service, mut shifts): (String, Vec<Shift>)| {
-        let mut all = one.record.services.iter();
-        let found = all.find(|found| found.code.as_str() == wire::names::code(&service));
-        let is_remote = found
-            .is_some_and(|found| matches!(found.profile.kind, ServiceKind::Teleconsultation(_)));
+        let mut all = clinic.record.services.iter();
+        let record = all.find(|record| record.code.as_str() == wire::names::code(&service));
+        let is_remote = record
+            .is_some_and(|record| matches!(record.profile.kind, ServiceKind::Teleconsultation(_)));
         for shift in shifts.iter_mut().filter(|_| !is_remote) {
             shift.quotas = Some(QUOTAS);
         }
@@ -96,7 +100,7 @@ pub fn requests(one: &Establishment, founded: Moment, days: u16) -> Vec<PublishS
 }
 
 fn shift(weekly: &WeeklyPattern, first_date: String) -> Shift {
-    let days = (1..).zip(Weekday::ALL).filter(|(_, day)| weekly.days.has(*day));
+    let days = (1..).zip(Weekday::ALL).filter(|(_, day)| weekly.days.contains(*day));
     Shift {
         weekdays: days.map(|(number, _)| number).collect(),
         from_minute: weekly.opening.second_of_day() / 60,

@@ -1,7 +1,7 @@
 //! The demo's directory layout: copies of the `cluster/three` files, with other ports if the
 //! default ones are taken.
 
-use super::claim::Claim;
+use super::claim::DemoLock;
 use super::error::DemoError;
 use std::fs;
 use std::io;
@@ -26,7 +26,7 @@ const PORT_FIRST: u16 = 7_401;
 const PEER_OFFSET: u16 = 100;
 
 /// First fallback port. Further ones are tried in steps of ten.
-const PORT_OTHERS: u16 = 17_401;
+const PORT_FALLBACK: u16 = 17_401;
 
 /// Number of fallback ports to try.
 const STEPS_MAX: u16 = 200;
@@ -39,7 +39,7 @@ const KEYS: &str = "identity.toml";
 pub struct Layout {
     directory: PathBuf,
     nodes: Vec<Node>,
-    claim: Claim,
+    lock: DemoLock,
 }
 
 /// The files and address of one server.
@@ -66,7 +66,7 @@ impl Layout {
         fs::create_dir_all(directory)?;
         let directory = directory.canonicalize()?;
         let data = |number: u64| directory.join(format!("node-{number}"));
-        let claim = Claim::of(&directory, &[data(1), data(2), data(3)])?;
+        let lock = DemoLock::acquire(&directory, &[data(1), data(2), data(3)])?;
         let first = free_ports()?;
         fs::write(directory.join("cluster.toml"), with_ports(CLUSTER, first))?;
         let keys = directory.join(KEYS);
@@ -76,10 +76,10 @@ impl Layout {
             let config = directory.join(format!("node-{number}.toml"));
             let data = data(number);
             fs::create_dir_all(&data)?;
-            let named = format!("data = \"{}\"\nidentity_keys = {keys:?}", data.display());
+            let data_lines = format!("data = \"{}\"\nidentity_keys = {keys:?}", data.display());
             let lines = with_ports(text, first);
             let lines = lines.lines().map(|line| match line.starts_with("data = ") {
-                true => named.as_str(),
+                true => data_lines.as_str(),
                 false => line,
             });
             fs::write(&config, lines.collect::<Vec<_>>().join("\n") + "\n")?;
@@ -91,7 +91,7 @@ impl Layout {
                 log: directory.join(format!("node-{number}.log")),
             });
         }
-        Ok(Self { directory, nodes, claim })
+        Ok(Self { directory, nodes, lock })
     }
 
     /// Returns the servers.
@@ -124,7 +124,7 @@ impl Layout {
         if logins.exists() {
             fs::remove_dir_all(logins)?;
         }
-        self.claim.remove()?;
+        self.lock.remove()?;
         // Leave the directory if it contains other files.
         let _ = fs::remove_dir(&self.directory);
         Ok(())
@@ -158,13 +158,13 @@ fn free_ports() -> io::Result<u16> {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let all_free =
         |first: &u16| (0..3).all(|nth| free(first + nth) && free(first + PEER_OFFSET + nth));
-    let others = (0..STEPS_MAX).map(|step| PORT_OTHERS + step * 10);
+    let others = (0..STEPS_MAX).map(|step| PORT_FALLBACK + step * 10);
     std::iter::once(PORT_FIRST).chain(others).find(all_free).ok_or_else(|| {
         io::Error::new(io::ErrorKind::AddrInUse, "no three consecutive ports are free on 127.0.0.1")
     })
 }
 
-const _: () = assert!(PORT_OTHERS as u32 + STEPS_MAX as u32 * 10 + 103 < u16::MAX as u32);
+const _: () = assert!(PORT_FALLBACK as u32 + STEPS_MAX as u32 * 10 + 103 < u16::MAX as u32);
 
 #[cfg(test)]
 mod tests {
@@ -180,10 +180,13 @@ mod tests {
         let mut addresses = Vec::new();
         for node in layout.nodes() {
             assert!(cluster.contains(&node.address), "{cluster}");
-            let own = fs::read_to_string(&node.config).expect("written");
-            assert!(own.contains(&format!("listen = \"{}\"", node.address)), "{own}");
-            assert!(own.contains(&format!("node = {}", node.number)), "{own}");
-            assert!(!own.contains("data/three"), "{own}");
+            let config_text = fs::read_to_string(&node.config).expect("written");
+            assert!(
+                config_text.contains(&format!("listen = \"{}\"", node.address)),
+                "{config_text}"
+            );
+            assert!(config_text.contains(&format!("node = {}", node.number)), "{config_text}");
+            assert!(!config_text.contains("data/three"), "{config_text}");
             assert_ne!(node.address, format!("127.0.0.1:{}", PORT_FIRST + 1));
             addresses.push(node.address.clone());
         }
@@ -209,11 +212,11 @@ mod tests {
         let layout = Layout::create(directory.path()).expect("writable");
         let before = fs::read(layout.cluster_file()).expect("written");
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, PORT_FIRST));
-        let refused = Layout::create(directory.path()).expect_err("the directory is in use");
-        let own = std::process::id();
+        let error = Layout::create(directory.path()).expect_err("the directory is in use");
+        let config_text = std::process::id();
         assert!(
-            matches!(refused, DemoError::Busy { process: Some(process), .. } if process == own),
-            "{refused}"
+            matches!(error, DemoError::Busy { process: Some(process), .. } if process == config_text),
+            "{error}"
         );
         assert_eq!(fs::read(layout.cluster_file()).expect("still there"), before);
         drop((layout, taken));
@@ -222,8 +225,8 @@ mod tests {
         let node = directory.path().join("node-2");
         let server = store::identity::DirectoryLock::acquire(&node)
             .expect("the data directory is not locked");
-        let refused = Layout::create(directory.path()).expect_err("the directory is in use");
-        assert!(matches!(refused, DemoError::Busy { process: None, .. }), "{refused}");
+        let error = Layout::create(directory.path()).expect_err("the directory is in use");
+        assert!(matches!(error, DemoError::Busy { process: None, .. }), "{error}");
         drop(server);
         Layout::create(directory.path()).expect("the directory is no longer in use");
     }

@@ -5,9 +5,9 @@
 use super::connections::Connections;
 use super::error::DemoError;
 use super::layout::Layout;
-use auth::{Authority, Certified, Citizens, Issuer, Login, Outgoing};
+use auth::{Authority, CitizenSignIn, ClientTls, Subject, TokenClaims, TrustedIssuer};
 use client::ClientError;
-use identity::{Day, Fresh, PublishedKey, PublishedKeys};
+use identity::{Day, PublishedKey, PublishedKeys, RandomBytes};
 use ledger::model::{Author, Clues, PersonId, Role};
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
@@ -16,11 +16,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 /// Token lifetime: the maximum allowed.
-const LASTS: Duration = Duration::from_secs(24 * 60 * 60);
+const TOKEN_LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Validity of the servers' certificates, in days. A demo on existing data gets new ones at
 /// startup.
-const DAYS: u16 = 365;
+const VALIDITY_DAYS: u16 = 365;
 
 /// The directory of certificates, keys and tokens, next to the cluster file.
 const DIRECTORY: &str = "logins";
@@ -32,7 +32,7 @@ const CALLERS: &str = "callers.toml";
 #[derive(Debug)]
 pub struct Logins {
     directory: PathBuf,
-    issuer: Issuer,
+    issuer: TrustedIssuer,
 }
 
 impl Logins {
@@ -41,36 +41,37 @@ impl Logins {
     ///
     /// # Errors
     /// Returns any I/O error.
-    pub fn make(layout: &Layout) -> Result<Self, DemoError> {
+    pub fn create(layout: &Layout) -> Result<Self, DemoError> {
         let directory = layout.logins();
         if directory.exists() {
             fs::remove_dir_all(&directory)?;
         }
         let cluster = configuration::read_cluster(&layout.cluster_file());
         let cluster = cluster.map_err(ClientError::from)?.name;
-        let authority = Authority::make(&directory, &cluster).map_err(ClientError::from)?;
-        let issuer = Issuer::generate(&cluster).map_err(io::Error::other)?;
-        write(&directory.join("token-keys.toml"), &issuer.to_text())?;
+        let authority = Authority::create(&directory, &cluster).map_err(ClientError::from)?;
+        let issuer = TrustedIssuer::generate(&cluster).map_err(io::Error::other)?;
+        write_private(&directory.join("token-keys.toml"), &issuer.to_text())?;
         let published = directory.join("token-keys.json");
-        write(&published, &issuer.published())?;
+        write_private(&published, &issuer.public_keys())?;
         let callers = directory.join(CALLERS);
         let name = issuer.name();
         let issuers = format!("[[issuer]]\nissuer = \"{name}\"\nkeys = {published:?}\n");
-        write(&callers, &format!("trust_loopback = true\n\n{issuers}"))?;
-        let pages = pages(&directory)?;
+        write_private(&callers, &format!("trust_loopback = true\n\n{issuers}"))?;
+        let web_settings = write_web_settings(&directory)?;
         for node in layout.nodes() {
-            let certified = Certified::Node { cluster: cluster.clone(), node: node.number };
-            let issued = authority.issue(certified, &[], DAYS).map_err(ClientError::from)?;
+            let certified = Subject::Node { cluster: cluster.clone(), node: node.number };
+            let issued =
+                authority.issue(certified, &[], VALIDITY_DAYS).map_err(ClientError::from)?;
             let text = fs::read_to_string(&node.config)?;
-            let own = format!(
-                "callers = {callers:?}\npages = {pages:?}\n{text}\n[tls]\ncertificate = {:?}\n\
+            let config_text = format!(
+                "callers = {callers:?}\npages = {web_settings:?}\n{text}\n[tls]\ncertificate = {:?}\n\
                  key = {:?}\nauthorities = {:?}\nrevoked = {:?}\n",
                 issued.file,
                 issued.file.with_extension("key"),
                 authority.file(),
                 authority.revoked_file(),
             );
-            fs::write(&node.config, own)?;
+            fs::write(&node.config, config_text)?;
         }
         Ok(Self { directory, issuer })
     }
@@ -80,10 +81,14 @@ impl Logins {
     ///
     /// # Errors
     /// Returns any I/O error.
-    pub fn sign_in(&self, facility: Option<Clues>, person: Option<PersonId>) -> io::Result<()> {
+    pub fn issue_tokens(
+        &self,
+        facility: Option<Clues>,
+        person: Option<PersonId>,
+    ) -> io::Result<()> {
         // A principal number identifies one person across roles, so each role gets its own.
         let author = |role| Author { principal: role as u64, role };
-        let citizen = person.map_or(author(Role::Citizen), Citizens::author);
+        let citizen = person.map_or(author(Role::Citizen), CitizenSignIn::author);
         for (name, author, facility, person) in [
             ("desk", author(Role::Desk), facility, None),
             ("ward", author(Role::Facility), facility, None),
@@ -92,24 +97,29 @@ impl Logins {
             ("auditor", author(Role::Auditor), None, None),
         ] {
             let (institution, bound_to) = (None, None);
-            let (verified, lasts) = (true, LASTS);
-            let login = Login { author, facility, institution, person, verified, lasts, bound_to };
+            let (verified, lifetime) = (true, TOKEN_LIFETIME);
+            let login =
+                TokenClaims { author, facility, institution, person, verified, lifetime, bound_to };
             let token = self.issuer.issue(&login).map_err(io::Error::other)?;
-            write(&self.directory.join(format!("{name}.token")), &token)?;
+            write_private(&self.directory.join(format!("{name}.token")), &token)?;
         }
         Ok(())
     }
 
-    /// Creates `each` TLS connections to every server, authenticated with the desk's token.
+    /// Creates `per_server` TLS connections to every server, authenticated with the desk's token.
     ///
     /// # Errors
     /// Fails if no tokens have been issued or an address is invalid.
-    pub fn connections(&self, addresses: &[String], each: usize) -> Result<Connections, DemoError> {
+    pub fn connections(
+        &self,
+        addresses: &[String],
+        per_server: usize,
+    ) -> Result<Connections, DemoError> {
         let authority = self.directory.join("authority.pem");
-        let tls = Outgoing::new(Some(&authority), None).map_err(ClientError::from)?;
+        let tls = ClientTls::new(Some(&authority), None).map_err(ClientError::from)?;
         let token = fs::read_to_string(self.directory.join("desk.token"))?;
         let token = format!("Bearer {token}").parse().map_err(io::Error::other)?;
-        Ok(Connections::secured(addresses, each, &tls, token)?)
+        Ok(Connections::with_tls(addresses, per_server, &tls, token)?)
     }
 
     /// Returns the directory of certificates and tokens.
@@ -129,25 +139,26 @@ impl Layout {
 /// Writes the web UI's settings, so that it offers these logins and can sign and verify
 /// credentials. The signing key is fixed, like the identity key, because the demo's people are
 /// fictitious.
-fn pages(directory: &Path) -> io::Result<PathBuf> {
-    let signer = identity::Issuer::generate(&Fresh::new(*b"the key of a demo proves nothing"));
+fn write_web_settings(directory: &Path) -> io::Result<PathBuf> {
+    let signer =
+        identity::Issuer::generate(&RandomBytes::new(*b"the key of a demo proves nothing"));
     let Day(today) = ledger::model::Day::of(output::tables::now()).into();
-    let until = Day(today + i32::from(DAYS));
+    let until = Day(today + i32::from(VALIDITY_DAYS));
     let published = PublishedKey::of(&signer, Day(today - 1), until, until)
         .and_then(|key| PublishedKeys::new(vec![key]));
-    write(
+    write_private(
         &directory.join("credential-keys.toml"),
         &published.map_err(io::Error::other)?.to_text(),
     )?;
-    write(&directory.join("credential.key"), &signer.to_text())?;
+    write_private(&directory.join("credential.key"), &signer.to_text())?;
     let file = directory.join("pages.toml");
-    let said = "trial_logins = \".\"\ncredential_keys = \"credential-keys.toml\"\n\
+    let settings = "trial_logins = \".\"\ncredential_keys = \"credential-keys.toml\"\n\
                 credential_signing_key = \"credential.key\"\n";
-    write(&file, said).map(|()| file)
+    write_private(&file, settings).map(|()| file)
 }
 
 /// Writes a file that only its owner may read.
-fn write(file: &Path, text: &str) -> io::Result<()> {
+fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let mut options = OpenOptions::new();
     let mut file: File = options.write(true).create(true).truncate(true).mode(0o600).open(file)?;
     file.write_all(text.as_bytes())

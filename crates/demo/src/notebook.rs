@@ -8,9 +8,9 @@ pub type Person = [u8; 16];
 
 /// The outcome of one request, as the client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum Outcome {
     /// No response has arrived.
-    Nothing,
+    Unknown,
     /// The booking was acknowledged.
     Booked {
         /// The booking's ID.
@@ -19,40 +19,40 @@ pub enum Told {
         place: u64,
     },
     /// The request was rejected and must have no effect.
-    Refused,
+    Rejected,
     /// The booking was acknowledged, and a cancellation was sent.
     Cancelled {
         /// The booking's ID.
         id: u64,
         /// Whether the cancellation was acknowledged. If not, the booking may be either live or
         /// cancelled.
-        surely: bool,
+        confirmed: bool,
     },
 }
 
 /// The shared history of request outcomes.
 #[derive(Debug, Default)]
-pub struct Notebook(Mutex<BTreeMap<Person, Told>>);
+pub struct History(Mutex<BTreeMap<Person, Outcome>>);
 
-impl Notebook {
+impl History {
     /// Records that a request is about to be sent.
-    pub fn asking(&self, person: Person) {
-        self.note(person, Told::Nothing);
+    pub fn record_sent(&self, person: Person) {
+        self.insert(person, Outcome::Unknown);
     }
 
     /// Records the outcome of a request.
-    pub fn told(&self, person: Person, told: Told) {
-        self.note(person, told);
+    pub fn record(&self, person: Person, outcome: Outcome) {
+        self.insert(person, outcome);
     }
 
     /// Returns a copy of all outcomes.
     #[must_use]
-    pub fn pages(&self) -> BTreeMap<Person, Told> {
+    pub fn outcomes(&self) -> BTreeMap<Person, Outcome> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn note(&self, person: Person, told: Told) {
+    fn insert(&self, person: Person, outcome: Outcome) {
         // The map is consistent after each insertion, so a poisoned lock is safe to use.
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(person, told);
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(person, outcome);
     }
 }

@@ -2,7 +2,7 @@
 //! that legal basis under the default policy.
 
 use super::connections::Connections;
-use super::desk::insist;
+use super::desk::with_retry;
 use super::notebook::Person;
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
@@ -23,15 +23,15 @@ pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Oper
 pub const DESK: v1::Author = v1::Author { principal: 1, role: v1::Role::Desk as i32 };
 
 /// Expiry of the consents: 1 January 2100.
-const FAR: Timestamp = Timestamp { seconds: 4_102_444_800, nanos: 0 };
+const CONSENT_EXPIRY: Timestamp = Timestamp { seconds: 4_102_444_800, nanos: 0 };
 
 /// Installs the default policy, which turns on legal-basis checks. Keeps the policy of an earlier
 /// demo, if there is one.
 ///
 /// # Errors
 /// Fails if the cluster rejects the request or is unreachable.
-pub async fn judge(connections: &Connections) -> Result<(), tonic::Status> {
-    put(connections, policy::shipped()).await
+pub async fn install_default_policy(connections: &Connections) -> Result<(), tonic::Status> {
+    put_policy(connections, policy::default_policy()).await
 }
 
 /// Installs the default policy with all its rules in force immediately. Requests need not name a
@@ -39,21 +39,21 @@ pub async fn judge(connections: &Connections) -> Result<(), tonic::Status> {
 ///
 /// # Errors
 /// Fails if the cluster rejects the request or is unreachable.
-pub async fn judge_by_all(connections: &Connections) -> Result<(), tonic::Status> {
-    let mut policy = policy::shipped();
+pub async fn install_immediate_policy(connections: &Connections) -> Result<(), tonic::Status> {
+    let mut policy = policy::default_policy();
     policy.rules.iter_mut().for_each(|rule| rule.from_time = None);
     policy.person_required_time = None;
-    put(connections, policy).await
+    put_policy(connections, policy).await
 }
 
-async fn put(connections: &Connections, policy: v1::Policy) -> Result<(), tonic::Status> {
-    let put = v1::PutPolicyRequest {
+async fn put_policy(connections: &Connections, policy: v1::Policy) -> Result<(), tonic::Status> {
+    let request = v1::PutPolicyRequest {
         policy: Some(policy),
         author: Some(OPERATOR),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
-    match PolicyServiceClient::new(connections.channel(0)).put_policy(put).await {
+    match PolicyServiceClient::new(connections.channel(0)).put_policy(request).await {
         Err(status) if reason_of(&status) != Some(v1::ErrorReason::PolicyMoved) => Err(status),
         _ => Ok(()),
     }
@@ -63,7 +63,7 @@ async fn put(connections: &Connections, policy: v1::Policy) -> Result<(), tonic:
 ///
 /// # Errors
 /// Fails if the cluster rejects a request or does not respond to any retry.
-pub async fn admit(session: &Session) -> Result<Person, ClientError> {
+pub async fn register_with_consent(session: &Session) -> Result<Person, ClientError> {
     let newcomer = v1::TemporaryIdentifier {
         // Register them as foreigners, so that no CURP has to be made up.
         kind: v1::Standing::Foreigner.into(),
@@ -72,8 +72,8 @@ pub async fn admit(session: &Session) -> Result<Person, ClientError> {
     };
     let person = v1::person_reference::Person::Temporary(newcomer);
     let number = register(session, person).await?;
-    let grant = permission(Bytes::copy_from_slice(&number));
-    let granted = insist(|| session.ask(call!(ConsentServiceClient::grant_consent, grant)));
+    let grant = consent_request(Bytes::copy_from_slice(&number));
+    let granted = with_retry(|| session.send(call!(ConsentServiceClient::grant_consent, grant)));
     granted.await?;
     Ok(number)
 }
@@ -88,9 +88,10 @@ async fn register(
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
-    let known = insist(|| session.ask(call!(PeopleServiceClient::register_person, register)));
-    let number = known.await?.number;
-    Person::try_from(&number[..]).map_err(|_| ClientError::Incomplete { what: "number" })
+    let registered =
+        with_retry(|| session.send(call!(PeopleServiceClient::register_person, register)));
+    let number = registered.await?.number;
+    Person::try_from(&number[..]).map_err(|_| ClientError::IncompleteResponse { what: "number" })
 }
 
 /// The fictitious CURP of the demo's signed-in citizen.
@@ -98,7 +99,7 @@ const CITIZEN: &str = "XEXA400101HDFBBB01";
 
 /// Returns the sample CURP of the citizen's child, who is 6 to 15 years old on `today`. It changes
 /// once a decade, so a demo on existing data finds the same child.
-fn child(today: LocalDate) -> String {
+fn child_curp(today: LocalDate) -> String {
     let year: u32 = today.to_string()[..4].parse().expect("a date starts with its year");
     let born = (year - 6) / 10 * 10 % 100;
     let mut candidates = (0..10).map(|check| format!("XEXA{born:02}0101MDFBBBA{check}"));
@@ -109,30 +110,30 @@ fn child(today: LocalDate) -> String {
 ///
 /// # Errors
 /// Fails if the cluster rejects a request or does not respond to any retry.
-pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
+pub async fn register_citizen(session: &Session) -> Result<Person, ClientError> {
     let curp = |curp: &str| v1::person_reference::Person::Curp(curp.to_owned());
-    let named =
-        |who: &str| Some(v1::PersonReference { person: Some(curp(who)), ..Default::default() });
-    let child = child(Zone::CAPITAL.local(output::tables::now()).date);
+    let by_curp =
+        |text: &str| Some(v1::PersonReference { person: Some(curp(text)), ..Default::default() });
+    let child = child_curp(Zone::CAPITAL.local(output::tables::now()).date);
     let number = register(session, curp(CITIZEN)).await?;
     register(session, curp(&child)).await?;
     let parent = v1::AddRepresentativeRequest {
-        person: named(&child),
-        representative: named(CITIZEN),
+        person: by_curp(&child),
+        representative: by_curp(CITIZEN),
         kind: v1::RepresentationKind::Parent.into(),
         author: Some(DESK),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
-    let added = session.ask(call!(PeopleServiceClient::add_representative, parent));
+    let added = session.send(call!(PeopleServiceClient::add_representative, parent));
     let issue = v1::ChangeCredentialRequest {
-        person: named(CITIZEN),
+        person: by_curp(CITIZEN),
         change: v1::change_credential_request::Change::Issue.into(),
         author: Some(DESK),
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
-    let issued = session.ask(call!(PeopleServiceClient::change_credential, issue));
+    let issued = session.send(call!(PeopleServiceClient::change_credential, issue));
     // Ignore errors: existing data already has both, and otherwise the web UI shows that they are
     // missing.
     drop((issued.await, added.await));
@@ -141,7 +142,7 @@ pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
 
 /// Builds a consent, given at a counter, to be booked at any institution.
 #[must_use]
-pub fn permission(person: Bytes) -> v1::GrantConsentRequest {
+pub fn consent_request(person: Bytes) -> v1::GrantConsentRequest {
     let purposes =
         [v1::Purpose::Booking, v1::Purpose::Teleconsultation, v1::Purpose::ReferralDocuments];
     v1::GrantConsentRequest {
@@ -151,7 +152,7 @@ pub fn permission(person: Bytes) -> v1::GrantConsentRequest {
         }),
         scope: Some(v1::Scope {
             purposes: purposes.map(Into::into).to_vec(),
-            until_time: Some(FAR),
+            until_time: Some(CONSENT_EXPIRY),
             ..Default::default()
         }),
         given: Some(v1::Utterance { channel: v1::Channel::Counter.into(), witness: Some(1) }),
@@ -169,10 +170,10 @@ mod tests {
     fn the_sample_child_is_a_minor_in_any_year() {
         for year in 2026..2100 {
             let today = LocalDate::new(year, 12, 31).expect("a date");
-            let born = Curp::parse(&child(today)).expect("a valid CURP").birth();
+            let born = Curp::parse(&child_curp(today)).expect("a valid CURP").birth();
             let age = (identity::Day::parse(&today.to_string()).expect("a date").0 - born.0) / 366;
             assert!((6..=15).contains(&age), "{age} years old in {year}");
         }
-        assert_eq!(child(LocalDate::new(2026, 1, 1).expect("a date")), "XEXA200101MDFBBBA9");
+        assert_eq!(child_curp(LocalDate::new(2026, 1, 1).expect("a date")), "XEXA200101MDFBBBA9");
     }
 }

@@ -1,7 +1,7 @@
 //! The demo's status screen, redrawn in place. Prints plain lines if stdout is not a terminal.
 
 use super::figures::Snapshot;
-use super::servers::{Happening, Life};
+use super::servers::{ProcessState, ServerEvent};
 use i18n::t;
 use i18n::{Language, Texts};
 use std::collections::BTreeMap;
@@ -11,29 +11,29 @@ use std::time::Duration;
 
 /// The data shown on the screen.
 #[derive(Clone, Debug, Default)]
-pub struct Picture {
+pub struct Dashboard {
     /// The leader's node ID, if known.
     pub leader: Option<u64>,
     /// The newest revision seen.
     pub revision: u64,
     /// The ID and process state of each server.
-    pub servers: Vec<(u64, Life)>,
+    pub servers: Vec<(u64, ProcessState)>,
     /// The current counters.
-    pub figures: Snapshot,
+    pub counters: Snapshot,
     /// The counters at the previous redraw.
-    pub before: Snapshot,
+    pub previous: Snapshot,
     /// Time between the two snapshots.
-    pub between: Duration,
+    pub interval: Duration,
     /// Free beds by institution.
     pub free: BTreeMap<String, u64>,
 }
 
-impl Picture {
+impl Dashboard {
     /// Updates the leader and the revision from a server's status, if one responded. The revision
     /// never decreases, although a server that is catching up reports an older one.
-    pub fn saw(&mut self, said: Option<(Option<u64>, u64)>) {
-        self.leader = said.and_then(|(leader, _)| leader);
-        self.revision = self.revision.max(said.map_or(0, |(_, revision)| revision));
+    pub fn update(&mut self, status: Option<(Option<u64>, u64)>) {
+        self.leader = status.and_then(|(leader, _)| leader);
+        self.revision = self.revision.max(status.map_or(0, |(_, revision)| revision));
     }
 }
 
@@ -44,45 +44,45 @@ pub struct Screen {
     terminal: bool,
     lines: usize,
     /// The most recent event messages.
-    told: Vec<String>,
+    recent_events: Vec<String>,
 }
 
 /// Number of event messages that stay on the screen.
-const TOLD_MAX: usize = 4;
+const RECENT_EVENTS_MAX: usize = 4;
 
 impl Screen {
     /// Creates a screen on stdout.
     #[must_use]
     pub fn new(language: Language) -> Self {
         let terminal = io::stdout().is_terminal();
-        Self { language, terminal, lines: 0, told: Vec::new() }
+        Self { language, terminal, lines: 0, recent_events: Vec::new() }
     }
 
     /// Prints a message that is not overwritten.
-    pub fn say(&mut self, texts: Texts<String>) {
+    pub fn print(&mut self, texts: Texts<String>) {
         println!("{}", texts.into_language(self.language));
     }
 
     /// Shows a server event.
-    pub fn tell(&mut self, happening: &Happening) {
-        let text = happened(happening).into_language(self.language);
+    pub fn show_event(&mut self, event: &ServerEvent) {
+        let text = describe_event(event).into_language(self.language);
         if !self.terminal {
             println!("{text}");
             return;
         }
-        self.told.push(text);
-        let surplus = self.told.len().saturating_sub(TOLD_MAX);
-        self.told.drain(..surplus);
+        self.recent_events.push(text);
+        let surplus = self.recent_events.len().saturating_sub(RECENT_EVENTS_MAX);
+        self.recent_events.drain(..surplus);
     }
 
     /// Draws the status over the previous one.
     ///
     /// # Errors
     /// Fails if stdout cannot be written.
-    pub fn draw(&mut self, picture: &Picture) -> io::Result<()> {
+    pub fn draw(&mut self, dashboard: &Dashboard) -> io::Result<()> {
         let mut out = io::stdout().lock();
         if !self.terminal {
-            writeln!(out, "{}", line(picture).into_language(self.language))?;
+            writeln!(out, "{}", line(dashboard).into_language(self.language))?;
             return out.flush();
         }
         let mut text = String::new();
@@ -90,9 +90,9 @@ impl Screen {
             // Move the cursor up to the first line of the previous drawing.
             let _ = write!(text, "\x1b[{}A", self.lines);
         }
-        let lines = lines(picture, self.language);
-        let told = self.told.iter().map(|told| format!("  {told}"));
-        let all: Vec<String> = lines.into_iter().chain(told).collect();
+        let lines = lines(dashboard, self.language);
+        let message = self.recent_events.iter().map(|message| format!("  {message}"));
+        let all: Vec<String> = lines.into_iter().chain(message).collect();
         for line in &all {
             // Clear each line to its end, and then everything below the last line.
             let _ = writeln!(text, "{line}\x1b[K");
@@ -105,35 +105,35 @@ impl Screen {
 }
 
 /// Returns the bookings and facility items per second between the two snapshots.
-fn rates(picture: &Picture) -> [u64; 2] {
-    let micros = u64::try_from(picture.between.as_micros()).unwrap_or(u64::MAX).max(1);
+fn rates(dashboard: &Dashboard) -> [u64; 2] {
+    let micros = u64::try_from(dashboard.interval.as_micros()).unwrap_or(u64::MAX).max(1);
     let rate = |now: u64, before: u64| {
         (now.saturating_sub(before) * 1_000_000).checked_div(micros).unwrap_or(0)
     };
-    let Picture { figures, before, .. } = picture;
-    [rate(figures.booked, before.booked), rate(figures.reported, before.reported)]
+    let Dashboard { counters, previous, .. } = dashboard;
+    [rate(counters.booked, previous.booked), rate(counters.reported, previous.reported)]
 }
 
 fn millis(micros: u64) -> String {
     format!("{}.{} ms", micros / 1_000, micros % 1_000 / 100)
 }
 
-fn leader(picture: &Picture, language: Language) -> String {
-    match picture.leader {
+fn leader(dashboard: &Dashboard, language: Language) -> String {
+    match dashboard.leader {
         Some(leader) => leader.to_string(),
         None => t!(language, "demo-none").to_owned(),
     }
 }
 
-fn line(picture: &Picture) -> Texts<String> {
-    let [booked, reported] = rates(picture);
-    let (p50, p99) = (millis(picture.figures.p50_micros), millis(picture.figures.p99_micros));
-    let free: u64 = picture.free.values().sum();
-    let total = picture.figures.booked;
+fn line(dashboard: &Dashboard) -> Texts<String> {
+    let [booked, reported] = rates(dashboard);
+    let (p50, p99) = (millis(dashboard.counters.p50_micros), millis(dashboard.counters.p99_micros));
+    let free: u64 = dashboard.free.values().sum();
+    let total = dashboard.counters.booked;
     t!(
         "demo-leader-revision-bookings",
-        leader = Texts::each(|language| leader(picture, language)),
-        revision = picture.revision,
+        leader = Texts::each(|language| leader(dashboard, language)),
+        revision = dashboard.revision,
         booked,
         total,
         p50,
@@ -143,11 +143,11 @@ fn line(picture: &Picture) -> Texts<String> {
     )
 }
 
-fn lines(picture: &Picture, language: Language) -> Vec<String> {
-    let [booked, reported] = rates(picture);
-    let Snapshot { refused, failed, p50_micros, p99_micros, .. } = picture.figures;
-    let total = picture.figures.booked;
-    let words = [
+fn lines(dashboard: &Dashboard, language: Language) -> Vec<String> {
+    let [booked, reported] = rates(dashboard);
+    let Snapshot { rejected, failed, p50_micros, p99_micros, .. } = dashboard.counters;
+    let total = dashboard.counters.booked;
+    let labels = [
         t!("demo-leader"),
         t!("demo-revision"),
         t!("demo-bookings"),
@@ -158,43 +158,47 @@ fn lines(picture: &Picture, language: Language) -> Vec<String> {
     .map(|word| word.into_language(language));
     let [reports, beds] =
         [t!("demo-reports"), t!("demo-beds-free")].map(|word| word.into_language(language));
-    let servers: Vec<String> = picture
+    let servers: Vec<String> = dashboard
         .servers
         .iter()
-        .map(|(node, life)| match life.process {
+        .map(|(node, state)| match state.pid {
             Some(process) => format!("{node}: pid {process}"),
             None => format!("{node}: –"),
         })
         .collect();
     let free: Vec<String> =
-        picture.free.iter().map(|(institution, beds)| format!("{institution} {beds}")).collect();
+        dashboard.free.iter().map(|(institution, beds)| format!("{institution} {beds}")).collect();
     vec![
         String::new(),
         format!(
             "  {} {}   {} {}   {}",
-            words[0],
-            leader(picture, language),
-            words[1],
-            picture.revision,
+            labels[0],
+            leader(dashboard, language),
+            labels[1],
+            dashboard.revision,
             servers.join("   "),
         ),
         format!(
             "  {} {booked}   p50 {}   p99 {}   {reports} {reported}",
-            words[2],
+            labels[2],
             millis(p50_micros),
             millis(p99_micros),
         ),
-        format!("  {} {total}   {} {refused}   {} {failed}", words[3], words[4], words[5]),
+        format!("  {} {total}   {} {rejected}   {} {failed}", labels[3], labels[4], labels[5]),
         format!("  {beds}: {}", free.join("   ")),
         String::new(),
     ]
 }
 
-fn happened(happening: &Happening) -> Texts<String> {
-    match happening {
-        Happening::Died { node, how } => t!("demo-node-ended", node, how),
-        Happening::Restarted { node, process } => t!("demo-node-started-again-pid", node, process),
-        Happening::Unstartable { node, why } => t!("demo-node-not-start", node, why),
+fn describe_event(event: &ServerEvent) -> Texts<String> {
+    match event {
+        ServerEvent::Exited { node, status } => t!("demo-node-ended", node, how = status),
+        ServerEvent::Restarted { node, process } => {
+            t!("demo-node-started-again-pid", node, process)
+        }
+        ServerEvent::StartFailed { node, message } => {
+            t!("demo-node-not-start", node, why = message)
+        }
     }
 }
 
@@ -204,37 +208,45 @@ mod tests {
 
     #[test]
     fn shown_revision_never_decreases() {
-        let mut picture = Picture::default();
+        let mut dashboard = Dashboard::default();
         let mut shown = Vec::new();
-        for said in [Some((Some(1), 10)), None, Some((Some(2), 7)), Some((None, 12))] {
-            picture.saw(said);
-            shown.push((picture.leader, picture.revision));
+        for status in [Some((Some(1), 10)), None, Some((Some(2), 7)), Some((None, 12))] {
+            dashboard.update(status);
+            shown.push((dashboard.leader, dashboard.revision));
         }
         assert_eq!(shown, [(Some(1), 10), (None, 10), (Some(2), 10), (None, 12)]);
     }
 
     #[test]
     fn status_is_rendered_in_both_languages() {
-        let picture = Picture {
+        let dashboard = Dashboard {
             leader: Some(2),
             revision: 4_711,
             servers: vec![
-                (1, Life { process: Some(10), starts: 1 }),
-                (2, Life { process: None, starts: 3 }),
+                (1, ProcessState { pid: Some(10), starts: 1 }),
+                (2, ProcessState { pid: None, starts: 3 }),
             ],
-            figures: Snapshot { booked: 300, p50_micros: 5_900, ..Snapshot::default() },
-            before: Snapshot { booked: 100, ..Snapshot::default() },
-            between: Duration::from_secs(2),
+            counters: Snapshot { booked: 300, p50_micros: 5_900, ..Snapshot::default() },
+            previous: Snapshot { booked: 100, ..Snapshot::default() },
+            interval: Duration::from_secs(2),
             free: BTreeMap::from([("IMB".to_owned(), 12), ("IMS".to_owned(), 30)]),
         };
-        let told = line(&picture);
-        assert!(told.es.starts_with("líder 2 · revisión 4711 · 100 reservas/s"), "{}", told.es);
-        assert!(told.en.contains("p50 5.9 ms") && told.en.ends_with("42 beds free"), "{}", told.en);
-        let drawn = lines(&picture, Language::En).join("\n");
+        let message = line(&dashboard);
+        assert!(
+            message.es.starts_with("líder 2 · revisión 4711 · 100 reservas/s"),
+            "{}",
+            message.es
+        );
+        assert!(
+            message.en.contains("p50 5.9 ms") && message.en.ends_with("42 beds free"),
+            "{}",
+            message.en
+        );
+        let drawn = lines(&dashboard, Language::En).join("\n");
         for part in ["leader 2", "1: pid 10", "2: –", "IMB 12   IMS 30", "made 300"] {
             assert!(drawn.contains(part), "{drawn}");
         }
-        let nobody = Picture { leader: None, ..picture };
-        assert!(line(&nobody).es.starts_with("líder ninguno"));
+        let leaderless = Dashboard { leader: None, ..dashboard };
+        assert!(line(&leaderless).es.starts_with("líder ninguno"));
     }
 }

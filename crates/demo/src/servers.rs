@@ -15,7 +15,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 
 /// How long a server may take to stop gracefully before it is killed.
-const STOP_PATIENCE: Duration = Duration::from_secs(10);
+const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The servers of one demo.
 #[derive(Debug)]
@@ -28,29 +28,29 @@ pub struct Servers {
 struct Server {
     node: u64,
     address: String,
-    life: watch::Receiver<Life>,
-    orders: mpsc::Sender<Order>,
-    keeper: JoinHandle<()>,
+    state: watch::Receiver<ProcessState>,
+    commands: mpsc::Sender<SupervisorCommand>,
+    supervisor: JoinHandle<()>,
 }
 
 /// The state of a server's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Life {
+pub struct ProcessState {
     /// The process ID, or `None` while the server is down.
-    pub process: Option<u32>,
+    pub pid: Option<u32>,
     /// Number of times the server was started.
     pub starts: u32,
 }
 
 /// A change in a server's process state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Happening {
+pub enum ServerEvent {
     /// The server exited.
-    Died {
+    Exited {
         /// The node ID.
         node: u64,
         /// The exit status, as text.
-        how: String,
+        status: String,
     },
     /// The server was restarted.
     Restarted {
@@ -60,16 +60,16 @@ pub enum Happening {
         process: u32,
     },
     /// The server could not be started.
-    Unstartable {
+    StartFailed {
         /// The node ID.
         node: u64,
         /// The error message.
-        why: String,
+        message: String,
     },
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Order {
+enum SupervisorCommand {
     /// Send `SIGKILL`.
     Kill,
     /// Stop gracefully.
@@ -77,35 +77,40 @@ enum Order {
 }
 
 impl Servers {
-    /// Starts the servers of a layout. Later exits and restarts are sent to `happenings`.
+    /// Starts the servers of a layout. Later exits and restarts are sent to `events`.
     ///
     /// # Errors
     /// Fails if a process cannot be spawned.
     pub fn start(
         layout: &Layout,
         restart_pause: Duration,
-        happenings: &mpsc::UnboundedSender<Happening>,
+        events: &mpsc::UnboundedSender<ServerEvent>,
     ) -> io::Result<Self> {
         let program = std::env::current_exe()?;
         let mut servers = Vec::new();
         for node in layout.nodes() {
-            let process = Process {
+            let process = ProcessSpec {
                 node: node.number,
                 program: program.clone(),
                 config: node.config.clone(),
                 log: node.log.clone(),
             };
             let child = process.start()?;
-            let (tell, life) = watch::channel(Life { process: child.id(), starts: 1 });
-            let (orders, taken) = mpsc::channel(8);
-            let keeper =
-                Keeper { process, tell, taken, happenings: happenings.clone(), restart_pause };
+            let (state_sender, state) = watch::channel(ProcessState { pid: child.id(), starts: 1 });
+            let (commands, command_receiver) = mpsc::channel(8);
+            let supervisor = Supervisor {
+                process,
+                state_sender,
+                command_receiver,
+                events: events.clone(),
+                restart_pause,
+            };
             servers.push(Server {
                 node: node.number,
                 address: node.address.clone(),
-                life,
-                orders,
-                keeper: tokio::spawn(keeper.run(child)),
+                state,
+                commands,
+                supervisor: tokio::spawn(supervisor.run(child)),
             });
         }
         Ok(Self { servers })
@@ -119,39 +124,39 @@ impl Servers {
 
     /// Returns each server's node ID and process state.
     #[must_use]
-    pub fn lives(&self) -> Vec<(u64, Life)> {
-        self.servers.iter().map(|server| (server.node, *server.life.borrow())).collect()
+    pub fn states(&self) -> Vec<(u64, ProcessState)> {
+        self.servers.iter().map(|server| (server.node, *server.state.borrow())).collect()
     }
 
     /// Kills a server with `SIGKILL`. It is restarted after the pause.
     pub async fn kill(&self, node: u64) {
         if let Some(server) = self.servers.iter().find(|server| server.node == node) {
             // If the supervisor has ended, there is nothing left to kill.
-            let _ = server.orders.send(Order::Kill).await;
+            let _ = server.commands.send(SupervisorCommand::Kill).await;
         }
     }
 
     /// Stops all servers gracefully, and kills those that take too long.
     pub async fn stop(self) {
         for server in &self.servers {
-            let _ = server.orders.send(Order::Stop).await;
+            let _ = server.commands.send(SupervisorCommand::Stop).await;
         }
         for server in self.servers {
-            let _ = server.keeper.await;
+            let _ = server.supervisor.await;
         }
     }
 }
 
 /// The parameters for starting a server.
 #[derive(Debug)]
-struct Process {
+struct ProcessSpec {
     node: u64,
     program: PathBuf,
     config: PathBuf,
     log: PathBuf,
 }
 
-impl Process {
+impl ProcessSpec {
     fn start(&self) -> io::Result<Child> {
         let log = append(&self.log)?;
         self.command()
@@ -168,13 +173,13 @@ impl Process {
     /// Builds the server's command line, with the demo's language.
     fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
-        for unknown in configuration::unknown_here() {
+        for unknown in configuration::unknown_in_environment() {
             // The user was already warned about this unknown variable, and a server would reject
             // it.
             command.env_remove(unknown.name);
         }
         command
-            .args(["--lang", process::spoken().code()])
+            .args(["--lang", process::current().code()])
             .args(["server", "run", "--config"])
             .arg(&self.config);
         command
@@ -186,40 +191,40 @@ fn append(log: &Path) -> io::Result<File> {
 }
 
 /// Supervises one server and restarts it when it exits.
-struct Keeper {
-    process: Process,
-    tell: watch::Sender<Life>,
-    taken: mpsc::Receiver<Order>,
-    happenings: mpsc::UnboundedSender<Happening>,
+struct Supervisor {
+    process: ProcessSpec,
+    state_sender: watch::Sender<ProcessState>,
+    command_receiver: mpsc::Receiver<SupervisorCommand>,
+    events: mpsc::UnboundedSender<ServerEvent>,
     restart_pause: Duration,
 }
 
-impl Keeper {
+impl Supervisor {
     async fn run(mut self, mut child: Child) {
         loop {
             tokio::select! {
-                ended = child.wait() => {
-                    let how = ended.map_or_else(|error| error.to_string(), |how| how.to_string());
-                    self.died(how);
+                exit = child.wait() => {
+                    let status = exit.map_or_else(|error| error.to_string(), |status| status.to_string());
+                    self.on_exit(status);
                     match self.restart().await {
                         Some(started) => child = started,
                         None => return,
                     }
                 }
-                order = self.taken.recv() => match order {
-                    Some(Order::Kill) => {
+                command = self.command_receiver.recv() => match command {
+                    Some(SupervisorCommand::Kill) => {
                         // The process may have just exited on its own.
                         let _ = child.start_kill();
                     }
-                    Some(Order::Stop) | None => return stop(&mut child).await,
+                    Some(SupervisorCommand::Stop) | None => return stop(&mut child).await,
                 },
             }
         }
     }
 
-    fn died(&self, how: String) {
-        self.tell.send_modify(|life| life.process = None);
-        let _ = self.happenings.send(Happening::Died { node: self.process.node, how });
+    fn on_exit(&self, status: String) {
+        self.state_sender.send_modify(|state| state.pid = None);
+        let _ = self.events.send(ServerEvent::Exited { node: self.process.node, status });
     }
 
     /// Restarts the server after the pause, retrying until it starts. Returns `None` if asked to
@@ -228,25 +233,25 @@ impl Keeper {
         loop {
             tokio::select! {
                 () = tokio::time::sleep(self.restart_pause) => {}
-                order = self.taken.recv() => match order {
-                    Some(Order::Kill) => continue,
-                    Some(Order::Stop) | None => return None,
+                command = self.command_receiver.recv() => match command {
+                    Some(SupervisorCommand::Kill) => continue,
+                    Some(SupervisorCommand::Stop) | None => return None,
                 },
             }
             let node = self.process.node;
             match self.process.start() {
                 Ok(child) => {
-                    let process = child.id();
-                    self.tell.send_modify(|life| {
-                        *life = Life { process, starts: life.starts + 1 };
+                    let pid = child.id();
+                    self.state_sender.send_modify(|state| {
+                        *state = ProcessState { pid, starts: state.starts + 1 };
                     });
-                    let process = process.unwrap_or_default();
-                    let _ = self.happenings.send(Happening::Restarted { node, process });
+                    let process = pid.unwrap_or_default();
+                    let _ = self.events.send(ServerEvent::Restarted { node, process });
                     return Some(child);
                 }
                 Err(error) => {
-                    let why = error.to_string();
-                    let _ = self.happenings.send(Happening::Unstartable { node, why });
+                    let message = error.to_string();
+                    let _ = self.events.send(ServerEvent::StartFailed { node, message });
                 }
             }
         }
@@ -257,10 +262,10 @@ impl Keeper {
 /// because sending the signal directly would need unsafe code.
 async fn stop(child: &mut Child) {
     if let Some(process) = child.id() {
-        let asked = Command::new("kill").arg("-TERM").arg(process.to_string()).status().await;
-        if asked.is_ok_and(|status| status.success()) {
-            let ended = tokio::time::timeout(STOP_PATIENCE, child.wait()).await;
-            if ended.is_ok() {
+        let signalled = Command::new("kill").arg("-TERM").arg(process.to_string()).status().await;
+        if signalled.is_ok_and(|status| status.success()) {
+            let exit = tokio::time::timeout(STOP_TIMEOUT, child.wait()).await;
+            if exit.is_ok() {
                 return;
             }
         }
@@ -275,12 +280,16 @@ mod tests {
     #[test]
     fn servers_use_the_demos_language() {
         let path = PathBuf::from("node.toml");
-        let process = Process { node: 1, program: "cupo".into(), config: path.clone(), log: path };
+        let process =
+            ProcessSpec { node: 1, program: "cupo".into(), config: path.clone(), log: path };
         let command = process.command();
         let arguments: Vec<_> =
             command.as_std().get_args().map(|word| word.to_string_lossy()).collect();
-        let spoken = process::spoken();
-        assert_eq!(i18n::Language::of_tag(&arguments[1]), Some(spoken));
-        assert_eq!(arguments, ["--lang", spoken.code(), "server", "run", "--config", "node.toml"]);
+        let current_language = process::current();
+        assert_eq!(i18n::Language::of_tag(&arguments[1]), Some(current_language));
+        assert_eq!(
+            arguments,
+            ["--lang", current_language.code(), "server", "run", "--config", "node.toml"]
+        );
     }
 }

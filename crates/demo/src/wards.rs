@@ -2,14 +2,14 @@
 //! patients, clean beds and send reports.
 
 use super::connections::Connections;
-use super::figures::Figures;
+use super::figures::Counters;
 use super::founding::{Ward, report_message};
-use client::passes;
+use client::is_retryable;
 use futures::StreamExt;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use synthetic::{Chance, Doing, Habits, Heard, Standing};
+use synthetic::{CommitmentState, ReceivedCommitment, SeededRng, WardEvent, WardRates};
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
@@ -38,59 +38,59 @@ const ROUND: Duration = Duration::from_millis(2_000);
 const HEARTBEAT_ROUNDS: u32 = 15;
 
 /// The pause before the next server is tried.
-const PAUSE: Duration = Duration::from_millis(300);
+const RETRY_PAUSE: Duration = Duration::from_millis(300);
 
 /// A simulated hospital and its wards.
 #[derive(Debug)]
 pub struct Hospital {
     facility: String,
     wards: Vec<Ward>,
-    chance: Chance,
+    rng: SeededRng,
     stream_id: Uuid,
     sequence: u64,
     revision: Option<u64>,
-    live: BTreeMap<String, BTreeMap<u64, Heard>>,
-    habits: Habits,
+    live: BTreeMap<String, BTreeMap<u64, ReceivedCommitment>>,
+    habits: WardRates,
 }
 
 impl Hospital {
     /// Groups wards into hospitals, and returns the first [`STREAMS_MAX`] of them.
     #[must_use]
-    pub fn of(wards: &[Ward], seed: u64, habits: Habits) -> Vec<Self> {
+    pub fn from_wards(wards: &[Ward], seed: u64, habits: WardRates) -> Vec<Self> {
         let mut hospitals: BTreeMap<&str, Vec<Ward>> = BTreeMap::new();
         for ward in wards {
             hospitals.entry(&ward.facility).or_default().push(ward.clone());
         }
-        let of = |(nth, (facility, wards)): (u64, (&str, Vec<Ward>))| Self {
+        let build = |(nth, (facility, wards)): (u64, (&str, Vec<Ward>))| Self {
             facility: facility.to_owned(),
             wards,
-            chance: Chance::new(seed, (1 << 40) + nth),
+            rng: SeededRng::new(seed, (1 << 40) + nth),
             stream_id: Uuid::now_v7(),
             sequence: 0,
             revision: None,
             live: BTreeMap::new(),
             habits,
         };
-        (0..).zip(hospitals).map(of).take(STREAMS_MAX).collect()
+        (0..).zip(hospitals).map(build).take(STREAMS_MAX).collect()
     }
 
     /// Keeps a stream open, switching servers after a failure, until `stop` is cancelled.
     pub async fn run(
         mut self,
         connections: Connections,
-        turn: usize,
-        figures: Arc<Figures>,
+        server_index: usize,
+        counters: Arc<Counters>,
         stop: CancellationToken,
     ) {
-        for turn in turn.. {
+        for server_index in server_index.. {
             tokio::select! {
                 () = stop.cancelled() => return,
                 // Whatever ended the stream, resume it at the next server.
-                _ = self.stream(&connections, turn, &figures) => {}
+                _ = self.stream(&connections, server_index, &counters) => {}
             }
             tokio::select! {
                 () = stop.cancelled() => return,
-                () = tokio::time::sleep(PAUSE) => {}
+                () = tokio::time::sleep(RETRY_PAUSE) => {}
             }
         }
     }
@@ -98,37 +98,37 @@ impl Hospital {
     async fn stream(
         &mut self,
         connections: &Connections,
-        turn: usize,
-        figures: &Figures,
+        server_index: usize,
+        counters: &Counters,
     ) -> Result<(), Status> {
-        let (up, queue) = mpsc::channel(8);
+        let (requests, queue) = mpsc::channel(8);
         let first = StreamCapacityRequest {
             facility: self.facility.clone(),
             stream_id: self.stream_id.to_string(),
             resume_after_revision: self.revision,
             ..Default::default()
         };
-        up.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
-        let mut client = CapacityServiceClient::new(connections.channel(turn));
-        let mut down = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
+        requests.try_send(first).map_err(|_| Status::internal("a new queue has free capacity"))?;
+        let mut client = CapacityServiceClient::new(connections.channel(server_index));
+        let mut responses = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
         let mut incarnation = None;
-        let mut quiet = 0;
+        let mut idle_rounds = 0;
         // Stagger the hospitals' rounds.
-        let offset = Duration::from_millis(u64::from(self.chance.below(2_000)));
+        let offset = Duration::from_millis(u64::from(self.rng.below(2_000)));
         let mut rounds = tokio::time::interval_at(Instant::now() + offset, ROUND);
         loop {
             tokio::select! {
-                answer = down.next() => {
-                    let answer = answer.ok_or_else(|| Status::unavailable("the stream ended"))?;
-                    incarnation = self.hear(answer?, figures)?.or(incarnation);
+                response = responses.next() => {
+                    let response = response.ok_or_else(|| Status::unavailable("the stream ended"))?;
+                    incarnation = self.handle_response(response?, counters)?.or(incarnation);
                 }
                 _ = rounds.tick() => {
                     let Some(incarnation) = incarnation else { continue };
-                    let items = self.round(incarnation, &mut quiet);
+                    let items = self.round(incarnation, &mut idle_rounds);
                     if !items.is_empty() {
                         let message = StreamCapacityRequest { items, ..Default::default() };
-                        let gone = |_| Status::unavailable("the stream ended");
-                        up.send(message).await.map_err(gone)?;
+                        let closed = |_| Status::unavailable("the stream ended");
+                        requests.send(message).await.map_err(closed)?;
                     }
                 }
             }
@@ -137,12 +137,12 @@ impl Hospital {
 
     /// Handles one response of the stream. Returns the incarnation if the stream has just been
     /// opened.
-    fn hear(
+    fn handle_response(
         &mut self,
-        answer: StreamCapacityResponse,
-        figures: &Figures,
+        response: StreamCapacityResponse,
+        counters: &Counters,
     ) -> Result<Option<u64>, Status> {
-        match answer.message {
+        match response.message {
             Some(Message::Opened(opened)) => {
                 for capacity in opened.capacities {
                     if let Some(ward) = self.wards.iter_mut().find(|w| w.service == capacity.name) {
@@ -151,25 +151,25 @@ impl Hospital {
                 }
                 return Ok(Some(opened.incarnation));
             }
-            Some(Message::Outcomes(answered)) => {
-                let reasons = answered.outcomes.iter().map(wire::v1::Outcome::reason);
-                let carried = reasons.clone().filter(|reason| *reason == ErrorReason::Unspecified);
-                figures.reported(carried.count());
-                if reasons.into_iter().any(passes) {
+            Some(Message::Outcomes(batch)) => {
+                let reasons = batch.outcomes.iter().map(wire::v1::Outcome::reason);
+                let applied = reasons.clone().filter(|reason| *reason == ErrorReason::Unspecified);
+                counters.reported(applied.count());
+                if reasons.into_iter().any(is_retryable) {
                     return Err(Status::unavailable("an item failed with a retryable error"));
                 }
             }
             Some(Message::Live(live)) => {
                 for commitment in live.commitments {
-                    self.note_live(commitment);
+                    self.add_live(commitment);
                 }
                 if live.complete {
-                    self.settle_live();
+                    self.apply_live();
                     self.revision = Some(live.revision);
                 }
             }
             Some(Message::Events(events)) => {
-                events.events.into_iter().for_each(|event| self.hear_event(event));
+                events.events.into_iter().for_each(|event| self.handle_event(event));
                 self.revision = Some(events.revision);
             }
             Some(Message::Bookmark(bookmark)) => self.revision = Some(bookmark.revision),
@@ -178,67 +178,67 @@ impl Hospital {
         Ok(None)
     }
 
-    fn note_live(&mut self, commitment: Commitment) {
-        let standing = match commitment.status() {
-            CommitmentStatus::Held => Standing::Held,
-            CommitmentStatus::Arrived => Standing::Arrived,
-            _ => Standing::Booked,
+    fn add_live(&mut self, commitment: Commitment) {
+        let state = match commitment.status() {
+            CommitmentStatus::Held => CommitmentState::Held,
+            CommitmentStatus::Arrived => CommitmentState::Arrived,
+            _ => CommitmentState::Booked,
         };
         let ward = self.live.entry(commitment.service).or_default();
-        ward.insert(commitment.number, Heard { id: commitment.id, standing });
+        ward.insert(commitment.number, ReceivedCommitment { id: commitment.id, state });
     }
 
-    fn settle_live(&mut self) {
+    fn apply_live(&mut self) {
         let live = std::mem::take(&mut self.live);
         let none = BTreeMap::new();
         for ward in &mut self.wards {
-            ward.simulated.live(live.get(&ward.service).unwrap_or(&none));
+            ward.simulated.resync(live.get(&ward.service).unwrap_or(&none));
         }
     }
 
-    fn hear_event(&mut self, event: Event) {
+    fn handle_event(&mut self, event: Event) {
         let Some(Happening::Commitment(change)) = event.happening else { return };
         let (kind, status) = (change.kind(), change.status());
         let CommitmentChange { service, number, id, .. } = change;
         let Some(ward) = self.wards.iter_mut().find(|ward| ward.service == service) else { return };
-        let standing = match (kind, status) {
-            (Kind::Ended, _) => return ward.simulated.ended(number),
-            (Kind::Granted, CommitmentStatus::Held) => Standing::Held,
-            (Kind::Granted | Kind::Booked, _) => Standing::Booked,
-            (Kind::Arrived, _) => Standing::Arrived,
+        let state = match (kind, status) {
+            (Kind::Ended, _) => return ward.simulated.on_ended(number),
+            (Kind::Granted, CommitmentStatus::Held) => CommitmentState::Held,
+            (Kind::Granted | Kind::Booked, _) => CommitmentState::Booked,
+            (Kind::Arrived, _) => CommitmentState::Arrived,
             _ => return,
         };
-        ward.simulated.heard(number, Heard { id, standing });
+        ward.simulated.on_commitment(number, ReceivedCommitment { id, state });
     }
 
     /// Advances every ward by one round and returns the items to send.
-    fn round(&mut self, incarnation: u64, quiet: &mut u32) -> Vec<CapacityItem> {
-        let mut said = Vec::new();
+    fn round(&mut self, incarnation: u64, idle_rounds: &mut u32) -> Vec<CapacityItem> {
+        let mut items = Vec::new();
         for Ward { service, simulated, .. } in &mut self.wards {
-            for doing in simulated.round(self.habits, &mut self.chance) {
-                said.push(match doing {
-                    Doing::Arrived(id) => Item::Arrived(id),
-                    Doing::Discharged(id) => Item::Discharged(id),
-                    Doing::Returned(number) => Item::Acknowledgement(Acknowledgement {
+            for action in simulated.round(self.habits, &mut self.rng) {
+                items.push(match action {
+                    WardEvent::Arrived(id) => Item::Arrived(id),
+                    WardEvent::Discharged(id) => Item::Discharged(id),
+                    WardEvent::Returned(number) => Item::Acknowledgement(Acknowledgement {
                         service: Some(Acknowledged::ServiceName(service.clone())),
                         incarnation,
                         number,
                     }),
-                    Doing::Counted => {
+                    WardEvent::Counted => {
                         Item::Report(report_message(service, incarnation, &simulated.count()))
                     }
                 });
             }
         }
-        *quiet = if said.is_empty() { *quiet + 1 } else { 0 };
-        if *quiet >= HEARTBEAT_ROUNDS {
-            *quiet = 0;
-            said.push(Item::Heartbeat(Heartbeat { facility: String::new(), incarnation }));
+        *idle_rounds = if items.is_empty() { *idle_rounds + 1 } else { 0 };
+        if *idle_rounds >= HEARTBEAT_ROUNDS {
+            *idle_rounds = 0;
+            items.push(Item::Heartbeat(Heartbeat { facility: String::new(), incarnation }));
         }
         let number = |item| {
             self.sequence += 1;
             CapacityItem { sequence: self.sequence, item: Some(item) }
         };
-        said.into_iter().map(number).collect()
+        items.into_iter().map(number).collect()
     }
 }

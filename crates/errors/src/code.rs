@@ -27,7 +27,7 @@ impl Code {
     #[must_use]
     pub const fn exit(number: i32) -> Exit {
         match number {
-            0 => Exit::Done,
+            0 => Exit::Success,
             3 | 11 => Exit::Usage,
             5 => Exit::NotFound,
             6 | 9 | 10 => Exit::Conflict,

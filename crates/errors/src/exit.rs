@@ -7,7 +7,7 @@ use std::process::ExitCode;
 #[repr(u8)]
 pub enum Exit {
     /// Success.
-    Done = 0,
+    Success = 0,
     /// A failure that has no specific status.
     Other = 1,
     /// The command line or the configuration is invalid.
@@ -29,7 +29,7 @@ pub enum Exit {
 impl Exit {
     /// All statuses, for the help text and its test.
     pub const ALL: [Self; 9] = [
-        Self::Done,
+        Self::Success,
         Self::Other,
         Self::Usage,
         Self::NotFound,

@@ -14,11 +14,11 @@ pub struct Explanation {
     /// The reason code, which is the same in every language and version.
     pub reason: String,
     /// The description of the error.
-    pub what: Texts<String>,
+    pub description: Texts<String>,
     /// The cause; empty if unknown.
-    pub why: Texts<String>,
+    pub cause: Texts<String>,
     /// The hint on how to fix it.
-    pub remedy: Texts<String>,
+    pub hint: Texts<String>,
     /// The request ID, for looking up or retrying the request.
     pub request: Option<Uuid>,
 }
@@ -34,16 +34,16 @@ impl Explanation {
     pub fn new(
         exit: Exit,
         reason: &str,
-        what: impl Into<Texts<String>>,
-        why: impl Into<Texts<String>>,
-        remedy: impl Into<Texts<String>>,
+        description: impl Into<Texts<String>>,
+        cause: impl Into<Texts<String>>,
+        hint: impl Into<Texts<String>>,
     ) -> Self {
         Self {
             exit,
             reason: reason.to_owned(),
-            what: what.into(),
-            why: why.into(),
-            remedy: remedy.into(),
+            description: description.into(),
+            cause: cause.into(),
+            hint: hint.into(),
             request: None,
         }
     }
@@ -53,7 +53,7 @@ impl Explanation {
     /// # Errors
     /// Returns any error from the writer.
     pub fn print(&self, mut out: impl Write, language: Language) -> io::Result<()> {
-        let said = |texts: &Texts<String>| texts.clone().into_language(language);
+        let localized = |texts: &Texts<String>| texts.clone().into_language(language);
         let titles = [
             t!(language, "output-error"),
             t!(language, "output-why"),
@@ -62,8 +62,13 @@ impl Explanation {
             t!(language, "output-request"),
         ];
         let request = self.request.map(|id| id.to_string()).unwrap_or_default();
-        let texts =
-            [said(&self.what), said(&self.why), said(&self.remedy), self.reason.clone(), request];
+        let texts = [
+            localized(&self.description),
+            localized(&self.cause),
+            localized(&self.hint),
+            self.reason.clone(),
+            request,
+        ];
         for (title, text) in titles.iter().zip(texts) {
             if !text.is_empty() {
                 writeln!(out, "{title}: {text}")?;

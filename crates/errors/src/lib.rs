@@ -18,5 +18,5 @@ mod reason;
 pub use code::Code;
 pub use exit::Exit;
 pub use explanation::{Explain, Explanation};
-pub use local::PeopleError;
-pub use reason::{Facts, Reason, problem};
+pub use local::LocalError;
+pub use reason::{Metadata, Reason, problem};

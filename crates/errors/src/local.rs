@@ -8,7 +8,7 @@ use std::io;
 
 /// A command error detected on the client side. Messages never echo the contents of a file.
 #[derive(Debug, thiserror::Error)]
-pub enum PeopleError {
+pub enum LocalError {
     /// A file cannot be read.
     #[error("{file} cannot be read: {error}")]
     Unreadable {
@@ -37,7 +37,7 @@ pub enum PeopleError {
     },
     /// A file's contents are invalid.
     #[error("{file} is not valid: {}", problem.en)]
-    Wrong {
+    InvalidFile {
         /// The file's name.
         file: String,
         /// The problem and its remedy.
@@ -45,7 +45,7 @@ pub enum PeopleError {
     },
     /// A credential failed verification.
     #[error("the credential is not valid: {}", problem.en)]
-    NotGood {
+    InvalidCredential {
         /// The reason.
         problem: Texts<String>,
     },
@@ -79,7 +79,7 @@ pub enum PeopleError {
         /// The requested name.
         name: String,
         /// The names of the existing contexts.
-        known: String,
+        existing: String,
     },
     /// There is no previous sign-in, and no identity provider was given.
     #[error("no identity provider is configured")]
@@ -92,7 +92,7 @@ pub enum PeopleError {
     NoRandomness(String),
 }
 
-impl Explain for PeopleError {
+impl Explain for LocalError {
     fn explain(&self) -> Explanation {
         let (exit, reason) = match self {
             Self::Unreadable { error, .. } if error.kind() == io::ErrorKind::NotFound => {
@@ -103,8 +103,8 @@ impl Explain for PeopleError {
                 (Exit::Conflict, "FILE_EXISTS")
             }
             Self::Unwritable { .. } => (Exit::Other, "FILE_UNWRITABLE"),
-            Self::TooLong { .. } | Self::Wrong { .. } => (Exit::Usage, "FILE_WRONG"),
-            Self::NotGood { .. } => (Exit::Denied, "CREDENTIAL_NOT_GOOD"),
+            Self::TooLong { .. } | Self::InvalidFile { .. } => (Exit::Usage, "FILE_WRONG"),
+            Self::InvalidCredential { .. } => (Exit::Denied, "CREDENTIAL_NOT_GOOD"),
             Self::NoCredential => (Exit::NotFound, "NO_CREDENTIAL"),
             Self::NoFacilityKey { .. } => (Exit::NotFound, "NO_ENVELOPE_KEY"),
             Self::OtherPatient { .. } => (Exit::Denied, "OTHER_PERSON"),
@@ -115,23 +115,23 @@ impl Explain for PeopleError {
             Self::NotSignedIn(_) => (Exit::Denied, "NOT_SIGNED_IN"),
             Self::NoRandomness(_) => (Exit::Other, "NO_RANDOMNESS"),
         };
-        Explanation::new(exit, reason, self.what(), self.why(), self.remedy())
+        Explanation::new(exit, reason, self.summary(), self.details(), self.remedy())
     }
 }
 
-impl PeopleError {
+impl LocalError {
     /// Creates an error for an action that is not possible, with its reason in both languages.
     pub fn impossible(problem: impl Into<Texts<String>>) -> Self {
         Self::Impossible { problem: problem.into() }
     }
 
-    fn what(&self) -> Texts<String> {
+    fn summary(&self) -> Texts<String> {
         match self {
             Self::Unreadable { file, .. } => t!("cli-cannot-read", file),
             Self::Unwritable { file, .. } => t!("cli-cannot-written", file),
             Self::TooLong { file, bytes_max } => t!("cli-more-bytes", file, bytes_max),
-            Self::Wrong { file, .. } => t!("cli-not-valid", file),
-            Self::NotGood { .. } => t!("cli-credential-not-hold").into(),
+            Self::InvalidFile { file, .. } => t!("cli-not-valid", file),
+            Self::InvalidCredential { .. } => t!("cli-credential-not-hold").into(),
             Self::NoCredential => t!("cli-no-credential-sign").into(),
             Self::NoFacilityKey { facility } => t!("cli-published-no-key", facility),
             Self::OtherPatient { booking } => t!("cli-booking-another-person", booking),
@@ -144,19 +144,21 @@ impl PeopleError {
         }
     }
 
-    fn why(&self) -> Texts<String> {
+    fn details(&self) -> Texts<String> {
         if matches!(self, Self::NoOperator) {
             return t!("cli-without-policy-nobody").into();
         }
-        let said = match self {
+        let message = match self {
             Self::Unreadable { error, .. } | Self::Unwritable { error, .. } => {
                 return i18n::io_error(error);
             }
-            Self::NotGood { problem }
+            Self::InvalidCredential { problem }
             | Self::Impossible { problem }
             | Self::NotSignedIn(problem)
-            | Self::Wrong { problem, .. } => return problem.clone(),
-            Self::NoContext { known: problem, .. } | Self::NoRandomness(problem) => problem.clone(),
+            | Self::InvalidFile { problem, .. } => return problem.clone(),
+            Self::NoContext { existing: problem, .. } | Self::NoRandomness(problem) => {
+                problem.clone()
+            }
             Self::TooLong { .. }
             | Self::NoCredential
             | Self::NoFacilityKey { .. }
@@ -164,7 +166,7 @@ impl PeopleError {
             | Self::NoProvider
             | Self::NoOperator => String::new(),
         };
-        Texts::same(said)
+        Texts::same(message)
     }
 
     fn remedy(&self) -> Texts<String> {
@@ -177,8 +179,8 @@ impl PeopleError {
             Self::TooLong { .. } => {
                 t!("cli-give-file-asked")
             }
-            Self::Wrong { .. } => t!("cli-correct-file"),
-            Self::NotGood { .. } => {
+            Self::InvalidFile { .. } => t!("cli-correct-file"),
+            Self::InvalidCredential { .. } => {
                 t!("cli-not-take")
             }
             Self::NoCredential => {
@@ -205,30 +207,30 @@ mod tests {
     fn every_error_is_explained_in_both_languages() {
         let problem = || "why".to_owned();
         let file = || "a file".to_owned();
-        let both = |said: String| Texts { es: said.clone(), en: said };
+        let both = |message: String| Texts { es: message.clone(), en: message };
         let exists = || io::Error::from(io::ErrorKind::AlreadyExists);
-        let gone = || io::Error::from(io::ErrorKind::NotFound);
+        let not_found = || io::Error::from(io::ErrorKind::NotFound);
         for (error, exit) in [
-            (PeopleError::Unreadable { file: file(), error: gone() }, Exit::NotFound),
-            (PeopleError::Unwritable { file: file(), error: exists() }, Exit::Conflict),
-            (PeopleError::Unwritable { file: file(), error: gone() }, Exit::Other),
-            (PeopleError::TooLong { file: file(), bytes_max: 7 }, Exit::Usage),
-            (PeopleError::Wrong { file: file(), problem: both(problem()) }, Exit::Usage),
-            (PeopleError::NotGood { problem: both(problem()) }, Exit::Denied),
-            (PeopleError::NoCredential, Exit::NotFound),
-            (PeopleError::NoFacilityKey { facility: file() }, Exit::NotFound),
-            (PeopleError::OtherPatient { booking: 31 }, Exit::Denied),
-            (PeopleError::Impossible { problem: both(problem()) }, Exit::Usage),
-            (PeopleError::NoOperator, Exit::Denied),
-            (PeopleError::NoContext { name: file(), known: problem() }, Exit::NotFound),
-            (PeopleError::NoProvider, Exit::Usage),
-            (PeopleError::NotSignedIn(both(problem())), Exit::Denied),
-            (PeopleError::NoRandomness(problem()), Exit::Other),
+            (LocalError::Unreadable { file: file(), error: not_found() }, Exit::NotFound),
+            (LocalError::Unwritable { file: file(), error: exists() }, Exit::Conflict),
+            (LocalError::Unwritable { file: file(), error: not_found() }, Exit::Other),
+            (LocalError::TooLong { file: file(), bytes_max: 7 }, Exit::Usage),
+            (LocalError::InvalidFile { file: file(), problem: both(problem()) }, Exit::Usage),
+            (LocalError::InvalidCredential { problem: both(problem()) }, Exit::Denied),
+            (LocalError::NoCredential, Exit::NotFound),
+            (LocalError::NoFacilityKey { facility: file() }, Exit::NotFound),
+            (LocalError::OtherPatient { booking: 31 }, Exit::Denied),
+            (LocalError::Impossible { problem: both(problem()) }, Exit::Usage),
+            (LocalError::NoOperator, Exit::Denied),
+            (LocalError::NoContext { name: file(), existing: problem() }, Exit::NotFound),
+            (LocalError::NoProvider, Exit::Usage),
+            (LocalError::NotSignedIn(both(problem())), Exit::Denied),
+            (LocalError::NoRandomness(problem()), Exit::Other),
         ] {
-            let told = error.explain();
-            assert_eq!(told.exit, exit, "{error}");
-            assert_ne!(told.what.es, told.what.en, "{error}");
-            assert_ne!(told.remedy.es, told.remedy.en, "{error}");
+            let explanation = error.explain();
+            assert_eq!(explanation.exit, exit, "{error}");
+            assert_ne!(explanation.description.es, explanation.description.en, "{error}");
+            assert_ne!(explanation.hint.es, explanation.hint.en, "{error}");
         }
     }
 }

@@ -2,21 +2,21 @@
 
 use crate::limits::READINESS_INTERVAL;
 use crate::reads;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use replica::Instant;
 use std::sync::Arc;
 use tokio::task::JoinSet;
 use workers::{Executor, restart_on_panic};
 
 /// Starts the audit logging of reads and the leader's workers. Dropping the set aborts them.
-pub(crate) fn start(gateway: &Arc<Edge>) -> JoinSet<()> {
+pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
     tasks.spawn(supervised(gateway, reads::TASK, journal_reads));
     if gateway.settings.dispatch {
         tasks.spawn(workers::run(workers::Node {
             replica: gateway.replica.clone(),
             clock: Arc::clone(&gateway.clock),
-            search_index: Arc::clone(&gateway.map),
+            search_index: Arc::clone(&gateway.service_index),
             executor: Executor::BlockingPool,
             closing: gateway.closing.clone(),
             observer: None,
@@ -27,12 +27,12 @@ pub(crate) fn start(gateway: &Arc<Edge>) -> JoinSet<()> {
 
 /// Runs a task until it returns, and restarts it after each panic.
 pub(crate) fn supervised<T, F>(
-    gateway: &Arc<Edge>,
+    gateway: &Arc<GatewayState>,
     name: &'static str,
     task: T,
 ) -> impl Future<Output = ()> + use<T, F>
 where
-    T: Fn(Arc<Edge>) -> F,
+    T: Fn(Arc<GatewayState>) -> F,
     F: Future<Output = ()>,
 {
     let gateway = Arc::clone(gateway);
@@ -40,12 +40,12 @@ where
 }
 
 /// Writes queued reads to the journal whenever there is a quorum.
-async fn journal_reads(gateway: Arc<Edge>) {
+async fn journal_reads(gateway: Arc<GatewayState>) {
     let deadline = || Instant::now() + gateway.settings.deadline_default;
     loop {
         tokio::time::sleep(READINESS_INTERVAL).await;
-        while gateway.takes_requests()
-            && let Some(batch) = gateway.reads.oldest(gateway.replica.failures())
+        while gateway.accepts_requests()
+            && let Some(batch) = gateway.reads.take_batch(gateway.replica.failures())
         {
             if !gateway.reads.record(&gateway.replica, batch, deadline()).await {
                 break;

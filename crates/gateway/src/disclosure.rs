@@ -1,17 +1,17 @@
 //! Audit logging of reads of personal data. A disclosure is committed and journalled first, so that
 //! the person can see who accessed their data.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::identify::Named;
-use crate::ownership::relation::Touched;
-use crate::state::Edge;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::identify::PersonRef;
+use crate::ownership::relation::Resource;
+use crate::state::GatewayState;
 use ledger::model::{
     Author, FacilityId, Feature, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision,
     Role,
 };
-use ledger::operations::{Disclose, HandOut, ReadList, Tell};
-use ledger::{Act, Command, Outcome, Refusal, View};
+use ledger::operations::{Disclose, ReadList, RecordExport, RecordRead};
+use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::{Consistency, Instant};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use wire::v1::ErrorReason;
 
 /// The reader of personal data, as specified in a request.
 #[derive(Clone, Copy)]
-pub(crate) struct Looker<'a> {
+pub(crate) struct Reader<'a> {
     /// The reader's identity.
     pub author: Option<&'a v1::Author>,
     /// The institution on whose behalf, and with whose legal basis, the data is read; empty if
@@ -29,187 +29,207 @@ pub(crate) struct Looker<'a> {
     pub institution_code: &'a str,
 }
 
-impl Looker<'_> {
-    fn author(&self, call: &Call) -> Result<Author, Complaint> {
-        Ok(call.who.author(self.author)?.ok_or(Refusal::RoleMissing)?)
+impl Reader<'_> {
+    fn author(&self, call: &CallContext) -> Result<Author, ApiError> {
+        Ok(call.caller.author(self.author)?.ok_or(Rejection::RoleMissing)?)
     }
 
-    fn institution(&self, call: &Call, view: &View) -> Result<Option<InstitutionCode>, Complaint> {
+    fn institution(
+        &self,
+        call: &CallContext,
+        view: &View,
+    ) -> Result<Option<InstitutionCode>, ApiError> {
         let code = Some(self.institution_code).filter(|code| !code.is_empty());
         let code = code.map(|code| person::institution("institution_code", code)).transpose()?;
-        call.who.on_behalf_of(view, code)
+        call.caller.on_behalf_of(view, code)
     }
 }
 
-impl Edge {
+impl GatewayState {
     /// Journals a read of a person's data, and returns a view that is at least as new as that
     /// record.
     pub(crate) async fn disclose(
         &self,
-        call: &Call,
-        whom: &Named,
-        looker: Looker<'_>,
+        call: &CallContext,
+        subject: &PersonRef,
+        reader: Reader<'_>,
         purpose: Purpose,
-    ) -> Result<Arc<View>, Complaint> {
-        let author = looker.author(call)?;
-        let view = self.replica.read(Consistency::Linearizable, call.until).await?;
-        let institution = looker.institution(call, &view)?;
-        let person = whom.find("person", &view)?;
-        let act = Act::Disclose(Disclose { person, institution, purpose });
-        let revision = self.look(call, Some(author), vec![act]).await?;
-        self.at_least(call, revision).await.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
+    ) -> Result<Arc<View>, ApiError> {
+        let author = reader.author(call)?;
+        let view = self.replica.read(Consistency::Linearizable, call.deadline).await?;
+        let institution = reader.institution(call, &view)?;
+        let person = subject.find("person", &view)?;
+        let operation = Operation::Disclose(Disclose { person, institution, purpose });
+        let revision = self.record_reads(call, Some(author), vec![operation]).await?;
+        self.view_at_least(call, revision).await.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
     }
 
     /// Journals a read of a registered person's history, which reveals their care. An unregistered
     /// id needs no record.
-    pub(crate) async fn look_back(
+    pub(crate) async fn record_history_read(
         &self,
-        call: &Call,
+        call: &CallContext,
         person: PersonId,
-        looker: Looker<'_>,
-    ) -> Result<(), Complaint> {
-        let own = |view: &View| self.own(call, view, &Touched::Record(person));
-        let nobody = |view: &View| view.person(person).is_err().then(|| own(view));
-        if let Some(own) = self.replica.look_up(nobody) {
-            return own;
+        reader: Reader<'_>,
+    ) -> Result<(), ApiError> {
+        let ownership = |view: &View| self.check_ownership(call, view, &Resource::Record(person));
+        let if_unregistered = |view: &View| view.person(person).is_err().then(|| ownership(view));
+        if let Some(ownership) = self.replica.look_up(if_unregistered) {
+            return ownership;
         }
-        let whom = Named::Number(person);
-        self.disclose(call, &whom, looker, Purpose::ReferralDocuments).await.map(drop)
+        let subject = PersonRef::Number(person);
+        self.disclose(call, &subject, reader, Purpose::ReferralDocuments).await.map(drop)
     }
 
     /// Journals a read of a list of people, made in the reader's own right.
-    pub(crate) async fn look_through(
+    pub(crate) async fn record_people_read(
         &self,
-        call: &Call,
+        call: &CallContext,
         people: impl IntoIterator<Item = PersonId>,
         author: Author,
-    ) -> Result<(), Complaint> {
+    ) -> Result<(), ApiError> {
         let view = self.replica.view();
-        let known = people.into_iter().filter(|person| view.person(*person).is_ok());
-        let known: BTreeSet<PersonId> = known.collect();
-        if known.is_empty() {
+        let registered = people.into_iter().filter(|person| view.person(*person).is_ok());
+        let registered: BTreeSet<PersonId> = registered.collect();
+        if registered.is_empty() {
             return Ok(());
         }
         let (institution, purpose) = (None, Purpose::Availability);
-        let look = |person| Act::Disclose(Disclose { person, institution, purpose });
-        self.look(call, Some(author), known.into_iter().map(look).collect()).await.map(drop)
+        let disclosure = |person| Operation::Disclose(Disclose { person, institution, purpose });
+        self.record_reads(call, Some(author), registered.into_iter().map(disclosure).collect())
+            .await
+            .map(drop)
     }
 
     /// Journals an export of everyone's data before any of it is sent.
-    pub(crate) async fn hand_out(
+    pub(crate) async fn record_export(
         &self,
-        call: &Call,
+        call: &CallContext,
         author: Option<&v1::Author>,
-        what: HandOut,
-    ) -> Result<(), Complaint> {
-        let everybody = |view: &View| (self.own(call, view, &Touched::Everybody), view.level());
-        let (own, level) = self.replica.look_up(everybody);
-        own?;
+        export: RecordExport,
+    ) -> Result<(), ApiError> {
+        let check =
+            |view: &View| (self.check_ownership(call, view, &Resource::AllPeople), view.level());
+        let (ownership, level) = self.replica.look_up(check);
+        ownership?;
         if !level.supports(Feature::OwnershipChecks) {
             return Ok(());
         }
-        let author = call.who.author(author)?;
-        self.look(call, author, vec![Act::HandOut(what)]).await.map(drop)
+        let author = call.caller.author(author)?;
+        self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
     }
 
     /// Journals, asynchronously, that data about people was returned without a legal basis of its
     /// own.
-    pub(crate) fn told(
+    pub(crate) fn record_disclosure_async(
         &self,
-        call: &Call,
+        call: &CallContext,
         people: impl IntoIterator<Item = PersonId>,
         institution: Option<InstitutionCode>,
         purpose: Purpose,
     ) {
         let view = self.replica.view();
-        let presence = self.presence(call).unwrap_or_default();
+        let caller = self.presence(call).unwrap_or_default();
         if !view.level().supports(Feature::OwnershipChecks) {
             return;
         }
-        let (request, not_after, author) = (RequestId::Natural, call.not_after, call.who.author);
-        let known: BTreeSet<PersonId> =
+        let (request, not_after, author) = (RequestId::Natural, call.not_after, call.caller.author);
+        let registered: BTreeSet<PersonId> =
             people.into_iter().filter(|person| view.person(*person).is_ok()).collect();
-        let commands = known.into_iter().map(|person| {
-            let act = Act::Tell(Tell { person, institution, purpose });
-            Command { request, not_after, author, presence, policy: None, act }
+        let commands = registered.into_iter().map(|person| {
+            let operation = Operation::RecordRead(RecordRead { person, institution, purpose });
+            Command { request, not_after, author, caller, policy: None, operation }
         });
-        self.note(call, commands.collect());
+        self.record_reads_async(call, commands.collect());
     }
 
     /// Journals a list read by an identified caller. Facility staff read their lists all day, so
     /// they produce only one event per interval.
-    pub(crate) fn listed(&self, call: &Call, people: impl IntoIterator<Item = PersonId>) {
-        let Some(author) = call.who.author else { return };
-        let counts = |person: &PersonId| {
+    pub(crate) fn record_listed_people(
+        &self,
+        call: &CallContext,
+        people: impl IntoIterator<Item = PersonId>,
+    ) {
+        let Some(author) = call.caller.author else { return };
+        let should_record = |person: &PersonId| {
             author.role != Role::Facility || self.reads.is_new((author, person), Instant::now())
         };
-        self.told(call, people.into_iter().filter(counts), None, Purpose::Booking);
+        self.record_disclosure_async(
+            call,
+            people.into_iter().filter(should_record),
+            None,
+            Purpose::Booking,
+        );
     }
 
     /// Journals a read of a facility's whole list. Its own staff produce one event for the list,
     /// not one per person.
-    pub(crate) fn listed_at(
+    pub(crate) fn record_facility_listing(
         &self,
-        call: &Call,
+        call: &CallContext,
         facility: FacilityId,
         people: impl IntoIterator<Item = PersonId>,
     ) {
-        match call.who.author {
-            Some(Author { role: Role::Facility, .. }) => self.read_list(call, facility),
-            _ => self.listed(call, people),
+        match call.caller.author {
+            Some(Author { role: Role::Facility, .. }) => self.record_list_read(call, facility),
+            _ => self.record_listed_people(call, people),
         }
     }
 
     /// Journals, at most once per interval, a read of a facility's bookings or events.
-    pub(crate) fn read_list(&self, call: &Call, facility: FacilityId) {
-        let author = call.who.author;
+    pub(crate) fn record_list_read(&self, call: &CallContext, facility: FacilityId) {
+        let author = call.caller.author;
         if author.is_some()
             && self.replica.look_up(|view| view.level().supports(Feature::ListReadAudit))
             && self.reads.is_new((author, facility), Instant::now())
         {
-            let act = Act::ReadList(ReadList { facility, at: self.clock.now() });
-            let presence = self.presence(call).unwrap_or_default();
-            self.note(call, vec![Command { author, presence, ..Command::natural(act) }]);
+            let operation = Operation::ReadList(ReadList { facility, at: self.clock.now() });
+            let caller = self.presence(call).unwrap_or_default();
+            self.record_reads_async(
+                call,
+                vec![Command { author, caller, ..Command::unkeyed(operation) }],
+            );
         }
     }
 
     /// Proposes read records asynchronously: now, or once there is a quorum again.
-    pub(crate) fn note(&self, call: &Call, mut looks: Vec<Command>) {
-        if looks.is_empty() {
+    pub(crate) fn record_reads_async(&self, call: &CallContext, mut records: Vec<Command>) {
+        if records.is_empty() {
             return;
         }
         // The reads have already happened, so the call's deadline and the end of a representation
         // must not reject them.
-        for look in &mut looks {
-            (look.not_after, look.presence.representative.0) = (Moment::ZERO, None);
+        for record in &mut records {
+            (record.not_after, record.caller.representative.0) = (Moment::ZERO, None);
         }
-        if !self.takes_requests() {
-            let key = |look: &Command| (look.author, ledger::stamp(0, &look.act));
-            looks.retain(|look| self.reads.is_new(key(look), Instant::now()));
-            return self.reads.keep(looks);
+        if !self.accepts_requests() {
+            let key = |record: &Command| (record.author, ledger::record_hash(0, &record.operation));
+            records.retain(|record| self.reads.is_new(key(record), Instant::now()));
+            return self.reads.enqueue(records);
         }
-        self.reads.record_in_background(&self.replica, looks, call.until);
+        self.reads.record_in_background(&self.replica, records, call.deadline);
     }
 
     /// Commits read records and returns the revision of the last one. They have no request id: each
     /// retry is a new read, because the legal basis of the first may have ended.
-    pub(crate) async fn look(
+    pub(crate) async fn record_reads(
         &self,
-        call: &Call,
+        call: &CallContext,
         author: Option<Author>,
-        acts: Vec<Act>,
-    ) -> Result<Revision, Complaint> {
+        operations: Vec<Operation>,
+    ) -> Result<Revision, ApiError> {
         let (request, not_after) = (RequestId::Natural, call.not_after);
-        let presence = self.presence(call)?;
-        let command = |act| Command { request, not_after, author, presence, policy: None, act };
-        let commands = acts.into_iter().map(command).collect();
+        let caller = self.presence(call)?;
+        let command =
+            |operation| Command { request, not_after, author, caller, policy: None, operation };
+        let commands = operations.into_iter().map(command).collect();
         let mut last = None;
-        for one in self.propose(&call.who, commands, call.until).await? {
-            let one = one?;
-            if let Outcome::Refused(refusal) = one.outcome {
-                return Err(refusal.into());
+        for result in self.propose(&call.caller, commands, call.deadline).await? {
+            let result = result?;
+            if let Outcome::Rejected(rejection) = result.outcome {
+                return Err(rejection.into());
             }
-            last = Some(one.revision);
+            last = Some(result.revision);
         }
         last.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
     }

@@ -4,10 +4,10 @@ use i18n::Language;
 
 /// Returns the supported language with the highest weight in `accept-language` (RFC 9110 §12.5.4);
 /// the first one wins a tie.
-pub(crate) fn asked(header: Option<&str>) -> Language {
+pub(crate) fn negotiate(header: Option<&str>) -> Language {
     let mut best = (0, Language::default());
     for item in header.unwrap_or_default().split(',').take(ITEMS_MAX) {
-        let (tag, weight) = weighed(item);
+        let (tag, weight) = parse_item(item);
         if let Some(language) = Language::of_tag(tag).filter(|_| weight > best.0) {
             best = (weight, language);
         }
@@ -19,7 +19,7 @@ pub(crate) fn asked(header: Option<&str>) -> Language {
 const ITEMS_MAX: usize = 16;
 
 /// Parses an item into its tag and its weight in thousandths.
-fn weighed(item: &str) -> (&str, u32) {
+fn parse_item(item: &str) -> (&str, u32) {
     let (tag, rest) = item.split_once(';').unwrap_or((item, ""));
     let weight = rest.trim().strip_prefix("q=").and_then(|q| q.parse::<f32>().ok());
     (tag.trim(), weight.map_or(1_000, |q| (q.clamp(0.0, 1.0) * 1_000.0) as u32))
@@ -33,9 +33,9 @@ mod tests {
     fn supported_language_with_the_highest_weight_wins() {
         #[track_caller]
         fn check(header: &str, expected: Language) {
-            assert_eq!(asked(Some(header)), expected, "{header}");
+            assert_eq!(negotiate(Some(header)), expected, "{header}");
         }
-        assert_eq!(asked(None), Language::Es);
+        assert_eq!(negotiate(None), Language::Es);
         check("en", Language::En);
         check("en-GB, es;q=0.8", Language::En);
         check("en;q=0.2, es-MX;q=0.8", Language::Es);

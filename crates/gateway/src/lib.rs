@@ -37,7 +37,7 @@ mod state;
 mod streams;
 
 pub use changes::Changes;
-pub use connections::{Connection, Visitor, connections};
+pub use connections::{Connection, ConnectionInfo, connections};
 pub use serve::{Gateway, ServeError};
-pub use settings::{Attestation, Budget, RateLimits, Settings};
+pub use settings::{Attestation, RateLimit, RateLimits, Settings};
 pub use site::Site;

@@ -27,10 +27,10 @@ pub(crate) const PAGE_SIZE_DEFAULT: usize = 100;
 
 /// The maximum records scanned per page, so that a filter without matches does not scan the whole
 /// country.
-pub(crate) const PAGE_LOOKED_AT_MAX: usize = 20_000;
+pub(crate) const PAGE_SCANNED_MAX: usize = 20_000;
 
 /// The maximum available days that a search returns per service.
-pub(crate) const DAYS_TOLD_MAX: u32 = 14;
+pub(crate) const FREE_DAYS_MAX: u32 = 14;
 
 /// The maximum bytes per page. gRPC clients accept 4 MiB by default.
 pub(crate) const PAGE_BYTES_MAX: usize = 3 << 20;
@@ -67,23 +67,23 @@ pub(crate) const CITIZEN_CALLS_MAX: usize = 2;
 
 /// The minimum number of non-citizen callers needed to fill the concurrency limit. The queue holds
 /// this multiple of the limit.
-pub(crate) const LANES_MIN: usize = 4;
+pub(crate) const CALLERS_TO_SATURATE_MIN: usize = 4;
 
 /// The calls that any caller may have open, running or waiting: enough to load one screen.
-pub(crate) const LANE_CALLS_MIN: usize = 32;
+pub(crate) const CALLER_QUEUE_MIN: usize = 32;
 
 /// The new commitments counted for quotas per step, during which the ledger is blocked.
-pub(crate) const SHARES_STEP: usize = 1_024;
+pub(crate) const QUOTA_SCAN_STEP: usize = 1_024;
 
 /// How often the rate-limit state of idle callers is evicted.
-pub(crate) const CALLERS_TIDY_INTERVAL: Duration = Duration::from_secs(60);
+pub(crate) const CALLERS_EVICTION_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The divisor for the part of a deadline that is reserved for returning the response, which is
 /// useless if late.
-pub(crate) const WAY_BACK_SHARE: u32 = 20;
+pub(crate) const RESPONSE_MARGIN_DIVISOR: u32 = 20;
 
 /// The maximum time reserved for returning the response.
-pub(crate) const WAY_BACK_MAX: Duration = Duration::from_millis(50);
+pub(crate) const RESPONSE_MARGIN_MAX: Duration = Duration::from_millis(50);
 
 /// The maximum bytes of a catalogue request: an import of 500 facilities with all their services.
 pub(crate) const CATALOGUE_BYTES_MAX: usize = 4 << 20;
@@ -112,16 +112,16 @@ pub(crate) const JSON_BYTES_MAX: usize = CATALOGUE_BYTES_MAX;
 
 /// The maximum duration of an event stream over HTTP/1.1, which has no keep-alive pings. Clients
 /// reconnect automatically and miss nothing.
-pub(crate) const EVENTS_LENGTH_MAX: Duration = Duration::from_secs(900);
+pub(crate) const EVENT_STREAM_DURATION_MAX: Duration = Duration::from_secs(900);
 
 /// The size of one export chunk in bytes.
-pub(crate) const EXPORT_PIECE_BYTES: usize = 1 << 20;
+pub(crate) const EXPORT_CHUNK_BYTES: usize = 1 << 20;
 
 /// The journal batches read per step for an auditor: a few milliseconds of work.
 pub(crate) const JOURNAL_BATCHES_PER_STEP: usize = 256;
 
 /// How often followers of the journal poll its end; equal to its sync interval.
-pub(crate) const JOURNAL_LOOK_INTERVAL: Duration = Duration::from_millis(200);
+pub(crate) const JOURNAL_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The maximum bytes of a call's headers. A token may take half.
 pub(crate) const HEADER_BYTES_MAX: u32 = 2 * auth::limits::TOKEN_BYTES_MAX as u32;
@@ -157,15 +157,15 @@ pub(crate) const PENDING_RESETS_MAX: usize = 20;
 pub(crate) const LOCAL_RESETS_MAX: usize = 64;
 
 /// The maximum over-limit connections, which are accepted only to receive an error.
-pub(crate) const TOLD_CONNECTIONS_MAX: usize = 64;
+pub(crate) const OVERFLOW_CONNECTIONS_MAX: usize = 64;
 
 /// How long an over-limit connection stays open: enough for a handshake, a request and its response
 /// across the country.
-pub(crate) const TOLD_TIMEOUT: Duration = Duration::from_secs(2);
+pub(crate) const OVERFLOW_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The handshake timeout, which stops dead or idle clients from holding a permit. Afterwards
 /// keep-alive pings take over.
-pub(crate) const GREETING_TIMEOUT: Duration = Duration::from_secs(10);
+pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// How long accepting pauses after the system ran out of descriptors.
 pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
@@ -173,13 +173,13 @@ pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 /// The maximum stranded bookings per response. Each needs a search for alternatives.
 pub(crate) const STRANDED_MAX: usize = 100;
 /// The alternative places listed for each stranded booking.
-pub(crate) const NEXT_PLACES: usize = 3;
+pub(crate) const ALTERNATIVES_MAX: usize = 3;
 /// The free slots tried per service for alternatives. A room may have few hours with the right
 /// specialist.
-pub(crate) const NEXT_SLOTS_TRIED: usize = 128;
+pub(crate) const ALTERNATIVE_SLOTS_TRIED: usize = 128;
 
 /// How often a stream checks that its caller's credentials are still valid.
-pub(crate) const LOGIN_LOOK_INTERVAL: Duration = Duration::from_secs(1);
+pub(crate) const CREDENTIAL_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// How often readiness is evaluated for the health service.
 pub(crate) const READINESS_INTERVAL: Duration = Duration::from_millis(250);
@@ -195,7 +195,7 @@ pub(crate) const AFFECTED_MAX: usize = 10_000;
 
 const _: () = {
     assert!(PAGE_SIZE_DEFAULT <= PAGE_SIZE_MAX);
-    assert!(PAGE_SIZE_MAX <= PAGE_LOOKED_AT_MAX);
+    assert!(PAGE_SIZE_MAX <= PAGE_SCANNED_MAX);
     assert!(CANDIDATES_DEFAULT <= router::limits::CANDIDATES_MAX);
     // A message resent after a disconnect must still be within the ledger's deduplication window.
     assert!(BATCH_MAX * 2 <= ledger::limits::STREAM_WINDOW as usize);
@@ -206,11 +206,11 @@ const _: () = {
 pub const READ_INTERVAL: Duration = Duration::from_secs(10 * 60);
 
 /// The maximum recent reads cached for deduplication. Beyond it, some are journalled again.
-pub const READS_REMEMBERED_MAX: usize = 1 << 18;
+pub const RECENT_READS_MAX: usize = 1 << 18;
 
 /// The maximum read records queued while there is no quorum. Further ones are only counted in the
 /// node's log.
-pub const READS_WAITING_MAX: usize = 1 << 16;
+pub const PENDING_READS_MAX: usize = 1 << 16;
 
 /// The queued read records proposed per batch.
 pub const READS_PER_STEP: usize = 256;

@@ -4,8 +4,8 @@ use ledger::View;
 use ledger::model::{CommitmentId, FacilityId};
 
 /// Returns a facility's live commitments, ordered by service and id.
-pub(crate) fn live_of(view: &View, facility: FacilityId) -> Vec<CommitmentId> {
-    let services = view.facility(facility).map(|found| found.services.as_slice());
+pub(crate) fn live_commitments(view: &View, facility: FacilityId) -> Vec<CommitmentId> {
+    let services = view.facility(facility).map(|record| record.services.as_slice());
     let services = services.unwrap_or_default().iter().filter_map(|(_, id)| view.service(*id));
-    services.flat_map(|service| view.live_of(service)).collect()
+    services.flat_map(|service| view.live_commitments_of(service)).collect()
 }

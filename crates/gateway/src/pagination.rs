@@ -2,7 +2,7 @@
 //! never has to restart, and an entry that stays in the list appears exactly once despite
 //! concurrent changes.
 
-use crate::errors::Complaint;
+use crate::errors::ApiError;
 use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT};
 use ledger::model::Revision;
 use prost::Message;
@@ -10,7 +10,7 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, Problem};
 
 /// A list's sort key, as a sequence of numbers.
-pub(crate) trait Key: Copy {
+pub(crate) trait PageKey: Copy {
     /// The smallest key.
     const FIRST: Self;
 
@@ -21,7 +21,7 @@ pub(crate) trait Key: Copy {
     fn read(numbers: &[u64]) -> Option<Self>;
 }
 
-impl Key for u64 {
+impl PageKey for u64 {
     const FIRST: Self = 0;
 
     fn numbers(&self) -> &[u64] {
@@ -33,7 +33,7 @@ impl Key for u64 {
     }
 }
 
-impl<const N: usize> Key for [u64; N] {
+impl<const N: usize> PageKey for [u64; N] {
     const FIRST: Self = [0; N];
 
     fn numbers(&self) -> &[u64] {
@@ -47,7 +47,7 @@ impl<const N: usize> Key for [u64; N] {
 
 /// A page token. Its text is opaque to callers and encodes the revision, the key and the filter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Token<K> {
+pub(crate) struct PageToken<K> {
     /// The previous page's revision. The next page is at least as new.
     pub revision: Revision,
     /// The key at which the next page starts.
@@ -56,7 +56,7 @@ pub(crate) struct Token<K> {
     filter: u64,
 }
 
-impl<K: Key> Token<K> {
+impl<K: PageKey> PageToken<K> {
     /// Creates the token for the next page.
     pub const fn new(revision: Revision, key: K, filter: u64) -> Self {
         Self { revision, key, filter }
@@ -69,14 +69,14 @@ impl<K: Key> Token<K> {
     }
 
     /// Parses a request's token; `None` for the first page.
-    pub fn read(text: &str, filter: u64) -> Result<Option<Self>, Complaint> {
+    pub fn read(text: &str, filter: u64) -> Result<Option<Self>, ApiError> {
         if text.is_empty() {
             return Ok(None);
         }
         let numbers: Option<Vec<u64>> =
             text.splitn(8, '.').map(|part| u64::from_str_radix(part, 16).ok()).collect();
         let token = match numbers.as_deref() {
-            Some([revision, key @ .., of]) if *of == filter => {
+            Some([revision, key @ .., token_filter]) if *token_filter == filter => {
                 K::read(key).map(|key| Self::new(Revision(*revision), key, filter))
             }
             _ => None,
@@ -86,19 +86,19 @@ impl<K: Key> Token<K> {
 }
 
 /// The remaining capacity of a page, in entries and bytes.
-pub(crate) struct Room {
+pub(crate) struct PageCapacity {
     entries: usize,
     bytes: usize,
 }
 
-impl Room {
+impl PageCapacity {
     /// Creates an empty page for `entries` entries.
     pub const fn new(entries: usize) -> Self {
         Self { entries, bytes: PAGE_BYTES_MAX }
     }
 
     /// Reserves space for an entry and returns whether it fits. The first one always does.
-    pub fn takes(&mut self, entry: &impl Message) -> bool {
+    pub fn try_add(&mut self, entry: &impl Message) -> bool {
         // Allow for the field tag and length prefix.
         let bytes = entry.encoded_len() + 8;
         if self.entries == 0 || (self.bytes < bytes && self.bytes < PAGE_BYTES_MAX) {
@@ -120,12 +120,12 @@ pub(crate) fn filter(request: &impl Message) -> u64 {
 ///
 /// # Errors
 /// If the requested size is negative.
-pub(crate) fn size(asked: i32, max: usize) -> Result<usize, Complaint> {
-    match usize::try_from(asked) {
+pub(crate) fn page_size(requested: i32, max: usize) -> Result<usize, ApiError> {
+    match usize::try_from(requested) {
         Ok(0) => Ok(PAGE_SIZE_DEFAULT.min(max)),
-        Ok(asked) => Ok(asked.min(max)),
+        Ok(requested) => Ok(requested.min(max)),
         Err(_) => {
-            let problem = Problem::Range { given: asked.into(), min: 0, max: max as i64 };
+            let problem = Problem::Range { actual: requested.into(), min: 0, max: max as i64 };
             Err(FieldError::new("page_size", problem).into())
         }
     }
@@ -137,34 +137,35 @@ mod tests {
 
     #[test]
     fn token_round_trips_and_is_bound_to_its_filter() {
-        let token = Token::new(Revision(77), u64::MAX, 5);
-        assert_eq!(Token::read(&token.text(), 5), Ok(Some(token)));
-        let long = Token::new(Revision(77), [1, 0, u64::MAX], 5);
-        assert_eq!(Token::read(&long.text(), 5), Ok(Some(long)));
-        assert_eq!(Token::<u64>::read("", 5), Ok(None));
-        for wrong in ["x", "1.2", "1.2.5.4", "1.2.-5", "1.2.6", "é.2.5", "11111111111111111.2.5"] {
-            let read = Token::<u64>::read(wrong, 5);
-            assert_eq!(read, Err(ErrorReason::PageTokenExpired.into()), "{wrong}");
+        let token = PageToken::new(Revision(77), u64::MAX, 5);
+        assert_eq!(PageToken::read(&token.text(), 5), Ok(Some(token)));
+        let long = PageToken::new(Revision(77), [1, 0, u64::MAX], 5);
+        assert_eq!(PageToken::read(&long.text(), 5), Ok(Some(long)));
+        assert_eq!(PageToken::<u64>::read("", 5), Ok(None));
+        for invalid in ["x", "1.2", "1.2.5.4", "1.2.-5", "1.2.6", "é.2.5", "11111111111111111.2.5"]
+        {
+            let read = PageToken::<u64>::read(invalid, 5);
+            assert_eq!(read, Err(ErrorReason::PageTokenExpired.into()), "{invalid}");
         }
     }
 
     #[test]
     fn page_size_is_capped_and_must_not_be_negative() {
-        for (asked, expected) in [(0, 100), (1, 1), (1_000, 1_000), (1_001, 1_000)] {
-            assert_eq!(size(asked, 1_000), Ok(expected), "{asked}");
+        for (requested, expected) in [(0, 100), (1, 1), (1_000, 1_000), (1_001, 1_000)] {
+            assert_eq!(page_size(requested, 1_000), Ok(expected), "{requested}");
         }
-        for asked in [-1, i32::MIN] {
-            let problem = Problem::Range { given: asked.into(), min: 0, max: 500 };
-            let wrong = FieldError::new("page_size", problem);
-            assert_eq!(size(asked, 500), Err(wrong.into()), "{asked}");
+        for requested in [-1, i32::MIN] {
+            let problem = Problem::Range { actual: requested.into(), min: 0, max: 500 };
+            let invalid = FieldError::new("page_size", problem);
+            assert_eq!(page_size(requested, 500), Err(invalid.into()), "{requested}");
         }
     }
 
     #[test]
     fn page_is_limited_by_entries_and_bytes() {
         let taken = |entries: usize, entry: &String| {
-            let mut room = Room::new(entries);
-            (0..).take_while(|_: &u32| room.takes(entry)).count()
+            let mut capacity = PageCapacity::new(entries);
+            (0..).take_while(|_: &u32| capacity.try_add(entry)).count()
         };
         assert_eq!(taken(3, &"short".to_owned()), 3);
         let long = "x".repeat(PAGE_BYTES_MAX / 10);

@@ -1,6 +1,6 @@
 //! Asynchronous audit logging of reads, so that reads do not need a quorum.
 
-use crate::limits::{READ_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX};
+use crate::limits::{PENDING_READS_MAX, READ_INTERVAL, READS_PER_STEP, RECENT_READS_MAX};
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};
 use std::collections::{HashSet, VecDeque};
@@ -13,92 +13,107 @@ pub(crate) const TASK: &str = "read-journal";
 
 /// One node's recent and pending read records.
 #[derive(Clone, Default)]
-pub(crate) struct Reads(Arc<Mutex<Kept>>);
+pub(crate) struct ReadAudit(Arc<Mutex<State>>);
 
 #[derive(Default)]
-struct Kept {
+struct State {
     /// Randomly keyed hashes of recent (reader, resource) pairs.
     recent: HashSet<u64>,
     /// The same hashes with their times, oldest first.
     order: VecDeque<(Instant, u64)>,
-    waiting: VecDeque<Command>,
+    pending: VecDeque<Command>,
     /// The number of records dropped because the queue was full.
-    lost: usize,
+    dropped: usize,
 }
 
-impl Reads {
-    fn kept(&self) -> MutexGuard<'_, Kept> {
+impl ReadAudit {
+    fn state(&self) -> MutexGuard<'_, State> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns whether no recent event already covers this read.
-    pub fn is_new(&self, look: impl Hash, now: Instant) -> bool {
-        let Kept { recent, order, .. } = &mut *self.kept();
-        while let Some(&(at, oldest)) = order.front()
-            && (at + READ_INTERVAL <= now || order.len() >= READS_REMEMBERED_MAX)
+    pub fn is_new(&self, read: impl Hash, now: Instant) -> bool {
+        let State { recent, order, .. } = &mut *self.state();
+        while let Some(&(time, oldest)) = order.front()
+            && (time + READ_INTERVAL <= now || order.len() >= RECENT_READS_MAX)
         {
             order.pop_front();
             recent.remove(&oldest);
         }
-        let look = recent.hasher().hash_one(look);
-        let is_new = recent.insert(look);
-        order.extend(is_new.then_some((now, look)));
+        let read = recent.hasher().hash_one(read);
+        let is_new = recent.insert(read);
+        order.extend(is_new.then_some((now, read)));
         is_new
     }
 
     /// Queues read records until there is a quorum.
-    pub fn keep(&self, looks: Vec<Command>) {
-        let mut kept = self.kept();
-        let room = READS_WAITING_MAX - kept.waiting.len();
-        kept.lost += looks.len().saturating_sub(room);
-        kept.waiting.extend(looks.into_iter().take(room));
+    pub fn enqueue(&self, records: Vec<Command>) {
+        let mut state = self.state();
+        let capacity = PENDING_READS_MAX - state.pending.len();
+        state.dropped += records.len().saturating_sub(capacity);
+        state.pending.extend(records.into_iter().take(capacity));
     }
 
     /// Proposes read records, and queues them again unless they certainly committed. A duplicate is
     /// better than a loss.
-    pub async fn record(&self, replica: &Replica, looks: Vec<Command>, until: Instant) -> bool {
-        let Err(error) = replica.propose(looks.clone(), until).await else { return true };
+    pub async fn record(
+        &self,
+        replica: &Replica,
+        records: Vec<Command>,
+        deadline: Instant,
+    ) -> bool {
+        let Err(error) = replica.propose(records.clone(), deadline).await else { return true };
         report_proposal(replica, TASK, &error);
-        self.keep(looks);
+        self.enqueue(records);
         false
     }
 
-    /// Runs [`Reads::record`] in a task of its own.
-    pub fn record_in_background(&self, replica: &Replica, looks: Vec<Command>, until: Instant) {
+    /// Runs [`ReadAudit::record`] in a task of its own.
+    pub fn record_in_background(
+        &self,
+        replica: &Replica,
+        records: Vec<Command>,
+        deadline: Instant,
+    ) {
         let (reads, replica) = (self.clone(), replica.clone());
         tokio::spawn(async move {
-            replica.failures().catch_future(TASK, reads.record(&replica, looks, until)).await
+            replica.failures().catch_future(TASK, reads.record(&replica, records, deadline)).await
         });
     }
 
     /// Takes the next batch of queued reads, and reports any that overflowed the queue.
-    pub fn oldest(&self, failures: &TaskFailures) -> Option<Vec<Command>> {
-        let mut kept = self.kept();
-        if let lost @ 1.. = std::mem::take(&mut kept.lost) {
-            failures.record(TASK, "", &format!("queue overflow: {lost} reads are not journalled"));
+    pub fn take_batch(&self, failures: &TaskFailures) -> Option<Vec<Command>> {
+        let mut state = self.state();
+        if let dropped @ 1.. = std::mem::take(&mut state.dropped) {
+            failures.record(
+                TASK,
+                "",
+                &format!("queue overflow: {dropped} reads are not journalled"),
+            );
         }
-        let count = kept.waiting.len().min(READS_PER_STEP);
-        (count > 0).then(|| kept.waiting.drain(..count).collect())
+        let count = state.pending.len().min(READS_PER_STEP);
+        (count > 0).then(|| state.pending.drain(..count).collect())
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::Act;
+    use ledger::Operation;
 
     #[test]
     fn reads_are_deduplicated_and_the_queue_is_bounded() {
-        let (reads, now) = (Reads::default(), Instant::now());
-        let looks = [(1, 0), (1, 1), (2, 1), (1, 2), (2, 2)];
-        let new = looks.map(|(look, halves)| reads.is_new(look, now + READ_INTERVAL / 2 * halves));
+        let (reads, now) = (ReadAudit::default(), Instant::now());
+        let records = [(1, 0), (1, 1), (2, 1), (1, 2), (2, 2)];
+        let new =
+            records.map(|(read, halves)| reads.is_new(read, now + READ_INTERVAL / 2 * halves));
         assert_eq!(new, [true, false, true, true, false]);
-        reads.keep(vec![Command::natural(Act::Tick); READS_WAITING_MAX + 3]);
-        assert_eq!(reads.kept().lost, 3);
+        reads.enqueue(vec![Command::unkeyed(Operation::Tick); PENDING_READS_MAX + 3]);
+        assert_eq!(reads.state().dropped, 3);
         let failures =
             TaskFailures::new(replica::NodeId(1), Arc::new(replica::SystemClock::default()));
-        let drained = std::iter::from_fn(|| reads.oldest(&failures));
-        assert_eq!(drained.flatten().count(), READS_WAITING_MAX);
+        let drained = std::iter::from_fn(|| reads.take_batch(&failures));
+        assert_eq!(drained.flatten().count(), PENDING_READS_MAX);
         assert_eq!(failures.total(), 1, "the overflow shows in status");
     }
 }

@@ -1,24 +1,24 @@
 //! One shared integrity check of a node's data. It outlives its callers, because checking years of
 //! journal takes longer than any deadline.
 
-use crate::errors::Complaint;
-use replica::{Instant, Soundness};
+use crate::errors::ApiError;
+use replica::{Instant, IntegrityReport};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;
 use wire::v1::ErrorReason;
 
 /// How long a result is retained if no caller has received it yet.
-const KEPT: Duration = Duration::from_secs(600);
+const RESULT_RETENTION: Duration = Duration::from_secs(600);
 
 /// A check's result and completion time; `None` while it is running.
-type Found = Option<(Soundness, Instant)>;
+type ScanResult = Option<(IntegrityReport, Instant)>;
 
 /// The running check, or the finished one whose result is not yet delivered.
 #[derive(Default)]
-pub(crate) struct Scan(Mutex<Option<watch::Receiver<Found>>>);
+pub(crate) struct IntegrityScan(Mutex<Option<watch::Receiver<ScanResult>>>);
 
-impl Scan {
+impl IntegrityScan {
     /// Returns the result of the running check, starting one if necessary. The check continues
     /// without waiters, and the next caller joins it.
     ///
@@ -26,39 +26,45 @@ impl Scan {
     /// `Verifying` if it does not finish by the deadline.
     pub async fn join(
         &self,
-        look: impl FnOnce() -> Soundness + Send + 'static,
-        until: Instant,
-    ) -> Result<Soundness, Complaint> {
-        let mut current = self.current(look);
-        let over = tokio::time::timeout_at(until, current.wait_for(Option::is_some)).await;
-        let over = over.map_err(|_| ErrorReason::Verifying)?;
+        check: impl FnOnce() -> IntegrityReport + Send + 'static,
+        deadline: Instant,
+    ) -> Result<IntegrityReport, ApiError> {
+        let mut current = self.current(check);
+        let finished = tokio::time::timeout_at(deadline, current.wait_for(Option::is_some)).await;
+        let finished = finished.map_err(|_| ErrorReason::Verifying)?;
         // `None` if the check was aborted; the next caller starts a new one.
-        let found = over.ok().and_then(|found| found.as_ref().map(|(found, _)| found.clone()));
-        let mut known = self.lock();
-        if known.as_ref().is_some_and(|known| known.same_channel(&current)) {
-            *known = None;
+        let report =
+            finished.ok().and_then(|report| report.as_ref().map(|(report, _)| report.clone()));
+        let mut slot = self.lock();
+        if slot.as_ref().is_some_and(|slot| slot.same_channel(&current)) {
+            *slot = None;
         }
-        found.ok_or_else(|| ErrorReason::Stopping.into())
+        report.ok_or_else(|| ErrorReason::Stopping.into())
     }
 
-    fn current(&self, look: impl FnOnce() -> Soundness + Send + 'static) -> watch::Receiver<Found> {
-        let mut known = self.lock();
-        let stands = |known: &&watch::Receiver<Found>| {
-            known.borrow().as_ref().is_none_or(|(_, at)| at.elapsed() <= KEPT)
+    fn current(
+        &self,
+        check: impl FnOnce() -> IntegrityReport + Send + 'static,
+    ) -> watch::Receiver<ScanResult> {
+        let mut slot = self.lock();
+        let is_usable = |slot: &&watch::Receiver<ScanResult>| {
+            slot.borrow()
+                .as_ref()
+                .is_none_or(|(_, finished_at)| finished_at.elapsed() <= RESULT_RETENTION)
         };
-        if let Some(current) = known.as_ref().filter(stands) {
+        if let Some(current) = slot.as_ref().filter(is_usable) {
             return current.clone();
         }
-        let (tell, current) = watch::channel(None);
+        let (sender, current) = watch::channel(None);
         tokio::task::spawn_blocking(move || {
-            let found = look();
-            tell.send_replace(Some((found, Instant::now())));
+            let report = check();
+            sender.send_replace(Some((report, Instant::now())));
         });
-        *known = Some(current.clone());
+        *slot = Some(current.clone());
         current
     }
 
-    fn lock(&self) -> MutexGuard<'_, Option<watch::Receiver<Found>>> {
+    fn lock(&self) -> MutexGuard<'_, Option<watch::Receiver<ScanResult>>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -69,13 +75,13 @@ mod tests {
     use ledger::model::Revision;
     use std::sync::mpsc;
 
-    fn at(revision: u64) -> Soundness {
-        Soundness { revision: Revision(revision), ..Soundness::default() }
+    fn at(revision: u64) -> IntegrityReport {
+        IntegrityReport { revision: Revision(revision), ..IntegrityReport::default() }
     }
 
     #[tokio::test]
     async fn retry_joins_the_running_check() {
-        let scan = Scan::default();
+        let scan = IntegrityScan::default();
         let (release, held) = mpsc::channel::<()>();
         let long = move || {
             held.recv().expect_err("nothing is ever sent");
@@ -88,8 +94,8 @@ mod tests {
         drop(release);
         assert_eq!(scan.join(|| at(3), late()).await, Ok(at(1)), "the check outlives its callers");
         assert_eq!(scan.join(|| at(4), late()).await, Ok(at(4)), "a delivered result is discarded");
-        let broken = scan.join(|| std::panic::resume_unwind(Box::new(())), late()).await;
-        assert_eq!(broken, Err(ErrorReason::Stopping.into()));
+        let aborted = scan.join(|| std::panic::resume_unwind(Box::new(())), late()).await;
+        assert_eq!(aborted, Err(ErrorReason::Stopping.into()));
         assert_eq!(scan.join(|| at(5), late()).await, Ok(at(5)));
     }
 }

@@ -4,21 +4,21 @@ use crate::admission::{Admission, AdmissionLayer};
 use crate::background;
 use crate::changes::Changes;
 use crate::connections::connections;
-use crate::json::Front;
+use crate::json::ProtocolRouter;
 use crate::limits::{
     BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX, CLUSTER_BYTES_MAX,
     HEADER_BYTES_DECODED_MAX, KEEPALIVE_INTERVAL, KEEPALIVE_TIMEOUT, LOCAL_RESETS_MAX,
     PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX, READINESS_INTERVAL,
     REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
-use crate::reads::Reads;
-use crate::scan::Scan;
+use crate::reads::ReadAudit;
+use crate::scan::IntegrityScan;
 use crate::services::{
     Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, People, Policies, Referrals,
 };
 use crate::settings::Settings;
 use crate::site::Site;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use prost::Message;
 use prost_types::FileDescriptorSet;
 use replica::{Clock, Replica};
@@ -43,7 +43,7 @@ use wire::v1::consent_service_server::ConsentServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
 use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
-use workers::{Executor, Map};
+use workers::{Executor, SearchIndex};
 
 /// An error that prevents or ends serving.
 #[derive(Debug, thiserror::Error)]
@@ -65,7 +65,7 @@ pub enum ServeError {
     Descriptors(#[from] tonic_reflection::server::Error),
     /// A method has no row in the access table.
     #[error("{method} has no access rule: add a row to gateway/src/authorization.rs")]
-    Unlisted {
+    MissingAccessRule {
         /// The method's name.
         method: String,
     },
@@ -76,7 +76,7 @@ pub enum ServeError {
 
 /// A node's gateway, ready to serve.
 pub struct Gateway {
-    edge: Arc<Edge>,
+    gateway: Arc<GatewayState>,
     closing: watch::Sender<bool>,
     site: Option<Arc<dyn Site>>,
 }
@@ -86,28 +86,28 @@ impl Gateway {
     #[must_use]
     pub fn new(replica: Replica, clock: Arc<dyn Clock>, settings: Settings) -> Self {
         let closing = watch::Sender::new(false);
-        let map = Arc::new(Map::new(
-            Arc::clone(&settings.measured_ways),
+        let service_index = Arc::new(SearchIndex::new(
+            Arc::clone(&settings.travel_times),
             replica.failures().clone(),
             Executor::BlockingPool,
         ));
-        let edge = Edge {
+        let gateway = GatewayState {
             replica,
             admission: Arc::new(Admission::new(&settings, Arc::clone(&clock))),
             clock,
-            map,
-            scan: Scan::default(),
-            reads: Reads::default(),
+            service_index,
+            integrity_scan: IntegrityScan::default(),
+            reads: ReadAudit::default(),
             closing: closing.subscribe(),
             settings,
         };
-        Self { edge: Arc::new(edge), closing, site: None }
+        Self { gateway: Arc::new(gateway), closing, site: None }
     }
 
     /// Also serves a web UI, built from the gateway's change notifications.
     #[must_use]
     pub fn with_site<S: Site>(self, site: impl FnOnce(Changes) -> S) -> Self {
-        Self { site: Some(Arc::new(site(Changes::new(Arc::clone(&self.edge))))), ..self }
+        Self { site: Some(Arc::new(site(Changes::new(Arc::clone(&self.gateway))))), ..self }
     }
 
     /// Returns all routes: the services behind admission, health and reflection.
@@ -115,32 +115,32 @@ impl Gateway {
     /// # Errors
     /// If the reflection descriptors cannot be read, or a method has no access rule.
     pub fn routes(&self) -> Result<(Routes, HealthReporter), ServeError> {
-        if let Some(method) = crate::admission::rights::unlisted() {
-            return Err(ServeError::Unlisted { method });
+        if let Some(method) = crate::admission::rights::method_without_rule() {
+            return Err(ServeError::MissingAccessRule { method });
         }
-        let edge = || Arc::clone(&self.edge);
-        let access =
-            AccessServiceServer::new(Access(edge())).max_decoding_message_size(CLUSTER_BYTES_MAX);
-        let catalogue = CatalogueServiceServer::new(Catalogue(edge()))
+        let gateway = || Arc::clone(&self.gateway);
+        let access = AccessServiceServer::new(Access(gateway()))
+            .max_decoding_message_size(CLUSTER_BYTES_MAX);
+        let catalogue = CatalogueServiceServer::new(Catalogue(gateway()))
             .max_decoding_message_size(CATALOGUE_BYTES_MAX);
-        let capacity = CapacityServiceServer::new(Capacity(edge()))
+        let capacity = CapacityServiceServer::new(Capacity(gateway()))
             .max_decoding_message_size(CAPACITY_BYTES_MAX);
-        let booking =
-            BookingServiceServer::new(Booking(edge())).max_decoding_message_size(BOOKING_BYTES_MAX);
-        let cluster =
-            ClusterServiceServer::new(Cluster(edge())).max_decoding_message_size(CLUSTER_BYTES_MAX);
+        let booking = BookingServiceServer::new(Booking(gateway()))
+            .max_decoding_message_size(BOOKING_BYTES_MAX);
+        let cluster = ClusterServiceServer::new(Cluster(gateway()))
+            .max_decoding_message_size(CLUSTER_BYTES_MAX);
         let people =
-            PeopleServiceServer::new(People(edge())).max_decoding_message_size(PEOPLE_BYTES_MAX);
-        let consents = ConsentServiceServer::new(Consents(edge()))
+            PeopleServiceServer::new(People(gateway())).max_decoding_message_size(PEOPLE_BYTES_MAX);
+        let consents = ConsentServiceServer::new(Consents(gateway()))
             .max_decoding_message_size(PERMISSION_BYTES_MAX);
-        let policies = PolicyServiceServer::new(Policies(edge()))
+        let policies = PolicyServiceServer::new(Policies(gateway()))
             .max_decoding_message_size(PERMISSION_BYTES_MAX);
-        let referrals = ReferralServiceServer::new(Referrals(edge()))
+        let referrals = ReferralServiceServer::new(Referrals(gateway()))
             .max_decoding_message_size(REFERRAL_BYTES_MAX);
         let audit =
-            AuditServiceServer::new(Audit(edge())).max_decoding_message_size(CLUSTER_BYTES_MAX);
+            AuditServiceServer::new(Audit(gateway())).max_decoding_message_size(CLUSTER_BYTES_MAX);
         let admitted = |bytes_max| {
-            let admission = Arc::clone(&self.edge.admission);
+            let admission = Arc::clone(&self.gateway.admission);
             ServiceBuilder::new().layer(AdmissionLayer { admission, bytes_max })
         };
         let (reporter, health) = tonic_health::server::health_reporter();
@@ -178,30 +178,30 @@ impl Gateway {
         shutdown: impl Future<Output = ()> + Send,
     ) -> Result<(), ServeError> {
         let address = listener.local_addr()?;
-        if !address.ip().is_loopback() && self.edge.settings.acceptor.is_none() {
+        if !address.ip().is_loopback() && self.gateway.settings.acceptor.is_none() {
             return Err(ServeError::NotLoopback { address });
         }
         let (routes, reporter) = self.routes()?;
-        let mut workers = background::start(&self.edge);
-        let health = move |edge| report_health(edge, reporter.clone());
-        workers.spawn(background::supervised(&self.edge, "health", health));
-        let Settings { connections_max, acceptor, .. } = &self.edge.settings;
+        let mut workers = background::start(&self.gateway);
+        let health = move |gateway| report_health(gateway, reporter.clone());
+        workers.spawn(background::supervised(&self.gateway, "health", health));
+        let Settings { connections_max, acceptor, .. } = &self.gateway.settings;
         let incoming = connections(listener, *connections_max, acceptor.clone());
         let mut closing = self.closing.subscribe();
         let stopped = async move {
             drop(closing.wait_for(|closing| *closing).await);
         };
-        let settings = &self.edge.settings;
-        let front = Front::new(routes, Arc::clone(&self.edge), self.site.clone());
-        let serving = server(settings).serve_with_incoming_shutdown(front, incoming, stopped);
+        let settings = &self.gateway.settings;
+        let router = ProtocolRouter::new(routes, Arc::clone(&self.gateway), self.site.clone());
+        let serving = server(settings).serve_with_incoming_shutdown(router, incoming, stopped);
         tokio::pin!(serving);
         tokio::pin!(shutdown);
         let served = tokio::select! {
             served = &mut serving => served,
             () = &mut shutdown => {
                 self.closing.send_replace(true);
-                let rest = tokio::time::timeout(settings.stop_grace, &mut serving);
-                rest.await.unwrap_or(Ok(()))
+                let draining = tokio::time::timeout(settings.stop_grace, &mut serving);
+                draining.await.unwrap_or(Ok(()))
             }
         };
         workers.abort_all();
@@ -224,11 +224,11 @@ fn server(settings: &Settings) -> Server {
 }
 
 /// Keeps the health service in line with readiness.
-async fn report_health(edge: Arc<Edge>, reporter: HealthReporter) {
-    let (mut closing, services) = (edge.closing.clone(), services());
+async fn report_health(gateway: Arc<GatewayState>, reporter: HealthReporter) {
+    let (mut closing, services) = (gateway.closing.clone(), services());
     loop {
         let status =
-            if edge.is_ready() { ServingStatus::Serving } else { ServingStatus::NotServing };
+            if gateway.is_ready() { ServingStatus::Serving } else { ServingStatus::NotServing };
         reporter.set_service_status("livez", ServingStatus::Serving).await;
         for service in &services {
             reporter.set_service_status(service, status).await;
@@ -247,10 +247,10 @@ async fn report_health(edge: Arc<Edge>, reporter: HealthReporter) {
 /// Returns the names whose health reflects readiness: every service, the empty name for the node,
 /// and `readyz`.
 fn services() -> Vec<String> {
-    let described = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET);
-    let files = described.expect("the generated descriptors are valid").file;
-    let named = files.iter().flat_map(|file| {
+    let descriptors = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET);
+    let files = descriptors.expect("the generated descriptors are valid").file;
+    let service_names = files.iter().flat_map(|file| {
         file.service.iter().map(|service| format!("{}.{}", file.package(), service.name()))
     });
-    named.chain([String::new(), "readyz".to_owned()]).collect()
+    service_names.chain([String::new(), "readyz".to_owned()]).collect()
 }

@@ -3,7 +3,7 @@
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
 use auth::Acceptor;
-use router::MeasuredWays;
+use router::MeasuredTravelTimes;
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -14,9 +14,9 @@ use std::time::Duration;
 #[derive(Clone, Debug)]
 pub struct Settings {
     /// How many commands unauthenticated loopback callers may send together.
-    pub budget: Budget,
+    pub loopback_limit: RateLimit,
     /// How many commands one such caller may send, counted by address.
-    pub budget_per_caller: Budget,
+    pub loopback_limit_per_caller: RateLimit,
     /// The limits of all other callers.
     pub rate_limits: RateLimits,
     /// The maximum places that a citizen may hold or book through self-service at one time.
@@ -25,7 +25,7 @@ pub struct Settings {
     pub caller_holds_max: usize,
     /// The token authenticator. Without it, localhost callers are not authenticated and can claim
     /// any identity.
-    pub logins: Option<Arc<auth::Logins>>,
+    pub authenticator: Option<Arc<auth::Authenticator>>,
     /// The proxies whose forwarding headers are trusted.
     pub proxies: Vec<IpAddr>,
     /// The maximum concurrent calls. A stream counts only while it is being opened.
@@ -48,7 +48,7 @@ pub struct Settings {
     pub dispatch: bool,
     /// Measured travel times between municipalities, which replace estimates in searches and
     /// dispatch.
-    pub measured_ways: Arc<MeasuredWays>,
+    pub travel_times: Arc<MeasuredTravelTimes>,
     /// The grace period for open calls when the node stops.
     pub stop_grace: Duration,
     /// The origins allowed to call from a browser, such as `https://citas.example.mx`.
@@ -80,23 +80,24 @@ pub struct Attestation {
 }
 
 /// The commands in the largest message. A smaller burst would always reject it.
-const MESSAGE: NonZeroU32 = NonZeroU32::new(BATCH_MAX as u32).expect("the batch limit is not zero");
+const MESSAGE_COMMANDS_MAX: NonZeroU32 =
+    NonZeroU32::new(BATCH_MAX as u32).expect("the batch limit is not zero");
 
 /// A token-bucket rate limit for commands.
 #[derive(Clone, Copy, Debug)]
-pub struct Budget {
+pub struct RateLimit {
     /// Commands per second.
     pub per_second: NonZeroU32,
     /// The burst size in commands; at least one stream message.
     pub burst: NonZeroU32,
 }
 
-impl Budget {
+impl RateLimit {
     /// Returns a limit of `commands` per second, with a burst of the same size or of one stream
     /// message if larger.
     #[must_use]
     pub fn per_second(commands: NonZeroU32) -> Self {
-        Self { per_second: commands, burst: commands.max(MESSAGE) }
+        Self { per_second: commands, burst: commands.max(MESSAGE_COMMANDS_MAX) }
     }
 }
 
@@ -131,16 +132,16 @@ impl Default for RateLimits {
 impl Default for Settings {
     fn default() -> Self {
         Self {
-            budget: Budget::per_second(MILLION),
+            loopback_limit: RateLimit::per_second(MILLION),
             // All loopback callers share one address, so its limit equals the total.
-            budget_per_caller: Budget::per_second(MILLION),
+            loopback_limit_per_caller: RateLimit::per_second(MILLION),
             rate_limits: RateLimits::default(),
             citizen_places_max: 16,
             caller_holds_max: 1_000,
-            logins: None,
+            authenticator: None,
             proxies: Vec::new(),
             dispatch: true,
-            measured_ways: Arc::default(),
+            travel_times: Arc::default(),
             calls_max: 4_096,
             streams_max: 16_384,
             connections_max: 16_384,

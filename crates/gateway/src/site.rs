@@ -8,9 +8,9 @@ use tonic::service::Routes;
 /// A handler of browser requests.
 pub trait Site: Send + Sync + 'static {
     /// Returns whether a request is for the web UI.
-    fn takes(&self, request: &Request<Body>) -> bool;
+    fn handles(&self, request: &Request<Body>) -> bool;
 
     /// Handles a request by calling these services. The request's extensions identify its
     /// connection, and must be passed on with each call.
-    fn answer(&self, services: Routes, request: Request<Body>) -> BoxFuture<'_, Response<Body>>;
+    fn respond(&self, services: Routes, request: Request<Body>) -> BoxFuture<'_, Response<Body>>;
 }

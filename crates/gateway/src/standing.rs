@@ -1,75 +1,75 @@
 //! The journal's Merkle tree head, signed by this node.
 
-use crate::errors::Complaint;
+use crate::errors::ApiError;
 use crate::settings::Attestation;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use audit::{Head, SignedHead};
 use ledger::model::Revision;
-use replica::history::{HistoryError, Standing, Tree};
+use replica::history::{HistoryError, Tree, TreeHead};
 use wire::v1::ErrorReason;
 
 /// A result from the Merkle tree, or the error for a revision that it has not reached.
-pub(crate) type OfTree<T> = Result<T, Complaint>;
+pub(crate) type TreeResult<T> = Result<T, ApiError>;
 
-impl Edge {
+impl GatewayState {
     /// Reads the Merkle tree from disk on a blocking thread.
-    pub(crate) async fn of_tree<T: Send + 'static>(
+    pub(crate) async fn read_tree<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError> + Send + 'static,
-    ) -> Result<T, Complaint> {
+    ) -> Result<T, ApiError> {
         let replica = self.replica.clone();
         let read = tokio::task::spawn_blocking(move || replica.tree(read)).await;
         Ok(read.map_err(|_| ErrorReason::Stopping)??)
     }
 
     /// Returns this node's signing identity.
-    pub(crate) fn attestation(&self) -> Result<&Attestation, Complaint> {
-        let own = self.settings.attestation.as_ref();
-        own.ok_or_else(|| {
-            Complaint::failed(ErrorReason::HistoryUnavailable, "this node has no signing key")
+    pub(crate) fn attestation(&self) -> Result<&Attestation, ApiError> {
+        let identity = self.settings.attestation.as_ref();
+        identity.ok_or_else(|| {
+            ApiError::failed(ErrorReason::HistoryUnavailable, "this node has no signing key")
         })
     }
 
     /// Signs a tree head.
-    pub(crate) fn sign(&self, at: Standing) -> Result<SignedHead, Complaint> {
-        let own = self.attestation()?;
-        Ok(own.signer.sign(Head {
-            cluster: own.cluster.clone(),
+    pub(crate) fn sign(&self, head: TreeHead) -> Result<SignedHead, ApiError> {
+        let identity = self.attestation()?;
+        Ok(identity.signer.sign(Head {
+            cluster: identity.cluster.clone(),
             incarnation: self.replica.view().incarnation(),
-            node: own.node,
-            jurisdiction: own.jurisdiction,
-            revision: at.revision.0,
-            batches: at.batches,
-            events: at.events,
-            chain: at.chain,
-            root: at.root,
-            moment: at.moment.micros(),
+            node: identity.node,
+            jurisdiction: identity.jurisdiction,
+            revision: head.revision.0,
+            batches: head.batches,
+            events: head.events,
+            chain: head.chain,
+            root: head.root,
+            moment: head.moment.micros(),
         }))
     }
 }
 
 /// Returns the tree head at the end of the batch that contains a revision.
-pub(crate) fn end_of(
+pub(crate) fn head_at(
     tree: &Tree<'_>,
     revision: Option<u64>,
-) -> Result<OfTree<Standing>, HistoryError> {
+) -> Result<TreeResult<TreeHead>, HistoryError> {
     let batches = match revision {
         None => Some(tree.size()),
         Some(0) => Some(0),
         Some(revision) => tree.leaf_of(Revision(revision))?.map(|leaf| leaf.number + 1),
     };
-    let standing = match batches {
-        Some(batches) => tree.standing(batches)?,
+    let head_found = match batches {
+        Some(batches) => tree.head_at(batches)?,
         None => None,
     };
-    match standing {
-        Some(standing) => Ok(Ok(standing)),
+    match head_found {
+        Some(head_found) => Ok(Ok(head_found)),
         None => ahead(tree).map(Err),
     }
 }
 
 /// Returns the error for a revision that the tree has not reached.
-pub(crate) fn ahead(tree: &Tree<'_>) -> Result<Complaint, HistoryError> {
-    let newest = tree.standing(tree.size())?.map_or(Revision::ZERO, |at| at.revision);
-    Ok(Complaint::ahead(newest))
+pub(crate) fn ahead(tree: &Tree<'_>) -> Result<ApiError, HistoryError> {
+    let newest = tree.head_at(tree.size())?.map_or(Revision::ZERO, |head| head.revision);
+    Ok(ApiError::ahead(newest))
 }

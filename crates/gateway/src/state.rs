@@ -1,28 +1,30 @@
 //! State shared by all services, and the path of a request through consensus.
 
-use crate::admission::{Admission, Call, Shares, Waited, Who};
-use crate::errors::Complaint;
-use crate::ownership::relation::Touched;
+use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Quotas};
+use crate::errors::ApiError;
+use crate::ownership::relation::Resource;
 use crate::ownership::touched;
-use crate::reads::Reads;
-use crate::scan::Scan;
+use crate::reads::ReadAudit;
+use crate::scan::IntegrityScan;
 use crate::settings::Settings;
-use ledger::model::{Added, Clues, CommitmentId, Feature, Moment, Presence, RequestId, Revision};
-use ledger::{Act, Applied, Command, Done, Outcome, Refusal, View};
+use ledger::model::{
+    CallerContext, Clues, CommitmentId, Feature, Moment, RequestId, Revision, Since,
+};
+use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use replica::{Clock, Consistency, Instant, Replica, Role};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::sync::watch;
 use tonic::metadata::MetadataMap;
 use tonic::{Extensions, Request, Status};
-use wire::Changing;
+use wire::MutatingRequest;
 use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
-use workers::Map;
+use workers::SearchIndex;
 
 /// The gateway state of one node.
-pub(crate) struct Edge {
+pub(crate) struct GatewayState {
     /// The node's replica.
     pub replica: Replica,
     /// The cluster clock.
@@ -32,62 +34,63 @@ pub(crate) struct Edge {
     /// Rate limits and quotas.
     pub admission: Arc<Admission>,
     /// The spatial index of services.
-    pub map: Arc<Map>,
+    pub service_index: Arc<SearchIndex>,
     /// The integrity check of this node's data.
-    pub scan: Scan,
+    pub integrity_scan: IntegrityScan,
     /// The asynchronous audit log of reads.
-    pub reads: Reads,
+    pub reads: ReadAudit,
     /// Becomes true when the node stops, so that streams end first.
     pub closing: watch::Receiver<bool>,
 }
 
 /// A successfully applied change.
-pub(crate) struct Changed {
+pub(crate) struct AppliedChange {
     /// The ledger's result.
     pub done: Done,
     /// The revision of the change.
     pub revision: Revision,
 }
 
-impl Edge {
+impl GatewayState {
     /// Splits a request into its call context and message.
-    pub fn begin<T>(&self, request: Request<T>) -> Result<(Call, T), Status> {
+    pub fn begin<T>(&self, request: Request<T>) -> Result<(CallContext, T), Status> {
         Ok((self.call(request.metadata(), request.extensions())?, request.into_inner()))
     }
 
-    fn call(&self, metadata: &MetadataMap, extensions: &Extensions) -> Result<Call, Status> {
-        let waited = extensions.get::<Waited>().copied().unwrap_or_default();
-        let call = Call::begin(metadata, waited, &self.settings, self.clock.as_ref())?;
-        let who = Who::read(metadata, extensions).and_then(|who| self.holds(&who).map(|()| who));
-        Ok(call.made_by(who.map_err(|complaint| complaint.status(call.language))?))
+    fn call(&self, metadata: &MetadataMap, extensions: &Extensions) -> Result<CallContext, Status> {
+        let waited = extensions.get::<AdmissionDelay>().copied().unwrap_or_default();
+        let call = CallContext::begin(metadata, waited, &self.settings, self.clock.as_ref())?;
+        let caller = CallerIdentity::read(metadata, extensions)
+            .and_then(|caller| self.check_credentials(&caller).map(|()| caller));
+        Ok(call.with_caller(caller.map_err(|error| error.status(call.language))?))
     }
 
     /// Checks that the caller's credentials are still valid.
-    pub fn holds(&self, who: &Who) -> Result<(), Complaint> {
-        if who.proven().is_none() {
+    pub fn check_credentials(&self, caller: &CallerIdentity) -> Result<(), ApiError> {
+        if caller.authenticated().is_none() {
             return Ok(());
         }
-        self.replica.look_up(|view| who.holds(view, self.clock.now()))
+        self.replica.look_up(|view| caller.check_valid(view, self.clock.now()))
     }
 
     /// Returns the caller's facility and person for the ledger, if the feature level supports them.
-    pub fn presence(&self, call: &Call) -> Result<Presence, InputError> {
-        let Who { facility, person, .. } = call.who;
+    pub fn presence(&self, call: &CallContext) -> Result<CallerContext, InputError> {
+        let CallerIdentity { facility, person, .. } = call.caller;
         if facility.is_none() && person.is_none() {
-            return Ok(Presence::default());
+            return Ok(CallerContext::default());
         }
         self.replica.look_up(|view| {
             if !view.level().supports(Feature::OwnershipChecks) {
-                return Ok(Presence::default());
+                return Ok(CallerContext::default());
             }
             let unknown = |code: &Clues| {
-                let refusal = Refusal::UnknownFacility;
-                InputError::unknown("x-cupo-facility", &format!("facilities/{code}"), refusal)
+                let rejection = Rejection::UnknownFacility;
+                InputError::unknown("x-cupo-facility", &format!("facilities/{code}"), rejection)
             };
-            let known = |code: &Clues| view.resolve(code).ok_or_else(|| unknown(code));
-            let facility = facility.as_ref().map(known).transpose()?;
-            let representative = Added(call.who.representative);
-            Ok(Presence { facility: Added(facility), person: Added(person), representative })
+            let resolve = |code: &Clues| view.resolve(code).ok_or_else(|| unknown(code));
+            let facility = facility.as_ref().map(resolve).transpose()?;
+            let representative = Since(call.caller.representative);
+            Ok(CallerContext { facility: Since(facility), person: Since(person), representative })
         })
     }
 
@@ -95,164 +98,172 @@ impl Edge {
     /// client commands pass through here. A rejection is confirmed against a linearizable view.
     pub async fn propose(
         &self,
-        who: &Who,
+        caller: &CallerIdentity,
         mut commands: Vec<Command>,
-        until: Instant,
-    ) -> Result<Vec<Result<Applied, Complaint>>, Complaint> {
-        let mut against = Vec::new();
-        if who.own_only {
-            let shares = &self.admission.shares;
-            let taker =
-                who.author.filter(|_| commands.iter().any(|one| Shares::wanted(one).is_some()));
-            if taker.is_some() {
-                shares.follow(&self.replica).await;
+        deadline: Instant,
+    ) -> Result<Vec<Result<Applied, ApiError>>, ApiError> {
+        let mut errors = Vec::new();
+        if caller.own_only {
+            let quotas = &self.admission.quotas;
+            let quota_owner = caller
+                .author
+                .filter(|_| commands.iter().any(|item| Quotas::places_requested(item).is_some()));
+            if quota_owner.is_some() {
+                quotas.catch_up(&self.replica).await;
             }
-            let judge = |view: &View| {
-                let mut against: Vec<_> =
-                    commands.iter().map(|command| objection(who, view, command)).collect();
-                if let Some(author) = taker {
-                    shares.judge(view, author, &commands, &mut against, until);
+            let validate = |view: &View| {
+                let mut errors: Vec<_> =
+                    commands.iter().map(|command| ownership_error(caller, view, command)).collect();
+                if let Some(author) = quota_owner {
+                    quotas.enforce(view, author, &commands, &mut errors, deadline);
                 }
-                against
+                errors
             };
-            against = self.replica.look_up(judge);
-            if against.iter().any(Option::is_some) {
-                self.replica.read(Consistency::Linearizable, until).await?;
-                against = self.replica.look_up(judge);
+            errors = self.replica.look_up(validate);
+            if errors.iter().any(Option::is_some) {
+                self.replica.read(Consistency::Linearizable, deadline).await?;
+                errors = self.replica.look_up(validate);
             }
-            let mut judged = against.iter();
-            commands.retain(|_| judged.next().is_some_and(Option::is_none));
+            let mut verdicts = errors.iter();
+            commands.retain(|_| verdicts.next().is_some_and(Option::is_none));
         }
         let applied = match commands.len() {
             0 => Vec::new(),
-            _ => self.replica.propose(commands, until).await?,
+            _ => self.replica.propose(commands, deadline).await?,
         };
-        if against.is_empty() {
+        if errors.is_empty() {
             return Ok(applied.into_iter().map(Ok).collect());
         }
         let mut applied = applied.into_iter();
-        let unknown = || Complaint::from(ErrorReason::OutcomeUnknown);
-        let one = |against: Option<Complaint>| match against {
-            Some(complaint) => Err(complaint),
+        let unknown = || ApiError::from(ErrorReason::OutcomeUnknown);
+        let item = |errors: Option<ApiError>| match errors {
+            Some(error) => Err(error),
             None => applied.next().ok_or_else(unknown),
         };
-        Ok(against.into_iter().map(one).collect())
+        Ok(errors.into_iter().map(item).collect())
     }
 
     /// Rejects access to a resource that does not belong to the caller.
-    pub fn own(&self, call: &Call, view: &View, touched: &Touched) -> Result<(), Complaint> {
-        if call.who.own_only { call.who.judge(view, touched) } else { Ok(()) }
+    pub fn check_ownership(
+        &self,
+        call: &CallContext,
+        view: &View,
+        target: &Resource,
+    ) -> Result<(), ApiError> {
+        if call.caller.own_only { call.caller.authorize(view, target) } else { Ok(()) }
     }
 
     /// Applies one operation. Its references are resolved in the local view and, if not found,
     /// again in a linearizable one.
-    pub async fn change<T: Changing + Sync>(
+    pub async fn change<T: MutatingRequest + Sync>(
         &self,
-        call: &Call,
-        asked: &T,
-        act: impl Fn(&View, &T) -> Result<Act, InputError> + Sync,
-    ) -> Result<Changed, Complaint> {
-        self.carry_out(call, asked, &|view| act(view, asked)).await
+        call: &CallContext,
+        message: &T,
+        operation: impl Fn(&View, &T) -> Result<Operation, InputError> + Sync,
+    ) -> Result<AppliedChange, ApiError> {
+        self.apply_change(call, message, &|view| operation(view, message)).await
     }
 
     /// The non-generic part of `change`, compiled once for all request types.
-    async fn carry_out(
+    async fn apply_change(
         &self,
-        call: &Call,
-        asked: &(dyn Changing + Sync),
-        build: &(dyn Fn(&View) -> Result<Act, InputError> + Sync),
-    ) -> Result<Changed, Complaint> {
-        let request = RequestId::Unique(request::uuid("request_id", asked.request_id())?);
-        let (author, presence) = (call.who.author(asked.author())?, self.presence(call)?);
-        let act = match self.replica.look_up(build) {
+        call: &CallContext,
+        message: &(dyn MutatingRequest + Sync),
+        build: &(dyn Fn(&View) -> Result<Operation, InputError> + Sync),
+    ) -> Result<AppliedChange, ApiError> {
+        let request = RequestId::Unique(request::uuid("request_id", message.request_id())?);
+        let (author, caller) = (call.caller.author(message.author())?, self.presence(call)?);
+        let operation = match self.replica.look_up(build) {
             Err(InputError::Unknown { .. }) => {
-                let view = self.replica.read(Consistency::Linearizable, call.until).await?;
+                let view = self.replica.read(Consistency::Linearizable, call.deadline).await?;
                 build(&view)?
             }
             built => built?,
         };
-        let policy = request::policy(asked.policy_version());
+        let policy = request::policy(message.policy_version());
         let not_after = call.not_after;
-        let command = Command { request, not_after, author, presence, policy, act };
-        let applied = self.propose(&call.who, vec![command], call.until).await?;
-        let one = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)??;
-        match one.outcome {
-            Outcome::Done(done) => Ok(Changed { done, revision: one.revision }),
-            Outcome::Refused(refusal) => {
+        let command = Command { request, not_after, author, caller, policy, operation };
+        let applied = self.propose(&call.caller, vec![command], call.deadline).await?;
+        let result = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)??;
+        match result.outcome {
+            Outcome::Done(done) => Ok(AppliedChange { done, revision: result.revision }),
+            Outcome::Rejected(rejection) => {
                 let zone = |view: &View| touched::zone(view, &build(view).ok()?);
-                Err(Complaint::refused_at(refusal, || self.replica.look_up(zone)))
+                Err(ApiError::rejected_at(rejection, || self.replica.look_up(zone)))
             }
         }
     }
 
     /// Applies a change whose response is only its revision.
-    pub async fn plain<T: Changing + Sync>(
+    pub async fn change_without_result<T: MutatingRequest + Sync>(
         &self,
-        call: &Call,
-        asked: &T,
-        act: impl Fn(&View, &T) -> Result<Act, InputError> + Sync,
-    ) -> Result<v1::ChangeResponse, Complaint> {
-        let changed = self.change(call, asked, act).await?;
+        call: &CallContext,
+        message: &T,
+        operation: impl Fn(&View, &T) -> Result<Operation, InputError> + Sync,
+    ) -> Result<v1::ChangeResponse, ApiError> {
+        let changed = self.change(call, message, operation).await?;
         Ok(v1::ChangeResponse { revision: changed.revision.0, ..Default::default() })
     }
 
     /// Returns the person's other commitments that conflict with those granted or confirmed by this
     /// change.
-    pub async fn in_the_way(
+    pub async fn conflicts(
         &self,
-        call: &Call,
-        changed: &Changed,
-        of: impl IntoIterator<Item = CommitmentId>,
+        call: &CallContext,
+        changed: &AppliedChange,
+        commitments: impl IntoIterator<Item = CommitmentId>,
     ) -> Vec<String> {
-        let told = |view: &View, all: Vec<CommitmentId>| -> Vec<String> {
-            let others: BTreeSet<_> = all.iter().flat_map(|one| view.in_the_way(*one)).collect();
-            let status = |id: &CommitmentId| view.commitment(*id).map(|known| known.status);
-            let named = others.into_iter().filter_map(|id| Some((status(&id)?, id)));
-            named.map(|(status, id)| names::commitment_name(status, id)).collect()
+        let conflict_names = |view: &View, ids: Vec<CommitmentId>| -> Vec<String> {
+            let others: BTreeSet<_> = ids.iter().flat_map(|id| view.conflicts_of(*id)).collect();
+            let status =
+                |id: &CommitmentId| view.commitment(*id).map(|commitment| commitment.status);
+            let names_found = others.into_iter().filter_map(|id| Some((status(&id)?, id)));
+            names_found.map(|(status, id)| names::commitment_name(status, id)).collect()
         };
-        let all: Vec<_> = of.into_iter().collect();
-        let here =
-            |view: &View| (view.revision() >= changed.revision).then(|| told(view, all.clone()));
-        match self.replica.look_up(here) {
-            Some(named) => named,
+        let ids: Vec<_> = commitments.into_iter().collect();
+        let if_applied = |view: &View| {
+            (view.revision() >= changed.revision).then(|| conflict_names(view, ids.clone()))
+        };
+        match self.replica.look_up(if_applied) {
+            Some(names_found) => names_found,
             // The change is committed but not yet applied on this node.
             None => self
-                .at_least(call, changed.revision)
+                .view_at_least(call, changed.revision)
                 .await
-                .map_or_else(Vec::new, |view| told(&view, all)),
+                .map_or_else(Vec::new, |view| conflict_names(&view, ids)),
         }
     }
 
     /// Returns a view with the requested consistency.
     pub async fn read(
         &self,
-        call: &Call,
-        wanted: Option<&v1::Consistency>,
-    ) -> Result<Arc<View>, Complaint> {
+        call: &CallContext,
+        requested: Option<&v1::Consistency>,
+    ) -> Result<Arc<View>, ApiError> {
         use v1::consistency::Want;
-        let want = match wanted.and_then(|wanted| wanted.want.as_ref()) {
+        let want = match requested.and_then(|requested| requested.want.as_ref()) {
             None => Consistency::Stale { age_max: self.settings.staleness_default },
             Some(Want::Linearizable(true)) => Consistency::Linearizable,
             Some(Want::Linearizable(false)) => {
-                let problem = Problem::Range { given: 0, min: 1, max: 1 };
+                let problem = Problem::Range { actual: 0, min: 1, max: 1 };
                 return Err(FieldError::new("consistency.linearizable", problem).into());
             }
             Some(Want::MinRevision(revision)) => Consistency::AtLeast(Revision(*revision)),
             Some(Want::MaxStaleness(length)) => {
-                let age_max = time::length("consistency.max_staleness", length)?;
+                let age_max = time::duration("consistency.max_staleness", length)?;
                 Consistency::Stale { age_max }
             }
         };
-        Ok(self.replica.read(want, call.until).await?)
+        Ok(self.replica.read(want, call.deadline).await?)
     }
 
     /// Returns a view at or after this revision; `None` if the deadline passes first.
-    pub async fn at_least(&self, call: &Call, revision: Revision) -> Option<Arc<View>> {
+    pub async fn view_at_least(&self, call: &CallContext, revision: Revision) -> Option<Arc<View>> {
         let view = self.replica.view();
         if view.revision() >= revision {
             return Some(view);
         }
-        self.replica.read(Consistency::AtLeast(revision), call.until).await.ok()
+        self.replica.read(Consistency::AtLeast(revision), call.deadline).await.ok()
     }
 
     /// Returns the current time for reads: the later of log time and cluster time.
@@ -263,24 +274,24 @@ impl Edge {
     /// Returns whether this node is fully operational: it accepts requests and no worker is
     /// stalled.
     pub fn is_ready(&self) -> bool {
-        self.takes_requests() && !self.replica.failures().is_stalled()
+        self.accepts_requests() && !self.replica.failures().is_stalled()
     }
 
     /// Returns whether this node accepts requests: it has had recent contact with a leader.
-    pub fn takes_requests(&self) -> bool {
+    pub fn accepts_requests(&self) -> bool {
         let status = self.replica.status();
         let fresh = status.age.is_some_and(|age| age <= self.settings.staleness_default);
-        let taking = !status.full && !status.diverged && status.role != Role::Stopped;
-        status.leader.is_some() && fresh && taking && !*self.closing.borrow()
+        let accepting = !status.disk_full && !status.diverged && status.role != Role::Stopped;
+        status.leader.is_some() && fresh && accepting && !*self.closing.borrow()
     }
 }
 
 /// Returns the ownership error of a command, if any. An already applied request gets its cached
 /// response, even if its resource no longer exists.
-fn objection(who: &Who, view: &View, command: &Command) -> Option<Complaint> {
-    match touched::by(view, &command.act) {
-        Ok(touched) => touched.iter().find_map(|touched| who.judge(view, touched).err()),
-        Err(_) if view.receipt(&command.request).is_some() => None,
-        Err(refusal) => Some(refusal.into()),
+fn ownership_error(caller: &CallerIdentity, view: &View, command: &Command) -> Option<ApiError> {
+    match touched::of_operation(view, &command.operation) {
+        Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),
+        Err(_) if view.cached_outcome(&command.request).is_some() => None,
+        Err(rejection) => Some(rejection.into()),
     }
 }

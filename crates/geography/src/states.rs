@@ -12,7 +12,7 @@ pub struct State {
     /// The state's name.
     pub name: &'static str,
     /// Population in 2020, in thousands.
-    pub thousands: u32,
+    pub population_thousands: u32,
     /// Whether its health services were transferred to IMSS-Bienestar. Otherwise the state runs
     /// them.
     pub handed_over: bool,
@@ -29,7 +29,7 @@ pub struct Town {
     /// The town's name.
     pub name: &'static str,
     /// Population of the municipality in 2020, in thousands.
-    pub thousands: u32,
+    pub population_thousands: u32,
     /// Degrees north × 100.
     pub north_e2: i32,
     /// Degrees west × 100.
@@ -39,21 +39,21 @@ pub struct Town {
 const fn state(
     letters: &'static str,
     name: &'static str,
-    thousands: u32,
+    population_thousands: u32,
     handed_over: bool,
     towns: &'static [Town],
 ) -> State {
-    State { letters, name, thousands, handed_over, towns }
+    State { letters, name, population_thousands, handed_over, towns }
 }
 
 const fn town(
     municipality: u16,
     name: &'static str,
-    thousands: u32,
+    population_thousands: u32,
     north_e2: i32,
     west_e2: i32,
 ) -> Town {
-    Town { municipality, name, thousands, north_e2, west_e2 }
+    Town { municipality, name, population_thousands, north_e2, west_e2 }
 }
 
 /// The states in INEGI's order.

@@ -17,7 +17,7 @@ mod toml_error;
 pub use bundle::{Bundle, SyntaxError};
 pub use language::{Language, Texts};
 pub use message::{Argument, Arguments, Localize, Message};
-pub use process::say;
+pub use process::localize;
 pub use system::{error_chain, io_error};
 pub use toml_error::{expected_type, from_toml, unexpected_value};
 

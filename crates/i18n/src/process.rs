@@ -10,42 +10,42 @@ fn choose<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
     settings.into_iter().flatten().find_map(Language::of_tag).unwrap_or_default()
 }
 
-static SPOKEN: OnceLock<Language> = OnceLock::new();
+static CURRENT: OnceLock<Language> = OnceLock::new();
 
 /// Initialises the process's language from its arguments and environment. Call it before any
 /// output, because help texts are built while the arguments are still being parsed.
-pub fn settle(arguments: &[String]) -> Language {
-    let after = |flag: &str| {
-        arguments.iter().enumerate().find_map(|(at, argument)| {
+pub fn init(arguments: &[String]) -> Language {
+    let flag_value = |flag: &str| {
+        arguments.iter().enumerate().find_map(|(index, argument)| {
             let rest = argument.strip_prefix(flag)?;
             match rest.strip_prefix('=') {
                 Some(value) => Some(value.to_owned()),
-                None if rest.is_empty() => arguments.get(at + 1).cloned(),
+                None if rest.is_empty() => arguments.get(index + 1).cloned(),
                 None => None,
             }
         })
     };
     let variable = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
     let settings = [
-        after("--lang"),
+        flag_value("--lang"),
         variable("CUPO_LANG"),
         variable("LC_ALL"),
         variable("LC_MESSAGES"),
         variable("LANG"),
     ];
-    *SPOKEN.get_or_init(|| choose(settings.iter().map(Option::as_deref)))
+    *CURRENT.get_or_init(|| choose(settings.iter().map(Option::as_deref)))
 }
 
-/// Returns the language chosen by [`settle`], or Spanish before that call.
+/// Returns the language chosen by [`init`], or Spanish before that call.
 #[must_use]
-pub fn spoken() -> Language {
-    SPOKEN.get().copied().unwrap_or_default()
+pub fn current() -> Language {
+    CURRENT.get().copied().unwrap_or_default()
 }
 
 /// Says a text in the language of this process.
 #[must_use]
-pub fn say(message: Message) -> &'static str {
-    message.into_language(spoken())
+pub fn localize(message: Message) -> &'static str {
+    message.into_language(current())
 }
 
 #[cfg(test)]

@@ -3,8 +3,9 @@
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use identity::{
-    Credential, Curp, Day, Destination, FacilityKey, Fresh, Identifier, Issuer, Keys, Presented,
-    PublishedKey, PublishedKeys, RevocationList, SignedCredential, Verifier, open, seal,
+    Credential, Curp, Day, Destination, FacilityKey, Identifier, Issuer, Keys, Presented,
+    PublishedKey, PublishedKeys, RandomBytes, RevocationList, SignedCredential, Verifier, open,
+    seal,
 };
 use ledger::model::{Clues, CommitmentId, PersonId};
 use std::hint::black_box;
@@ -17,8 +18,8 @@ fn person(number: u128) -> PersonId {
     PersonId(NonZeroU128::new(number + 1).expect("number + 1 is nonzero"))
 }
 
-fn bytes<const COUNT: usize>(from: u8) -> Fresh<COUNT> {
-    Fresh::new(std::array::from_fn(|at| from.wrapping_add(at as u8)))
+fn bytes<const COUNT: usize>(from: u8) -> RandomBytes<COUNT> {
+    RandomBytes::new(std::array::from_fn(|at| from.wrapping_add(at as u8)))
 }
 
 fn issuer() -> Issuer {

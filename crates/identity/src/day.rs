@@ -31,11 +31,11 @@ impl Day {
     #[must_use]
     pub fn of(year: i32, month: u8, day: u8) -> Option<Self> {
         let number = Self::number(year, i32::from(month), i32::from(day));
-        let found = Self(number);
+        let candidate = Self(number);
         let exists = (1..=9999).contains(&year)
             && (1..=12).contains(&month)
-            && found.civil() == (year, month, day);
-        exists.then_some(found)
+            && candidate.civil() == (year, month, day);
+        exists.then_some(candidate)
     }
 
     /// Parses a date of the form `YYYY-MM-DD`.
@@ -44,11 +44,11 @@ impl Day {
         let bytes = text.as_bytes();
         let is_dashed = bytes.len() == 10 && bytes[4] == b'-' && bytes[7] == b'-';
         let is_number = |part: &[u8]| part.iter().all(u8::is_ascii_digit);
-        let fits = is_dashed
+        let is_well_formed = is_dashed
             && is_number(&bytes[..4])
             && is_number(&bytes[5..7])
             && is_number(&bytes[8..]);
-        if !fits {
+        if !is_well_formed {
             return None;
         }
         let year = text[..4].parse().ok()?;
@@ -150,8 +150,8 @@ mod tests {
         fn arbitrary_numbers_and_text_do_not_panic(number: i32, year: i32, month: u8, day: u8, text: String) {
             let _ = Day(number).civil();
             let _ = Day::parse(&text);
-            if let Some(found) = Day::of(year, month, day) {
-                prop_assert_eq!(found.civil(), (year, month, day));
+            if let Some(candidate) = Day::of(year, month, day) {
+                prop_assert_eq!(candidate.civil(), (year, month, day));
             }
         }
     }

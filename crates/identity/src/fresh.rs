@@ -8,9 +8,9 @@ use zeroize::Zeroizing;
 /// Single-use random bytes, which the caller takes from the system's generator. They are passed by
 /// value and cannot be copied, because reusing them for two operations would expose both
 /// plaintexts.
-pub struct Fresh<const BYTES: usize>(Zeroizing<[u8; BYTES]>);
+pub struct RandomBytes<const BYTES: usize>(Zeroizing<[u8; BYTES]>);
 
-impl<const BYTES: usize> Fresh<BYTES> {
+impl<const BYTES: usize> RandomBytes<BYTES> {
     /// Wraps bytes freshly taken from a cryptographic generator.
     #[must_use]
     pub fn new(bytes: [u8; BYTES]) -> Self {
@@ -24,35 +24,35 @@ impl<const BYTES: usize> Fresh<BYTES> {
     /// Splits the bytes in two, for an operation that needs two secrets.
     pub(crate) fn split<const FIRST: usize, const REST: usize>(
         self,
-    ) -> (Fresh<FIRST>, Fresh<REST>) {
+    ) -> (RandomBytes<FIRST>, RandomBytes<REST>) {
         const { assert!(FIRST + REST == BYTES, "the two parts must use every byte exactly once") };
-        let mut first = Fresh::new([0; FIRST]);
-        let mut rest = Fresh::new([0; REST]);
+        let mut first = RandomBytes::new([0; FIRST]);
+        let mut rest = RandomBytes::new([0; REST]);
         first.0.copy_from_slice(&self.0[..FIRST]);
         rest.0.copy_from_slice(&self.0[FIRST..]);
         (first, rest)
     }
 }
 
-impl<const BYTES: usize> fmt::Debug for Fresh<BYTES> {
+impl<const BYTES: usize> fmt::Debug for RandomBytes<BYTES> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Fresh(…)")
     }
 }
 
 /// An RNG adapter for libraries that require one. It yields the given bytes and no more.
-pub(crate) struct Dealt<const BYTES: usize> {
-    bytes: Fresh<BYTES>,
-    taken: usize,
+pub(crate) struct FixedRng<const BYTES: usize> {
+    bytes: RandomBytes<BYTES>,
+    position: usize,
 }
 
-impl<const BYTES: usize> Dealt<BYTES> {
-    pub(crate) fn new(bytes: Fresh<BYTES>) -> Self {
-        Self { bytes, taken: 0 }
+impl<const BYTES: usize> FixedRng<BYTES> {
+    pub(crate) fn new(bytes: RandomBytes<BYTES>) -> Self {
+        Self { bytes, position: 0 }
     }
 }
 
-impl<const BYTES: usize> TryRng for Dealt<BYTES> {
+impl<const BYTES: usize> TryRng for FixedRng<BYTES> {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -67,17 +67,17 @@ impl<const BYTES: usize> TryRng for Dealt<BYTES> {
         Ok(u64::from_le_bytes(bytes))
     }
 
-    fn try_fill_bytes(&mut self, wanted: &mut [u8]) -> Result<(), Infallible> {
-        let end = self.taken + wanted.len();
-        let dealt = self
+    fn try_fill_bytes(&mut self, destination: &mut [u8]) -> Result<(), Infallible> {
+        let end = self.position + destination.len();
+        let source = self
             .bytes
             .as_bytes()
-            .get(self.taken..end)
+            .get(self.position..end)
             .expect("X25519 needs only the 32 bytes of one private key (RFC 9180, 7.1.3)");
-        wanted.copy_from_slice(dealt);
-        self.taken = end;
+        destination.copy_from_slice(source);
+        self.position = end;
         Ok(())
     }
 }
 
-impl<const BYTES: usize> TryCryptoRng for Dealt<BYTES> {}
+impl<const BYTES: usize> TryCryptoRng for FixedRng<BYTES> {}

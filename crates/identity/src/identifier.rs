@@ -19,7 +19,7 @@ impl Identifier {
     /// Returns the token input: the kind's number, then the bytes that distinguish identifiers of
     /// that kind. In a temporary identifier, both parts before the label have a fixed length, so
     /// the encoding is unambiguous.
-    pub(crate) fn pieces(&self) -> [&[u8]; 3] {
+    pub(crate) fn token_input(&self) -> [&[u8]; 3] {
         match self {
             Self::Curp(curp) => [&[1], &[], curp.as_bytes()],
             Self::Nss(nss) => [&[2], &[], nss.as_bytes()],

@@ -21,15 +21,15 @@ impl Drop for SecretText {
 impl SecretText {
     /// Decodes the key, if it is 32 bytes that are not all equal.
     pub(crate) fn key(&self) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
-        let key = key_of(&self.0)?;
+        let key = decode_key(&self.0)?;
         // A single repeated byte indicates a placeholder that was never replaced.
-        let is_drawn = key.iter().any(|b| *b != key[0]);
-        is_drawn.then_some(key)
+        let looks_random = key.iter().any(|b| *b != key[0]);
+        looks_random.then_some(key)
     }
 }
 
 /// Decodes 32 bytes from hexadecimal or base64.
-pub(crate) fn key_of(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
+pub(crate) fn decode_key(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
     let mut key = Zeroizing::new([0; KEY_BYTES]);
     if text.len() == 2 * KEY_BYTES {
         for (byte, pair) in key.iter_mut().zip(text.as_bytes().chunks_exact(2)) {
@@ -50,7 +50,7 @@ pub(crate) fn key_of(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
 }
 
 /// Encodes bytes as hexadecimal.
-pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
+pub(crate) fn to_hex(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(2 * bytes.len());
     for byte in bytes {
         write!(text, "{byte:02x}").expect("writing to a String cannot fail");
@@ -60,9 +60,9 @@ pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
 
 /// Returns the line number of a parse error. The rest of the error must not be shown, because it
 /// quotes the file's contents.
-pub(crate) fn line_of(text: &str, error: &toml::de::Error) -> usize {
-    let at = error.span().map_or(0, |span| span.start.min(text.len()));
-    text.as_bytes()[..at].iter().filter(|b| **b == b'\n').count() + 1
+pub(crate) fn error_line(text: &str, error: &toml::de::Error) -> usize {
+    let offset = error.span().map_or(0, |span| span.start.min(text.len()));
+    text.as_bytes()[..offset].iter().filter(|b| **b == b'\n').count() + 1
 }
 
 fn nibble(digit: u8) -> Option<u8> {

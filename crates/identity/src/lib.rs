@@ -10,7 +10,7 @@
 //! no input can cause a panic; verifying a credential needs only the published keys and a
 //! revocation list.
 //!
-//! Must not use: clocks (dates and times are arguments), random number generators ([`Fresh`] bytes
+//! Must not use: clocks (dates and times are arguments), random number generators ([`RandomBytes`] bytes
 //! are arguments), disks, networks, threads.
 
 mod credential;
@@ -29,7 +29,7 @@ mod token;
 
 pub use credential::revocation::RevocationList;
 pub use credential::{
-    Credential, Issuer, Midnight, Presented, PublishedKey, PublishedKeys, RevocationsKnown,
+    Credential, Issuer, Midnight, Presented, PublishedKey, PublishedKeys, RevocationStatus,
     SignedCredential, Verified, Verifier,
 };
 pub use curp::Curp;
@@ -42,7 +42,7 @@ pub use error::{
     OpenError, PublishedKeysError, SealError, SigningKeyError, Spanish, TemporaryError,
     VerifyError,
 };
-pub use fresh::Fresh;
+pub use fresh::RandomBytes;
 pub use identifier::Identifier;
 pub use key_id::KeyId;
 pub use nss::Nss;

@@ -25,12 +25,12 @@ impl Nss {
         if let Some(position) = text.chars().position(|c| !c.is_ascii_digit()) {
             return Err(NssError::Digit { position: position + 1 });
         }
-        let found = Self(text.as_bytes().try_into().expect("eleven ASCII digits are eleven bytes"));
+        let nss = Self(text.as_bytes().try_into().expect("eleven ASCII digits are eleven bytes"));
         // All zeros passes the Luhn check, but is a common placeholder in forms.
-        if found.0.iter().all(|b| *b == b'0') {
+        if nss.0.iter().all(|b| *b == b'0') {
             return Err(NssError::Zeros);
         }
-        if luhn_sum(&found.0).is_multiple_of(10) { Ok(found) } else { Err(NssError::CheckDigit) }
+        if luhn_sum(&nss.0).is_multiple_of(10) { Ok(nss) } else { Err(NssError::CheckDigit) }
     }
 
     pub(crate) fn as_bytes(&self) -> &[u8; NSS_DIGITS] {
@@ -45,7 +45,7 @@ fn luhn_sum(digits: &[u8; NSS_DIGITS]) -> u32 {
     let values = digits.iter().rev().map(|b| u32::from(b - b'0'));
     values
         .enumerate()
-        .map(|(place, digit)| if place % 2 == 0 { digit } else { doubled(digit) })
+        .map(|(position, digit)| if position % 2 == 0 { digit } else { doubled(digit) })
         .sum()
 }
 
@@ -103,16 +103,16 @@ mod tests {
         #[test]
         fn single_digit_typo_is_rejected(
             body in "[0-9]{10}",
-            at in 0..11_usize,
-            by in 1..10_u8,
+            index in 0..11_usize,
+            delta in 1..10_u8,
         ) {
-            let Some(right) = (0..10).map(|d| format!("{body}{d}")).find(|t| Nss::parse(t).is_ok())
+            let Some(valid) = (0..10).map(|d| format!("{body}{d}")).find(|t| Nss::parse(t).is_ok())
             else {
                 // All zeros.
                 return Ok(());
             };
-            let mut wrong = right.into_bytes();
-            wrong[at] = b'0' + (wrong[at] - b'0' + by) % 10;
+            let mut wrong = valid.into_bytes();
+            wrong[index] = b'0' + (wrong[index] - b'0' + delta) % 10;
             let wrong = String::from_utf8(wrong).expect("digits are valid UTF-8");
             prop_assert!(Nss::parse(&wrong).is_err());
         }

@@ -42,8 +42,8 @@ impl Temporary {
         if characters == 0 || characters > TEMPORARY_CHARACTERS_MAX {
             return Err(TemporaryError::Length { characters });
         }
-        let fits = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '.' | '/');
-        if let Some(position) = label.chars().position(|c| !fits(c)) {
+        let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '.' | '/');
+        if let Some(position) = label.chars().position(|c| !is_allowed(c)) {
             return Err(TemporaryError::Character { position: position + 1 });
         }
         if Curp::parse(label).is_ok() || Nss::parse(label).is_ok() {
@@ -91,9 +91,9 @@ mod tests {
     fn new_validates_and_uppercases_label() {
         #[track_caller]
         fn check(label: &str, expected: Result<&str, TemporaryError>) {
-            let found = Temporary::new(TemporaryKind::Newborn, facility(), label);
+            let identifier = Temporary::new(TemporaryKind::Newborn, facility(), label);
             assert_eq!(
-                found.as_ref().map(Temporary::label),
+                identifier.as_ref().map(Temporary::label),
                 expected.as_ref().map(|l| *l),
                 "{label}"
             );
@@ -111,8 +111,11 @@ mod tests {
 
     #[test]
     fn debug_and_display_redact_label() {
-        let found = Temporary::new(TemporaryKind::Unidentified, facility(), "RN-7");
-        let found = found.expect("valid label");
-        assert_eq!(format!("{found:?} {found}"), "Temporary(Unidentified, OCIMB001234, …) …");
+        let identifier = Temporary::new(TemporaryKind::Unidentified, facility(), "RN-7");
+        let identifier = identifier.expect("valid label");
+        assert_eq!(
+            format!("{identifier:?} {identifier}"),
+            "Temporary(Unidentified, OCIMB001234, …) …"
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! File helpers: size-limited reads, and writes with the appropriate permissions.
 
 use crate::table;
-use errors::PeopleError;
+use errors::LocalError;
 use i18n::Texts;
 use i18n::t;
 use std::fs;
@@ -11,63 +11,64 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
 /// Reads a file, or stdin if the path is `-`.
-pub fn bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
+pub fn bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> {
     if file == Path::new("-") {
-        return within(io::stdin().lock(), file, bytes_max);
+        return read_limited(io::stdin().lock(), file, bytes_max);
     }
-    within(fs::File::open(file).map_err(|error| unreadable(file, error))?, file, bytes_max)
+    read_limited(fs::File::open(file).map_err(|error| unreadable(file, error))?, file, bytes_max)
 }
 
-fn within(from: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
+fn read_limited(reader: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> {
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
     let mut bytes = Vec::new();
-    from.take(limit).read_to_end(&mut bytes).map_err(|error| unreadable(file, error))?;
+    reader.take(limit).read_to_end(&mut bytes).map_err(|error| unreadable(file, error))?;
     if bytes.len() > bytes_max {
-        return Err(PeopleError::TooLong { file: name(file), bytes_max });
+        return Err(LocalError::TooLong { file: display_name(file), bytes_max });
     }
     Ok(bytes)
 }
 
 /// Reads a text file, or stdin if the path is `-`, detecting its encoding.
-pub fn text(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
+pub fn text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
     let text = match String::from_utf8(bytes(file, bytes_max)?) {
         Ok(text) if !text.starts_with('\u{feff}') => text,
-        Ok(text) => table::encoding::text(text.as_bytes()).into_owned(),
-        Err(other) => table::encoding::text(other.as_bytes()).into_owned(),
+        Ok(text) => table::encoding::decode(text.as_bytes()).into_owned(),
+        Err(other) => table::encoding::decode(other.as_bytes()).into_owned(),
     };
     match text.contains(char::REPLACEMENT_CHARACTER) {
-        true => Err(ill(file, t!("cli-damaged-letters").into())),
-        false => Ok(table::encoding::composed(text)),
+        true => Err(invalid_texts(file, t!("cli-damaged-letters").into())),
+        false => Ok(table::encoding::to_nfc(text)),
     }
 }
 
 /// Reads a whole text file, or a single line from stdin so that typed input ends with Enter.
-pub fn line(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
+pub fn line(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
     if file != Path::new("-") {
         return text(file, bytes_max);
     }
     let mut line = String::new();
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
-    let mut from = io::stdin().lock().take(limit);
-    from.read_line(&mut line).map_err(|error| unreadable(file, error))?;
+    let mut reader = io::stdin().lock().take(limit);
+    reader.read_line(&mut line).map_err(|error| unreadable(file, error))?;
     match line.len() > bytes_max {
-        true => Err(PeopleError::TooLong { file: name(file), bytes_max }),
+        true => Err(LocalError::TooLong { file: display_name(file), bytes_max }),
         false => Ok(line),
     }
 }
 
 /// Writes a file with default permissions.
-pub fn write(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
-    fs::write(file, bytes).map_err(|error| PeopleError::Unwritable { file: name(file), error })
+pub fn write(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
+    fs::write(file, bytes)
+        .map_err(|error| LocalError::Unwritable { file: display_name(file), error })
 }
 
 /// Writes an owner-only file, overwriting any existing one.
-pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
-    let written = || {
+pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
+    let write_all = || {
         let mut open = OpenOptions::new();
         open.write(true).create(true).truncate(true).mode(0o600).open(file)?.write_all(bytes)
     };
-    written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
+    write_all().map_err(|error| LocalError::Unwritable { file: display_name(file), error })
 }
 
 /// Atomically replaces a file with an owner-only one.
@@ -75,48 +76,52 @@ pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
 /// # Errors
 /// Returns any I/O error.
 pub fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
-    let mut unfinished = file.as_os_str().to_owned();
-    unfinished.push(".tmp");
+    let mut temporary = file.as_os_str().to_owned();
+    temporary.push(".tmp");
     let mut open = OpenOptions::new();
-    let mut open = open.write(true).create(true).truncate(true).mode(0o600).open(&unfinished)?;
+    let mut open = open.write(true).create(true).truncate(true).mode(0o600).open(&temporary)?;
     open.write_all(bytes)?;
     open.sync_all()?;
-    fs::rename(&unfinished, file)
+    fs::rename(&temporary, file)
 }
 
 /// Creates an owner-only file. Fails if it exists, so that a secret is never overwritten.
-pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
-    let written = || {
+pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), LocalError> {
+    let write_all = || {
         let mut open = OpenOptions::new().write(true).create_new(true).mode(0o600).open(file)?;
         open.write_all(bytes)?;
         open.sync_all()
     };
-    written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
+    write_all().map_err(|error| LocalError::Unwritable { file: display_name(file), error })
 }
 
 /// Returns an invalid-file error from a Spanish and an English message.
-pub fn wrong(file: &Path, problem: Texts<String>) -> PeopleError {
-    ill(file, problem)
+pub fn invalid(file: &Path, problem: Texts<String>) -> LocalError {
+    invalid_texts(file, problem)
 }
 
 /// Returns an invalid-file error from a bilingual message.
-pub fn ill(file: &Path, problem: Texts<String>) -> PeopleError {
-    PeopleError::Wrong { file: name(file), problem }
+pub fn invalid_texts(file: &Path, problem: Texts<String>) -> LocalError {
+    LocalError::InvalidFile { file: display_name(file), problem }
 }
 
 /// Returns an unreadable-file error.
-pub fn unreadable(file: &Path, error: io::Error) -> PeopleError {
-    PeopleError::Unreadable { file: name(file), error }
+pub fn unreadable(file: &Path, error: io::Error) -> LocalError {
+    LocalError::Unreadable { file: display_name(file), error }
 }
 
-fn name(file: &Path) -> String {
+fn display_name(file: &Path) -> String {
     // Do not echo a CURP that was passed in place of a file name.
-    if file == Path::new("-") { "stdin".to_owned() } else { unrepeated(file.display().to_string()) }
+    if file == Path::new("-") {
+        "stdin".to_owned()
+    } else {
+        redact_curp(file.display().to_string())
+    }
 }
 
 /// Redacts a value for use in messages if any part of it looks like a CURP.
 #[must_use]
-pub fn unrepeated(value: String) -> String {
+pub fn redact_curp(value: String) -> String {
     let is_curp = |part: &str| {
         part.len() == identity::limits::CURP_CHARACTERS
             && part.chars().take(4).all(|letter| letter.is_ascii_alphabetic())
@@ -139,7 +144,7 @@ mod tests {
         write_secret(&file, b"one").expect("the file is new");
         let mode = fs::metadata(&file).expect("the file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        assert!(matches!(write_secret(&file, b"two"), Err(PeopleError::Unwritable { .. })));
+        assert!(matches!(write_secret(&file, b"two"), Err(LocalError::Unwritable { .. })));
         let sheet = directory.path().join("sheet");
         for text in [b"three".as_slice(), b"one"] {
             write_private(&sheet, text).expect("the file is written or overwritten");
@@ -148,13 +153,13 @@ mod tests {
         let mode = fs::metadata(&sheet).expect("the file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
         assert_eq!(bytes(&file, 3).expect("the file is within the limit"), b"one");
-        assert!(matches!(bytes(&file, 2), Err(PeopleError::TooLong { .. })));
+        assert!(matches!(bytes(&file, 2), Err(LocalError::TooLong { .. })));
     }
 
     #[test]
     fn curp_passed_as_file_name_is_redacted() {
-        let told = text(Path::new("XEXA400413MOCXXXA5"), 256).expect_err("there is no such file");
-        assert!(!format!("{told} {told:?}").contains("XEXA"), "{told:?}");
-        assert_eq!(name(Path::new("keys/curp.txt")), "keys/curp.txt");
+        let error = text(Path::new("XEXA400413MOCXXXA5"), 256).expect_err("there is no such file");
+        assert!(!format!("{error} {error:?}").contains("XEXA"), "{error:?}");
+        assert_eq!(display_name(Path::new("keys/curp.txt")), "keys/curp.txt");
     }
 }

@@ -1,10 +1,10 @@
 //! Parses an institution's own holidays from a table with one row per day.
 
-use crate::table::error::at;
-use crate::table::{self, Broken, Faults, TableError, Warnings};
-use crate::values::date::Order;
+use crate::table::error::column_error;
+use crate::table::{self, LineErrors, RowError, TableError, Warnings};
+use crate::values::date::DateOrder;
 use crate::values::date_list;
-use crate::values::error::{ValueError, wrong};
+use crate::values::error::{ValueError, invalid};
 use calendar::LocalDate;
 use i18n::Texts;
 use i18n::t;
@@ -58,7 +58,7 @@ impl table::Column for Column {
         ),
         (Self::Source, &["source", "fuente", "fundamento", "fundamento legal"]),
     ];
-    const NEEDED: &'static [&'static [Self]] = &[&[Self::Date], &[Self::Name]];
+    const REQUIRED: &'static [&'static [Self]] = &[&[Self::Date], &[Self::Name]];
     const FILLERS: &'static [&'static str] = &["DE"];
 }
 
@@ -74,18 +74,19 @@ pub fn read(
     file_name: &str,
     warnings: &mut Warnings,
 ) -> Result<Vec<Holiday>, TableError> {
-    let (mut days, mut faults, mut order) = (Vec::new(), Faults::default(), Order::default());
+    let (mut days, mut errors, mut order) =
+        (Vec::new(), LineErrors::default(), DateOrder::default());
     warnings.prepend(table::read(bytes, |_, row| {
         row.iter().for_each(|row| date_list::learn(&mut order, &dates(row), year(row.title())));
     })?);
     let _repeated = table::read(bytes, |line, row| {
-        let added = row.map_err(|broken: Broken| broken.texts()).and_then(|row| {
+        let added = row.map_err(|broken: RowError| broken.texts()).and_then(|row| {
             let source = source(&row, file_name, warnings);
             add(&row, order, source, &mut days)
         });
-        added.unwrap_or_else(|problem| faults.add(line.number, problem));
+        added.unwrap_or_else(|problem| errors.add(line.number, problem));
     })?;
-    match faults.unless(days)? {
+    match errors.into_result(days)? {
         days if days.is_empty() => Err(TableError::NoHolidays),
         days => Ok(days),
     }
@@ -93,9 +94,9 @@ pub fn read(
 
 /// Returns the dates of a row as one text.
 fn dates(row: &Row<'_>) -> String {
-    match row.of(Column::Last) {
-        "" => row.of(Column::Date).to_owned(),
-        last => format!("{} to {last}", row.of(Column::Date)),
+    match row.get(Column::Last) {
+        "" => row.get(Column::Date).to_owned(),
+        last => format!("{} to {last}", row.get(Column::Date)),
     }
 }
 
@@ -108,7 +109,7 @@ fn year(title: &str) -> Option<&str> {
 
 fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> &'a str {
     if row.has(Column::Source) {
-        return row.of(Column::Source);
+        return row.get(Column::Source);
     }
     let source = if row.title().is_empty() { file_name } else { row.title() };
     let source = &source[..source.floor_char_boundary(NAME_BYTES_MAX)];
@@ -119,7 +120,7 @@ fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> 
 /// Adds the days of a row.
 fn add(
     row: &Row<'_>,
-    order: Order,
+    order: DateOrder,
     source: &str,
     days: &mut Vec<Holiday>,
 ) -> Result<(), Texts<String>> {
@@ -127,13 +128,15 @@ fn add(
     let expand = |[first, last]: [LocalDate; 2]| {
         successors(Some(first), |day| day.plus_days(1)).take_while(move |day| *day <= last)
     };
-    for date in ranges.map_err(|error| at(Column::Date, &error))?.into_iter().flat_map(expand) {
+    for date in
+        ranges.map_err(|error| column_error(Column::Date, &error))?.into_iter().flat_map(expand)
+    {
         let columns = [Column::Date, Column::Name, Column::Source];
-        let holiday = day([&date.to_string(), row.of(Column::Name), source]);
-        let holiday = holiday.map_err(|(place, error)| at(columns[place], &error))?;
-        if days.iter().any(|known| known.date == holiday.date) {
-            let twice = wrong(t!("input-day-another-line-too"));
-            return Err(at(Column::Date, &twice));
+        let holiday = day([&date.to_string(), row.get(Column::Name), source]);
+        let holiday = holiday.map_err(|(index, error)| column_error(columns[index], &error))?;
+        if days.iter().any(|existing| existing.date == holiday.date) {
+            let duplicate = invalid(t!("input-day-another-line-too"));
+            return Err(column_error(Column::Date, &duplicate));
         }
         if days.len() == HOLIDAYS_MAX {
             let texts = t!("input-room-days", holidays_max = HOLIDAYS_MAX);
@@ -149,15 +152,15 @@ fn add(
 /// # Errors
 /// Returns the zero-based index of the invalid value, and the problem.
 pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
-    let date = Order::default().day(date).map_err(|error| (0, error))?.to_string();
+    let date = DateOrder::default().day(date).map_err(|error| (0, error))?.to_string();
     let holiday = Holiday { date, display_name: name.to_owned(), source: source.to_owned() };
     wire::convert::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
-        let place = match field.as_ref() {
+        let index = match field.as_ref() {
             "date" => 0,
             "source" => 2,
             _ => 1,
         };
-        (place, ValueError::Formatted(problem.texts()))
+        (index, ValueError::Formatted(problem.texts()))
     })?;
     Ok(holiday)
 }
@@ -206,12 +209,15 @@ mod tests {
         let text =
             "Fecha;Motivo;Fundamento\n10/05/2027;Madres;cláusula 1\n25/03/2027;Jueves;c. 1\n";
         let days = read(text.as_bytes()).expect("valid table of holidays");
-        let dates: Vec<_> = days.iter().map(|one| one.date.as_str()).collect();
+        let dates: Vec<_> = days.iter().map(|holiday| holiday.date.as_str()).collect();
         assert_eq!(dates, ["2027-05-10", "2027-03-25"]);
-        let told = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
-        let told = told.expect_err("two lines are invalid").to_string();
-        assert!(told.contains("line 4: source: is missing") && told.contains("line 5"), "{told}");
-        let told = read(format!("{text}25/03/2027;Otra vez;c. 2\n").as_bytes());
-        assert!(told.expect_err("the day appears twice").to_string().contains("another line"));
+        let error = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
+        let error = error.expect_err("two lines are invalid").to_string();
+        assert!(
+            error.contains("line 4: source: is missing") && error.contains("line 5"),
+            "{error}"
+        );
+        let error = read(format!("{text}25/03/2027;Otra vez;c. 2\n").as_bytes());
+        assert!(error.expect_err("the day appears twice").to_string().contains("another line"));
     }
 }

@@ -5,13 +5,14 @@ use unicode_normalization::char::{decompose_canonical, is_combining_mark};
 /// Normalises text for comparison: converts to upper case, strips accents, and collapses separators
 /// to one space. `Núm. de  camas` becomes `NUM DE CAMAS`.
 #[must_use]
-pub fn plain(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
+pub fn normalize(text: &str) -> String {
+    let mut normalized = String::with_capacity(text.len());
     let mut add = |letter: char| {
         if letter.is_ascii_alphanumeric() {
-            plain.push(letter.to_ascii_uppercase());
-        } else if !is_combining_mark(letter) && !plain.is_empty() && !plain.ends_with(' ') {
-            plain.push(' ');
+            normalized.push(letter.to_ascii_uppercase());
+        } else if !is_combining_mark(letter) && !normalized.is_empty() && !normalized.ends_with(' ')
+        {
+            normalized.push(' ');
         }
     };
     for letter in text.chars() {
@@ -20,8 +21,8 @@ pub fn plain(text: &str) -> String {
             false => decompose_canonical(letter, &mut add),
         }
     }
-    plain.truncate(plain.trim_end().len());
-    plain
+    normalized.truncate(normalized.trim_end().len());
+    normalized
 }
 
 #[cfg(test)]
@@ -30,15 +31,15 @@ mod tests {
 
     #[test]
     fn ignores_case_accents_and_separators() {
-        for written in [
+        for input in [
             "CLAVE DE LA INSTITUCIÓN",
             "clave_de_la_institucion",
             " Clave de la  institución. ",
             "Clave de la institucio\u{301}n",
         ] {
-            assert_eq!(plain(written), "CLAVE DE LA INSTITUCION");
+            assert_eq!(normalize(input), "CLAVE DE LA INSTITUCION");
         }
-        assert_eq!(plain("Peñón, Ü."), "PENON U");
-        assert_eq!(plain("“¿?”"), "");
+        assert_eq!(normalize("Peñón, Ü."), "PENON U");
+        assert_eq!(normalize("“¿?”"), "");
     }
 }

@@ -1,6 +1,6 @@
 //! Service names as people write them, matched to a facility's service codes.
 
-use crate::plain::plain;
+use crate::plain::normalize;
 use crate::table::Warnings;
 use crate::values;
 use i18n::t;
@@ -14,7 +14,7 @@ const CONNECTORS: [&str; 7] = ["de", "del", "la", "el", "y", "e", "and"];
 #[must_use]
 pub fn code(name: &str) -> Option<ServiceCode> {
     ServiceCode::parse(&name.to_ascii_lowercase())
-        .or_else(|| ServiceCode::parse(&plain(name).to_ascii_lowercase().replace(' ', "-")))
+        .or_else(|| ServiceCode::parse(&normalize(name).to_ascii_lowercase().replace(' ', "-")))
 }
 
 /// Finds a service, `facilities/{clues}/services/{code}`, among the `existing` ones.
@@ -32,10 +32,10 @@ pub fn resolve<'a>(
     if let Some((name, _)) = codes.iter().find(|(_, code)| *code == wanted) {
         return Some(name);
     }
-    let meant = meanings(wanted);
+    let wanted_meanings = meanings(wanted);
     let is_same = |code: &str| {
         let shared = |(one, other): (&Option<i32>, Option<i32>)| one.is_some() && *one == other;
-        words(code) == words(wanted) || meant.iter().zip(meanings(code)).any(shared)
+        words(code) == words(wanted) || wanted_meanings.iter().zip(meanings(code)).any(shared)
     };
     let matches: Vec<_> = codes.into_iter().filter(|(_, code)| is_same(code)).collect();
     let [(name, code)] = matches[..] else { return None };

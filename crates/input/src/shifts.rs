@@ -1,11 +1,11 @@
 //! Parses a clinic's shifts from a command, a form, or a table with one shift per row.
 
 use crate::counts::service;
-use crate::plain::plain;
-use crate::table::error::at;
-use crate::table::{self, Broken, Faults, TableError, Warnings};
-use crate::values::date::{Order, is_no_end, readings};
-use crate::values::error::{ValueError, wrong};
+use crate::plain::normalize;
+use crate::table::error::column_error;
+use crate::table::{self, LineErrors, RowError, TableError, Warnings};
+use crate::values::date::{DateOrder, is_no_end, readings};
+use crate::values::error::{ValueError, invalid};
 use crate::values::{shift_hours, units};
 use i18n::Texts;
 use i18n::t;
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use wire::FieldError;
 use wire::v1::{Quotas, ScheduleException, Shift};
 
-pub use crate::values::shift_hours::{Hour, hour, minute, span};
+pub use crate::values::shift_hours::{TypedTime, hour, minute, span};
 pub use crate::values::weekdays::{Days, days};
 
 /// The columns of a table of shifts, and the fields of a form.
@@ -130,7 +130,7 @@ impl table::Column for Column {
         (Self::FollowUp, &["follow_up", "subsecuentes"]),
         (Self::Practitioner, &["practitioner", "matrícula"]),
     ];
-    const NEEDED: &'static [&'static [Self]] = &[
+    const REQUIRED: &'static [&'static [Self]] = &[
         &[Self::Service],
         &[Self::Days],
         &[Self::From, Self::Hours],
@@ -139,7 +139,7 @@ impl table::Column for Column {
     ];
     const FILLERS: &'static [&'static str] = &["DE", "LA", "POR", "MIN"];
 
-    fn printed() -> Vec<&'static str> {
+    fn output_columns() -> Vec<&'static str> {
         tables::schedules::SHIFT.columns().iter().map(|column| column.key).collect()
     }
 }
@@ -152,12 +152,12 @@ pub type Weeks = Vec<u32>;
 /// # Errors
 /// Fails if any item is not a valid week.
 pub fn weeks(text: &str) -> Result<Weeks, ValueError> {
-    const NONE: ValueError = wrong(t!("input-weeks-month-1-2"));
+    const INVALID: ValueError = invalid(t!("input-weeks-month-1-2"));
     let week = |word: &str| match word {
         "LAST" | "ULTIMA" | "ULTIMO" => Ok(5),
-        number => number.parse().ok().filter(|week| (1..=4).contains(week)).ok_or(NONE),
+        number => number.parse().ok().filter(|week| (1..=4).contains(week)).ok_or(INVALID),
     };
-    let text = plain(&text.replace(['-', '–'], " a "));
+    let text = normalize(&text.replace(['-', '–'], " a "));
     text.split_whitespace().filter(|word| !["Y", "AND"].contains(word)).map(week).collect()
 }
 
@@ -171,30 +171,32 @@ pub fn read_shifts(
     facility: Option<Clues>,
     warnings: &mut Warnings,
 ) -> Result<BTreeMap<String, Vec<Shift>>, TableError> {
-    let (mut shifts, mut faults) = (BTreeMap::<_, Vec<_>>::new(), Faults::default());
-    let mut order = Order::default();
+    let (mut shifts, mut errors) = (BTreeMap::<_, Vec<_>>::new(), LineErrors::default());
+    let mut order = DateOrder::default();
     warnings.prepend(table::read(bytes, |_, row| {
-        let days = row.iter().flat_map(|row| [row.of(Column::First), row.of(Column::Last)]);
+        let days = row.iter().flat_map(|row| [row.get(Column::First), row.get(Column::Last)]);
         days.for_each(|text| order.learn(readings(text)));
     })?);
     let _repeated = table::read(bytes, |line, row| {
-        let row = row.map_err(|broken: Broken| broken.texts());
-        let named = [Column::Clues, Column::Service];
-        match row.and_then(|row| Ok((service(&row, named, facility)?.1, one(&row, order)?))) {
+        let row = row.map_err(|error: RowError| error.texts());
+        let service_columns = [Column::Clues, Column::Service];
+        match row.and_then(|row| {
+            Ok((service(&row, service_columns, facility)?.1, parse_row(&row, order)?))
+        }) {
             Ok((name, shift)) => shifts.entry(name).or_default().push(shift),
-            Err(problem) => faults.add(line.number, problem),
+            Err(problem) => errors.add(line.number, problem),
         }
     })?;
-    if shifts.is_empty() && faults.texts().en.is_empty() {
-        let none = wrong(t!("input-no-shift"));
-        faults.add(1, none.texts());
+    if shifts.is_empty() && errors.texts().en.is_empty() {
+        let no_shifts = invalid(t!("input-no-shift"));
+        errors.add(1, no_shifts.texts());
     }
-    faults.unless(shifts)
+    errors.into_result(shifts)
 }
 
-fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String>> {
-    let shift = Cells { of: &|column| row.of(column), order }.shift();
-    let shift = shift.map_err(|(column, error)| at(column, &error))?;
+fn parse_row(row: &table::Row<'_, Column>, order: DateOrder) -> Result<Shift, Texts<String>> {
+    let shift = Cells { get: &|column| row.get(column), order }.shift();
+    let shift = shift.map_err(|(column, error)| column_error(column, &error))?;
     wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
         t!("input-field-problem-2", field, problem = problem.texts())
     })?;
@@ -203,14 +205,14 @@ fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String
 
 /// The text of each column of a row, or of each field of a form.
 pub struct Cells<'a> {
-    of: &'a dyn Fn(Column) -> &'a str,
-    order: Order,
+    get: &'a dyn Fn(Column) -> &'a str,
+    order: DateOrder,
 }
 
 impl<'a> Cells<'a> {
     /// Creates the cells from the fields of a form.
-    pub fn new(of: &'a dyn Fn(Column) -> &'a str) -> Self {
-        Self { of, order: Order::default() }
+    pub fn new(get: &'a dyn Fn(Column) -> &'a str) -> Self {
+        Self { get, order: DateOrder::default() }
     }
 
     /// Parses the cells as a shift.
@@ -230,11 +232,11 @@ impl<'a> Cells<'a> {
             every_weeks: self.read(Column::EveryWeeks, number::<1>)?,
             month_weeks: self.read(Column::MonthWeeks, weeks)?,
             first_date: self.date(Column::First)?,
-            last_date: match is_no_end((self.of)(Column::Last)) {
+            last_date: match is_no_end((self.get)(Column::Last)) {
                 true => String::new(),
                 false => self.date(Column::Last)?,
             },
-            on_holidays: self.read(Column::Holidays, yes)?,
+            on_holidays: self.read(Column::Holidays, parse_bool)?,
             practitioner: self.read(Column::Practitioner, number::<1>)?,
             quotas: Some(Quotas {
                 walk_in: self.read(Column::WalkIn, number::<0>)?,
@@ -253,7 +255,7 @@ impl<'a> Cells<'a> {
     /// Returns the first invalid column and its error.
     pub fn exception(&self) -> Result<ScheduleException, (Column, ValueError)> {
         let hour = |text: &str| if text.is_empty() { Ok(0) } else { minute(text) };
-        let [from_minute, until_minute] = match [Column::From, Column::To].map(self.of) {
+        let [from_minute, until_minute] = match [Column::From, Column::To].map(self.get) {
             ["", _] | [_, ""] => [self.read(Column::From, hour)?, self.read(Column::To, hour)?],
             _ => self.hours()?,
         };
@@ -272,14 +274,14 @@ impl<'a> Cells<'a> {
     fn hours(&self) -> Result<[u32; 2], (Column, ValueError)> {
         let range = |text: &str| span(shift_hours::range(text)?).map_err(|(_, error)| error);
         let ends = [Column::From, Column::To];
-        if ends.map(self.of) == ["", ""] && !(self.of)(Column::Hours).is_empty() {
+        if ends.map(self.get) == ["", ""] && !(self.get)(Column::Hours).is_empty() {
             return self.read(Column::Hours, range);
         }
         let [from, to] = ends.map(|column| self.read(column, hour));
         let span = span([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
         // If both times have their own columns, this one may hold a label such as "matutino".
         if self.read(Column::Hours, range).is_ok_and(|other| other != span) {
-            let differs = wrong(t!("input-differs-columns"));
+            let differs = invalid(t!("input-differs-columns"));
             return Err((Column::Hours, differs));
         }
         Ok(span)
@@ -298,7 +300,7 @@ impl<'a> Cells<'a> {
         read: impl Fn(&str) -> Result<T, ValueError>,
     ) -> Result<T, (Column, ValueError)> {
         // A dash marks an empty cell.
-        let text = Some((self.of)(column)).filter(|text| !["-", "–", "—"].contains(text));
+        let text = Some((self.get)(column)).filter(|text| !["-", "–", "—"].contains(text));
         read(text.unwrap_or_default()).map_err(|error| (column, error))
     }
 }
@@ -320,12 +322,12 @@ fn minutes<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
     units::minutes(text).filter(|minutes| *minutes >= MIN).map_or_else(|| number::<MIN>(text), Ok)
 }
 
-fn yes(text: &str) -> Result<bool, ValueError> {
-    match plain(text).as_str() {
+fn parse_bool(text: &str) -> Result<bool, ValueError> {
+    match normalize(text).as_str() {
         "SI" | "S" | "YES" | "Y" | "X" | "1" | "TRUE" | "VERDADERO" => Ok(true),
         "NO" | "N" | "0" | "FALSE" | "FALSO" => Ok(false),
         _ if text.is_empty() => Ok(false),
-        _ => Err(wrong(t!("input-must-yes-no"))),
+        _ => Err(invalid(t!("input-must-yes-no"))),
     }
 }
 
@@ -416,21 +418,27 @@ mod tests {
         let text = "Horarios;;;\r\nServicio;Días;Entrada;Salida;Duración;Cupo;Festivos\r\n\
                     dental;L-V;8:00;14:00;20.0;;\r\ndental;sáb;20:00;8:00;30;2;Sí\r\n";
         let shifts = read(text).expect("a valid table of shifts");
-        let told = |one: &Shift| {
-            (one.from_minute, one.until_minute, one.slot_minutes, one.capacity, one.on_holidays)
+        let message = |parse_row: &Shift| {
+            (
+                parse_row.from_minute,
+                parse_row.until_minute,
+                parse_row.slot_minutes,
+                parse_row.capacity,
+                parse_row.on_holidays,
+            )
         };
         let expected = [(480, 840, 20, 0, false), (1_200, 480, 30, 2, true)];
-        assert_eq!(shifts.iter().map(told).collect::<Vec<_>>(), expected);
+        assert_eq!(shifts.iter().map(message).collect::<Vec<_>>(), expected);
     }
 
     #[test]
     fn quotas_must_fit_in_the_shift() {
         let heading = "servicio,días,desde,hasta,minutos,fichas,mesa,app,primera vez,subsecuentes";
         let shift = |quotas| read(&format!("{heading}\ndental,L-V,8,13,30,{quotas}\n"));
-        let kept = Quotas { walk_in: 4, desk: 3, app: 0, first_visit: 2, follow_up: 1 };
-        assert_eq!(shift("4,3,,2,1").expect("there are ten slots")[0].quotas, Some(kept));
-        let told = shift("4,3,1,2,1").expect_err("one too many").to_string();
-        assert!(told.contains("quotas: add up to 11 slots and the shift has 10"), "{told}");
+        let expected = Quotas { walk_in: 4, desk: 3, app: 0, first_visit: 2, follow_up: 1 };
+        assert_eq!(shift("4,3,,2,1").expect("there are ten slots")[0].quotas, Some(expected));
+        let message = shift("4,3,1,2,1").expect_err("one too many").to_string();
+        assert!(message.contains("quotas: add up to 11 slots and the shift has 10"), "{message}");
     }
 
     #[test]
@@ -455,9 +463,10 @@ mod tests {
         ];
         let heading = "service,days,from,to,minutes,capacity,every_weeks\n";
         let text: String = rows.iter().map(|(row, _)| format!("dental,{row}\n")).collect();
-        let told = read(&format!("{heading}{text}")).expect_err("all rows are invalid").to_string();
+        let message =
+            read(&format!("{heading}{text}")).expect_err("all rows are invalid").to_string();
         for ((_, problem), line) in rows.iter().zip(2..) {
-            assert!(told.contains(&format!("line {line}: {problem}")), "{told}");
+            assert!(message.contains(&format!("line {line}: {problem}")), "{message}");
         }
         assert!(read(heading).is_err(), "nothing would be published");
     }

@@ -7,17 +7,17 @@
 use criterion::{Criterion, Throughput};
 use ledger::model::*;
 use ledger::operations::*;
-use ledger::{Act, Command, Ledger, Outcome};
+use ledger::{Command, Ledger, Operation, Outcome};
 use std::num::NonZeroU128;
 use std::time::{Duration, Instant};
 
 const FACILITIES: u32 = 30_000;
 const SLOTS: u64 = 10_000_000;
 const BOOKINGS: u64 = 1_000_000;
-const GROUP: usize = 512;
+const BATCH: usize = 512;
 
 /// A synthetic country of clinics with agendas. Every eighth also has a ward.
-struct Nation {
+struct SyntheticCountry {
     ledger: Ledger,
     agendas: u32,
     slots_per_agenda: u64,
@@ -26,11 +26,11 @@ struct Nation {
     request: u128,
 }
 
-impl Nation {
+impl SyntheticCountry {
     fn new(scale: f64) -> Self {
         let facilities = (f64::from(FACILITIES) * scale) as u32;
         let slots_per_agenda = SLOTS / u64::from(FACILITIES);
-        let mut nation = Self {
+        let mut country = Self {
             ledger: Ledger::new(1),
             agendas: facilities,
             slots_per_agenda,
@@ -40,11 +40,11 @@ impl Nation {
         };
         let code = InstitutionCode::parse("IMB").expect("the institution code is valid");
         let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
-        nation.apply(vec![Act::PutInstitution(PutInstitution { code, institution })]);
-        nation.apply((0..facilities).map(facility).collect());
+        country.apply(vec![Operation::PutInstitution(PutInstitution { code, institution })]);
+        country.apply((0..facilities).map(facility).collect());
         let before = resident_bytes();
         let shape = AgendaShape {
-            start: nation.moment().plus_seconds(86_400),
+            start: country.moment().plus_seconds(86_400),
             step_seconds: 1_200,
             length_seconds: 1_200,
             columns: 18,
@@ -52,34 +52,35 @@ impl Nation {
             rows: (slots_per_agenda / 18) as u16,
             capacity: 1,
         };
-        nation.slots_per_agenda = u64::from(shape.slots());
-        let publish =
-            |n| Act::PublishAgenda(PublishAgenda { service: ServiceId(service_of(n)), shape });
-        nation.apply((0..facilities).map(publish).collect());
-        let slots = nation.slots_per_agenda * u64::from(facilities);
+        country.slots_per_agenda = u64::from(shape.slots());
+        let publish = |n| {
+            Operation::PublishAgenda(PublishAgenda { service: ServiceId(service_of(n)), shape })
+        };
+        country.apply((0..facilities).map(publish).collect());
+        let slots = country.slots_per_agenda * u64::from(facilities);
         report("open slot", resident_bytes() - before, slots);
-        nation
+        country
     }
 
     fn fill(&mut self, bookings: u64) {
         let before = resident_bytes();
         while self.ledger.live_count() < bookings {
             self.millis += 1;
-            let commands: Vec<_> = (0..GROUP).map(|_| Command::natural(self.booking())).collect();
+            let commands: Vec<_> = (0..BATCH).map(|_| Command::unkeyed(self.booking())).collect();
             self.ledger.apply(self.moment(), &commands, &mut Vec::new());
         }
         report("live booking", resident_bytes() - before, self.ledger.live_count());
     }
 
     /// Applies operations without request IDs, whose memory is bounded and reported separately.
-    fn apply(&mut self, acts: Vec<Act>) -> Vec<Outcome> {
+    fn apply(&mut self, operations: Vec<Operation>) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
-        for group in acts.chunks(GROUP) {
+        for group in operations.chunks(BATCH) {
             let author = Some(Author { principal: 1, role: Role::Operator });
-            let command = |act| Command { author, ..Command::natural(act) };
+            let command = |act| Command { author, ..Command::unkeyed(act) };
             let commands: Vec<_> = group.iter().cloned().map(command).collect();
             let applied = self.ledger.apply(self.moment(), &commands, &mut Vec::new());
-            assert!(!matches!(applied[0].outcome, Outcome::Refused(_)), "{:?}", applied[0]);
+            assert!(!matches!(applied[0].outcome, Outcome::Rejected(_)), "{:?}", applied[0]);
             outcomes.extend(applied.into_iter().map(|applied| applied.outcome));
         }
         outcomes
@@ -97,18 +98,18 @@ impl Nation {
         self.random.wrapping_mul(0x2545_f491_4f6c_dd1d) % below
     }
 
-    fn booking(&mut self) -> Act {
+    fn booking(&mut self) -> Operation {
         let agenda = AgendaId(self.random(u64::from(self.agendas)) as u32);
         let index = self.random(self.slots_per_agenda) as u16;
         let place = Place::Slot(SlotId { agenda, index });
-        Act::Hold(Hold {
-            legs: vec![Leg { candidates: vec![place] }],
+        Operation::Hold(Hold {
+            items: vec![HoldItem { candidates: vec![place] }],
             terms: Terms::Book,
             arrival_seconds: 0,
             person: NonZeroU128::new(u128::from(self.random(u64::MAX)) << 64 | 1).map(PersonId),
             triage: None,
-            asks: false,
-            another: Added(None),
+            request_consent: false,
+            allow_conflict: Since(None),
             overcapacity: None,
         })
     }
@@ -116,13 +117,13 @@ impl Nation {
     /// Returns a batch of bookings with request IDs, as the gateway sends them.
     fn bookings(&mut self) -> Vec<Command> {
         self.millis += 1;
-        (0..GROUP)
+        (0..BATCH)
             .map(|_| {
                 self.request += 1;
                 let uuid = u128::from(self.millis) << 80 | 0x7 << 76 | 0b10 << 62 | self.request;
                 let author = Some(Author { principal: 17, role: Role::Desk });
                 let request = RequestId::Unique(uuid);
-                Command { request, author, ..Command::natural(self.booking()) }
+                Command { request, author, ..Command::unkeyed(self.booking()) }
             })
             .collect()
     }
@@ -133,18 +134,18 @@ const fn service_of(facility: u32) -> u32 {
     facility + facility.div_ceil(8)
 }
 
-fn facility(number: u32) -> Act {
+fn facility(number: u32) -> Operation {
     let mut services =
         vec![PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)))];
     if number.is_multiple_of(8) {
-        let beds = ServiceKind::Bed(BedType::usual(BedArea::General));
+        let beds = ServiceKind::Bed(BedType::standard(BedArea::General));
         services.push(PutService::new("general", beds).with_beds(100));
     }
-    Act::PutFacility(PutFacility::example(&format!("OCIMB{number:05}0"), services))
+    Operation::PutFacility(PutFacility::example(&format!("OCIMB{number:05}0"), services))
 }
 
-fn report(what: &str, bytes: usize, count: u64) {
-    println!("memory per {what}: {:.1} B (n = {count})", bytes as f64 / count as f64);
+fn report(unit: &str, bytes: usize, count: u64) {
+    println!("memory per {unit}: {:.1} B (n = {count})", bytes as f64 / count as f64);
 }
 
 /// Returns the process's resident memory, including allocator overhead.
@@ -156,40 +157,40 @@ fn resident_bytes() -> usize {
 }
 
 /// Times one batch of bookings, then cancels them to keep the occupancy constant.
-fn book_a_group(nation: &mut Nation, views: bool) -> Duration {
-    let commands = nation.bookings();
-    let (moment, mut events) = (nation.moment(), Vec::new());
-    let view = views.then(|| nation.ledger.clone());
+fn book_batch(country: &mut SyntheticCountry, views: bool) -> Duration {
+    let commands = country.bookings();
+    let (moment, mut events) = (country.moment(), Vec::new());
+    let view = views.then(|| country.ledger.clone());
     let started = Instant::now();
-    let applied = nation.ledger.apply(moment, &commands, &mut events);
+    let applied = country.ledger.apply(moment, &commands, &mut events);
     let elapsed = started.elapsed();
     drop(view);
     let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
     let granted: Vec<_> = granted.collect();
     // One slot in ten is taken, so about one booking in ten is rejected.
-    assert!(granted.len() > GROUP * 3 / 4, "most bookings should succeed: {:?}", applied[0]);
-    let cancel = |commitment| Act::Cancel(Cancel { commitment });
-    nation.apply(granted.into_iter().map(|granted| cancel(granted.first)).collect());
+    assert!(granted.len() > BATCH * 3 / 4, "most bookings should succeed: {:?}", applied[0]);
+    let cancel = |commitment| Operation::Cancel(Cancel { commitment });
+    country.apply(granted.into_iter().map(|granted| cancel(granted.first)).collect());
     elapsed
 }
 
 fn main() {
     let scale = std::env::var("CUPO_BENCH_SCALE").ok().and_then(|s| s.parse().ok()).unwrap_or(1.0);
     let mut criterion = Criterion::default().configure_from_args().sample_size(20);
-    let mut nation = Nation::new(scale);
-    nation.fill((BOOKINGS as f64 * scale) as u64);
+    let mut country = SyntheticCountry::new(scale);
+    country.fill((BOOKINGS as f64 * scale) as u64);
     let mut group = criterion.benchmark_group("apply");
-    group.throughput(Throughput::Elements(GROUP as u64));
+    group.throughput(Throughput::Elements(BATCH as u64));
     for (name, views) in [("bookings", false), ("bookings, holding a view per batch", true)] {
         group.bench_function(name, |bencher| {
             bencher.iter_custom(|times| {
-                (0..times).map(|_| book_a_group(&mut nation, views)).sum::<Duration>()
+                (0..times).map(|_| book_batch(&mut country, views)).sum::<Duration>()
             });
         });
     }
     group.finish();
     let digest = Instant::now();
-    assert_eq!(nation.ledger.digest(), nation.ledger.recomputed_digest());
+    assert_eq!(country.ledger.digest(), country.ledger.recomputed_digest());
     println!("recomputed the digest of all records in {:?}", digest.elapsed());
     criterion.final_summary();
 }

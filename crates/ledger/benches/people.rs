@@ -6,7 +6,7 @@
 
 use ledger::model::*;
 use ledger::operations::*;
-use ledger::{Act, Command, Ledger, Outcome};
+use ledger::{Command, Ledger, Operation, Outcome};
 use std::hint::black_box;
 use std::num::{NonZeroU8, NonZeroU128};
 use std::time::{Duration, Instant};
@@ -16,7 +16,7 @@ const LINES: u64 = 256;
 const FACILITIES: u32 = 2_000;
 const SLOTS: u32 = 360;
 const CONSENTS: u64 = 100_000;
-const GROUP: usize = 512;
+const BATCH: usize = 512;
 const ROUNDS: usize = 600;
 
 struct Register {
@@ -33,7 +33,7 @@ impl Register {
             Self { ledger: Ledger::new(1), millis: 1_800_000_000_000, people, random };
         let institutions = ["IMS", "IMB"].map(|code| {
             let name = Text::new(code).expect("short");
-            Act::PutInstitution(PutInstitution {
+            Operation::PutInstitution(PutInstitution {
                 code: institution(code),
                 institution: Institution::named(name),
             })
@@ -49,7 +49,7 @@ impl Register {
             rows: (SLOTS / 18) as u16,
             capacity: 8,
         };
-        let publish = |n| Act::PublishAgenda(PublishAgenda { service: ServiceId(n), shape });
+        let publish = |n| Operation::PublishAgenda(PublishAgenda { service: ServiceId(n), shape });
         register.apply((0..FACILITIES).map(publish).collect());
         register
     }
@@ -61,7 +61,10 @@ impl Register {
             let numbers = part * LINES..((part + 1) * LINES).min(self.people);
             let line = |n| AffiliationLine {
                 person: person(n),
-                link: Some(Link { version: NonZeroU8::MIN, token: mixed(n, 2).to_be_bytes() }),
+                link: Some(Link {
+                    version: NonZeroU8::MIN,
+                    token: pseudo_random(n, 2).to_be_bytes(),
+                }),
                 coverage: Coverage::Active,
                 from: Day(7_000),
                 until: Day::MAX,
@@ -69,7 +72,7 @@ impl Register {
             let lines = numbers.map(line).collect();
             let (institution, sequence) = (institution("IMS"), part + 1);
             let feed = FeedAffiliations { institution, sequence, lines };
-            self.apply(vec![Act::FeedAffiliations(feed)]);
+            self.apply(vec![Operation::FeedAffiliations(feed)]);
         }
         let (bytes, seconds) = (resident_bytes() - before, started.elapsed().as_secs_f64());
         let people = self.ledger.people_count() as f64;
@@ -82,10 +85,10 @@ impl Register {
     }
 
     /// Sets a policy and gives some people an unrestricted consent.
-    fn permit(&mut self) {
-        let rule = |basis, deeds| Rule {
+    fn grant_consents(&mut self) {
+        let rule = |basis, actions| Rule {
             basis,
-            deeds,
+            actions,
             purposes: Purposes::ALL,
             from: Moment::ZERO,
             until: Moment::MAX,
@@ -93,28 +96,28 @@ impl Register {
         let policy = Policy {
             source: Text::new("a bench").expect("short"),
             rules: vec![
-                rule(BasisKind::Consent, Deeds::ALL),
-                rule(BasisKind::JudicialOrder, Deeds::ALL),
-                rule(BasisKind::Emergency, Deeds(7)),
+                rule(BasisKind::Consent, Actions::ALL),
+                rule(BasisKind::JudicialOrder, Actions::ALL),
+                rule(BasisKind::Emergency, Actions(7)),
             ],
             unaffiliated: Some(institution("IMB")),
             person_required: Moment::MAX,
             emergency: Triage::Orange,
             answer_seconds: 900,
             decide_seconds: 86_400,
-            undecided: Disposal::Release,
+            default_disposition: Disposition::Release,
             justify_seconds: 86_400,
             order_roles: Roles(16),
             credential_days: 3_652,
             journal_days: JournalDays(0),
-            overdue_seconds: Added(None),
-            evidence: Added(None),
-            feeders: Added(None),
+            overdue_seconds: Since(None),
+            evidence: Since(None),
+            feeders: Since(None),
             cohorts: Vec::new(),
-            routing: Routing::usual(),
-            referral: ReferralTimes::usual().into(),
+            routing: Routing::standard(),
+            referral: ReferralTimes::standard().into(),
         };
-        self.apply(vec![Act::PutPolicy(PutPolicy { replaces: None, policy })]);
+        self.apply(vec![Operation::PutPolicy(PutPolicy { replaces: None, policy })]);
         let (before, until) = (resident_bytes(), self.moment().plus_seconds(90 * 86_400));
         let consents = CONSENTS.min(self.people);
         let grant = |n| {
@@ -125,12 +128,12 @@ impl Register {
                 until,
             };
             let (channel, witness) = (Channel::Counter, Some(1));
-            Act::GrantConsent(GrantConsent {
+            Operation::GrantConsent(GrantConsent {
                 person: person(n),
                 scope,
                 channel,
                 witness,
-                evidence: Added(None),
+                evidence: Since(None),
             })
         };
         self.apply((0..consents).map(grant).collect());
@@ -138,12 +141,12 @@ impl Register {
         println!("{consents} consents: {bytes:.1} B each");
     }
 
-    fn apply(&mut self, acts: Vec<Act>) -> Vec<Outcome> {
+    fn apply(&mut self, operations: Vec<Operation>) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
-        for group in acts.chunks(GROUP) {
+        for group in operations.chunks(BATCH) {
             let commands: Vec<_> = group.iter().cloned().map(command).collect();
             let applied = self.ledger.apply(self.moment(), &commands, &mut Vec::new());
-            assert!(!matches!(applied[0].outcome, Outcome::Refused(_)), "{:?}", applied[0]);
+            assert!(!matches!(applied[0].outcome, Outcome::Rejected(_)), "{:?}", applied[0]);
             outcomes.extend(applied.into_iter().map(|applied| applied.outcome));
         }
         outcomes
@@ -161,31 +164,31 @@ impl Register {
     }
 
     /// Times one batch of bookings, then cancels them. Even-numbered facilities belong to IMSS.
-    fn book(&mut self, who: Who) -> Duration {
+    fn book(&mut self, kind: PatientKind) -> Duration {
         self.millis += 1;
         let mut hold = || {
             let half = self.random(u64::from(FACILITIES / 2)) as u32;
-            let facility = 2 * half + u32::from(who == Who::ByConsent);
+            let facility = 2 * half + u32::from(kind == PatientKind::ByConsent);
             let agenda = AgendaId(facility);
             let index = self.random(u64::from(SLOTS)) as u16;
-            let number = match who {
-                Who::Nobody => None,
-                Who::Own => Some(self.random(self.people)),
-                Who::ByConsent => Some(self.random(CONSENTS.min(self.people))),
+            let number = match kind {
+                PatientKind::Anonymous => None,
+                PatientKind::OwnInstitution => Some(self.random(self.people)),
+                PatientKind::ByConsent => Some(self.random(CONSENTS.min(self.people))),
             };
-            command(Act::Hold(Hold {
-                legs: vec![Leg { candidates: vec![Place::Slot(SlotId { agenda, index })] }],
+            command(Operation::Hold(Hold {
+                items: vec![HoldItem { candidates: vec![Place::Slot(SlotId { agenda, index })] }],
                 terms: Terms::Book,
                 arrival_seconds: 0,
                 person: number.map(person),
                 triage: None,
-                asks: false,
-                another: Added(None),
+                request_consent: false,
+                allow_conflict: Since(None),
                 overcapacity: None,
             }))
         };
-        let commands: Vec<Command> = (0..GROUP).map(|_| hold()).collect();
-        let (moment, mut events) = (self.moment(), Vec::with_capacity(GROUP));
+        let commands: Vec<Command> = (0..BATCH).map(|_| hold()).collect();
+        let (moment, mut events) = (self.moment(), Vec::with_capacity(BATCH));
         // Hold a view, as readers do, so that the timing includes copy-on-write and dropping the
         // old nodes.
         let published = self.ledger.clone();
@@ -194,9 +197,10 @@ impl Register {
         drop(published);
         let elapsed = started.elapsed();
         let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
-        let cancel: Vec<Act> =
-            granted.map(|granted| Act::Cancel(Cancel { commitment: granted.first })).collect();
-        assert_eq!(cancel.len(), GROUP, "{:?}", applied[0]);
+        let cancel: Vec<Operation> = granted
+            .map(|granted| Operation::Cancel(Cancel { commitment: granted.first }))
+            .collect();
+        assert_eq!(cancel.len(), BATCH, "{:?}", applied[0]);
         self.apply(cancel);
         elapsed
     }
@@ -204,15 +208,18 @@ impl Register {
 
 /// Wraps an operation in a command by an operator, since cross-institution bookings need an
 /// identified caller.
-fn command(act: Act) -> Command {
-    Command { author: Some(Author { principal: 1, role: Role::Operator }), ..Command::natural(act) }
+fn command(operation: Operation) -> Command {
+    Command {
+        author: Some(Author { principal: 1, role: Role::Operator }),
+        ..Command::unkeyed(operation)
+    }
 }
 
 /// The kind of patient in a batch of bookings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Who {
-    Nobody,
-    Own,
+enum PatientKind {
+    Anonymous,
+    OwnInstitution,
     ByConsent,
 }
 
@@ -221,7 +228,7 @@ fn institution(code: &str) -> InstitutionCode {
 }
 
 /// Returns a pseudo-random 128-bit number (SplitMix64, twice).
-fn mixed(number: u64, stream: u64) -> u128 {
+fn pseudo_random(number: u64, stream: u64) -> u128 {
     let mix = |seed: u64| {
         let mut z = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).wrapping_add(stream);
         z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -232,13 +239,13 @@ fn mixed(number: u64, stream: u64) -> u128 {
 }
 
 fn person(number: u64) -> PersonId {
-    PersonId(NonZeroU128::new(mixed(number, 1)).expect("a pseudo-random ID is not zero"))
+    PersonId(NonZeroU128::new(pseudo_random(number, 1)).expect("a pseudo-random ID is not zero"))
 }
 
-fn facility(number: u32) -> Act {
+fn facility(number: u32) -> Operation {
     let code = if number.is_multiple_of(2) { "IMS" } else { "IMB" };
     let visits = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
-    Act::PutFacility(PutFacility::example(&format!("OC{code}{number:05}0"), vec![visits]))
+    Operation::PutFacility(PutFacility::example(&format!("OC{code}{number:05}0"), vec![visits]))
 }
 
 /// Returns the process's resident memory, including allocator overhead.
@@ -253,28 +260,32 @@ fn main() {
     let people = std::env::var("CUPO_BENCH_PEOPLE").ok().and_then(|n| n.parse().ok());
     let mut register = Register::new(people.unwrap_or(PEOPLE));
     register.load();
-    register.permit();
+    register.grant_consents();
     // Interleave the variants, so that machine noise affects them equally.
-    let mut took = [(Who::Nobody, 0.0), (Who::Own, 0.0), (Who::ByConsent, 0.0)];
+    let mut timings = [
+        (PatientKind::Anonymous, 0.0),
+        (PatientKind::OwnInstitution, 0.0),
+        (PatientKind::ByConsent, 0.0),
+    ];
     for _ in 0..ROUNDS {
-        for (who, seconds) in &mut took {
-            *seconds += register.book(*who).as_secs_f64();
+        for (kind, seconds) in &mut timings {
+            *seconds += register.book(*kind).as_secs_f64();
         }
     }
-    let commands = (ROUNDS * GROUP) as f64;
-    for (who, seconds) in took {
-        let (each, ratio) = (seconds / commands * 1e9, seconds / took[0].1);
-        println!("booking for {who:?}: {each:.0} ns each, {ratio:.2} times an anonymous booking");
+    let commands = (ROUNDS * BATCH) as f64;
+    for (kind, seconds) in timings {
+        let (each, ratio) = (seconds / commands * 1e9, seconds / timings[0].1);
+        println!("booking for {kind:?}: {each:.0} ns each, {ratio:.2} times an anonymous booking");
     }
-    let (view, now, asked) = (register.ledger.clone(), register.moment(), 2_000_000);
+    let (view, now, checks) = (register.ledger.clone(), register.moment(), 2_000_000);
     let started = Instant::now();
-    for _ in 0..asked {
+    for _ in 0..checks {
         let id = person(register.random(register.people));
         let code = institution("IMB");
-        let may = view.permitted(id, code, Deed::Disclose, Purpose::Availability, now);
-        black_box(may).ok();
+        let result = view.legal_basis(id, code, Action::Disclose, Purpose::Availability, now);
+        black_box(result).ok();
     }
-    let each = started.elapsed().as_secs_f64() / f64::from(asked) * 1e9;
+    let each = started.elapsed().as_secs_f64() / f64::from(checks) * 1e9;
     println!("legal-basis check: {each:.0} ns each");
     assert_eq!(register.ledger.digest(), register.ledger.recomputed_digest());
 }

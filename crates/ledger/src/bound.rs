@@ -5,7 +5,7 @@ use crate::model::numbered::numbered;
 /// The value that was out of range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
-pub enum Bound {
+pub enum Limit {
     /// The number of institutions.
     Institutions = 1,
     /// The number of facilities.
@@ -121,7 +121,7 @@ pub enum Bound {
     Visits = 54,
 }
 
-numbered!(Bound:
+numbered!(Limit:
     Institutions, Facilities, Services, Aliases, Position, Municipality, Beds, Exceptions,
     BedTotals, Available, Slots, SlotLength, RowLength, AgendaTime, SlotCapacity, Agendas, Legs,
     Candidates, HoldSeconds, ArrivalSeconds, WardCommitments, People, Affiliations, Links, Merges,

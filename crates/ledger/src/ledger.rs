@@ -1,24 +1,26 @@
 //! The ledger's entry point: it turns commands and a timestamp into outcomes and events.
 
-use crate::digest::{Digest, stamp};
-use crate::events::{Event, Happening};
+use crate::digest::{Digest, record_hash};
+use crate::events::{Event, EventKind};
 use crate::invariants::{self, Violation};
 use crate::limits::COMMANDS_PER_ENTRY_MAX;
 use crate::model::{
-    Agenda, AgendaId, Clues, Commitment, CommitmentId, Deed, Facility, FacilityId, FeatureLevel,
+    Action, Agenda, AgendaId, Clues, Commitment, CommitmentId, Facility, FacilityId, FeatureLevel,
     Institution, InstitutionCode, Moment, PersonId, Place, ReferralId, RequestId, Revision,
     Service, ServiceId,
 };
-use crate::operations::command::{Act, Command};
+use crate::operations::command::{Command, Operation};
 use crate::operations::{Hold, Terms};
 use crate::outcome::Outcome;
-use crate::refusal::Refusal;
-use crate::state::{Journal, Meta, Receipt, RestoreError, Restorer, Seen, State, Step, Stream};
+use crate::refusal::Rejection;
+use crate::state::{
+    ApplyContext, CachedOutcome, Journal, Meta, RestoreError, Restorer, Seen, State, Stream,
+};
 use alloc::vec::Vec;
 
 /// Minimum eviction budget for old request IDs per log entry, so that they are also evicted under
 /// light load.
-const REQUESTS_FORGOTTEN_MIN: usize = 64;
+const REQUESTS_EVICTED_MIN: usize = 64;
 
 /// The replicated state. A clone is cheap and unaffected by later writes, so it serves readers as
 /// the view at its revision.
@@ -68,28 +70,28 @@ impl Ledger {
             commands.len() <= COMMANDS_PER_ENTRY_MAX,
             "a log entry must not exceed the command limit"
         );
-        self.state.renew_openings(moment);
+        self.state.refresh_openings(moment);
         self.state.moment = moment;
-        self.state.requests.forget(moment, REQUESTS_FORGOTTEN_MIN.max(2 * commands.len()));
+        self.state.requests.evict(moment, REQUESTS_EVICTED_MIN.max(2 * commands.len()));
         self.state.prefetch(commands);
         let mut outcomes = Vec::with_capacity(commands.len());
         for (index, command) in commands.iter().enumerate() {
             let revision = self.state.revision.next();
-            let mut step = Step {
+            let mut context = ApplyContext {
                 state: &mut self.state,
                 events,
                 revision,
                 moment,
                 author: command.author,
-                presence: command.presence,
+                caller: command.caller,
                 policy: None,
             };
             // Every decision cites the policy in force or, if there is none, the sender's version.
-            step.policy = step.state.permissions.version().or(command.policy);
+            context.policy = context.state.permissions.version().or(command.policy);
             if index == 0 {
-                step.time_passes(commands.len());
+                context.fire_timers(commands.len());
             }
-            outcomes.push(step.carry_out(command));
+            outcomes.push(context.execute(command));
             self.state.revision = revision;
         }
         outcomes
@@ -99,20 +101,20 @@ impl Ledger {
     ///
     /// # Panics
     /// If the journal became shorter.
-    pub fn seal(&mut self, journal: Journal) {
+    pub fn set_journal_head(&mut self, journal: Journal) {
         assert!(journal.events >= self.state.journal.events, "the journal must not shrink");
         self.state.journal = journal;
     }
 
     /// Overrides the referral count, to test its limit.
     #[cfg(test)]
-    pub(crate) fn pretend_referrals(&mut self, count: u64) {
-        self.state.referrals.records.pretend(count);
+    pub(crate) fn set_referral_count_for_test(&mut self, count: u64) {
+        self.state.referrals.records.set_len_for_test(count);
     }
 
     /// Overrides the feature level, for tests.
     #[cfg(test)]
-    pub(crate) const fn pretend_level(&mut self, level: FeatureLevel) {
+    pub(crate) const fn set_level_for_test(&mut self, level: FeatureLevel) {
         self.state.level = level;
     }
 
@@ -162,7 +164,7 @@ impl Ledger {
         self.state.catalogue_revision
     }
 
-    /// Returns the next deadline. The leader proposes an [`Act::Tick`] at that time.
+    /// Returns the next deadline. The leader proposes an [`Operation::Tick`] at that time.
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
         self.state.next_due()
@@ -246,8 +248,11 @@ impl Ledger {
     }
 
     /// The live commitments of a service.
-    pub fn live_of<'a>(&'a self, service: &Service) -> impl Iterator<Item = CommitmentId> + 'a {
-        self.state.live_of(service)
+    pub fn live_commitments_of<'a>(
+        &'a self,
+        service: &Service,
+    ) -> impl Iterator<Item = CommitmentId> + 'a {
+        self.state.live_commitments_of(service)
     }
 
     /// The number of retained commitments: live and recently ended ones.
@@ -296,23 +301,27 @@ impl Ledger {
     ///
     /// # Errors
     /// The rejection that a hold of only this place would get.
-    pub fn room(&self, place: Place, now: Moment) -> Result<(), Refusal> {
-        self.state.room(place, now, 0, false)
+    pub fn check_capacity(&self, place: Place, now: Moment) -> Result<(), Rejection> {
+        self.state.check_capacity(place, now, 0, false)
     }
 
-    /// Checks whether a bed of this service could be granted at `now`. `beyond` skips the capacity
+    /// Checks whether a bed of this service could be granted at `now`. `overcapacity` skips the capacity
     /// check.
     ///
     /// # Errors
-    /// As for [`Ledger::room`].
-    pub fn bed_room(service: &Service, now: Moment, beyond: bool) -> Result<(), Refusal> {
-        State::bed_room(service, now, beyond)
+    /// As for [`Ledger::check_capacity`].
+    pub fn check_bed_capacity(
+        service: &Service,
+        now: Moment,
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
+        State::check_bed_capacity(service, now, overcapacity)
     }
 
     /// Returns a request's cached outcome, if it is still retained.
     #[must_use]
-    pub fn receipt(&self, request: &RequestId) -> Option<&Receipt> {
-        self.state.requests.receipt(request)
+    pub fn cached_outcome(&self, request: &RequestId) -> Option<&CachedOutcome> {
+        self.state.requests.cached_outcome(request)
     }
 
     /// Returns the number of retained unique requests and bulk streams.
@@ -322,7 +331,7 @@ impl Ledger {
     }
 
     /// Unique requests from this id on, for a checkpoint.
-    pub fn unique_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &Receipt)> {
+    pub fn unique_requests_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &CachedOutcome)> {
         self.state.requests.unique_from(uuid)
     }
 
@@ -334,7 +343,7 @@ impl Ledger {
     /// Returns the total number of commitments that have ended, which is the next position in the
     /// eviction queue.
     #[must_use]
-    pub const fn ended_ever(&self) -> u64 {
+    pub const fn ended_total(&self) -> u64 {
         self.state.next_ended
     }
 
@@ -386,97 +395,109 @@ fn numbered<'a, T: 'a, N>(
     records.map(move |(number, record)| (name(u32::try_from(number).unwrap_or(u32::MAX)), record))
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Fires the due timers. Their events have no author.
-    fn time_passes(&mut self, commands: usize) {
+    fn fire_timers(&mut self, commands: usize) {
         let (author, policy) = (self.author.take(), self.policy);
-        let presence = core::mem::take(&mut self.presence);
+        let caller = core::mem::take(&mut self.caller);
         self.policy = self.state.permissions.version();
         self.expire(commands);
-        (self.author, self.presence, self.policy) = (author, presence, policy);
+        (self.author, self.caller, self.policy) = (author, caller, policy);
     }
 
     /// Executes one command. A retry gets the cached outcome; otherwise the deadline, feature level
     /// and role are checked before the operation is applied.
-    fn carry_out(&mut self, command: &Command) -> Applied {
+    fn execute(&mut self, command: &Command) -> Applied {
         let revision = self.revision;
         let fingerprint = match command.request {
             RequestId::Natural => 0,
-            _ => stamp(0, &(&command.act, command.author)),
+            _ => record_hash(0, &(&command.operation, command.author)),
         };
-        match self.state.requests.look(&command.request, fingerprint, self.moment) {
-            Ok(Seen::Before(Receipt { revision, outcome, .. })) => {
+        match self.state.requests.lookup(&command.request, fingerprint, self.moment) {
+            Ok(Seen::Before(CachedOutcome { revision, outcome, .. })) => {
                 return Applied { revision, outcome };
             }
             Ok(Seen::Never) => {}
-            Err(refusal) => {
-                return Applied { revision, outcome: refusal.into() };
+            Err(rejection) => {
+                return Applied { revision, outcome: rejection.into() };
             }
         }
         let late = command.not_after > Moment::ZERO && self.moment > command.not_after;
         let outcome = if late {
-            Refusal::TooLate.into()
-        } else if let Some(level) = command.waits_for(self.state.level) {
-            Refusal::UpgradeUnfinished { level }.into()
-        } else if !command.act.roles(self.state.level).cover(command.author) {
-            Refusal::RoleMissing.into()
-        } else if let Err(refusal) = self.judge_representative(&command.act) {
-            refusal.into()
+            Rejection::TooLate.into()
+        } else if let Some(level) = command.missing_level(self.state.level) {
+            Rejection::UpgradeUnfinished { level }.into()
+        } else if !command.operation.roles(self.state.level).allows(command.author) {
+            Rejection::RoleMissing.into()
+        } else if let Err(rejection) = self.check_representative(&command.operation) {
+            rejection.into()
         } else {
-            command.act.apply(self).map_or_else(
-                |refusal| {
-                    self.denied(&command.act, &refusal);
-                    refusal.into()
+            command.operation.apply(self).map_or_else(
+                |rejection| {
+                    self.record_denied_operation(&command.operation, &rejection);
+                    rejection.into()
                 },
                 Outcome::from,
             )
         };
-        let receipt = Receipt { fingerprint, revision, outcome: outcome.clone() };
-        self.state.requests.remember(&command.request, receipt, self.moment);
+        let cached = CachedOutcome { fingerprint, revision, outcome: outcome.clone() };
+        self.state.requests.cache(&command.request, cached, self.moment);
         Applied { revision, outcome }
     }
 
     /// Records the attempt if the operation was rejected for lack of a legal basis.
-    fn denied(&mut self, act: &Act, refusal: &Refusal) {
-        if refusal.denial().is_none() {
+    fn record_denied_operation(&mut self, operation: &Operation, rejection: &Rejection) {
+        if rejection.denial().is_none() {
             return;
         }
-        let person = |id: &CommitmentId| self.state.known(*id).ok().and_then(|c| c.person);
-        let patient = |id: &ReferralId| self.state.referrals.known(*id).ok().and_then(|r| r.person);
-        let (person, deed) = match act {
-            Act::MakeOffers(act) => (patient(&act.referral), act.deed()),
-            Act::AnswerOffer(act) => (patient(&act.referral), Deed::Book),
-            Act::ReturnReferral(act) => (patient(&act.referral), Deed::Book),
-            Act::Hold(Hold { person, terms: Terms::Hold { .. }, .. }) => (*person, Deed::Hold),
-            Act::Hold(Hold { person, terms: Terms::Book, .. }) => (*person, Deed::Book),
-            Act::BookSeries(act) => (act.person, Deed::Book),
-            Act::JoinWaiting(act) => (Some(act.person), Deed::Book),
-            Act::OfferPlace(act) => (Some(act.person), Deed::Hold),
-            Act::Extend(act) => (person(&act.commitment), Deed::Hold),
-            Act::Confirm(act) => (person(&act.commitment), Deed::Book),
-            Act::Transfer(act) => (person(&act.commitment), Deed::Book),
-            Act::TransferSeries(act) => (person(&act.commitment), Deed::Book),
-            Act::Correct(act) => (person(&act.commitment), Deed::Book),
-            Act::Arrive(act) => (person(&act.commitment), Deed::Receive),
-            Act::AttachEnvelope(act) => (person(&act.commitment), Deed::Disclose),
-            Act::Disclose(act) => (Some(act.person), Deed::Disclose),
-            Act::ReleaseEnvelope(act) => (person(&act.commitment), Deed::Disclose),
+        let person =
+            |id: &CommitmentId| self.state.find_commitment(*id).ok().and_then(|c| c.person);
+        let patient = |id: &ReferralId| self.state.referrals.find(*id).ok().and_then(|r| r.person);
+        let (person, action) = match operation {
+            Operation::MakeOffers(operation) => (patient(&operation.referral), operation.action()),
+            Operation::AnswerOffer(operation) => (patient(&operation.referral), Action::Book),
+            Operation::ReturnReferral(operation) => (patient(&operation.referral), Action::Book),
+            Operation::Hold(Hold { person, terms: Terms::Hold { .. }, .. }) => {
+                (*person, Action::Hold)
+            }
+            Operation::Hold(Hold { person, terms: Terms::Book, .. }) => (*person, Action::Book),
+            Operation::BookSeries(operation) => (operation.person, Action::Book),
+            Operation::JoinWaiting(operation) => (Some(operation.person), Action::Book),
+            Operation::OfferPlace(operation) => (Some(operation.person), Action::Hold),
+            Operation::Extend(operation) => (person(&operation.commitment), Action::Hold),
+            Operation::Confirm(operation) => (person(&operation.commitment), Action::Book),
+            Operation::Transfer(operation) => (person(&operation.commitment), Action::Book),
+            Operation::TransferSeries(operation) => (person(&operation.commitment), Action::Book),
+            Operation::Correct(operation) => (person(&operation.commitment), Action::Book),
+            Operation::Arrive(operation) => (person(&operation.commitment), Action::Receive),
+            Operation::AttachEnvelope(operation) => {
+                (person(&operation.commitment), Action::Disclose)
+            }
+            Operation::Disclose(operation) => (Some(operation.person), Action::Disclose),
+            Operation::ReleaseEnvelope(operation) => {
+                (person(&operation.commitment), Action::Disclose)
+            }
             _ => return,
         };
-        self.tried(person, deed, refusal);
+        self.record_denial(person, action, rejection);
     }
 
     /// Emits a `Denied` event for the person if the rejection is a legal denial.
-    pub(crate) fn tried(&mut self, person: Option<PersonId>, deed: Deed, refusal: &Refusal) {
-        let Some(denial) = refusal.denial() else { return };
-        let institution = match refusal {
-            Refusal::NeedsPermission { institution, .. }
-            | Refusal::AwaitingDecision { institution, .. } => Some(*institution),
+    pub(crate) fn record_denial(
+        &mut self,
+        person: Option<PersonId>,
+        action: Action,
+        rejection: &Rejection,
+    ) {
+        let Some(denial) = rejection.denial() else { return };
+        let institution = match rejection {
+            Rejection::NeedsPermission { institution, .. }
+            | Rejection::AwaitingDecision { institution, .. } => Some(*institution),
             _ => None,
         };
         if let Some(person) = person {
             let person = self.state.people.person(person).map_or(person, |(id, _)| id);
-            self.happened(None, Happening::Denied { person, deed, denial, institution });
+            self.emit(None, EventKind::Denied { person, action, denial, institution });
         }
     }
 }

@@ -35,21 +35,21 @@ mod refusal;
 mod state;
 
 pub use crate::ledger::{Applied, Ledger, View};
-pub use bound::Bound;
+pub use bound::Limit;
 pub use collections::derived::Derived;
 pub use collections::persistent_array::PersistentArray;
 pub use collections::persistent_map::PersistentMap;
-pub use digest::{Digest, Digester, Digestible, stamp};
-pub use events::read::Shown;
-pub use events::referral::Referred;
-pub use events::schedule::Scheduled;
-pub use events::{Crossing, Event, Happening};
+pub use digest::{Digest, Digester, Digestible, record_hash};
+pub use events::read::ReadEvent;
+pub use events::referral::ReferralEvent;
+pub use events::schedule::ScheduleEvent;
+pub use events::{Crossing, Event, EventKind};
 pub use invariants::Violation;
-pub use operations::command::{Act, Command};
+pub use operations::command::{Command, Operation};
 pub use outcome::{Done, Granted, Outcome};
-pub use queries::people::{Answering, Crossroad, Seeker};
-pub use refusal::{Denial, Refusal};
-pub use state::{Feed, Journal, Meta, Receipt, RestoreError, Restorer, Stream};
+pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
+pub use refusal::{Denial, Rejection};
+pub use state::{CachedOutcome, Feed, Journal, Meta, RestoreError, Restorer, Stream};
 
 #[cfg(test)]
 mod tests;

@@ -95,22 +95,22 @@ pub const CONTACT_BYTES_MAX: usize = 200;
 pub const OFFSETS_MAX: usize = 32;
 
 /// People on the waiting list of one service.
-pub const WAITERS_MAX: usize = 1_000;
+pub const WAITING_ENTRIES_MAX: usize = 1_000;
 
 /// Maximum waiting-list entries tried in the commit that frees a slot. A worker tries the rest.
-pub const WAITERS_TRIED_MAX: usize = 16;
+pub const WAITING_ENTRIES_TRIED_MAX: usize = 16;
 
 /// Maximum time on a waiting list, in seconds: a year.
 pub const WAITING_SECONDS_MAX: u64 = 366 * 86_400;
 
 /// Maximum offers per waiting-list entry, so that a patient who accepts none stops blocking slots.
-pub const WAITER_OFFERS_MAX: usize = 5;
+pub const WAITING_OFFERS_MAX: usize = 5;
 
 /// Duration of a hold for a waiting patient, in seconds.
-pub const WAITER_HOLD_SECONDS: u32 = 3_600;
+pub const WAITING_HOLD_SECONDS: u32 = 3_600;
 
 /// Minimum lead time of an offered slot, in seconds: enough to answer and to travel.
-pub const WAITER_NOTICE_SECONDS: u64 = 2 * WAITER_HOLD_SECONDS as u64;
+pub const WAITING_NOTICE_SECONDS: u64 = 2 * WAITING_HOLD_SECONDS as u64;
 
 /// Separate visits that a patient can book at one service on one day without asking for `another`.
 pub const DAILY_VISITS_MAX: usize = 2;
@@ -122,7 +122,7 @@ pub const SAME_DAY_SECONDS: u64 = 12 * 3_600;
 pub const SERIES_VISITS_MAX: usize = u64::BITS as usize;
 
 /// Maximum places that one command can take atomically.
-pub const LEGS_MAX: usize = 8;
+pub const ITEMS_MAX: usize = 8;
 
 /// Maximum candidate places per item of a booking.
 pub const CANDIDATES_MAX: usize = 64;
@@ -149,7 +149,7 @@ pub const ARRIVAL_SECONDS_DEFAULT: u32 = 4 * 3_600;
 pub const UNREPORTED_AFTER_SECONDS: u64 = 3 * 86_400;
 
 /// Seconds without a report after which a ward ranks lower.
-pub const AGED_AFTER_SECONDS: u64 = 30 * 60;
+pub const STALE_AFTER_SECONDS: u64 = 30 * 60;
 
 /// Seconds without a report after which no beds are granted in a ward.
 pub const SILENT_AFTER_SECONDS: u64 = 2 * 3_600;
@@ -159,7 +159,7 @@ pub const SILENT_AFTER_SECONDS: u64 = 2 * 3_600;
 pub const COUNTED_SKEW_SECONDS: u64 = 300;
 
 /// Half-life of a service's unreliability count, in seconds: a week.
-pub const TRUST_HALVES_SECONDS: u64 = 7 * 86_400;
+pub const UNRELIABILITY_HALF_LIFE_SECONDS: u64 = 7 * 86_400;
 
 /// Number of Mexican states (INEGI).
 pub const STATES: usize = 32;
@@ -175,10 +175,10 @@ pub const WEIGHT_SECONDS_MAX: u32 = 86_400;
 
 /// Maximum search radius in seconds of road travel: a day. A larger radius means the whole country,
 /// which takes less than three days to cross.
-pub const REACH_SECONDS_MAX: u32 = 86_400;
+pub const RADIUS_SECONDS_MAX: u32 = 86_400;
 
 /// Maximum factor by which a search radius grows in one step.
-pub const REACH_GROWTH_MAX: u8 = 10;
+pub const RADIUS_GROWTH_MAX: u8 = 10;
 
 /// Maximum deadlines processed at the start of one log entry, so that many deadlines at 08:00 do
 /// not stall the cluster. The rest are processed with the next entry, and every check compares
@@ -236,7 +236,7 @@ pub const ADDRESS_BYTES_MAX: usize = 300;
 pub const TELEPHONE_BYTES_MAX: usize = 48;
 
 /// Maximum outcomes cached across all streams.
-pub const STREAM_RECEIPTS_MAX: u64 = 4_194_304;
+pub const STREAM_OUTCOMES_MAX: u64 = 4_194_304;
 
 /// Maximum commands per log entry. The commands of a batch share one disk sync.
 pub const COMMANDS_PER_ENTRY_MAX: usize = 16_384;
@@ -322,10 +322,10 @@ pub const ENVELOPES_BYTES_MAX: u64 = 1 << 30;
 
 /// Retention of a token revocation, in seconds. A token lives for at most a day, and the issuers'
 /// clock skew is under an hour.
-pub const LOGIN_SECONDS: u64 = 25 * 3_600;
+pub const REVOCATION_SECONDS: u64 = 25 * 3_600;
 
 /// Maximum callers with a retained token revocation.
-pub const LOGINS_ENDED_MAX: usize = 1 << 20;
+pub const REVOCATIONS_MAX: usize = 1 << 20;
 
 /// Maximum number of policy versions.
 pub const POLICIES_MAX: u64 = 65_536;
@@ -379,7 +379,7 @@ pub const DECISION_EXCLUDED_MAX: usize = 32;
 
 /// Maximum services that a search skips because they declined or did not answer. Beyond it the
 /// oldest may get an offer again.
-pub const PASSED_MAX: usize = 256;
+pub const SKIPPED_SERVICES_MAX: usize = 256;
 
 /// Institutions with times of their own in a policy.
 pub const REFERRAL_INSTITUTIONS_MAX: usize = 64;
@@ -404,15 +404,15 @@ pub const ARRIVAL_MARGIN_SECONDS: u64 = 30 * 60;
 pub const CLOSED_SECONDS: u64 = 86_400;
 
 /// Maximum conflicting commitments listed in a rejection.
-pub const NAMED_COMMITMENTS_MAX: usize = 32;
+pub const LISTED_CONFLICTS_MAX: usize = 32;
 
 const _: () = {
     assert!(HOLD_SECONDS_MIN < HOLD_SECONDS_MAX);
     assert!(ARRIVAL_SECONDS_DEFAULT <= ARRIVAL_SECONDS_MAX);
-    assert!(AGED_AFTER_SECONDS < SILENT_AFTER_SECONDS);
+    assert!(STALE_AFTER_SECONDS < SILENT_AFTER_SECONDS);
     // A slot index is a u16, and a group's size is a u8.
     assert!(SLOTS_PER_AGENDA_MAX <= u16::MAX as u32);
-    assert!(LEGS_MAX <= u8::MAX as usize);
+    assert!(ITEMS_MAX <= u8::MAX as usize);
     assert!(CANDIDATES_MAX <= u8::MAX as usize);
     // The count of a slot filled over capacity must still fit in a u8.
     assert!(SLOT_CAPACITY_MAX < u8::MAX);

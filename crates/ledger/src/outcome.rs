@@ -1,11 +1,11 @@
 //! Command outcomes. Their numbers are published and never reused.
 
-use crate::limits::LEGS_MAX;
+use crate::limits::ITEMS_MAX;
 use crate::model::{
     AgendaId, CommitmentId, ConsentId, FacilityId, OrderId, PersonId, PolicyVersion, ReferralId,
     Revision, Stage,
 };
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 
 /// The outcome of a command: success, or a rejection that changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -13,7 +13,7 @@ pub enum Outcome {
     /// The command succeeded.
     Done(Done),
     /// The command was rejected, and nothing changed.
-    Refused(Refusal),
+    Rejected(Rejection),
 }
 
 /// The result of a successful command.
@@ -53,7 +53,7 @@ pub enum Done {
     /// The person's ID: the proposed one, or the existing one if the token was already linked.
     Person(PersonId),
     /// A batch of an institution's affiliation feed was applied.
-    Fed {
+    FeedApplied {
         /// Lines that changed something.
         changed: u32,
         /// Lines about unregistered people that carry no identifier token.
@@ -102,9 +102,9 @@ pub struct Granted {
     /// The fencing token of all of them.
     pub fencing: Revision,
     /// The number of items.
-    pub legs: u8,
+    pub items: u8,
     /// The zero-based index of the chosen candidate for each item.
-    pub choices: [u8; LEGS_MAX],
+    pub choices: [u8; ITEMS_MAX],
 }
 
 impl Outcome {
@@ -118,9 +118,9 @@ impl Outcome {
     }
 }
 
-impl From<Refusal> for Outcome {
-    fn from(refusal: Refusal) -> Self {
-        Self::Refused(refusal)
+impl From<Rejection> for Outcome {
+    fn from(rejection: Rejection) -> Self {
+        Self::Rejected(rejection)
     }
 }
 

@@ -2,18 +2,18 @@
 
 use crate::ledger::Ledger;
 use crate::model::{FacilityId, PersonId, Place, ServiceId};
-use crate::operations::command::{Act, Command};
+use crate::operations::command::{Command, Operation};
 use crate::state::State;
-use crate::state::consent::papers::Paper;
+use crate::state::consent::papers::BasisRecord;
 use core::hint::black_box;
 
 impl Ledger {
     /// Prefetches the services and facilities that a search is about to read.
-    pub fn prefetch(&self, found: impl Iterator<Item = (ServiceId, FacilityId)> + Clone) {
+    pub fn prefetch(&self, candidates: impl Iterator<Item = (ServiceId, FacilityId)> + Clone) {
         let intake = |id| self.service(id).map_or(0, |service| service.intake.reserved.into());
         let status = |id| self.facility(id).map_or(0, |facility| facility.status as u32);
-        black_box(found.clone().fold(0, |sum, (service, _)| sum ^ intake(service)));
-        black_box(found.fold(0, |sum, (_, facility)| sum ^ status(facility)));
+        black_box(candidates.clone().fold(0, |sum, (service, _)| sum ^ intake(service)));
+        black_box(candidates.fold(0, |sum, (_, facility)| sum ^ status(facility)));
     }
 }
 
@@ -23,44 +23,50 @@ impl State {
     /// throughput by over a quarter (`cargo bench -p ledger --bench apply`).
     pub fn prefetch(&self, commands: &[Command]) {
         if commands.len() > 1 {
-            black_box(commands.iter().filter_map(place).fold(0, |sum, at| sum ^ self.taken(at)));
-            black_box(commands.iter().filter_map(person).fold(0, |sum, id| sum ^ self.permits(id)));
+            black_box(
+                commands.iter().filter_map(place).fold(0, |sum, at| sum ^ self.touch_place(at)),
+            );
+            black_box(
+                commands.iter().filter_map(person).fold(0, |sum, id| sum ^ self.touch_person(id)),
+            );
         }
     }
 
-    fn taken(&self, place: Place) -> u32 {
-        let taken = match place {
+    fn touch_place(&self, place: Place) -> u32 {
+        let touch_place = match place {
             Place::Slot(slot) => {
                 let agenda = self.agendas.get(u64::from(slot.agenda.0));
-                agenda.map(|agenda| agenda.taken.at(slot.index).into())
+                agenda.map(|agenda| agenda.taken.count_at(slot.index).into())
             }
             Place::Bed(id) => self.services.get(u64::from(id.0)).map(|service| service.facility.0),
         };
-        taken.unwrap_or_default()
+        touch_place.unwrap_or_default()
     }
 
-    fn permits(&self, person: PersonId) -> u32 {
-        let standing = self.people.record(person).map_or(0, |person| person.standing as u32);
-        let Some(Paper::Consent(id)) = self.permissions.papers.of(person).next() else {
-            return standing;
+    fn touch_person(&self, person: PersonId) -> u32 {
+        let status = self.people.record(person).map_or(0, |person| person.status as u32);
+        let Some(BasisRecord::Consent(id)) = self.permissions.by_person.of(person).next() else {
+            return status;
         };
-        self.permissions.consents.get(id.0).map_or(standing, |consent| consent.channel as u32)
+        self.permissions.consents.get(id.0).map_or(status, |consent| consent.channel as u32)
     }
 }
 
 /// Returns the place that a command will most likely take.
 fn place(command: &Command) -> Option<Place> {
-    match &command.act {
-        Act::Hold(hold) => hold.legs.first()?.candidates.first().copied(),
-        Act::RequestReferral(asked) => asked.advice.0.as_ref()?.candidates.first().copied(),
+    match &command.operation {
+        Operation::Hold(hold) => hold.items.first()?.candidates.first().copied(),
+        Operation::RequestReferral(request) => {
+            request.initial_offering.0.as_ref()?.candidates.first().copied()
+        }
         _ => None,
     }
 }
 
 fn person(command: &Command) -> Option<PersonId> {
-    match &command.act {
-        Act::Hold(hold) => hold.person,
-        Act::RequestReferral(asked) => asked.person,
+    match &command.operation {
+        Operation::Hold(hold) => hold.person,
+        Operation::RequestReferral(request) => request.person,
         _ => None,
     }
 }

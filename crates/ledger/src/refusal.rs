@@ -1,6 +1,6 @@
 //! The reasons for rejecting a command. Their numbers are published and never reused.
 
-use crate::bound::Bound;
+use crate::bound::Limit;
 use crate::model::numbered::numbered;
 use crate::model::{
     AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
@@ -14,9 +14,9 @@ use alloc::vec::Vec;
 /// this list. Each entry has a reason with the same number in `proto/cupo/v1/reason.proto`.
 #[macro_export]
 #[rustfmt::skip]
-macro_rules! refusals {
+macro_rules! rejections {
     ($make:ident) => { $make! {
-pub enum Refusal {
+pub enum Rejection {
     /// An internal check failed. The state is unchanged, and operators are notified.
     1 Internal,
 
@@ -69,12 +69,12 @@ pub enum Refusal {
     /// A size limit of the catalogue was reached.
     28 CatalogueFull {
         /// The limit that was reached.
-        1 one bound: Bound,
+        1 one bound: Limit,
     },
     /// A value in the command is out of range.
     29 OutOfBounds {
         /// The invalid value.
-        1 one bound: Bound,
+        1 one bound: Limit,
     },
     /// A facility cannot be merged into itself.
     30 SameFacility,
@@ -100,7 +100,7 @@ pub enum Refusal {
     /// The numbers of the report contradict each other.
     44 Inconsistent {
         /// The check that failed.
-        1 one bound: Bound,
+        1 one bound: Limit,
     },
     /// No operator has confirmed the service's number of beds.
     46 CapacityUnconfirmed,
@@ -402,18 +402,18 @@ type maybe<T> = Option<T>;
 type many<T> = Vec<T>;
 
 macro_rules! define {
-    (pub enum Refusal { $($(#[$about:meta])* $number:literal $name:ident
+    (pub enum Rejection { $($(#[$about:meta])* $number:literal $name:ident
         $({ $($(#[$which:meta])* $_key:literal $mode:ident $field:ident: $type:ty,)* })?,
     )* }) => {
         /// The reason why a command was rejected. All operations share this list, and a variant
         /// means the same in each. Every operation documents its rejections in order of precedence.
         #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
         #[repr(u16)]
-        pub enum Refusal {
+        pub enum Rejection {
             $($(#[$about])* $name $({ $($(#[$which])* $field: $mode<$type>,)* })? = $number,)*
         }
 
-        impl Refusal {
+        impl Rejection {
             /// Its published number.
             #[must_use]
             pub const fn number(&self) -> u16 {
@@ -422,9 +422,9 @@ macro_rules! define {
         }
     };
 }
-refusals!(define);
+rejections!(define);
 
-impl Refusal {
+impl Rejection {
     /// Returns the legal denial, if the rejection is for lack of a legal basis. Such attempts are
     /// recorded as events.
     #[must_use]

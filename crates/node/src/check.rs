@@ -10,33 +10,35 @@ use configuration::Configuration;
 ///
 /// # Errors
 /// The first problem found.
-pub fn check(read: &Configuration) -> Result<(), StartError> {
-    keys::read(&read.node.identity_keys)?;
-    ways::read(&read.node.measured_ways)?;
-    if !read.node.signing_key.as_os_str().is_empty() {
-        key::open(&read.node.data, &read.node.signing_key)?;
+pub fn check(config: &Configuration) -> Result<(), StartError> {
+    keys::read(&config.node.identity_keys)?;
+    ways::read(&config.node.measured_ways)?;
+    if !config.node.signing_key.as_os_str().is_empty() {
+        key::open(&config.node.data, &config.node.signing_key)?;
     }
-    if let Some(logins) = keys::logins(read)? {
-        logins.check_issuers().map_err(|problem| keys::callers_error(read, problem))?;
+    if let Some(authenticator) = keys::authenticator(config)? {
+        authenticator.check_issuers().map_err(|problem| keys::callers_error(config, problem))?;
     }
-    if let Some((files, node)) = node::tls(read) {
-        let member = read.cluster.members.iter().find(|member| member.node == read.node.node);
-        let address = member.map_or(read.node.listen, |member| member.address).ip();
+    if let Some((files, node)) = node::tls(config) {
+        let member = config.cluster.members.iter().find(|member| member.node == config.node.node);
+        let address = member.map_or(config.node.listen, |member| member.address).ip();
         Tls::check(&files, &node, Some(address).filter(|address| !address.is_unspecified()))?;
     }
-    if let Some((certificate, key)) = site::public_files(read) {
+    if let Some((certificate, key)) = site::public_files(config) {
         PublicCertificate::check(certificate, key)?;
     }
-    site::settings(read).map(drop)
+    site::settings(config).map(drop)
 }
 
 /// Contacts the token issuers and the sign-in providers of the web UI.
 ///
 /// # Errors
 /// The first one that cannot be reached or used.
-pub fn check_providers(read: &Configuration) -> Result<(), StartError> {
-    if let Some(logins) = keys::logins(read)? {
-        logins.check_remote_keys().map_err(|problem| keys::callers_error(read, problem))?;
+pub fn check_providers(config: &Configuration) -> Result<(), StartError> {
+    if let Some(authenticator) = keys::authenticator(config)? {
+        authenticator
+            .check_remote_keys()
+            .map_err(|problem| keys::callers_error(config, problem))?;
     }
-    Ok(site::settings(read)?.check_providers(&read.node.pages)?)
+    Ok(site::settings(config)?.check_providers(&config.node.pages)?)
 }

@@ -1,6 +1,6 @@
 //! The process's file descriptor limit, and the share of it available for client connections.
 
-use crate::limits::{CONNECTIONS_MAX, DESCRIPTORS_KEPT};
+use crate::limits::{CONNECTIONS_MAX, DESCRIPTORS_RESERVED};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
 /// Raises the soft descriptor limit to the hard limit. Returns the maximum number of client
@@ -8,17 +8,22 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 pub(super) fn connections_max() -> usize {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).is_ok();
-    let allowed = if raised { maximum } else { current };
-    let connections = share(allowed);
-    tracing::debug!(descriptors = allowed, connections, "client connection limit set");
+    let descriptor_limit = if raised { maximum } else { current };
+    let connections = client_connection_limit(descriptor_limit);
+    tracing::debug!(descriptors = descriptor_limit, connections, "client connection limit set");
     connections
 }
 
 /// Returns the number of descriptors available to clients; `None` means unlimited. Clients get at
 /// least a quarter, even if the limit barely exceeds the reserve.
-fn share(allowed: Option<u64>) -> usize {
-    let allowed = allowed.and_then(|allowed| usize::try_from(allowed).ok()).unwrap_or(usize::MAX);
-    allowed.saturating_sub(DESCRIPTORS_KEPT).max(allowed / 4).min(CONNECTIONS_MAX)
+fn client_connection_limit(descriptor_limit: Option<u64>) -> usize {
+    let descriptor_limit = descriptor_limit
+        .and_then(|descriptor_limit| usize::try_from(descriptor_limit).ok())
+        .unwrap_or(usize::MAX);
+    descriptor_limit
+        .saturating_sub(DESCRIPTORS_RESERVED)
+        .max(descriptor_limit / 4)
+        .min(CONNECTIONS_MAX)
 }
 
 #[cfg(test)]
@@ -30,13 +35,13 @@ mod tests {
         let rows = [
             (Some(64), 16),
             (Some(512), 128),
-            (Some(1_024), 1_024 - DESCRIPTORS_KEPT),
-            (Some(20_000), 20_000 - DESCRIPTORS_KEPT),
+            (Some(1_024), 1_024 - DESCRIPTORS_RESERVED),
+            (Some(20_000), 20_000 - DESCRIPTORS_RESERVED),
             (Some(1 << 20), CONNECTIONS_MAX),
             (None, CONNECTIONS_MAX),
         ];
-        for (allowed, expected) in rows {
-            assert_eq!(share(allowed), expected, "{allowed:?}");
+        for (descriptor_limit, expected) in rows {
+            assert_eq!(client_connection_limit(descriptor_limit), expected, "{descriptor_limit:?}");
         }
     }
 }

@@ -9,12 +9,12 @@ use std::io;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 /// Listens for shutdown signals.
-pub(super) struct Asked {
+pub(super) struct ShutdownSignal {
     terminate: Signal,
     interrupt: Signal,
 }
 
-impl Asked {
+impl ShutdownSignal {
     /// Installs handlers for `SIGTERM` and Ctrl-C.
     ///
     /// # Errors
@@ -39,7 +39,7 @@ impl Asked {
 /// consensus is useless. The process supervisor restarts it.
 pub(super) fn fatal(reason: &Fatal) {
     // If stderr is closed, there is nowhere to report the error.
-    let _ = explain(reason).print(io::stderr(), process::spoken());
+    let _ = explain(reason).print(io::stderr(), process::current());
     std::process::exit(Exit::Other.number().into());
 }
 
@@ -56,24 +56,24 @@ const COPY_KEYS: Message = t!("node-copy-identity-keys-file");
 const RESTART_AND_REPORT: Message = t!("node-start-again-report-fault");
 
 fn explain(reason: &Fatal) -> Explanation {
-    let (code, what, remedy) = told(reason);
-    Explanation::new(Exit::Other, code, what, Texts::same(reason), remedy)
+    let (code, summary, hint) = fatal_texts(reason);
+    Explanation::new(Exit::Other, code, summary, Texts::same(reason), hint)
 }
 
 /// Returns the error code, summary and hint of a fatal error; the texts are in Spanish and English.
-const fn told(reason: &Fatal) -> (&'static str, Message, Message) {
+const fn fatal_texts(reason: &Fatal) -> (&'static str, Message, Message) {
     match reason {
         Fatal::Disk { .. } => {
             ("FATAL_DISK", t!("node-node-stopped"), t!("node-check-disk-space-start"))
         }
-        Fatal::Damaged { .. } => {
+        Fatal::Corrupt { .. } => {
             ("FATAL_DAMAGED", t!("node-node-stopped-disk"), EXAMINE_AND_REPLACE)
         }
         Fatal::Diverged { .. } => {
             ("FATAL_DIVERGED", t!("node-node-stopped-state"), EXAMINE_AND_REPLACE)
         }
-        Fatal::Lost { .. } => ("FATAL_LOST_DISK", t!("node-node-stopped-lost"), REPLACE),
-        Fatal::WentBack { .. } => {
+        Fatal::DiskLost { .. } => ("FATAL_LOST_DISK", t!("node-node-stopped-lost"), REPLACE),
+        Fatal::DiskRolledBack { .. } => {
             ("FATAL_OLD_DISK", t!("node-node-stopped-disk-old"), EXAMINE_AND_REPLACE)
         }
         Fatal::OtherIdentityKeys { .. } => {
@@ -83,7 +83,7 @@ const fn told(reason: &Fatal) -> (&'static str, Message, Message) {
             ("FATAL_APPLY", t!("node-node-stopped-could"), t!("node-keep-data-tell-run"))
         }
         Fatal::Task { .. } => ("FATAL_TASK", t!("node-node-stopped-vital"), RESTART_AND_REPORT),
-        Fatal::Agreement { .. } => {
+        Fatal::Raft { .. } => {
             ("FATAL_AGREEMENT", t!("node-node-stopped-agreement"), t!("node-start-again"))
         }
     }
@@ -95,23 +95,26 @@ mod tests {
 
     #[test]
     fn every_fatal_error_has_a_translated_explanation() {
-        let ends = [
+        let errors = [
             Fatal::Disk { reason: "injected failure".into() },
-            Fatal::Damaged { reason: "injected failure".into() },
+            Fatal::Corrupt { reason: "injected failure".into() },
             Fatal::Diverged { revision: 7 },
-            Fatal::Lost { node: replica::NodeId(7) },
-            Fatal::WentBack { node: replica::NodeId(7), had: 9, holds: 8 },
+            Fatal::DiskLost { node: replica::NodeId(7) },
+            Fatal::DiskRolledBack { node: replica::NodeId(7), had: 9, holds: 8 },
             Fatal::OtherIdentityKeys { version: 1, other: replica::NodeId(7) },
             Fatal::Apply { index: 7, reason: "injected failure".into() },
-            Fatal::Agreement { reason: "injected failure".into() },
+            Fatal::Raft { reason: "injected failure".into() },
             Fatal::panic_in("proposer"),
         ];
-        for end in ends {
-            let told = explain(&end);
-            assert!(told.reason.starts_with("FATAL_"), "{end:?}");
-            assert_eq!(told.why.en, end.to_string());
-            assert_ne!(told.what.es, told.what.en, "{end:?} was not translated");
-            assert_ne!(told.remedy.es, told.remedy.en, "{end:?} was not translated");
+        for error in errors {
+            let fatal_texts = explain(&error);
+            assert!(fatal_texts.reason.starts_with("FATAL_"), "{error:?}");
+            assert_eq!(fatal_texts.cause.en, error.to_string());
+            assert_ne!(
+                fatal_texts.description.es, fatal_texts.description.en,
+                "{error:?} was not translated"
+            );
+            assert_ne!(fatal_texts.hint.es, fatal_texts.hint.en, "{error:?} was not translated");
         }
     }
 }

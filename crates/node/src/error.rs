@@ -72,7 +72,7 @@ pub enum StartError {
     },
     /// The measured travel times cannot be loaded.
     #[error("measured_ways {file}: {problem}")]
-    MeasuredWays {
+    TravelTimes {
         /// The file's path.
         file: String,
         /// The problem and its position in the file.
@@ -81,7 +81,7 @@ pub enum StartError {
     },
     /// The web UI settings are invalid.
     #[error(transparent)]
-    Pages(#[from] web::SettingsError),
+    WebUi(#[from] web::SettingsError),
     /// The TLS files are invalid.
     #[error(transparent)]
     Tls(#[from] FileError),
@@ -93,7 +93,7 @@ pub enum StartError {
 impl Explain for StartError {
     fn explain(&self) -> Explanation {
         match self {
-            Self::Bind { address, error } => bind(address, error),
+            Self::Bind { address, error } => explain_bind(address, error),
             Self::Directory { directory, error } => Explanation::new(
                 Exit::Other,
                 "DATA_DIRECTORY",
@@ -108,9 +108,9 @@ impl Explain for StartError {
                 Texts::same(reason),
                 t!("node-name-another-file-node"),
             ),
-            Self::Identity(error) => identity(error),
-            Self::Store(error) => store(error),
-            Self::Replica(error) => agreement(error),
+            Self::Identity(error) => explain_identity(error),
+            Self::Store(error) => explain_store(error),
+            Self::Replica(error) => explain_consensus(error),
             Self::IdentityKeys { file, problem } => Explanation::new(
                 Exit::Usage,
                 "IDENTITY_KEYS",
@@ -119,10 +119,10 @@ impl Explain for StartError {
                 t!("node-correct-file-let-only"),
             ),
             Self::OtherIdentityKeys { mismatch, record } => mismatch.explain_at_start(record),
-            Self::Callers { file, problem } => callers(file, problem),
-            Self::MeasuredWays { file, problem } => ways(file, problem),
-            Self::Pages(error) => error.explain(),
-            Self::Tls(error) => tls(error),
+            Self::Callers { file, problem } => explain_callers(file, problem),
+            Self::TravelTimes { file, problem } => explain_travel_times(file, problem),
+            Self::WebUi(error) => error.explain(),
+            Self::Tls(error) => explain_tls(error),
             Self::Threads(error) => Explanation::new(
                 Exit::Other,
                 "THREADS",
@@ -134,7 +134,7 @@ impl Explain for StartError {
     }
 }
 
-fn callers(file: &str, problem: &Texts<String>) -> Explanation {
+fn explain_callers(file: &str, problem: &Texts<String>) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "CALLERS",
@@ -144,7 +144,7 @@ fn callers(file: &str, problem: &Texts<String>) -> Explanation {
     )
 }
 
-fn tls(error: &FileError) -> Explanation {
+fn explain_tls(error: &FileError) -> Explanation {
     let file = error.file.display();
     Explanation::new(
         Exit::Usage,
@@ -155,67 +155,67 @@ fn tls(error: &FileError) -> Explanation {
     )
 }
 
-fn ways(file: &str, problem: &TableError) -> Explanation {
-    let why = problem.explain().why;
+fn explain_travel_times(file: &str, problem: &TableError) -> Explanation {
+    let detail = problem.explain().cause;
     Explanation::new(
         Exit::Usage,
         "MEASURED_WAYS",
         t!("node-cannot-use-travel-times", file),
-        why,
+        detail,
         t!("node-fix-file-municipality"),
     )
 }
 
-fn bind(address: &str, error: &io::Error) -> Explanation {
-    let taken = error.kind() == io::ErrorKind::AddrInUse;
-    let remedy =
-        if taken { t!("node-another-server-uses") } else { t!("node-give-another-address") };
+fn explain_bind(address: &str, error: &io::Error) -> Explanation {
+    let in_use = error.kind() == io::ErrorKind::AddrInUse;
+    let hint =
+        if in_use { t!("node-another-server-uses") } else { t!("node-give-another-address") };
     Explanation::new(
-        if taken { Exit::Conflict } else { Exit::Other },
-        if taken { "ADDRESS_IN_USE" } else { "ADDRESS" },
+        if in_use { Exit::Conflict } else { Exit::Other },
+        if in_use { "ADDRESS_IN_USE" } else { "ADDRESS" },
         t!("node-cannot-listen", address),
         i18n::error_chain(error),
-        remedy,
+        hint,
     )
 }
 
-fn identity(error: &IdentityError) -> Explanation {
-    let said = |reason, what: Texts<String>, remedy: Message| {
-        let why = i18n::error_chain(error);
-        Explanation::new(Exit::Conflict, reason, what, why, remedy)
+fn explain_identity(error: &IdentityError) -> Explanation {
+    let conflict = |reason, summary: Texts<String>, hint: Message| {
+        let detail = i18n::error_chain(error);
+        Explanation::new(Exit::Conflict, reason, summary, detail, hint)
     };
     match error {
-        IdentityError::OtherCluster { .. } => said(
+        IdentityError::OtherCluster { .. } => conflict(
             "OTHER_CLUSTER",
             t!("node-data-another-cluster").into(),
             t!("node-use-another-directory-data"),
         ),
-        IdentityError::OtherNode { found, given } => said(
+        IdentityError::OtherNode { found, given } => conflict(
             "OTHER_NODE",
             t!("node-data-node-not", found, given),
             t!("node-each-node-own-number"),
         ),
-        IdentityError::OtherFingerprint { .. } => said(
+        IdentityError::OtherFingerprint { .. } => conflict(
             "OTHER_FINGERPRINT",
             t!("node-cluster-toml-not-data").into(),
             t!("node-use-same-cluster-toml"),
         ),
-        IdentityError::OtherFormat { .. } => said(
+        IdentityError::OtherFormat { .. } => conflict(
             "OTHER_FORMAT",
             t!("node-data-another-version").into(),
             t!("node-use-version-wrote"),
         ),
-        IdentityError::Locked { directory } => said(
+        IdentityError::Locked { directory } => conflict(
             "LOCKED",
             t!("node-another-process-uses", directory),
             t!("node-stop-other-server-use"),
         ),
-        IdentityError::Store(error) => store(error),
+        IdentityError::Store(error) => explain_store(error),
     }
 }
 
-fn store(error: &StoreError) -> Explanation {
-    let (reason, what, remedy) = match error {
+fn explain_store(error: &StoreError) -> Explanation {
+    let (reason, summary, hint) = match error {
         StoreError::Full { .. } => {
             ("DISK_FULL", t!("node-disk-full"), t!("node-free-space-start-again"))
         }
@@ -224,10 +224,10 @@ fn store(error: &StoreError) -> Explanation {
             t!("node-disk-takes-no-writes"),
             t!("node-mount-writable-start-again"),
         ),
-        StoreError::Damaged { .. } => {
+        StoreError::Corrupt { .. } => {
             ("STORE_DAMAGED", t!("node-data-damaged"), t!("node-node-must-not-vote"))
         }
-        StoreError::Newer { .. } => return newer(error),
+        StoreError::NewerFormat { .. } => return explain_newer_data(error),
         StoreError::SyncFailed { .. } => {
             ("SYNC_FAILED", t!("node-disk-not-confirm-written"), t!("node-check-disk"))
         }
@@ -239,24 +239,24 @@ fn store(error: &StoreError) -> Explanation {
             ("STORE_UNUSABLE", t!("node-data-cannot-opened"), t!("node-check-permissions-disk"))
         }
     };
-    let why = i18n::error_chain(error);
-    Explanation::new(Exit::Other, reason, what, why, remedy)
+    let detail = i18n::error_chain(error);
+    Explanation::new(Exit::Other, reason, summary, detail, hint)
 }
 
-fn newer(why: &dyn std::fmt::Display) -> Explanation {
+fn explain_newer_data(detail: &dyn std::fmt::Display) -> Explanation {
     Explanation::new(
         Exit::Other,
         "DATA_NEWER",
         t!("node-data-newer-program"),
-        Texts::same(why),
+        Texts::same(detail),
         t!("node-start-newer-program"),
     )
 }
 
-fn agreement(error: &replica::StartError) -> Explanation {
+fn explain_consensus(error: &replica::StartError) -> Explanation {
     match error {
-        replica::StartError::Store(error) => return store(error),
-        replica::StartError::Newer { .. } => return newer(error),
+        replica::StartError::Store(error) => return explain_store(error),
+        replica::StartError::Newer { .. } => return explain_newer_data(error),
         _ => {}
     }
     Explanation::new(

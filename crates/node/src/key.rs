@@ -17,20 +17,20 @@ const FILE_BYTES_MAX: u64 = 80;
 ///
 /// # Errors
 /// If the file cannot be read or created, or contains no key.
-pub(super) fn open(directory: &Path, said: &Path) -> Result<Signer, StartError> {
-    let is_own = said.as_os_str().is_empty();
-    let file = if is_own { directory.join(FILE) } else { said.to_path_buf() };
-    let refused =
+pub(super) fn open(directory: &Path, configured: &Path) -> Result<Signer, StartError> {
+    let is_default = configured.as_os_str().is_empty();
+    let file = if is_default { directory.join(FILE) } else { configured.to_path_buf() };
+    let key_error =
         |reason: String| StartError::SigningKey { file: file.display().to_string(), reason };
     let seed = match read(&file) {
-        Err(error) if is_own && error.kind() == io::ErrorKind::NotFound => {
-            make(directory, &file).map(Some)
+        Err(error) if is_default && error.kind() == io::ErrorKind::NotFound => {
+            generate(directory, &file).map(Some)
         }
-        found => found,
+        result => result,
     };
-    let seed = seed.map_err(|error| refused(error.to_string()))?;
+    let seed = seed.map_err(|error| key_error(error.to_string()))?;
     let seed =
-        seed.ok_or_else(|| refused("it does not contain 64 hexadecimal digits".to_owned()))?;
+        seed.ok_or_else(|| key_error("it does not contain 64 hexadecimal digits".to_owned()))?;
     Ok(Signer::new(&seed))
 }
 
@@ -41,15 +41,15 @@ fn read(file: &Path) -> io::Result<Option<[u8; 32]>> {
 }
 
 /// Generates a key readable only by its owner. The file is renamed into place after it is synced.
-fn make(directory: &Path, file: &Path) -> io::Result<[u8; 32]> {
+fn generate(directory: &Path, file: &Path) -> io::Result<[u8; 32]> {
     let seed: [u8; 32] = rand::random();
-    let unfinished = file.with_extension("tmp");
+    let temporary = file.with_extension("tmp");
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(true).mode(0o600);
-    let mut written = options.open(&unfinished)?;
-    writeln!(written, "{}", hexadecimal(&seed))?;
-    written.sync_all()?;
-    std::fs::rename(&unfinished, file)?;
+    let mut output = options.open(&temporary)?;
+    writeln!(output, "{}", hexadecimal(&seed))?;
+    output.sync_all()?;
+    std::fs::rename(&temporary, file)?;
     File::open(directory)?.sync_all()?;
     Ok(seed)
 }
@@ -62,27 +62,27 @@ mod tests {
     #[test]
     fn key_is_generated_once_with_owner_only_permissions() {
         let folder = tempfile::tempdir().expect("create a temporary directory");
-        let unsaid = Path::new("");
-        let made = open(folder.path(), unsaid).expect("generate the key");
-        let again = open(folder.path(), unsaid).expect("reload the key");
-        assert_eq!(made.key(), again.key());
+        let unset = Path::new("");
+        let generated = open(folder.path(), unset).expect("generate the key");
+        let reloaded = open(folder.path(), unset).expect("reload the key");
+        assert_eq!(generated.key(), reloaded.key());
         let file = folder.path().join(FILE);
         let mode = std::fs::metadata(&file).expect("the key file exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
-        let brought =
+        let supplied =
             open(&folder.path().join("elsewhere"), &file).expect("load the configured key");
-        assert_eq!(brought.key(), made.key());
+        assert_eq!(supplied.key(), generated.key());
     }
 
     #[test]
     fn missing_or_malformed_key_file_is_rejected() {
         let folder = tempfile::tempdir().expect("create a temporary directory");
         let file = folder.path().join("key");
-        let refused = |file: &Path| open(folder.path(), file).map(|key| key.key()).is_err();
-        assert!(refused(&file), "a configured key file is never generated");
+        let key_error = |file: &Path| open(folder.path(), file).map(|key| key.key()).is_err();
+        assert!(key_error(&file), "a configured key file is never generated");
         for text in ["", "0011", &"zz".repeat(32), &"00".repeat(33)] {
             std::fs::write(&file, text).expect("write the key file");
-            assert!(refused(&file), "{text}");
+            assert!(key_error(&file), "{text}");
         }
     }
 }

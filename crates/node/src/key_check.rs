@@ -3,7 +3,7 @@
 //!
 //! Nodes also compare keys with each other, but that cannot detect a change on all of them.
 
-use crate::data::IDENTITY;
+use crate::data::IDENTITY_DIR;
 use crate::error::StartError;
 use crate::key_mismatch::KeyMismatch;
 use i18n::{Texts, t};
@@ -37,7 +37,7 @@ pub enum KeyWarning {
 /// The fingerprints that a node's directory records. An unreadable file counts as none, so that it
 /// never prevents a start or a restore.
 pub(crate) fn recorded(disk: &dyn Disk) -> Fingerprints {
-    key_fingerprints::read(disk, IDENTITY).unwrap_or_else(|error| {
+    key_fingerprints::read(disk, IDENTITY_DIR).unwrap_or_else(|error| {
         tracing::warn!(%error, "cannot read key fingerprints; identity keys are not verified");
         Fingerprints::new()
     })
@@ -45,32 +45,33 @@ pub(crate) fn recorded(disk: &dyn Disk) -> Fingerprints {
 
 /// Records fingerprints in a node's directory. A node without keys keeps the previous record.
 pub(crate) fn record(disk: &dyn Disk, keys: &Fingerprints) -> Result<(), StoreError> {
-    if keys.is_empty() { Ok(()) } else { key_fingerprints::write(disk, IDENTITY, keys) }
+    if keys.is_empty() { Ok(()) } else { key_fingerprints::write(disk, IDENTITY_DIR, keys) }
 }
 
 /// The recorded and the configured keys of a starting node.
 pub(crate) struct KeyRecord {
     disk: Arc<dyn Disk>,
     recorded: Fingerprints,
-    given: Fingerprints,
+    configured: Fingerprints,
 }
 
 impl KeyRecord {
-    pub fn open(disk: Arc<dyn Disk>, given: Fingerprints) -> Self {
-        Self { recorded: recorded(&*disk), disk, given }
+    pub fn open(disk: Arc<dyn Disk>, configured: Fingerprints) -> Self {
+        Self { recorded: recorded(&*disk), disk, configured }
     }
 
     /// Rejects a changed key that people depend on. Removing a key is how a rotation ends, so that
     /// is only logged.
     pub fn check(&self, replica: &Replica, data: &Path) -> Result<(), StartError> {
         let unchanged =
-            self.recorded.iter().all(|(version, key)| self.given.get(version) == Some(key));
-        if unchanged || self.given.is_empty() {
+            self.recorded.iter().all(|(version, key)| self.configured.get(version) == Some(key));
+        if unchanged || self.configured.is_empty() {
             return Ok(());
         }
-        match mismatch(compare(&replica.view(), &self.recorded, &self.given)) {
+        match mismatch(compare(&replica.view(), &self.recorded, &self.configured)) {
             Some(mismatch @ KeyMismatch::Different { .. }) => {
-                let record = data.join(IDENTITY).join(key_fingerprints::NAME).display().to_string();
+                let record =
+                    data.join(IDENTITY_DIR).join(key_fingerprints::NAME).display().to_string();
                 return Err(StartError::OtherIdentityKeys { mismatch, record });
             }
             Some(mismatch) => tracing::warn!(%mismatch, "an identity key in use was removed"),
@@ -81,7 +82,11 @@ impl KeyRecord {
 
     /// Records the configured keys if they have changed.
     pub fn save(&self) -> Result<(), StoreError> {
-        if self.recorded == self.given { Ok(()) } else { record(&*self.disk, &self.given) }
+        if self.recorded == self.configured {
+            Ok(())
+        } else {
+            record(&*self.disk, &self.configured)
+        }
     }
 }
 
@@ -97,8 +102,8 @@ pub(crate) fn restore(
     keys: Option<&Keys>,
     options: &KeyOptions,
 ) -> Result<Option<KeyWarning>, KeyMismatch> {
-    let (view, given) = (recovery.ledger(), keys.map(Keys::fingerprints).unwrap_or_default());
-    let fit = compare(view, recorded, &given);
+    let (view, configured) = (recovery.ledger(), keys.map(Keys::fingerprints).unwrap_or_default());
+    let fit = compare(view, recorded, &configured);
     let finds_curp = options.known_curp.clone().map(|curp| {
         let tokens = keys.map(|keys| keys.all(&curp.into())).unwrap_or_default();
         tokens.into_iter().any(|Token { version, bytes }| is_registered(view, version, bytes))

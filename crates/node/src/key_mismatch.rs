@@ -44,8 +44,8 @@ impl KeyMismatch {
         self.explain(t!("node-put-previous-key-back", record))
     }
 
-    fn explain(self, remedy: Texts<String>) -> Explanation {
-        let what = t!("node-identity-keys-not-match");
-        Explanation::new(Exit::Conflict, "OTHER_IDENTITY_KEYS", what, self.texts(), remedy)
+    fn explain(self, hint: Texts<String>) -> Explanation {
+        let summary = t!("node-identity-keys-not-match");
+        Explanation::new(Exit::Conflict, "OTHER_IDENTITY_KEYS", summary, self.texts(), hint)
     }
 }

@@ -1,7 +1,7 @@
 //! Loads the keys that pseudonymize personal identifiers, and the trusted token issuers.
 
 use super::error::StartError;
-use auth::{Logins, secret_text};
+use auth::{Authenticator, secret_text};
 use configuration::Configuration;
 use i18n::Texts;
 use identity::{Keys, Spanish};
@@ -17,9 +17,9 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
         return Ok(None);
     }
     let name = file.display().to_string();
-    let wrong = |problem| StartError::IdentityKeys { file: name.clone(), problem };
-    let text = secret_text(file).map_err(|error| wrong(error.problem.texts()))?;
-    let keys = Keys::parse(&text).map_err(|error| wrong(error.texts()))?;
+    let key_error = |problem| StartError::IdentityKeys { file: name.clone(), problem };
+    let text = secret_text(file).map_err(|error| key_error(error.problem.texts()))?;
+    let keys = Keys::parse(&text).map_err(|error| key_error(error.texts()))?;
     Ok(Some(Arc::new(keys)))
 }
 
@@ -27,16 +27,18 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
 ///
 /// # Errors
 /// If that file, or a key file that it refers to, is unreadable or invalid.
-pub(super) fn logins(read: &Configuration) -> Result<Option<Arc<Logins>>, StartError> {
-    let file = &read.node.callers;
+pub(super) fn authenticator(
+    config: &Configuration,
+) -> Result<Option<Arc<Authenticator>>, StartError> {
+    let file = &config.node.callers;
     if file.as_os_str().is_empty() {
         return Ok(None);
     }
-    let logins = Logins::open(file, &read.cluster.name);
-    logins.map(Arc::new).map(Some).map_err(|problem| callers_error(read, problem))
+    let authenticator = Authenticator::open(file, &config.cluster.name);
+    authenticator.map(Arc::new).map(Some).map_err(|problem| callers_error(config, problem))
 }
 
 /// A problem with the `callers` file.
-pub(super) fn callers_error(read: &Configuration, problem: Texts<String>) -> StartError {
-    StartError::Callers { file: read.node.callers.display().to_string(), problem }
+pub(super) fn callers_error(config: &Configuration, problem: Texts<String>) -> StartError {
+    StartError::Callers { file: config.node.callers.display().to_string(), problem }
 }

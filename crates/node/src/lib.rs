@@ -33,16 +33,16 @@ use errors::Exit;
 ///
 /// # Errors
 /// If the server cannot start.
-pub fn run(read: &Configuration) -> Result<Exit, StartError> {
-    logging::init(&read.node.log);
-    let threads = usize::try_from(read.node.worker_threads).unwrap_or(1);
+pub fn run(config: &Configuration) -> Result<Exit, StartError> {
+    logging::init(&config.node.log);
+    let threads = usize::try_from(config.node.worker_threads).unwrap_or(1);
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(threads)
         .thread_name("cupo")
         .enable_all()
         .build()
         .map_err(StartError::Threads)?;
-    let exit = runtime.block_on(node::live(read))?;
+    let exit = runtime.block_on(node::serve(config))?;
     // Do not wait for remaining tasks: the shutdown grace period is over.
     runtime.shutdown_background();
     Ok(exit)

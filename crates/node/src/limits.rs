@@ -18,7 +18,7 @@ pub const PEERS_MAX: usize = 64;
 
 /// The maximum consensus calls in flight to one peer. Appends are few; gossip and read-index calls
 /// are small. No stream of any kind allows more.
-pub const PEER_AGREEMENT_CALLS_MAX: usize = 64;
+pub const PEER_CONSENSUS_CALLS_MAX: usize = 64;
 
 /// The maximum forwarded batches in flight to one peer. The replica's own limit is lower.
 pub const PEER_FORWARDING_CALLS_MAX: usize = 32;
@@ -28,11 +28,11 @@ pub const PEER_FORWARDING_CALLS_MAX: usize = 32;
 pub const PEER_BULK_CALLS_MAX: usize = 4;
 
 /// The maximum streams per peer connection: the active one, plus any that are closing.
-pub const PEER_CONVERSATIONS_MAX: u32 = 8;
+pub const PEER_STREAMS_MAX: u32 = 8;
 
 const _: () = {
-    assert!(PEER_FORWARDING_CALLS_MAX <= PEER_AGREEMENT_CALLS_MAX);
-    assert!(PEER_BULK_CALLS_MAX <= PEER_AGREEMENT_CALLS_MAX);
+    assert!(PEER_FORWARDING_CALLS_MAX <= PEER_CONSENSUS_CALLS_MAX);
+    assert!(PEER_BULK_CALLS_MAX <= PEER_CONSENSUS_CALLS_MAX);
     assert!(replica::limits::FORWARDS_IN_FLIGHT_MAX <= PEER_FORWARDING_CALLS_MAX);
     assert!(replica::limits::MEMBERS_MAX <= PEERS_MAX);
     assert!(configuration::limits::MEMBERS_MAX <= replica::limits::MEMBERS_MAX);
@@ -44,7 +44,7 @@ pub const PEER_CONNECTIONS_MAX: usize = 256;
 
 /// Descriptors reserved for peer connections, log and journal segments, one checkpoint being
 /// written and one being read, and the index.
-pub const DESCRIPTORS_KEPT: usize = 512;
+pub const DESCRIPTORS_RESERVED: usize = 512;
 
 /// The maximum client connections, regardless of the descriptor limit. An idle one takes 34 KiB
 /// (measured by `tests/idle.rs`), so the total is about a gigabyte.
@@ -52,7 +52,7 @@ pub const CONNECTIONS_MAX: usize = 32_768;
 
 const _: () = {
     assert!(3 * 2 * replica::limits::MEMBERS_MAX <= PEER_CONNECTIONS_MAX);
-    assert!(PEER_CONNECTIONS_MAX < DESCRIPTORS_KEPT);
+    assert!(PEER_CONNECTIONS_MAX < DESCRIPTORS_RESERVED);
 };
 
 /// How often a starting server checks for a leader.
@@ -60,4 +60,4 @@ pub const READY_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The maximum measured travel times that a node loads. Mexico's 2,478 municipalities form six
 /// million pairs; a million covers the 400 nearest to each, in about 32 MiB.
-pub const MEASURED_WAYS_MAX: usize = 1_000_000;
+pub const TRAVEL_TIMES_MAX: usize = 1_000_000;

@@ -1,23 +1,23 @@
 //! A node's lifecycle: start, serve, stop.
 
-use super::data::Data;
+use super::data::DataDirectory;
 use super::descriptors;
-use super::ending::{self, Asked};
+use super::ending::{self, ShutdownSignal};
 use super::error::StartError;
 use super::key_check::KeyRecord;
 use super::servers::Server;
 use super::{keys, rate_limits, site, ways};
 use crate::limits;
 use crate::notice::Notice;
-use crate::transport::{Passport, PeerClient, PeerServer};
+use crate::transport::{PeerClient, PeerIdentity, PeerServer};
 use audit::Signer;
-use auth::{Certified, Tls, TlsFiles};
+use auth::{Subject, Tls, TlsFiles};
 use configuration::Configuration;
 use errors::Exit;
 use gateway::{Attestation, Gateway};
 use i18n::process;
 use identity::Keys;
-use replica::{Election, Fatal, NodeId, Pact, Parts, Replica, Residence};
+use replica::{ClusterIdentity, Dependencies, ElectionTiming, Fatal, NodeId, Replica, Residency};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,86 +28,94 @@ use tokio_util::sync::CancellationToken;
 ///
 /// # Errors
 /// If the node cannot start.
-pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
-    let language = process::spoken();
-    let mut asked = Asked::new().map_err(StartError::Threads)?;
+pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
+    let language = process::current();
+    let mut signal = ShutdownSignal::new().map_err(StartError::Threads)?;
     auth::supervision::on_panic(|task| ending::fatal(&Fatal::panic_in(task)));
-    let identity_keys = keys::read(&read.node.identity_keys)?;
-    let (measured_ways, logins) = (ways::read(&read.node.measured_ways)?, keys::logins(read)?);
-    let (pages, public) = (site::settings(read)?, site::public_certificate(read)?);
-    let tls = tls(read).map(|(files, node)| Tls::open(files, node)).transpose()?;
-    let Data { disk, index, store, signer, lock: _lock } = Data::open(read)?;
-    let address = read.node.listen;
-    let peers = SocketAddr::new(address.ip(), address.port() + read.cluster.peer_port_offset);
-    let (callers, peers_in) = (listen(address).await?, listen(peers).await?);
+    let identity_keys = keys::read(&config.node.identity_keys)?;
+    let (travel_times, authenticator) =
+        (ways::read(&config.node.measured_ways)?, keys::authenticator(config)?);
+    let (web_settings, public) = (site::settings(config)?, site::public_certificate(config)?);
+    let tls = tls(config).map(|(files, node)| Tls::open(files, node)).transpose()?;
+    let DataDirectory { disk, index, store_id, signer, lock: _lock } = DataDirectory::open(config)?;
+    let address = config.node.listen;
+    let peers = SocketAddr::new(address.ip(), address.port() + config.cluster.peer_port_offset);
+    let (client_listener, peer_listener) = (listen(address).await?, listen(peers).await?);
 
-    let node = read.node.node;
-    let passport = Passport::new(&read.cluster, node);
-    let network = Arc::new(peer_client(read, passport.clone()).secured(tls.clone()));
+    let node = config.node.node;
+    let peer_identity = PeerIdentity::new(&config.cluster, node);
+    let network = Arc::new(peer_client(config, peer_identity.clone()).with_tls(tls.clone()));
     let fingerprints = identity_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
     let key_record = KeyRecord::open(disk.clone(), fingerprints.clone());
-    let parts = Parts::new(disk, index, network, Arc::new(|reason| ending::fatal(&reason)));
-    let settings = replica::Settings { identity_keys: fingerprints, ..settings(read, store) };
-    let replica = Replica::start(settings, parts).await?;
-    key_record.check(&replica, &read.node.data)?;
+    let dependencies =
+        Dependencies::new(disk, index, network, Arc::new(|reason| ending::fatal(&reason)));
+    let settings = replica::Settings { identity_keys: fingerprints, ..settings(config, store_id) };
+    let replica = Replica::start(settings, dependencies).await?;
+    key_record.check(&replica, &config.node.data)?;
 
-    let (no_peers, no_callers) = (CancellationToken::new(), CancellationToken::new());
+    let (stop_peers, stop_clients) = (CancellationToken::new(), CancellationToken::new());
     // A multi-machine cluster never accepts plaintext peers; a single-machine one may be migrating
     // to TLS.
     let on_one_machine = address.ip().is_loopback();
     let peer_acceptor = tls.as_ref().map(|tls| tls.for_peers(on_one_machine));
-    let peer_server = PeerServer::new(passport, replica.clone(), no_peers.clone());
-    let peer_server = peer_server.secured(peer_acceptor);
+    let peer_server = PeerServer::new(peer_identity, replica.clone(), stop_peers.clone());
+    let peer_server = peer_server.with_acceptor(peer_acceptor);
     let acceptor = tls.as_ref().map(|tls| tls.for_callers().with_public(public));
-    let mut peer_server = Server::spawn("peer-server", peer_server.serve(peers_in), no_peers);
-    if logins.as_ref().is_none_or(|logins| logins.trust_loopback()) {
-        Notice::Trusting.tell(language);
+    let mut peer_server =
+        Server::spawn("peer-server", peer_server.serve(peer_listener), stop_peers);
+    if authenticator.as_ref().is_none_or(|authenticator| authenticator.trust_loopback()) {
+        Notice::UnauthenticatedLoopback.print(language);
     }
-    let edge_settings = gateway::Settings {
-        credentials: pages.verifier(),
+    let gateway_settings = gateway::Settings {
+        credentials: web_settings.verifier(),
         identity_keys,
-        measured_ways,
-        logins,
+        travel_times,
+        authenticator,
         acceptor,
-        ..edge_settings(read, signer)
+        ..gateway_settings(config, signer)
     };
-    let edge = Gateway::new(replica.clone(), replica.clock(), edge_settings);
-    let edge = edge.with_site(|changes| site::new(pages, replica.clock(), changes));
-    let serving = edge.serve(callers, no_callers.clone().cancelled_owned());
-    let mut edge = Server::spawn("gateway", serving, no_callers);
+    let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
+    let gateway = gateway.with_site(|changes| site::new(web_settings, replica.clock(), changes));
+    let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
+    let mut gateway = Server::spawn("gateway", serving, stop_clients);
     let (address, peers) = (address.to_string(), peers.to_string());
-    Notice::Listening { node, address, peers }.tell(language);
-    tokio::spawn(when_ready(replica.clone(), node, key_record));
+    Notice::Listening { node, address, peers }.print(language);
+    tokio::spawn(announce_when_ready(replica.clone(), node, key_record));
 
     tokio::select! {
-        () = asked.wait() => {}
-        failure = edge.failure() => ending::fatal(&failure),
+        () = signal.wait() => {}
+        failure = gateway.failure() => ending::fatal(&failure),
         failure = peer_server.failure() => ending::fatal(&failure),
     }
-    stop_in_time(read, &mut asked, stop(&replica, edge, peer_server)).await;
-    Ok(Exit::Done)
+    stop_with_timeout(config, &mut signal, stop(&replica, gateway, peer_server)).await;
+    Ok(Exit::Success)
 }
 
 /// Waits for graceful shutdown, until its timeout or a second signal.
-async fn stop_in_time(read: &Configuration, asked: &mut Asked, stopped: impl Future<Output = ()>) {
-    let (node, seconds, language) = (read.node.node, read.node.stop_seconds, process::spoken());
-    Notice::Stopping { node, seconds }.tell(language);
+async fn stop_with_timeout(
+    config: &Configuration,
+    signal: &mut ShutdownSignal,
+    stopped: impl Future<Output = ()>,
+) {
+    let (node, seconds, language) =
+        (config.node.node, config.node.stop_seconds, process::current());
+    Notice::Stopping { node, seconds }.print(language);
     tokio::select! {
         () = stopped => {}
         () = tokio::time::sleep(Duration::from_secs(seconds)) => {
             tracing::warn!(seconds, "graceful shutdown timed out; exiting");
         }
-        () = asked.wait() => tracing::warn!("second stop signal received; exiting without waiting"),
+        () = signal.wait() => tracing::warn!("second stop signal received; exiting without waiting"),
     }
-    Notice::Stopped { node }.tell(language);
+    Notice::Stopped { node }.print(language);
 }
 
 /// Transfers leadership first, so that remaining requests are forwarded instead of rejected. Then
 /// drains the clients, and finally applies the pending commands.
-async fn stop(replica: &Replica, edge: Server, peer_server: Server) {
-    let another_leads = replica.step_down().await;
-    tracing::debug!(another_leads, "shutdown: leadership transfer finished");
-    edge.stop().await;
+async fn stop(replica: &Replica, gateway: Server, peer_server: Server) {
+    let transferred = replica.step_down().await;
+    tracing::debug!(transferred, "shutdown: leadership transfer finished");
+    gateway.stop().await;
     tracing::debug!("shutdown: client connections drained");
     replica.stop().await;
     tracing::debug!("shutdown: all commands applied and synced");
@@ -115,16 +123,17 @@ async fn stop(replica: &Replica, edge: Server, peer_server: Server) {
 }
 
 /// Returns the node's TLS files and the identity that they must certify; `None` without TLS.
-pub(super) fn tls(read: &Configuration) -> Option<(TlsFiles, Certified)> {
-    let configuration::Tls { certificate, key, authorities, revoked, .. } = read.node.tls.clone();
-    let node = Certified::Node { cluster: read.cluster.name.clone(), node: read.node.node };
-    read.node.has_tls().then_some((TlsFiles { certificate, key, authorities, revoked }, node))
+pub(super) fn tls(config: &Configuration) -> Option<(TlsFiles, Subject)> {
+    let configuration::Tls { certificate, key, authorities, revoked, .. } = config.node.tls.clone();
+    let node = Subject::Node { cluster: config.cluster.name.clone(), node: config.node.node };
+    config.node.has_tls().then_some((TlsFiles { certificate, key, authorities, revoked }, node))
 }
 
-fn peer_client(read: &Configuration, passport: Passport) -> PeerClient {
-    let members = read.cluster.members.iter();
-    let addresses = members.map(|one| (NodeId(one.node), one.address.to_string())).collect();
-    PeerClient::new(passport, read.cluster.peer_port_offset, addresses)
+fn peer_client(config: &Configuration, peer_identity: PeerIdentity) -> PeerClient {
+    let members = config.cluster.members.iter();
+    let addresses =
+        members.map(|member| (NodeId(member.node), member.address.to_string())).collect();
+    PeerClient::new(peer_identity, config.cluster.peer_port_offset, addresses)
 }
 
 async fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {
@@ -132,12 +141,13 @@ async fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {
     TcpListener::bind(address).await.map_err(bind)
 }
 
-fn settings(read: &Configuration, store: u128) -> replica::Settings {
-    let Configuration { cluster, node, .. } = read;
-    let pact = Pact { cluster: cluster.id(), fingerprint: cluster.fingerprint() };
-    let mut settings = replica::Settings::new(NodeId(node.node), pact, cluster.incarnation, store);
-    settings.residence = Residence { here: node.residence(), allowed: cluster.allowed() };
-    settings.election = Election {
+fn settings(config: &Configuration, store: u128) -> replica::Settings {
+    let Configuration { cluster, node, .. } = config;
+    let identity = ClusterIdentity { cluster: cluster.id(), fingerprint: cluster.fingerprint() };
+    let mut settings =
+        replica::Settings::new(NodeId(node.node), identity, cluster.incarnation, store);
+    settings.residency = Residency { local: node.residence(), allowed: cluster.allowed() };
+    settings.election = ElectionTiming {
         heartbeat: Duration::from_millis(cluster.consensus.heartbeat_milliseconds),
         wait_min: Duration::from_millis(cluster.consensus.election_minimum_milliseconds),
         wait_max: Duration::from_millis(cluster.consensus.election_maximum_milliseconds),
@@ -146,20 +156,20 @@ fn settings(read: &Configuration, store: u128) -> replica::Settings {
     settings
 }
 
-fn edge_settings(read: &Configuration, signer: Signer) -> gateway::Settings {
-    let admission = &read.node.admission;
+fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings {
+    let admission = &config.node.admission;
     gateway::Settings {
         citizen_places_max: usize::try_from(admission.citizen_places).unwrap_or(usize::MAX),
         caller_holds_max: usize::try_from(admission.caller_holds).unwrap_or(usize::MAX),
         proxies: admission.proxies.clone(),
         connections_max: descriptors::connections_max(),
         calls_max: usize::try_from(admission.in_flight).unwrap_or(usize::MAX),
-        origins: read.node.sites().map(str::to_owned).collect(),
+        origins: config.node.allowed_origins().map(str::to_owned).collect(),
         attestation: Some(Attestation {
-            cluster: read.cluster.name.clone(),
-            node: read.node.node,
-            jurisdiction: read.node.residence(),
-            allowed: read.cluster.allowed(),
+            cluster: config.cluster.name.clone(),
+            node: config.node.node,
+            jurisdiction: config.node.residence(),
+            allowed: config.cluster.allowed(),
             signer,
         }),
         ..rate_limits::settings(admission)
@@ -168,7 +178,7 @@ fn edge_settings(read: &Configuration, signer: Signer) -> gateway::Settings {
 
 /// Waits until the node knows a leader and agrees with its peers. Then records its identity keys,
 /// which the peers have accepted, and prints that it is ready.
-async fn when_ready(replica: Replica, node: u64, key_record: KeyRecord) {
+async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyRecord) {
     let leader = loop {
         let status = replica.status();
         if let Some(leader) = status.leader.filter(|_| !status.diverged) {
@@ -179,5 +189,5 @@ async fn when_ready(replica: Replica, node: u64, key_record: KeyRecord) {
     if let Err(error) = key_record.save() {
         replica.failures().record("identity-key-record", "", &error);
     }
-    Notice::Ready { node, leader }.tell(process::spoken());
+    Notice::Ready { node, leader }.print(process::current());
 }

@@ -2,7 +2,7 @@
 
 use i18n::Language;
 use i18n::t;
-use output::tell;
+use output::print_stderr;
 
 /// A lifecycle message for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub enum Notice {
         peers: String,
     },
     /// Requests from localhost are not authenticated.
-    Trusting,
+    UnauthenticatedLoopback,
     /// The server knows a leader and is serving.
     Ready {
         /// The node id.
@@ -41,18 +41,18 @@ pub enum Notice {
 
 impl Notice {
     /// Prints the notice to stderr in the given language.
-    pub fn tell(self, language: Language) {
+    pub fn print(self, language: Language) {
         let texts = match self {
             Self::Listening { node, address, peers } => {
                 t!("node-node-listens", node, address, peers)
             }
-            Self::Trusting => t!("node-warning-whoever-calls").into(),
+            Self::UnauthenticatedLoopback => t!("node-warning-whoever-calls").into(),
             Self::Ready { node, leader } => t!("node-node-ready", node, leader),
             Self::Stopping { node, seconds } => t!("node-node-stopping", node, seconds),
             Self::Stopped { node } => {
                 t!("node-node-stopped-2", node)
             }
         };
-        tell(&texts.into_language(language));
+        print_stderr(&texts.into_language(language));
     }
 }

@@ -1,7 +1,7 @@
 //! Converts the configured rate limits into the gateway's settings.
 
 use configuration::Admission;
-use gateway::{Budget, RateLimits, Settings};
+use gateway::{RateLimit, RateLimits, Settings};
 use std::num::NonZeroU32;
 
 /// The gateway's default settings with these rate limits.
@@ -16,8 +16,8 @@ pub(super) fn settings(admission: &Admission) -> Settings {
         operator: rate(admission.operator_commands_per_second),
     };
     Settings {
-        budget: Budget::per_second(rate(admission.loopback.total)),
-        budget_per_caller: Budget::per_second(rate(admission.loopback.caller)),
+        loopback_limit: RateLimit::per_second(rate(admission.loopback.total)),
+        loopback_limit_per_caller: RateLimit::per_second(rate(admission.loopback.caller)),
         rate_limits,
         ..Settings::default()
     }

@@ -3,7 +3,7 @@
 //! All surviving data is inspected first and never modified. The new data is moved into place
 //! atomically once complete, so an earlier failure leaves nothing behind.
 
-use super::data::{IDENTITY, identity};
+use super::data::{IDENTITY_DIR, identity};
 use super::error::StartError;
 use super::{key_check, keys};
 use configuration::{Cluster, Configuration};
@@ -12,7 +12,9 @@ use errors::{Explain, Explanation};
 use i18n::{Message, Texts, t};
 use identity::Keys;
 use replica::checkpoint::identity_keys::Fingerprints;
-use replica::restore::{Found, Founding, Recovery, RecoveryError, Remains, RemainsKind, recover};
+use replica::restore::{
+    Bootstrap, Recovery, RecoveryError, RecoveryReport, RecoverySource, SourceKind, recover,
+};
 use replica::{Clock, NodeId, SystemClock};
 use std::fs;
 use std::io;
@@ -26,15 +28,15 @@ pub use key_check::{KeyOptions, KeyWarning};
 
 /// The subdirectory that holds a backup. No node stores its own data there, so a node directory
 /// given by mistake is not overwritten.
-pub const COPY: &str = "copy";
+pub const BACKUP_DIR: &str = "copy";
 /// The maximum age of surviving data, in incarnations.
-const INCARNATIONS_BACK: usize = 10_000;
+const INCARNATIONS_SEARCHED_MAX: usize = 10_000;
 
 /// The actual or predicted result of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Restored {
+pub struct RestoreSummary {
     /// The recovered data, and what is known to be missing.
-    pub found: Found,
+    pub recovered: RecoveryReport,
     /// The first number (revision or id) that the new incarnation assigns.
     pub first_number: u64,
     /// What the operator should know about the identity keys.
@@ -52,7 +54,7 @@ pub enum RestoreError {
     },
     /// A directory contains neither a backup nor node data.
     #[error("{directory} contains neither a backup nor node data")]
-    NothingThere {
+    NoSource {
         /// The directory's path.
         directory: String,
     },
@@ -66,12 +68,12 @@ pub enum RestoreError {
     },
     /// The configured incarnation is not newer than the lost one.
     #[error(
-        "cluster.toml specifies incarnation {given}, but the recovered data is from \
+        "cluster.toml specifies incarnation {configured}, but the recovered data is from \
          incarnation {found}"
     )]
     SameIncarnation {
         /// The configured incarnation.
-        given: u64,
+        configured: u64,
         /// The newest incarnation in the recovered data.
         found: u64,
     },
@@ -87,7 +89,7 @@ pub enum RestoreError {
 }
 
 /// A state recovered from a lost cluster but not yet written.
-pub struct Restoration {
+pub struct RestorePlan {
     recovery: Recovery,
     incarnation: u64,
     /// The fingerprints of the node's identity keys.
@@ -103,46 +105,46 @@ pub struct Restoration {
 /// # Errors
 /// If the node already has data; a source is locked, corrupt, from another cluster or from a newer
 /// version; there is no complete state; or the identity keys differ.
-pub fn look(
-    read: &Configuration,
+pub fn plan(
+    config: &Configuration,
     from: &[PathBuf],
     options: &KeyOptions,
-) -> Result<Restoration, RestoreError> {
-    let target = &read.node.data;
+) -> Result<RestorePlan, RestoreError> {
+    let target = &config.node.data;
     if fs::read_dir(target).is_ok_and(|mut entries| entries.next().is_some()) {
         return Err(RestoreError::NotEmpty { directory: target.display().to_string() });
     }
-    let (mut remains, mut locks) = (Vec::new(), Vec::new());
+    let (mut sources, mut locks) = (Vec::new(), Vec::new());
     for directory in from {
-        for one in parts(directory)? {
-            locks.extend(DirectoryLock::acquire_existing(&one).map_err(StartError::from)?);
-            remains.extend(remains_in(read, &one)?);
+        for candidate in source_directories(directory)? {
+            locks.extend(DirectoryLock::acquire_existing(&candidate).map_err(StartError::from)?);
+            sources.extend(sources_in(config, &candidate)?);
         }
     }
-    let node_keys = keys::read(&read.node.identity_keys)?;
-    let on_disks = remains.iter().flat_map(|one| key_check::recorded(&*one.disk));
+    let node_keys = keys::read(&config.node.identity_keys)?;
+    let on_disks = sources.iter().flat_map(|candidate| key_check::recorded(&*candidate.disk));
     let on_disks: Fingerprints = on_disks.collect();
-    let incarnation_of = |incarnation| Cluster { incarnation, ..read.cluster.clone() }.id();
-    let recovery = recover(remains, &incarnation_of)?;
-    let (given, found) = (read.cluster.incarnation, recovery.found_in().incarnation);
-    if given <= found {
-        return Err(RestoreError::SameIncarnation { given, found });
+    let incarnation_of = |incarnation| Cluster { incarnation, ..config.cluster.clone() }.id();
+    let recovery = recover(sources, &incarnation_of)?;
+    let (configured, found) = (config.cluster.incarnation, recovery.report().incarnation);
+    if configured <= found {
+        return Err(RestoreError::SameIncarnation { configured, found });
     }
-    let mut recorded = recovery.found_in().identity_keys.clone();
+    let mut recorded = recovery.report().identity_keys.clone();
     recorded.extend(on_disks);
     let key_warning = key_check::restore(&recovery, &recorded, node_keys.as_deref(), options)?;
     let identity_keys = node_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
-    Ok(Restoration { recovery, incarnation: given, identity_keys, key_warning, _locks: locks })
+    Ok(RestorePlan { recovery, incarnation: configured, identity_keys, key_warning, _locks: locks })
 }
 
-impl Restoration {
+impl RestorePlan {
     /// Returns the result that the restore would have.
     #[must_use]
-    pub fn outcome(&self) -> Restored {
+    pub fn outcome(&self) -> RestoreSummary {
         let first_number =
             self.recovery.first_number(self.incarnation, SystemClock::default().now());
-        Restored {
-            found: self.recovery.found_in().clone(),
+        RestoreSummary {
+            recovered: self.recovery.report().clone(),
             first_number,
             key_warning: self.key_warning,
         }
@@ -152,33 +154,33 @@ impl Restoration {
     ///
     /// # Errors
     /// If a disk operation fails; no data is then left behind.
-    pub fn carry_out(self, read: &Configuration) -> Result<Restored, RestoreError> {
-        let target = &read.node.data;
-        let unfinished = target.with_extension("restoring");
-        let fails = |directory: &Path, error: io::Error| {
+    pub fn execute(self, config: &Configuration) -> Result<RestoreSummary, RestoreError> {
+        let target = &config.node.data;
+        let staging = target.with_extension("restoring");
+        let directory_error = |directory: &Path, error: io::Error| {
             let directory = directory.display().to_string();
             RestoreError::Data(StartError::Directory { directory, error })
         };
-        if unfinished.exists() {
+        if staging.exists() {
             // An earlier attempt was interrupted.
-            fs::remove_dir_all(&unfinished).map_err(|error| fails(&unfinished, error))?;
+            fs::remove_dir_all(&staging).map_err(|error| directory_error(&staging, error))?;
         }
-        let found = self.recovery.found_in().clone();
-        let written = write(self.recovery, &self.identity_keys, read, &unfinished);
-        let placed = written.and_then(|first_number| {
+        let recovered = self.recovery.report().clone();
+        let written = write(self.recovery, &self.identity_keys, config, &staging);
+        let result = written.and_then(|first_number| {
             if target.exists() {
-                fs::remove_dir(target).map_err(|error| fails(target, error))?;
+                fs::remove_dir(target).map_err(|error| directory_error(target, error))?;
             }
-            fs::rename(&unfinished, target).map_err(|error| fails(target, error))?;
+            fs::rename(&staging, target).map_err(|error| directory_error(target, error))?;
             let parent = target.parent().filter(|parent| !parent.as_os_str().is_empty());
             let parent = parent.unwrap_or(Path::new("."));
             let synced = fs::File::open(parent).and_then(|parent| parent.sync_all());
-            synced.map_err(|error| fails(parent, error))?;
-            Ok(Restored { found, first_number, key_warning: self.key_warning })
+            synced.map_err(|error| directory_error(parent, error))?;
+            Ok(RestoreSummary { recovered, first_number, key_warning: self.key_warning })
         });
-        placed.inspect_err(|_| {
+        result.inspect_err(|_| {
             // Best effort: the partial data is useless, and the next attempt removes it anyway.
-            let _ = fs::remove_dir_all(&unfinished);
+            let _ = fs::remove_dir_all(&staging);
         })
     }
 }
@@ -187,68 +189,72 @@ impl Restoration {
 fn write(
     recovery: Recovery,
     identity_keys: &Fingerprints,
-    read: &Configuration,
+    config: &Configuration,
     to: &Path,
 ) -> Result<u64, RestoreError> {
     let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(to).map_err(StartError::from)?);
     let Identity { incarnation: store, .. } =
-        claim_identity(disk.as_ref(), IDENTITY, &identity(read)).map_err(StartError::from)?;
+        claim_identity(disk.as_ref(), IDENTITY_DIR, &identity(config)).map_err(StartError::from)?;
     key_check::record(&*disk, identity_keys).map_err(StartError::from)?;
-    let founding = Founding {
-        node: NodeId(read.node.node),
-        address: read.node.listen.to_string(),
+    let bootstrap = Bootstrap {
+        node: NodeId(config.node.node),
+        address: config.node.listen.to_string(),
         store,
-        incarnation: read.cluster.incarnation,
+        incarnation: config.cluster.incarnation,
         now: SystemClock::default().now(),
     };
-    Ok(recovery.found(&disk, &founding).map_err(StartError::from)?.first)
+    Ok(recovery.bootstrap(&disk, &bootstrap).map_err(StartError::from)?.first)
 }
 
 /// Returns the directory if it holds a backup or node data, and otherwise its subdirectories that
 /// do.
-fn parts(directory: &Path) -> Result<Vec<PathBuf>, RestoreError> {
-    let has_some = |path: &Path| path.join(COPY).is_dir() || path.join(IDENTITY).is_dir();
-    if has_some(directory) {
+fn source_directories(directory: &Path) -> Result<Vec<PathBuf>, RestoreError> {
+    let is_source =
+        |path: &Path| path.join(BACKUP_DIR).is_dir() || path.join(IDENTITY_DIR).is_dir();
+    if is_source(directory) {
         return Ok(vec![directory.to_owned()]);
     }
     let entries = fs::read_dir(directory).into_iter().flatten().flatten();
-    let mut inside: Vec<_> = entries.map(|entry| entry.path()).filter(|p| has_some(p)).collect();
-    inside.sort();
-    if inside.is_empty() {
-        return Err(RestoreError::NothingThere { directory: directory.display().to_string() });
+    let mut children: Vec<_> = entries.map(|entry| entry.path()).filter(|p| is_source(p)).collect();
+    children.sort();
+    if children.is_empty() {
+        return Err(RestoreError::NoSource { directory: directory.display().to_string() });
     }
-    Ok(inside)
+    Ok(children)
 }
 
-fn remains_in(read: &Configuration, directory: &Path) -> Result<Vec<Remains>, RestoreError> {
+fn sources_in(
+    config: &Configuration,
+    directory: &Path,
+) -> Result<Vec<RecoverySource>, RestoreError> {
     let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(directory).map_err(StartError::from)?);
     let name = directory.display().to_string();
-    let mut remains = Vec::new();
-    if let Some(known) = read_identity(&*disk, IDENTITY).map_err(StartError::from)? {
-        let incarnation = incarnation_of(&read.cluster, &known, &name)?;
+    let mut sources = Vec::new();
+    if let Some(stored) = read_identity(&*disk, IDENTITY_DIR).map_err(StartError::from)? {
+        let incarnation = incarnation_of(&config.cluster, &stored, &name)?;
         let (name, disk) = (name.clone(), disk.clone());
-        remains.push(Remains { name, disk, kind: RemainsKind::Node(incarnation) });
+        sources.push(RecoverySource { name, disk, kind: SourceKind::Node(incarnation) });
     }
-    if directory.join(COPY).is_dir() {
-        remains.push(Remains { name, disk, kind: RemainsKind::Copy(COPY) });
+    if directory.join(BACKUP_DIR).is_dir() {
+        sources.push(RecoverySource { name, disk, kind: SourceKind::Backup(BACKUP_DIR) });
     }
-    Ok(remains)
+    Ok(sources)
 }
 
 /// Finds the incarnation of a node's data by trial, because the data stores only a hash of it.
 fn incarnation_of(
     cluster: &Cluster,
-    known: &Identity,
+    stored: &Identity,
     directory: &str,
 ) -> Result<u64, RestoreError> {
-    let given = cluster.incarnation;
-    let former = (1..=given).rev().take(INCARNATIONS_BACK);
+    let configured = cluster.incarnation;
+    let former = (1..=configured).rev().take(INCARNATIONS_SEARCHED_MAX);
     let mut clusters = former.map(|incarnation| Cluster { incarnation, ..cluster.clone() });
-    match clusters.find(|one| one.id() == known.cluster) {
-        Some(one) if one.incarnation == given => {
-            Err(RestoreError::SameIncarnation { given, found: given })
+    match clusters.find(|candidate| candidate.id() == stored.cluster) {
+        Some(candidate) if candidate.incarnation == configured => {
+            Err(RestoreError::SameIncarnation { configured, found: configured })
         }
-        Some(one) => Ok(one.incarnation),
+        Some(candidate) => Ok(candidate.incarnation),
         None => {
             let (directory, name) = (directory.to_owned(), cluster.name.clone());
             Err(RestoreError::OtherCluster { directory, name })
@@ -258,25 +264,25 @@ fn incarnation_of(
 
 impl Explain for RestoreError {
     fn explain(&self) -> Explanation {
-        let why = self.to_string();
-        let said = |exit, reason, what: Message, remedy: Texts<String>| {
-            Explanation::new(exit, reason, what, Texts::same(&why), remedy)
+        let detail = self.to_string();
+        let explanation = |exit, reason, summary: Message, hint: Texts<String>| {
+            Explanation::new(exit, reason, summary, Texts::same(&detail), hint)
         };
         match self {
-            Self::NotEmpty { directory } => said(
+            Self::NotEmpty { directory } => explanation(
                 Exit::Conflict,
                 "DATA_NOT_EMPTY",
                 t!("node-node-data-stay-untouched"),
                 t!("node-put-aside-mv-other", directory),
             ),
-            Self::NothingThere { .. } => said(
+            Self::NoSource { .. } => explanation(
                 Exit::NotFound,
                 "NOTHING_TO_RESTORE",
                 t!("node-nothing-restore"),
                 t!("node-name-directory-copy-cupo").into(),
             ),
-            Self::OtherCluster { .. } => other_cluster(&why),
-            Self::SameIncarnation { found, .. } => said(
+            Self::OtherCluster { .. } => other_cluster(&detail),
+            Self::SameIncarnation { found, .. } => explanation(
                 Exit::Conflict,
                 "SAME_INCARNATION",
                 t!("node-restored-cluster-another"),
@@ -289,29 +295,29 @@ impl Explain for RestoreError {
     }
 }
 
-fn other_cluster(why: &str) -> Explanation {
+fn other_cluster(detail: &str) -> Explanation {
     Explanation::new(
         Exit::Conflict,
         "OTHER_CLUSTER",
         t!("node-belongs-another-cluster"),
-        Texts::same(why),
+        Texts::same(detail),
         t!("node-leave-out-use-cluster"),
     )
 }
 
 fn recovery(error: &RecoveryError) -> Explanation {
-    let (reason, what, remedy) = match error {
+    let (reason, summary, hint) = match error {
         RecoveryError::OtherCluster { .. } => return other_cluster(&error.to_string()),
-        RecoveryError::Damaged { .. } => {
+        RecoveryError::Corrupt { .. } => {
             ("COPY_DAMAGED", t!("node-copy-damaged"), t!("node-use-another-copy-leave"))
         }
         RecoveryError::Newer { .. } => {
             ("NEWER_PROGRAM", t!("node-newer-program-wrote"), t!("node-use-program-later"))
         }
-        RecoveryError::Nothing { .. } => {
+        RecoveryError::NoState { .. } => {
             ("NOTHING_TO_RESTORE", t!("node-no-whole-state"), t!("node-add-copy-cupo-snapshot"))
         }
     };
-    let why = error.to_string();
-    Explanation::new(Exit::Other, reason, what, Texts::same(why), remedy)
+    let detail = error.to_string();
+    Explanation::new(Exit::Other, reason, summary, Texts::same(detail), hint)
 }

@@ -12,41 +12,41 @@ use std::sync::Arc;
 use tonic::body::Body;
 use tonic::codegen::http::{Request, Response};
 use tonic::service::Routes;
-use web::{Pages, Settings};
+use web::{Settings, WebUi};
 
 /// Loads the web UI settings that the node's configuration refers to.
-pub(super) fn settings(read: &Configuration) -> Result<Settings, StartError> {
-    let file = &read.node.pages;
+pub(super) fn settings(config: &Configuration) -> Result<Settings, StartError> {
+    let file = &config.node.pages;
     Ok(if file.as_os_str().is_empty() { Settings::default() } else { Settings::read(file)? })
 }
 
 /// The files of the public certificate and of its key, if they are configured.
-pub(super) fn public_files(read: &Configuration) -> Option<(&Path, &Path)> {
-    let configuration::Tls { public_certificate, public_key, .. } = &read.node.tls;
+pub(super) fn public_files(config: &Configuration) -> Option<(&Path, &Path)> {
+    let configuration::Tls { public_certificate, public_key, .. } = &config.node.tls;
     (!public_certificate.as_os_str().is_empty()).then_some((public_certificate, public_key))
 }
 
 /// Loads the public certificate, if one is configured.
 pub(super) fn public_certificate(
-    read: &Configuration,
+    config: &Configuration,
 ) -> Result<Option<PublicCertificate>, StartError> {
     let open = |(certificate, key)| PublicCertificate::open(certificate, key);
-    Ok(public_files(read).map(open).transpose()?)
+    Ok(public_files(config).map(open).transpose()?)
 }
 
 /// Creates the node's web UI.
 pub(super) fn new(settings: Settings, clock: Arc<dyn Clock>, changes: Changes) -> impl Site {
-    Served(Pages::new(settings, move || clock.now(), move |name| changes.of(name)))
+    WebSite(WebUi::new(settings, move || clock.now(), move |name| changes.subscribe(name)))
 }
 
-struct Served(Pages);
+struct WebSite(WebUi);
 
-impl Site for Served {
-    fn takes(&self, request: &Request<Body>) -> bool {
-        Pages::takes(request)
+impl Site for WebSite {
+    fn handles(&self, request: &Request<Body>) -> bool {
+        WebUi::handles(request)
     }
 
-    fn answer(&self, services: Routes, request: Request<Body>) -> BoxFuture<'_, Response<Body>> {
-        self.0.answer(services, request)
+    fn respond(&self, services: Routes, request: Request<Body>) -> BoxFuture<'_, Response<Body>> {
+        self.0.handle(services, request)
     }
 }

@@ -1,11 +1,11 @@
 //! Loads measured travel times between municipalities.
 
 use super::error::StartError;
-use crate::limits::MEASURED_WAYS_MAX;
+use crate::limits::TRAVEL_TIMES_MAX;
 use i18n::Texts;
 use i18n::t;
-use input::table::{self, Column as _, Faults, Row, TableError};
-use router::MeasuredWays;
+use input::table::{self, Column as _, LineErrors, Row, TableError};
+use router::MeasuredTravelTimes;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::ops::RangeInclusive;
@@ -26,7 +26,7 @@ impl table::Column for Column {
         (Self::To, &["to_municipality"]),
         (Self::Seconds, &["seconds"]),
     ];
-    const NEEDED: &'static [&'static [Self]] = &[&[Self::From], &[Self::To], &[Self::Seconds]];
+    const REQUIRED: &'static [&'static [Self]] = &[&[Self::From], &[Self::To], &[Self::Seconds]];
 }
 
 /// The range of INEGI municipality codes: state × 1,000 + municipality number.
@@ -39,28 +39,28 @@ const SECONDS_MAX: u32 = 3 * 86_400;
 ///
 /// # Errors
 /// If the file cannot be read, or has invalid or duplicate rows.
-pub(super) fn read(file: &Path) -> Result<Arc<MeasuredWays>, StartError> {
+pub(super) fn read(file: &Path) -> Result<Arc<MeasuredTravelTimes>, StartError> {
     if file.as_os_str().is_empty() {
         return Ok(Arc::default());
     }
-    let ways = File::open(file).map_err(TableError::from).and_then(table::load);
+    let travel_times = File::open(file).map_err(TableError::from).and_then(table::load);
     let file = file.display().to_string();
-    let ways = ways.and_then(|bytes| parse(&bytes));
-    ways.map(Arc::new).map_err(|problem| StartError::MeasuredWays { file, problem })
+    let travel_times = travel_times.and_then(|bytes| parse(&bytes));
+    travel_times.map(Arc::new).map_err(|problem| StartError::TravelTimes { file, problem })
 }
 
-fn parse(bytes: &[u8]) -> Result<MeasuredWays, TableError> {
-    let (mut ways, mut faults) = (BTreeMap::new(), Faults::default());
+fn parse(bytes: &[u8]) -> Result<MeasuredTravelTimes, TableError> {
+    let (mut travel_times, mut faults) = (BTreeMap::new(), LineErrors::default());
     let warnings = table::read(bytes, |line, row| {
-        let read = row.map_err(|broken| broken.texts()).and_then(|row| way(&row));
-        let problem = match read {
+        let parsed = row.map_err(|error| error.texts()).and_then(|row| parse_row(&row));
+        let problem = match parsed {
             Err(problem) => problem,
-            Ok(_) if ways.len() >= MEASURED_WAYS_MAX => {
-                t!("node-most-ways-read", measured_ways_max = MEASURED_WAYS_MAX)
+            Ok(_) if travel_times.len() >= TRAVEL_TIMES_MAX => {
+                t!("node-most-ways-read", measured_ways_max = TRAVEL_TIMES_MAX)
             }
-            Ok((way, seconds)) => match ways.insert(way, seconds) {
+            Ok((pair, seconds)) => match travel_times.insert(pair, seconds) {
                 None => return,
-                Some(_) => t!("node-way-stands-twice", from = way.0, to = way.1),
+                Some(_) => t!("node-way-stands-twice", from = pair.0, to = pair.1),
             },
         };
         faults.add(line.number, problem);
@@ -68,22 +68,22 @@ fn parse(bytes: &[u8]) -> Result<MeasuredWays, TableError> {
     for warning in warnings.texts() {
         tracing::warn!("measured_ways: {}", warning.en);
     }
-    Ok(faults.unless(ways)?.into_iter().collect())
+    Ok(faults.into_result(travel_times)?.into_iter().collect())
 }
 
 /// Parses a row into its (origin, destination) pair and seconds.
-fn way(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
-    let number = |column: Column, within: RangeInclusive<u32>| {
-        let text = row.of(column);
-        let number = input::values::units::count(text).filter(|number| within.contains(number));
+fn parse_row(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
+    let number = |column: Column, range: RangeInclusive<u32>| {
+        let text = row.get(column);
+        let number = input::values::units::count(text).filter(|number| range.contains(number));
         number.ok_or_else(|| {
-            let (heading, least, most) = (column.heading(), within.start(), within.end());
-            t!("node-not-number", heading, text, least, most)
+            let (heading, min, max) = (column.heading(), range.start(), range.end());
+            t!("node-not-number", heading, text, least = min, most = max)
         })
     };
     let code = |column| number(column, MUNICIPALITIES).map(|code| u16::try_from(code).unwrap_or(0));
-    let way = (code(Column::From)?, code(Column::To)?);
-    Ok((way, number(Column::Seconds, 1..=SECONDS_MAX)?))
+    let pair = (code(Column::From)?, code(Column::To)?);
+    Ok((pair, number(Column::Seconds, 1..=SECONDS_MAX)?))
 }
 
 #[cfg(test)]
@@ -96,11 +96,11 @@ mod tests {
         fn check(lines: &str, expected: Result<usize, &str>) {
             let text = format!("from_municipality,to_municipality,seconds\n{lines}");
             match (parse(text.as_bytes()), expected) {
-                (Ok(ways), Ok(count)) => assert_eq!(ways.len(), count),
+                (Ok(travel_times), Ok(count)) => assert_eq!(travel_times.len(), count),
                 (Err(problem), Err(part)) => {
                     assert!(problem.to_string().contains(part), "{problem}");
                 }
-                (found, _) => panic!("{lines:?}: {found:?}"),
+                (result, _) => panic!("{lines:?}: {result:?}"),
             }
         }
         check("", Ok(0));
@@ -117,8 +117,8 @@ mod tests {
         check("20067,20003\n", Err("line 2: "));
         check("20067,20003,an hour\n", Err("line 2: "));
         check("20067,99999999,60\n", Err("line 2: "));
-        let without = parse(b"from,to,seconds\n1,2,3\n").expect_err("the header is wrong");
-        assert!(without.to_string().contains("from_municipality"), "{without}");
+        let error = parse(b"from,to,seconds\n1,2,3\n").expect_err("the header is wrong");
+        assert!(error.to_string().contains("from_municipality"), "{error}");
     }
 
     #[test]

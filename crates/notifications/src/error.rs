@@ -1,7 +1,7 @@
 //! The error of a reminder round.
 
 use client::ClientError;
-use errors::PeopleError;
+use errors::LocalError;
 
 /// Why a round ended early.
 #[derive(Debug, thiserror::Error)]
@@ -11,5 +11,5 @@ pub enum Error {
     Client(#[from] ClientError),
     /// The outbox or the destination file cannot be used.
     #[error(transparent)]
-    Local(#[from] PeopleError),
+    Local(#[from] LocalError),
 }

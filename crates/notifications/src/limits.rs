@@ -18,7 +18,7 @@ pub const REMINDER_HOURS_MAX: i64 = 720;
 
 /// Maximum age, in seconds, of a move or cancellation that is still announced. Without it, a new
 /// outbox would announce years of journal.
-pub const NEWS_SECONDS: u64 = 7 * 86_400;
+pub const CHANGE_NOTICE_SECONDS: u64 = 7 * 86_400;
 
 /// A patient's bookings that start within this many seconds of each other are examined together.
 pub const RELATED_BOOKINGS_SECONDS: u64 = 6 * 3_600;
@@ -39,7 +39,7 @@ pub const DEFERRALS_IN_A_ROW_MAX: usize = 5;
 pub const WEBHOOK_SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
 
 /// The timeout for a mail server's reply.
-pub const MAIL_PATIENCE: Duration = Duration::from_secs(30);
+pub const MAIL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Timeout of a webhook request. Standard Webhooks recommends 15 to 30 seconds.
 pub const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(20);

@@ -3,9 +3,9 @@
 
 use crate::outbox::Outbox;
 use crate::outbox::appointment::{Appointment, Attempt, Facts, State};
-use crate::text::{Reminder, Text, Wording};
-use crate::timing::{Quiet, zone};
-use crate::visit::{Reading, Visit};
+use crate::text::{MessageInputs, Reminder, Template};
+use crate::timing::{QuietHours, zone};
+use crate::visit::{FetchedBooking, Visit};
 use ledger::model::Moment;
 use wire::v1::CommitmentStatus;
 
@@ -18,7 +18,7 @@ pub struct Options<'a> {
     /// Hours before the start.
     pub before: &'a [u16],
     /// The quiet hours.
-    pub quiet: Quiet,
+    pub quiet: QuietHours,
     /// The cost of a missed appointment, in pesos.
     pub cost: Option<u32>,
 }
@@ -40,16 +40,21 @@ pub struct Message {
     version: u64,
 }
 
-/// The previous attempt and announced version of each booking, saved by [`Outbox::begin`].
-pub type Replaced = Vec<(Option<Attempt>, u64)>;
+/// The previous attempt and announced version of each booking, saved by [`Outbox::begin_send`].
+pub type PreviousAttempts = Vec<(Option<Attempt>, u64)>;
 
 impl Outbox {
     /// Returns the messages for a group of related bookings, and clears the pending flags of visits
     /// that need none.
-    pub fn plan(&mut self, group: Vec<Reading>, options: Options<'_>, now: Moment) -> Vec<Message> {
-        let parts = group.into_iter().filter_map(|reading| self.part(reading, now));
+    pub fn plan(
+        &mut self,
+        group: Vec<FetchedBooking>,
+        options: Options<'_>,
+        now: Moment,
+    ) -> Vec<Message> {
+        let parts = group.into_iter().filter_map(|reading| self.single_visit(reading, now));
         let (ended, live): (Vec<_>, Vec<_>) =
-            Visit::merge(parts.collect()).into_iter().partition(|it| it.facts.state.is_ended());
+            Visit::merge(parts.collect()).into_iter().partition(|item| item.facts.state.is_ended());
         let mut messages = Vec::new();
         for visit in ended {
             if live.iter().any(|other| other.facts.number == visit.facts.number) {
@@ -63,7 +68,7 @@ impl Outbox {
         let confirms = !messages.is_empty();
         for visit in live {
             if confirms && visit.facts.state == State::Booked {
-                self.update(&visit.ids(), |one| (one.unsure, one.dirty) = (true, true));
+                self.update(&visit.ids(), |entry| (entry.unsure, entry.dirty) = (true, true));
             }
             messages.extend(self.message(&visit, options, now));
         }
@@ -71,7 +76,7 @@ impl Outbox {
     }
 
     /// The visit of one booking, unless there is nothing to decide about it in this round.
-    fn part(&mut self, reading: Reading, now: Moment) -> Option<Visit> {
+    fn single_visit(&mut self, reading: FetchedBooking, now: Moment) -> Option<Visit> {
         let stored = self.stored.appointments.get_mut(&reading.id)?;
         if let Some(end) = reading.booking.end_time.filter(|_| stored.booked) {
             // Wait for the journal to show the cause: it may have been moved, or its patient died.
@@ -80,7 +85,7 @@ impl Outbox {
             }
             (stored.booked, stored.ended, stored.news) = (false, true, true);
         }
-        let visit = Visit::of(reading, stored, now).filter(|Visit { facts, .. }| {
+        let visit = Visit::from_booking(reading, stored, now).filter(|Visit { facts, .. }| {
             let is_certain = !stored.unsure && stored.attempt.is_none();
             !(facts.state.is_ended() && facts.state == stored.known.state && is_certain)
         });
@@ -91,23 +96,25 @@ impl Outbox {
     }
 
     fn message(&mut self, visit: &Visit, options: Options<'_>, now: Moment) -> Option<Message> {
-        let (ids, facts, at) = (visit.ids(), &visit.facts, &visit.first().at);
-        let known = self.align(visit);
+        let (ids, facts, facility) = (visit.ids(), &visit.facts, &visit.first().facility);
+        let known = self.sync_with_visit(visit);
         let all: Vec<_> = ids.iter().map(|id| &self.stored.appointments[id]).collect();
-        let sent = all.iter().filter_map(|one| one.sent).min();
-        let hours = options.quiet.due(options.before, zone(&at.time_zone), visit.start, now);
+        let sent = all.iter().filter_map(|entry| entry.sent).min();
+        let hours = options.quiet.due(options.before, zone(&facility.time_zone), visit.start, now);
         let hours = hours.filter(|hours| {
             matches!(facts.state, State::Booked | State::Closed)
-                && sent.is_none_or(|it| *hours < it)
+                && sent.is_none_or(|item| *hours < item)
         });
-        let is_unsure = all.iter().any(|one| one.unsure);
-        self.update(&ids, |one| one.sent = sent);
+        let is_unsure = all.iter().any(|entry| entry.unsure);
+        self.update(&ids, |entry| entry.sent = sent);
         let is_released = visit.first().booking.status() == CommitmentStatus::Released;
         let (number, mut version) = (facts.number, 0);
         let (text, id) = match (&known, hours) {
-            (Some(known), _) if let Some(text) = Text::news(known, facts, is_released) => {
+            (Some(known), _)
+                if let Some(text) = Template::for_change(known, facts, is_released) =>
+            {
                 let is_first_offer =
-                    text == Text::Offer && known.state == State::Held && !is_unsure;
+                    text == Template::Offer && known.state == State::Held && !is_unsure;
                 let id = format!("{number}-{}", text.kind());
                 if is_first_offer {
                     (text, id)
@@ -117,23 +124,28 @@ impl Outbox {
                 }
             }
             (_, Some(hours)) if facts.state == State::Closed => {
-                (Text::Closed, format!("{number}-{hours}-closed"))
+                (Template::Closed, format!("{number}-{hours}-closed"))
             }
             (_, Some(hours)) => {
-                let attends = visit.readings.iter().any(|it| it.booking.attending_time.is_some());
-                (if attends { Text::Reminder } else { Text::Confirm }, format!("{number}-{hours}"))
+                let attends =
+                    visit.bookings.iter().any(|item| item.booking.attending_time.is_some());
+                (
+                    if attends { Template::Reminder } else { Template::Confirm },
+                    format!("{number}-{hours}"),
+                )
             }
             _ => {
-                self.update(&ids, |one| learn(one, facts));
+                self.update(&ids, |entry| record_known(entry, facts));
                 return None;
             }
         };
-        let wording = Wording { visit, known: known.as_ref().unwrap_or(facts), cost: options.cost };
+        let wording =
+            MessageInputs { visit, known: known.as_ref().unwrap_or(facts), cost: options.cost };
         let reminder = wording.reminder(text, id)?;
         Some(Message {
             reminder,
             ids,
-            zone: at.time_zone.clone(),
+            zone: facility.time_zone.clone(),
             facts: facts.clone(),
             hours,
             version,
@@ -142,25 +154,29 @@ impl Outbox {
 
     /// Updates the stored bookings from their visit. If the patient needs a change notice, returns
     /// the facts they know.
-    fn align(&mut self, visit: &Visit) -> Option<Facts> {
+    fn sync_with_visit(&mut self, visit: &Visit) -> Option<Facts> {
         let (facts, mut outdated) = (&visit.facts, Vec::new());
-        for reading in &visit.readings {
+        for reading in &visit.bookings {
             let own = &self.stored.facility;
             // Another facility's outbox also sends notices about this visit, without this one
             // knowing.
-            let is_shared = !own.is_empty() && reading.has_side_outside(own);
-            let one = self.stored.appointments.get_mut(&reading.id)?;
-            one.news |= one.has_other_time();
-            complete(one, reading, facts);
-            one.unsure |= one.attempt.as_ref().is_some_and(|attempt| attempt.facts != *facts)
-                || (is_shared && one.news && one.booked);
-            let is_wrong = one.is_announced() && (one.dirty || !is_shared);
-            if one.unsure || (one.known.are_outdated_by(facts) && (one.news || is_wrong)) {
-                one.dirty = true;
-                outdated.push(((one.known.start.is_empty(), !one.notified), one.known.clone()));
+            let is_shared = !own.is_empty() && reading.has_participant_outside(own);
+            let entry = self.stored.appointments.get_mut(&reading.id)?;
+            entry.news |= entry.has_other_time();
+            complete_known_facts(entry, reading, facts);
+            entry.unsure |= entry.attempt.as_ref().is_some_and(|attempt| attempt.facts != *facts)
+                || (is_shared && entry.news && entry.booked);
+            let was_misinformed = entry.is_announced() && (entry.dirty || !is_shared);
+            if entry.unsure
+                || (entry.known.are_outdated_by(facts) && (entry.news || was_misinformed))
+            {
+                entry.dirty = true;
+                outdated
+                    .push(((entry.known.start.is_empty(), !entry.notified), entry.known.clone()));
             }
-            (one.start, one.number) = (visit.start.seconds(), facts.number);
-            (one.facility, one.zone) = (facts.facility.clone(), reading.at.time_zone.clone());
+            (entry.start, entry.number) = (visit.start.seconds(), facts.number);
+            (entry.facility, entry.zone) =
+                (facts.facility.clone(), reading.facility.time_zone.clone());
         }
         outdated.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, known)| known)
     }
@@ -170,78 +186,78 @@ impl Outbox {
     fn version(&mut self, id: &str, visit: &Visit) -> u64 {
         let ids = visit.ids();
         let all = || ids.iter().map(|id| &self.stored.appointments[id]);
-        let mut version = all().map(|one| one.version).max().unwrap_or_default();
-        let announced = all().map(|one| one.announced).max().unwrap_or_default();
+        let mut version = all().map(|entry| entry.version).max().unwrap_or_default();
+        let announced = all().map(|entry| entry.announced).max().unwrap_or_default();
         let same = Attempt { id: format!("{id}-{version}"), facts: visit.facts.clone() };
-        if version <= announced && !all().any(|one| one.attempt.as_ref() == Some(&same)) {
+        if version <= announced && !all().any(|entry| entry.attempt.as_ref() == Some(&same)) {
             version = visit.first().revision.max(announced + 1);
         }
-        self.update(&ids, |one| one.version = version);
+        self.update(&ids, |entry| entry.version = version);
         version
     }
 
     /// Records that a message is about to be sent.
-    pub fn begin(&mut self, message: &Message) -> Replaced {
+    pub fn begin_send(&mut self, message: &Message) -> PreviousAttempts {
         let attempt = Attempt { id: message.reminder.id.clone(), facts: message.facts.clone() };
-        let mut replaced = Vec::new();
-        self.update(&message.ids, |one| {
-            replaced.push((one.attempt.replace(attempt.clone()), one.announced));
-            one.announced = one.announced.max(message.version);
+        let mut previous = Vec::new();
+        self.update(&message.ids, |entry| {
+            previous.push((entry.attempt.replace(attempt.clone()), entry.announced));
+            entry.announced = entry.announced.max(message.version);
         });
-        replaced
+        previous
     }
 
-    /// Undoes [`Self::begin`] for a message that the receiver certainly does not have.
-    pub fn abandon(&mut self, message: &Message, replaced: Replaced) {
-        for (id, (attempt, announced)) in message.ids.iter().zip(replaced) {
-            if let Some(one) = self.stored.appointments.get_mut(id) {
-                (one.attempt, one.announced) = (attempt, announced);
+    /// Undoes [`Self::begin_send`] for a message that the receiver certainly does not have.
+    pub fn abandon_send(&mut self, message: &Message, previous: PreviousAttempts) {
+        for (id, (attempt, announced)) in message.ids.iter().zip(previous) {
+            if let Some(entry) = self.stored.appointments.get_mut(id) {
+                (entry.attempt, entry.announced) = (attempt, announced);
             }
         }
     }
 
     /// Records that the receiver has a message.
-    pub fn delivered(&mut self, message: &Message) {
-        self.update(&message.ids, |one| {
-            learn(one, &message.facts);
-            (one.notified, one.sent) = (true, message.hours.or(one.sent));
+    pub fn record_delivered(&mut self, message: &Message) {
+        self.update(&message.ids, |entry| {
+            record_known(entry, &message.facts);
+            (entry.notified, entry.sent) = (true, message.hours.or(entry.sent));
         });
     }
 
     /// Records that the receiver permanently rejected a message. The next change or reminder is
     /// still sent, and covers this change.
-    pub fn rejected(&mut self, message: &Message) {
-        self.update(&message.ids, |one| {
-            (one.dirty, one.rejected, one.sent) = (false, true, message.hours.or(one.sent));
+    pub fn record_rejected(&mut self, message: &Message) {
+        self.update(&message.ids, |entry| {
+            (entry.dirty, entry.rejected, entry.sent) = (false, true, message.hours.or(entry.sent));
         });
     }
 }
 
 /// Corrects facts that came from the journal, which describes a single booking: the patient knows
 /// the number, start and place of the whole visit.
-fn complete(one: &mut Appointment, reading: &Reading, facts: &Facts) {
-    if !one.known.mode.is_unread() {
+fn complete_known_facts(entry: &mut Appointment, reading: &FetchedBooking, facts: &Facts) {
+    if !entry.known.mode.is_unread() {
         return;
     }
     // After a change notice, the number and start are those that it stated.
-    if one.known.number == reading.id && !(one.notified && one.announced > 0) {
-        one.known.number = facts.number;
-        if one.known.start == one.local_start() {
-            one.known.start.clone_from(&facts.start);
+    if entry.known.number == reading.id && !(entry.notified && entry.announced > 0) {
+        entry.known.number = facts.number;
+        if entry.known.start == entry.local_start() {
+            entry.known.start.clone_from(&facts.start);
         }
     }
     // Release 1e63d4c stored no facility.
-    if reading.has_side_at(&one.known.facility) || one.facility.is_empty() {
-        one.known.facility.clone_from(&facts.facility);
+    if reading.has_participant_at(&entry.known.facility) || entry.facility.is_empty() {
+        entry.known.facility.clone_from(&facts.facility);
     }
 }
 
 /// Records that the patient knows these facts.
-fn learn(one: &mut Appointment, facts: &Facts) {
-    let known = std::mem::replace(&mut one.known, facts.clone());
+fn record_known(entry: &mut Appointment, facts: &Facts) {
+    let known = std::mem::replace(&mut entry.known, facts.clone());
     // These messages state neither place nor modality.
     if facts.state.is_ended() || matches!(facts.state, State::Closed | State::Lapsed) {
-        (one.known.facility, one.known.mode) = (known.facility, known.mode);
+        (entry.known.facility, entry.known.mode) = (known.facility, known.mode);
     }
-    one.settle();
+    entry.clear_pending();
 }

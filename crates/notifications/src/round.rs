@@ -4,14 +4,14 @@
 //! timeout it therefore knows which messages the patient may have received.
 
 use crate::Error;
-use crate::channels::Undelivered;
+use crate::channels::DeliveryError;
 use crate::limits::{DEFERRALS_IN_A_ROW_MAX, REMINDERS_UNSAVED_MAX};
 use crate::outbox::{Due, Outbox};
 use crate::plan::{Message, Options};
 use crate::text::Reminder;
 use crate::timing::zone;
-use crate::visit::{Reading, facility_of};
-use errors::PeopleError;
+use crate::visit::{FetchedBooking, facility_of};
+use errors::LocalError;
 use i18n::Texts;
 use i18n::t;
 use ledger::model::{Clues, Moment};
@@ -30,7 +30,7 @@ pub trait Environment {
         &self,
         facility: String,
         first: u64,
-        apply: impl FnMut(&TailEventsResponse) -> Result<(), PeopleError>,
+        apply: impl FnMut(&TailEventsResponse) -> Result<(), LocalError>,
     ) -> Result<(), Error>;
 
     /// The current state of a booking, live or ended.
@@ -40,7 +40,7 @@ pub trait Environment {
     async fn facility(&self, clues: Clues) -> Result<Facility, Error>;
 
     /// Delivers a message. The outer error ends the round.
-    fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError>;
+    fn send(&self, reminder: &Reminder) -> Result<Result<(), DeliveryError>, LocalError>;
 
     /// Shows a warning to the operator.
     fn warn(&self, warning: Texts<String>);
@@ -74,7 +74,7 @@ pub async fn run(
 ) -> Result<Counts, Error> {
     catch_up(environment, outbox).await?;
     let now = environment.now();
-    outbox.forget_past(now);
+    outbox.remove_past(now);
     let due = outbox.due(options.before, options.quiet, now);
     let paused = outbox.stored.backoff.until(now);
     if let Some(until) = paused.filter(|_| !due.is_empty()) {
@@ -108,20 +108,22 @@ pub async fn run(
 async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result<(), Error> {
     let (facility, next) = (outbox.stored.facility.clone(), outbox.stored.next);
     if outbox.stored.lacks_patients {
-        let identify = |part: &_| {
-            outbox.identify_patients(part);
+        let identify = |batch: &_| {
+            outbox.identify_patients(batch);
             Ok(())
         };
         environment.journal(facility.clone(), 0, identify).await?;
         outbox.stored.lacks_patients = false;
     }
-    let apply = |part: &_| outbox.apply(part, environment.now());
+    let apply = |batch: &_| outbox.apply(batch, environment.now());
     match environment.journal(facility.clone(), next, apply).await {
         // After a restore the journal starts at a later revision.
         Err(Error::Client(error)) if error.reason() == Some(ErrorReason::RevisionCompacted) => {
             // The events in between are lost, so every booking is read again.
-            outbox.stored.appointments.values_mut().for_each(|one| one.touch(next));
-            environment.journal(facility, 0, |part| outbox.apply(part, environment.now())).await?;
+            outbox.stored.appointments.values_mut().for_each(|entry| entry.touch(next));
+            environment
+                .journal(facility, 0, |batch| outbox.apply(batch, environment.now()))
+                .await?;
         }
         result => result?,
     }
@@ -148,47 +150,48 @@ impl<E: Environment> Round<'_, E> {
     }
 
     /// Reads a booking; `None` if the cluster has no record of it.
-    async fn read(&self, id: u64) -> Result<Option<Reading>, Error> {
+    async fn read(&self, id: u64) -> Result<Option<FetchedBooking>, Error> {
         let response = self.environment.booking(id).await?;
         let stored = self.outbox.stored.appointments.get(&id);
         let facility = stored.and_then(|stored| facility_of(&response, stored));
         let Some(Ok(clues)) = facility.map(|name| Clues::parse(code(&name))) else {
             return Ok(None);
         };
-        Ok(Some(Reading {
+        Ok(Some(FetchedBooking {
             id,
             booking: response.commitment.unwrap_or_default(),
-            remote: response.teleconsultation.unwrap_or_default(),
-            at: self.environment.facility(clues).await?,
+            teleconsultation: response.teleconsultation.unwrap_or_default(),
+            facility: self.environment.facility(clues).await?,
             revision: response.revision,
         }))
     }
 
     /// Sends each patient's messages in order, and stops at a patient's first failure.
-    fn deliver(&mut self, batch: Vec<Vec<Message>>) -> Result<(), PeopleError> {
-        let replaced = batch.iter().flatten().map(|message| self.outbox.begin(message));
-        let mut replaced = replaced.collect::<Vec<_>>().into_iter();
+    fn deliver(&mut self, batch: Vec<Vec<Message>>) -> Result<(), LocalError> {
+        let previous = batch.iter().flatten().map(|message| self.outbox.begin_send(message));
+        let mut previous = previous.collect::<Vec<_>>().into_iter();
         self.outbox.save()?;
         for messages in batch {
             let now = self.environment.now();
-            let is_quiet = messages.iter().any(|it| self.options.quiet.covers(zone(&it.zone), now));
+            let is_quiet =
+                messages.iter().any(|item| self.options.quiet.covers(zone(&item.zone), now));
             let mut waits = is_quiet;
-            for (message, replaced) in messages.iter().zip(&mut replaced) {
+            for (message, previous) in messages.iter().zip(&mut previous) {
                 if waits || self.stopped {
-                    self.outbox.abandon(message, replaced);
+                    self.outbox.abandon_send(message, previous);
                     self.counts.unsent += usize::from(!is_quiet);
                     continue;
                 }
                 match self.environment.send(&message.reminder)? {
                     Ok(()) => {
-                        self.outbox.delivered(message);
+                        self.outbox.record_delivered(message);
                         self.outbox.stored.backoff = Default::default();
                         (self.counts.sent, self.deferrals) = (self.counts.sent + 1, 0);
                     }
-                    Err(Undelivered::Rejected { detail }) => {
+                    Err(DeliveryError::Rejected { detail }) => {
                         self.report(message, &detail, false);
-                        self.outbox.abandon(message, replaced);
-                        self.outbox.rejected(message);
+                        self.outbox.abandon_send(message, previous);
+                        self.outbox.record_rejected(message);
                     }
                     Err(failure) => {
                         self.report(message, failure.detail(), true);
@@ -201,20 +204,20 @@ impl<E: Environment> Round<'_, E> {
         Ok(())
     }
 
-    fn back_off(&mut self, message: &Message, failure: &Undelivered) {
+    fn back_off(&mut self, message: &Message, failure: &DeliveryError) {
         let now = self.environment.now();
-        if let Undelivered::Unavailable { misconfigured, retry_after, .. } = *failure {
+        if let DeliveryError::Unavailable { misconfigured, retry_after, .. } = *failure {
             self.outbox.stored.backoff.fail(now, misconfigured, retry_after);
             // Another message probes the channel next, in case this one caused the failure.
-            self.outbox.update(&message.ids, |one| one.backoff.failures += 1);
+            self.outbox.update(&message.ids, |entry| entry.backoff.failures += 1);
             self.stopped = true;
             return;
         }
-        let misconfigured = matches!(failure, Undelivered::Deferred { misconfigured: true, .. });
+        let misconfigured = matches!(failure, DeliveryError::Deferred { misconfigured: true, .. });
         let mut is_new = false;
-        self.outbox.update(&message.ids, |one| {
-            is_new |= one.backoff.failures == 0;
-            one.backoff.fail(now, misconfigured, None);
+        self.outbox.update(&message.ids, |entry| {
+            is_new |= entry.backoff.failures == 0;
+            entry.backoff.fail(now, misconfigured, None);
         });
         self.deferrals += usize::from(is_new);
         if self.deferrals >= DEFERRALS_IN_A_ROW_MAX {

@@ -14,14 +14,14 @@ use uuid::Uuid;
 /// The messages. `{when}` is the day, time and number of the visit, `{was}` those that the
 /// patient knew, and `{how}` a sentence about the modality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Text {
+pub(crate) enum Template {
     Reminder,
     Confirm,
     Offer,
     Booked,
     Closed,
     MovedAndClosed,
-    Stands,
+    Reconfirmed,
     Moved,
     OtherMode,
     Elsewhere,
@@ -32,32 +32,32 @@ pub(crate) enum Text {
     MovedAndCancelled,
 }
 
-impl From<Text> for Message {
-    fn from(value: Text) -> Self {
+impl From<Template> for Message {
+    fn from(value: Template) -> Self {
         match value {
-            Text::Reminder => t!("reminder-text-reminder"),
-            Text::Confirm => t!("reminder-text-confirm"),
-            Text::Offer => t!("reminder-text-offer"),
-            Text::Booked => t!("reminder-text-booked"),
-            Text::Closed => t!("reminder-text-closed"),
-            Text::MovedAndClosed => t!("reminder-text-moved-and-closed"),
-            Text::Stands => t!("reminder-text-stands"),
-            Text::Moved => t!("reminder-text-moved"),
-            Text::OtherMode => t!("reminder-text-other-mode"),
-            Text::Elsewhere => t!("reminder-text-elsewhere"),
-            Text::Lapsed => t!("reminder-text-lapsed"),
-            Text::OfferWithdrawn => t!("reminder-text-offer-withdrawn"),
-            Text::Gone => t!("reminder-text-gone"),
-            Text::Cancelled => t!("reminder-text-cancelled"),
-            Text::MovedAndCancelled => t!("reminder-text-moved-and-cancelled"),
+            Template::Reminder => t!("reminder-text-reminder"),
+            Template::Confirm => t!("reminder-text-confirm"),
+            Template::Offer => t!("reminder-text-offer"),
+            Template::Booked => t!("reminder-text-booked"),
+            Template::Closed => t!("reminder-text-closed"),
+            Template::MovedAndClosed => t!("reminder-text-moved-and-closed"),
+            Template::Reconfirmed => t!("reminder-text-stands"),
+            Template::Moved => t!("reminder-text-moved"),
+            Template::OtherMode => t!("reminder-text-other-mode"),
+            Template::Elsewhere => t!("reminder-text-elsewhere"),
+            Template::Lapsed => t!("reminder-text-lapsed"),
+            Template::OfferWithdrawn => t!("reminder-text-offer-withdrawn"),
+            Template::Gone => t!("reminder-text-gone"),
+            Template::Cancelled => t!("reminder-text-cancelled"),
+            Template::MovedAndCancelled => t!("reminder-text-moved-and-cancelled"),
         }
     }
 }
 
-impl Text {
+impl Template {
     /// Selects the message that updates a patient from the known facts to the current ones.
     /// `is_released` marks a released hold, which the patient knows only as an offer.
-    pub fn news(known: &Facts, current: &Facts, is_released: bool) -> Option<Self> {
+    pub fn for_change(known: &Facts, current: &Facts, is_released: bool) -> Option<Self> {
         let other_start = !known.start.is_empty() && known.start != current.start;
         let other_number = known.number != current.number;
         let other_place = known.facility != current.facility && !current.mode.is_from_home();
@@ -75,7 +75,7 @@ impl Text {
             State::Booked if known.mode_differs(current) && !other_number => Self::OtherMode,
             State::Booked if other_place => Self::Elsewhere,
             State::Booked if other_start || other_number => Self::Moved,
-            State::Booked => Self::Stands,
+            State::Booked => Self::Reconfirmed,
         })
     }
 
@@ -86,7 +86,7 @@ impl Text {
             Self::Offer => "offer",
             Self::Booked => "booked",
             Self::Closed | Self::MovedAndClosed | Self::Lapsed | Self::OfferWithdrawn => "closed",
-            Self::Stands => "stands",
+            Self::Reconfirmed => "stands",
             Self::Moved | Self::OtherMode | Self::Elsewhere => "moved",
             Self::Gone => "gone",
             Self::Cancelled | Self::MovedAndCancelled => "cancelled",
@@ -123,7 +123,7 @@ pub struct Reminder {
 }
 
 /// The inputs for composing a message.
-pub struct Wording<'a> {
+pub struct MessageInputs<'a> {
     /// The visit.
     pub visit: &'a Visit,
     /// The facts that the patient already knows.
@@ -132,9 +132,9 @@ pub struct Wording<'a> {
     pub cost: Option<u32>,
 }
 
-impl Wording<'_> {
+impl MessageInputs<'_> {
     /// Writes a message; `None` if the booking has no valid person or time.
-    pub(crate) fn reminder(&self, text: Text, id: String) -> Option<Reminder> {
+    pub(crate) fn reminder(&self, text: Template, id: String) -> Option<Reminder> {
         let (facts, booking) = (&self.visit.facts, &self.visit.first().booking);
         let modality = match facts.mode {
             Mode::Video | Mode::VideoAtUnit => "video",
@@ -156,7 +156,7 @@ impl Wording<'_> {
         })
     }
 
-    fn text(&self, text: Text, language: Language) -> Option<String> {
+    fn text(&self, text: Template, language: Language) -> Option<String> {
         let (facts, first) = (&self.visit.facts, self.visit.first());
         let part = |part: Message| part.into_language(language);
         let how = match facts.mode {
@@ -174,14 +174,15 @@ impl Wording<'_> {
             true => (t!("reminder-attend"), t!("reminder-before")),
             false => (t!("reminder-go"), t!("reminder-before-go")),
         };
-        let call = match first.at.telephone.as_str() {
+        let call = match first.facility.telephone.as_str() {
             "" => t!(language, "reminder-call-clinic").to_owned(),
             number => t!(language, "reminder-call-telephone", telephone = number),
         };
         let cost =
             self.cost.map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
         let until = first.booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok());
-        let until = until.map(|until| rfc3339::format_local(until, zone(&first.at.time_zone)));
+        let until =
+            until.map(|until| rfc3339::format_local(until, zone(&first.facility.time_zone)));
         let when = self.when(facts, language)?;
         let was = self.when(self.known, language);
         let arguments: &Arguments<'_> = &[
@@ -205,10 +206,10 @@ impl Wording<'_> {
             Language::En => day.to_owned(),
         };
         // A patient who connects from home may live in another time zone.
-        let at = &self.visit.first().at;
+        let facility = &self.visit.first().facility;
         let clocks = match facts.mode.is_unread() || facts.mode == Mode::Clinic {
-            false if facts.facility == at.name => {
-                format!(", {}", tables::clocks(&at.time_zone).into_language(language))
+            false if facts.facility == facility.name => {
+                format!(", {}", tables::zone_label(&facility.time_zone).into_language(language))
             }
             _ => String::new(),
         };

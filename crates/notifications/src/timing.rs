@@ -3,7 +3,7 @@
 use calendar::Zone;
 use i18n::t;
 use input::values::time;
-use input::values::{ValueError, wrong};
+use input::values::{ValueError, invalid};
 use ledger::model::Moment;
 
 const HOUR: u32 = 3_600;
@@ -11,23 +11,23 @@ const DAY: u32 = 24 * HOUR;
 
 /// The daily quiet hours, in which no message is sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Quiet {
+pub struct QuietHours {
     from_second: u32,
     seconds: u32,
 }
 
-impl Quiet {
+impl QuietHours {
     /// Parses `21:00-8:00` or `none`.
     pub fn parse(text: &str) -> Result<Self, ValueError> {
-        const WRONG: ValueError = wrong(t!("cli-written-21-00-8"));
+        const INVALID: ValueError = invalid(t!("cli-written-21-00-8"));
         if text == "none" {
             return Ok(Self::default());
         }
-        let (from, until) = text.split_once('-').ok_or(WRONG)?;
-        let second = |text: &str| time::clock(text.trim()).map(|time| time.second_of_day());
+        let (from, until) = text.split_once('-').ok_or(INVALID)?;
+        let second = |text: &str| time::time_of_day(text.trim()).map(|time| time.second_of_day());
         let from_second = second(from)?;
         let seconds = (DAY + second(until)? - from_second) % DAY;
-        (60..=DAY - HOUR).contains(&seconds).then_some(Self { from_second, seconds }).ok_or(WRONG)
+        (60..=DAY - HOUR).contains(&seconds).then_some(Self { from_second, seconds }).ok_or(INVALID)
     }
 
     /// Returns whether this time falls in the quiet hours of the zone.
@@ -45,7 +45,7 @@ impl Quiet {
     /// the quiet hours is due an hour before they begin, since afterwards it may be too late to
     /// travel.
     pub fn due(self, before: &[u16], zone: Zone, start: Moment, now: Moment) -> Option<u16> {
-        let has_come = |hours: &u16| {
+        let is_due = |hours: &u16| {
             let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));
             // Adjust twice, because the night when daylight saving ends is an hour longer.
             for _ in 0..2 {
@@ -57,7 +57,7 @@ impl Quiet {
         before
             .iter()
             .copied()
-            .filter(has_come)
+            .filter(is_due)
             .min()
             .filter(|_| now < start && !self.covers(zone, now))
     }
@@ -74,7 +74,7 @@ mod tests {
 
     #[test]
     fn reminders_are_on_time_and_outside_quiet_hours() {
-        let quiet = Quiet::parse("21:00-8:00").expect("valid quiet hours");
+        let quiet = QuietHours::parse("21:00-8:00").expect("valid quiet hours");
         let at = |text| calendar::rfc3339::parse(&format!("2027-03-{text}:00")).expect("a time");
         for (city, start, now, expected) in [
             ("Mexico_City", "10T12:00:00-06", "08T11:59:59-06", None),
@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn end_of_daylight_saving_loses_no_reminder() {
-        let quiet = Quiet::parse("21:00-8:00").expect("valid quiet hours");
+        let quiet = QuietHours::parse("21:00-8:00").expect("valid quiet hours");
         let [start, now] = ["2027-11-07T08:00:00-08:00", "2027-11-06T20:00:00-07:00"]
             .map(|text| calendar::rfc3339::parse(text).expect("a time"));
         assert_eq!(quiet.due(&[3], zone("America/Tijuana"), start, now), Some(3));
@@ -108,8 +108,8 @@ mod tests {
 
     #[test]
     fn invalid_quiet_hours_are_rejected() {
-        for wrong in ["", "21:00", "8:00-8:00", "8:00-7:30", "25:00-8:00"] {
-            assert!(Quiet::parse(wrong).is_err(), "{wrong}");
+        for invalid in ["", "21:00", "8:00-8:00", "8:00-7:30", "25:00-8:00"] {
+            assert!(QuietHours::parse(invalid).is_err(), "{invalid}");
         }
     }
 }

@@ -14,15 +14,15 @@ use wire::v1::{
 
 /// The current state of a booking, as read from the cluster.
 #[derive(Debug)]
-pub struct Reading {
+pub struct FetchedBooking {
     /// The booking ID.
     pub id: u64,
     /// The booking.
     pub booking: Commitment,
     /// The teleconsultation that it belongs to; without participants if there is none.
-    pub remote: Teleconsultation,
+    pub teleconsultation: Teleconsultation,
     /// The facility that the patient goes to.
-    pub at: Facility,
+    pub facility: Facility,
     /// The revision at which it was read.
     pub revision: u64,
 }
@@ -30,24 +30,31 @@ pub struct Reading {
 /// The name of the facility where the patient of a booking goes.
 pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Option<String> {
     let booking = response.commitment.as_ref()?;
-    let remote = response.teleconsultation.as_ref();
-    let side = remote.and_then(|remote| schedules::patients_side(booking, remote));
+    let teleconsultation = response.teleconsultation.as_ref();
+    let participant = teleconsultation
+        .and_then(|teleconsultation| schedules::patient_slot(booking, teleconsultation));
     // The history of an ended booking does not list its participants.
-    let is_stored = side.is_none() && stored.ended && !stored.facility.is_empty();
-    let place =
-        side.map_or(if is_stored { &stored.facility } else { &booking.place }, |it| &it.name);
+    let is_stored = participant.is_none() && stored.ended && !stored.facility.is_empty();
+    let place = participant
+        .map_or(if is_stored { &stored.facility } else { &booking.place }, |slot| &slot.name);
     place.split('/').nth(1).map(|clues| format!("facilities/{clues}"))
 }
 
-impl Reading {
+impl FetchedBooking {
     /// Returns whether one of its participants is at this facility.
-    pub fn has_side_at(&self, facility: &str) -> bool {
-        self.remote.sides.iter().any(|side| side.name.split('/').nth(1) == Some(code(facility)))
+    pub fn has_participant_at(&self, facility: &str) -> bool {
+        self.teleconsultation
+            .sides
+            .iter()
+            .any(|participant| participant.name.split('/').nth(1) == Some(code(facility)))
     }
 
     /// Returns whether it has a participant at any other facility.
-    pub fn has_side_outside(&self, facility: &str) -> bool {
-        self.remote.sides.iter().any(|side| side.name.split('/').nth(1) != Some(code(facility)))
+    pub fn has_participant_outside(&self, facility: &str) -> bool {
+        self.teleconsultation
+            .sides
+            .iter()
+            .any(|participant| participant.name.split('/').nth(1) != Some(code(facility)))
     }
 
     fn state(&self, stored: &Appointment, now: Moment) -> Option<State> {
@@ -72,7 +79,7 @@ impl Reading {
     fn mode(&self) -> Mode {
         match self.booking.modality() {
             Modality::Unspecified => Mode::Clinic,
-            Modality::Video if self.remote.sides.len() > 1 => Mode::VideoAtUnit,
+            Modality::Video if self.teleconsultation.sides.len() > 1 => Mode::VideoAtUnit,
             Modality::Video => Mode::Video,
             Modality::Telephone => Mode::Telephone,
             Modality::InPerson => Mode::AtSpecialist,
@@ -102,7 +109,7 @@ impl Reading {
 #[derive(Debug)]
 pub struct Visit {
     /// Its bookings, earliest first; at least one.
-    pub readings: Vec<Reading>,
+    pub bookings: Vec<FetchedBooking>,
     /// The start time.
     pub start: Moment,
     /// The current facts.
@@ -113,25 +120,30 @@ pub struct Visit {
 
 impl Visit {
     /// The visit of one booking; `None` if it needs no message, as after the patient's arrival.
-    pub fn of(reading: Reading, stored: &Appointment, now: Moment) -> Option<Self> {
-        let state = reading.state(stored, now)?;
+    pub fn from_booking(
+        fetched: FetchedBooking,
+        stored: &Appointment,
+        now: Moment,
+    ) -> Option<Self> {
+        let state = fetched.state(stored, now)?;
         // An ended booking no longer shows which visit it belonged to.
-        let is_stored = stored.number != reading.id || reading.remote.sides.is_empty();
+        let is_stored = stored.number != fetched.id || fetched.teleconsultation.sides.is_empty();
         let (start, number) = if stored.ended && state.is_ended() && is_stored {
             (Moment::from_seconds(stored.start), stored.number)
         } else {
-            let start = schedules::visit_start(&reading.booking, &reading.remote)?;
-            let number = schedules::first_number(&reading.remote).unwrap_or(reading.id);
+            let start = schedules::visit_start(&fetched.booking, &fetched.teleconsultation)?;
+            let number =
+                schedules::first_booking_id(&fetched.teleconsultation).unwrap_or(fetched.id);
             (wire::time::moment("", &start).ok()?, number)
         };
         let facts = Facts {
             state,
             number,
-            start: rfc3339::format_local(start, zone(&reading.at.time_zone)),
-            facility: reading.at.name.clone(),
-            mode: if state.is_ended() { stored.known.mode } else { reading.mode() },
+            start: rfc3339::format_local(start, zone(&fetched.facility.time_zone)),
+            facility: fetched.facility.name.clone(),
+            mode: if state.is_ended() { stored.known.mode } else { fetched.mode() },
         };
-        Some(Self { readings: vec![reading], start, facts, numbers: vec![number] })
+        Some(Self { bookings: vec![fetched], start, facts, numbers: vec![number] })
     }
 
     /// Merges the parts that form a single visit. The result is ordered by start.
@@ -146,7 +158,7 @@ impl Visit {
             if part.facts.state == State::Closed {
                 visit.facts.state = State::Closed;
             }
-            visit.readings.extend(part.readings);
+            visit.bookings.extend(part.bookings);
             visit.numbers.extend(part.numbers);
         }
         visits
@@ -154,20 +166,20 @@ impl Visit {
 
     fn continues_with(&self, part: &Self) -> bool {
         let kind = |state| if state == State::Closed { State::Booked } else { state };
-        let (state, next) = (kind(self.facts.state), &part.readings[0]);
+        let (state, next) = (kind(self.facts.state), &part.bookings[0]);
         let is_adjacent = (state.is_ended() || self.facts.mode == part.facts.mode)
-            && self.readings.iter().any(|one| one.is_followed_by(next));
+            && self.bookings.iter().any(|entry| entry.is_followed_by(next));
         state == kind(part.facts.state)
             && (self.numbers.contains(&part.facts.number) || is_adjacent)
     }
 
     /// The numbers of its bookings.
     pub fn ids(&self) -> Vec<u64> {
-        self.readings.iter().map(|reading| reading.id).collect()
+        self.bookings.iter().map(|fetched| fetched.id).collect()
     }
 
     /// Its earliest booking.
-    pub fn first(&self) -> &Reading {
-        &self.readings[0]
+    pub fn first(&self) -> &FetchedBooking {
+        &self.bookings[0]
     }
 }

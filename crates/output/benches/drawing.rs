@@ -1,18 +1,19 @@
 //! The cost of drawing a credential's QR code.
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use identity::{Credential, Day, Fresh, Issuer};
+use identity::{Credential, Day, Issuer, RandomBytes};
 use ledger::model::PersonId;
-use output::drawing::Picture;
+use output::drawing::QrImage;
 use std::hint::black_box;
 use std::num::NonZeroU128;
 
 fn qr_code(c: &mut Criterion) {
     let (person, issued, expires) = (PersonId(NonZeroU128::MIN), Day(20_556), Day(24_206));
     let credential = Credential { person, generation: 1, issued, expires };
-    let signed = Issuer::generate(&Fresh::new([1; 32])).issue(credential).expect("valid dates");
+    let signed =
+        Issuer::generate(&RandomBytes::new([1; 32])).issue(credential).expect("valid dates");
     c.bench_function("qr_png", |b| {
-        b.iter(|| Picture::of(black_box(&signed)).and_then(|picture| picture.png(8)));
+        b.iter(|| QrImage::encode(black_box(&signed)).and_then(|picture| picture.png(8)));
     });
 }
 

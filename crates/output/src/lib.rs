@@ -13,13 +13,14 @@ mod formats;
 pub mod tables;
 
 pub use formats::{
-    Cell, Column, Format, Printer, Row, Rows, Sheet, guarded, joined, progress, unguarded, width,
+    Cell, Column, Format, Printer, Row, Rows, TableSchema, concat_columns, escape_formula,
+    progress, unescape_formula, width,
 };
 
 use std::fmt::Display;
 
 /// Prints a line to stderr. Errors are ignored, since there is nowhere left to report them.
-pub fn tell(text: &dyn Display) {
+pub fn print_stderr(text: &dyn Display) {
     use std::io::Write;
     let _ = writeln!(std::io::stderr(), "{text}");
 }

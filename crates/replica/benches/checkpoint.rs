@@ -17,15 +17,15 @@ mod fixture;
 const FACILITIES: f64 = 30_000.0;
 const BOOKINGS: f64 = 1_000_000.0;
 
-struct Written {
+struct EncodedCheckpoint {
     meta: Vec<u8>,
     chunks: Vec<Vec<u8>>,
 }
 
-impl Written {
-    fn of(nation: &fixture::Nation) -> Self {
+impl EncodedCheckpoint {
+    fn of(country: &fixture::SyntheticCountry) -> Self {
         let mut chunks = Vec::new();
-        let meta = write(&nation.ledger, |_, bytes| {
+        let meta = write(&country.ledger, |_, bytes| {
             chunks.push(bytes.to_vec());
             Ok::<(), Infallible>(())
         });
@@ -40,7 +40,7 @@ impl Written {
         let mut restoration =
             Restoration::begin(&self.meta).expect("the checkpoint metadata is valid");
         for chunk in &self.chunks {
-            restoration.take(chunk).expect("the chunk is valid");
+            restoration.add_chunk(chunk).expect("the chunk is valid");
         }
         restoration.finish().expect("the checkpoint is complete")
     }
@@ -48,31 +48,31 @@ impl Written {
 
 fn main() {
     let scale = std::env::var("CUPO_BENCH_SCALE").ok().and_then(|s| s.parse().ok()).unwrap_or(1.0);
-    let mut nation = fixture::Nation::new((FACILITIES * scale) as u32);
-    while (nation.ledger.live_count() as f64) < BOOKINGS * scale {
-        nation.book(10_000);
-        nation.events.clear();
+    let mut country = fixture::SyntheticCountry::new((FACILITIES * scale) as u32);
+    while (country.ledger.live_count() as f64) < BOOKINGS * scale {
+        country.book(10_000);
+        country.events.clear();
     }
     println!(
         "{} facilities, {} live commitments, {} requests",
-        nation.ledger.facility_count(),
-        nation.ledger.live_count(),
-        nation.ledger.request_counts().0
+        country.ledger.facility_count(),
+        country.ledger.live_count(),
+        country.ledger.request_counts().0
     );
 
     let started = Instant::now();
-    let first = Written::of(&nation);
-    let (wrote, megabytes) = (started.elapsed(), first.bytes() as f64 / 1e6);
-    println!("written in {wrote:?}: {} chunks, {megabytes:.1} MB", first.chunks.len());
+    let first = EncodedCheckpoint::of(&country);
+    let (write_time, megabytes) = (started.elapsed(), first.bytes() as f64 / 1e6);
+    println!("written in {write_time:?}: {} chunks, {megabytes:.1} MB", first.chunks.len());
     let started = Instant::now();
-    let back = first.restore();
+    let restored = first.restore();
     println!("restored in {:?}", started.elapsed());
-    assert_eq!(back.digest(), nation.ledger.digest());
-    drop(back);
+    assert_eq!(restored.digest(), country.ledger.digest());
+    drop(restored);
 
-    nation.book(10_000);
+    country.book(10_000);
     let before: BTreeSet<&[u8]> = first.chunks.iter().map(Vec::as_slice).collect();
-    let next = Written::of(&nation);
+    let next = EncodedCheckpoint::of(&country);
     let new = next.chunks.iter().filter(|chunk| !before.contains(chunk.as_slice()));
     let new_bytes: usize = new.map(Vec::len).sum();
     println!(
@@ -82,7 +82,7 @@ fn main() {
     );
 
     let mut criterion = Criterion::default().configure_from_args().sample_size(10);
-    criterion.bench_function("write a checkpoint", |b| b.iter(|| Written::of(&nation)));
+    criterion.bench_function("write a checkpoint", |b| b.iter(|| EncodedCheckpoint::of(&country)));
     criterion.bench_function("restore a checkpoint", |b| b.iter(|| next.restore()));
     criterion.final_summary();
 }

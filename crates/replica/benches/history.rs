@@ -3,10 +3,12 @@
 //! `cargo bench -p replica --bench history --profile dev`
 
 use criterion::Criterion;
-use ledger::Happening;
+use ledger::EventKind;
 use ledger::model::{FacilityId, Moment};
 use replica::codec::encode_events;
-use replica::history::{By, DirectoryRoom, Follower, History, HistoryQuery, Pace};
+use replica::history::{
+    DirectoryStorage, History, HistoryQuery, HistorySubject, IndexingRate, JournalFollower,
+};
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
@@ -25,23 +27,23 @@ fn main() {
     let disk = Arc::new(RealDisk::open(folder.path()).expect("open the directory"));
     let mut journal =
         Journal::open(disk, "journal", &JournalOptions::default()).expect("open an empty journal");
-    let mut nation = fixture::Nation::new(3_000);
+    let mut country = fixture::SyntheticCountry::new(3_000);
     let mut person = None;
     for _ in 0..ENTRIES {
-        nation.book(BOOKINGS_PER_ENTRY);
-        let events = std::mem::take(&mut nation.events);
-        let (first, last) = (journal.end().revision + 1, nation.ledger.revision().0);
+        country.book(BOOKINGS_PER_ENTRY);
+        let events = std::mem::take(&mut country.events);
+        let (first, last) = (journal.end().revision + 1, country.ledger.revision().0);
         journal.append(first, last, &encode_events(&events)).expect("append to the journal");
-        person = events.iter().find_map(|event| match event.happening {
-            Happening::Granted { person, .. } => person,
+        person = events.iter().find_map(|event| match event.kind {
+            EventKind::Granted { person, .. } => person,
             _ => None,
         });
     }
     journal.sync().expect("sync the journal");
 
     let path = folder.path().join("history");
-    let history = Arc::new(History::new(Box::new(DirectoryRoom { path: path.clone() })));
-    let mut follower = Follower::new(history.clone(), Pace::default());
+    let history = Arc::new(History::new(Box::new(DirectoryStorage { path: path.clone() })));
+    let mut follower = JournalFollower::new(history.clone(), IndexingRate::default());
     let (started, mut events) = (Instant::now(), 0);
     loop {
         let step = follower.step(&journal.reader()).expect("the journal is intact");
@@ -60,13 +62,21 @@ fn main() {
 
     let mut criterion = Criterion::default().configure_from_args().sample_size(20);
     let person = person.expect("a person has a booking");
-    let facility = By::Facility { facility: FacilityId(7), from: Moment::ZERO, until: Moment::MAX };
-    for (name, by) in [("a person", By::Person(person)), ("a facility", facility)] {
-        let query = HistoryQuery { by, also: Vec::new(), after: None, limit: 20 };
-        let found = history.query(&query).expect("the index is intact").entries.len();
-        criterion.bench_function(&format!("a page of {found} entries for {name}"), |bencher| {
-            bencher.iter(|| history.query(&query));
-        });
+    let facility = HistorySubject::Facility {
+        facility: FacilityId(7),
+        from: Moment::ZERO,
+        until: Moment::MAX,
+    };
+    for (name, subject) in [("a person", HistorySubject::Person(person)), ("a facility", facility)]
+    {
+        let query = HistoryQuery { subject, merged: Vec::new(), after: None, limit: 20 };
+        let entry_count = history.query(&query).expect("the index is intact").entries.len();
+        criterion.bench_function(
+            &format!("a page of {entry_count} entries for {name}"),
+            |bencher| {
+                bencher.iter(|| history.query(&query));
+            },
+        );
     }
     criterion.final_summary();
 }
@@ -75,8 +85,8 @@ fn size(path: &Path) -> u64 {
     let entries = std::fs::read_dir(path).expect("list the directory");
     let sizes = entries.map(|entry| {
         let entry = entry.expect("read a directory entry");
-        let about = entry.metadata().expect("read file metadata");
-        if about.is_dir() { size(&entry.path()) } else { about.len() }
+        let metadata = entry.metadata().expect("read file metadata");
+        if metadata.is_dir() { size(&entry.path()) } else { metadata.len() }
     });
     sizes.sum()
 }

@@ -6,16 +6,16 @@
 //! `cargo bench -p replica --bench permission`; set `CUPO_BENCH_DIR` to choose the directory.
 
 use ledger::model::{
-    Added, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day, Deeds, Disposal,
+    Actions, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day, Disposition,
     Institution, InstitutionCode, JournalDays, Link, Moment, PersonId, Place, Policy, Purposes,
-    ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, SlotId,
-    Specialty, Text, Triage,
+    ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, Since,
+    SlotId, Specialty, Text, Triage,
 };
 use ledger::operations::{
-    AffiliationLine, FeedAffiliations, GrantConsent, Hold, Leg, PublishAgenda, PutFacility,
+    AffiliationLine, FeedAffiliations, GrantConsent, Hold, HoldItem, PublishAgenda, PutFacility,
     PutInstitution, PutPolicy, PutService, Terms,
 };
-use ledger::{Act, Command, Outcome};
+use ledger::{Command, Operation, Outcome};
 use replica::{Instant, Replica};
 use std::num::{NonZeroU8, NonZeroU128};
 use std::sync::Arc;
@@ -36,31 +36,35 @@ const ROUND: Duration = Duration::from_secs(1);
 fn main() {
     three::run(|clusters: [_; 2]| async move {
         for replicas in &clusters {
-            found(&replicas[0]).await;
+            bootstrap(&replicas[0]).await;
         }
-        let [_, asks] = &clusters;
-        ask(&asks[0], vec![Act::PutPolicy(PutPolicy { replaces: None, policy: policy() })]).await;
-        for whose in [Whose::Own, Whose::ByConsent] {
+        let [_, with_policy] = &clusters;
+        apply_all(
+            &with_policy[0],
+            vec![Operation::PutPolicy(PutPolicy { replaces: None, policy: policy() })],
+        )
+        .await;
+        for provider in [Provider::Own, Provider::ByConsent] {
             let mut sums = [Cost::default(); 2];
             for round in 0..=ROUNDS {
                 // Alternate which cluster goes first.
-                for at in [round % 2, (round + 1) % 2] {
-                    let cost = booked(&clusters[at], whose).await;
+                for index in [round % 2, (round + 1) % 2] {
+                    let cost = run_round(&clusters[index], provider).await;
                     if round > 0 {
-                        sums[at] = sums[at].plus(cost);
+                        sums[index] = sums[index].plus(cost);
                     }
                 }
             }
             let [without, with] = sums;
             println!(
-                "{whose:?}: {:.0}/s without the check, {:.0}/s with it: {:.3}; {:.1} and \
+                "{provider:?}: {:.0}/s without the check, {:.0}/s with it: {:.3}; {:.1} and \
                  {:.1} us of CPU each: {:.3}",
                 without.rate(),
                 with.rate(),
                 with.rate() / without.rate(),
-                without.processor_micros(),
-                with.processor_micros(),
-                without.processor_micros() / with.processor_micros(),
+                without.cpu_micros(),
+                with.cpu_micros(),
+                without.cpu_micros() / with.cpu_micros(),
             );
         }
     });
@@ -68,7 +72,7 @@ fn main() {
 
 /// The facilities at which the bookings are made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Whose {
+enum Provider {
     /// Those of the patients' own institution.
     Own,
     /// Those of another institution, which requires consent.
@@ -81,7 +85,7 @@ struct Cost {
     bookings: u64,
     time: Duration,
     /// CPU time of all threads, which is unaffected by other load on the machine.
-    processor: Duration,
+    cpu_time: Duration,
 }
 
 impl Cost {
@@ -89,7 +93,7 @@ impl Cost {
         Self {
             bookings: self.bookings + other.bookings,
             time: self.time + other.time,
-            processor: self.processor + other.processor,
+            cpu_time: self.cpu_time + other.cpu_time,
         }
     }
 
@@ -97,24 +101,25 @@ impl Cost {
         self.bookings as f64 / self.time.as_secs_f64()
     }
 
-    fn processor_micros(&self) -> f64 {
-        self.processor.as_secs_f64() * 1e6 / self.bookings as f64
+    fn cpu_micros(&self) -> f64 {
+        self.cpu_time.as_secs_f64() * 1e6 / self.bookings as f64
     }
 }
 
 /// Makes bookings for one round and returns their cost.
-async fn booked(replicas: &[Replica], whose: Whose) -> Cost {
-    settle(replicas).await;
-    let (done, begun, before) = (Arc::new(AtomicU64::new(0)), Instant::now(), processor());
+async fn run_round(replicas: &[Replica], provider: Provider) -> Cost {
+    wait_for_indexing(replicas).await;
+    let (done, started, before) = (Arc::new(AtomicU64::new(0)), Instant::now(), cpu_time());
     let mut tasks = Vec::new();
     for _ in 0..CALLERS {
         let (node, done) = (replicas[0].clone(), Arc::clone(&done));
         tasks.push(tokio::spawn(async move {
-            while begun.elapsed() < ROUND {
-                let commands = (0..BATCH).map(|_| command(booking(whose))).collect();
-                let until = Instant::now() + Duration::from_secs(10);
-                let applied = node.propose(commands, until).await.expect("the proposal succeeds");
-                let granted = applied.iter().filter(|one| one.outcome.granted().is_some());
+            while started.elapsed() < ROUND {
+                let commands = (0..BATCH).map(|_| command(booking(provider))).collect();
+                let deadline = Instant::now() + Duration::from_secs(10);
+                let applied =
+                    node.propose(commands, deadline).await.expect("the proposal succeeds");
+                let granted = applied.iter().filter(|result| result.outcome.granted().is_some());
                 assert_eq!(granted.count(), BATCH, "{:?}", applied[0]);
                 done.fetch_add(BATCH as u64, Ordering::Relaxed);
             }
@@ -123,26 +128,26 @@ async fn booked(replicas: &[Replica], whose: Whose) -> Cost {
     for task in tasks {
         task.await.expect("the task does not panic");
     }
-    let (time, bookings) = (begun.elapsed(), done.load(Ordering::Relaxed));
-    let cost = Cost { bookings, time, processor: processor() - before };
+    let (time, bookings) = (started.elapsed(), done.load(Ordering::Relaxed));
+    let cost = Cost { bookings, time, cpu_time: cpu_time() - before };
     // Finish this round's background work before the next measurement.
-    settle(replicas).await;
+    wait_for_indexing(replicas).await;
     cost
 }
 
 /// Waits until every replica has applied and indexed everything.
-async fn settle(replicas: &[Replica]) {
+async fn wait_for_indexing(replicas: &[Replica]) {
     let revision = replicas[0].status().revision;
-    while replicas.iter().any(|replica| replica.status().history < Some(revision)) {
+    while replicas.iter().any(|replica| replica.status().indexed_revision < Some(revision)) {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }
 
 /// Returns the CPU time that this process has used.
-fn processor() -> Duration {
+fn cpu_time() -> Duration {
     let stat = std::fs::read_to_string("/proc/self/stat").expect("read /proc/self/stat");
-    let behind_name = stat.rsplit(')').next().expect("the process name is in parentheses");
-    let used = behind_name.split_whitespace().skip(11).take(2);
+    let after_name = stat.rsplit(')').next().expect("the process name is in parentheses");
+    let used = after_name.split_whitespace().skip(11).take(2);
     let ticks: u64 = used.map(|ticks| ticks.parse::<u64>().expect("a number")).sum();
     Duration::from_millis(ticks * 10)
 }
@@ -157,18 +162,18 @@ fn random() -> u64 {
 }
 
 /// Even-numbered facilities belong to the patients' own institution.
-fn booking(whose: Whose) -> Act {
+fn booking(provider: Provider) -> Operation {
     let half = random() % u64::from(FACILITIES / 2);
-    let facility = 2 * half as u32 + u32::from(whose == Whose::ByConsent);
+    let facility = 2 * half as u32 + u32::from(provider == Provider::ByConsent);
     let slot = SlotId { agenda: AgendaId(facility), index: (random() % SLOTS) as u16 };
-    Act::Hold(Hold {
-        legs: vec![Leg { candidates: vec![Place::Slot(slot)] }],
+    Operation::Hold(Hold {
+        items: vec![HoldItem { candidates: vec![Place::Slot(slot)] }],
         terms: Terms::Book,
         arrival_seconds: 0,
         person: Some(person(random() % PEOPLE)),
         triage: None,
-        asks: false,
-        another: Added(None),
+        request_consent: false,
+        allow_conflict: Since(None),
         overcapacity: None,
     })
 }
@@ -178,13 +183,13 @@ fn person(number: u64) -> PersonId {
     PersonId(NonZeroU128::new(spread).expect("multiplying by an odd number cannot give zero"))
 }
 
-async fn found(node: &Replica) {
+async fn bootstrap(node: &Replica) {
     let put = |code: &str| {
         let institution = Institution::named(text(code));
-        Act::PutInstitution(PutInstitution { code: code_of(code), institution })
+        Operation::PutInstitution(PutInstitution { code: code_of(code), institution })
     };
-    ask(node, vec![put("IMS"), put("IMB")]).await;
-    ask(node, (0..FACILITIES).map(facility).collect()).await;
+    apply_all(node, vec![put("IMS"), put("IMB")]).await;
+    apply_all(node, (0..FACILITIES).map(facility).collect()).await;
     let start = now().plus_seconds(86_400);
     let shape = AgendaShape {
         start,
@@ -195,8 +200,8 @@ async fn found(node: &Replica) {
         rows: (SLOTS / 18) as u16,
         capacity: 200,
     };
-    let publish = |n| Act::PublishAgenda(PublishAgenda { service: ServiceId(n), shape });
-    ask(node, (0..FACILITIES).map(publish).collect()).await;
+    let publish = |n| Operation::PublishAgenda(PublishAgenda { service: ServiceId(n), shape });
+    apply_all(node, (0..FACILITIES).map(publish).collect()).await;
     let feed = |part: u64| {
         let line = |number| AffiliationLine {
             person: person(number),
@@ -210,30 +215,30 @@ async fn found(node: &Replica) {
         };
         let lines = (part * 250..(part + 1) * 250).map(line).collect();
         let (institution, sequence) = (code_of("IMS"), part + 1);
-        Act::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
+        Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
     };
-    ask(node, (0..PEOPLE / 250).map(feed).collect()).await;
+    apply_all(node, (0..PEOPLE / 250).map(feed).collect()).await;
     // Spread over many people, so that no consent exceeds its limit of bookings.
     let until = now().plus_seconds(365 * 86_400);
     let grant = |number| {
         let institutions = Vec::new();
         let scope = Scope { purposes: Purposes::ALL, institutions, from: Moment::ZERO, until };
         let (channel, witness) = (Channel::Counter, Some(1));
-        Act::GrantConsent(GrantConsent {
+        Operation::GrantConsent(GrantConsent {
             person: person(number),
             scope,
             channel,
             witness,
-            evidence: Added(None),
+            evidence: Since(None),
         })
     };
-    ask(node, (0..PEOPLE).map(grant).collect()).await;
+    apply_all(node, (0..PEOPLE).map(grant).collect()).await;
 }
 
 fn policy() -> Policy {
     let rule = |basis| Rule {
         basis,
-        deeds: Deeds::ALL,
+        actions: Actions::ALL,
         purposes: Purposes::ALL,
         from: Moment::ZERO,
         until: Moment::MAX,
@@ -246,36 +251,36 @@ fn policy() -> Policy {
         emergency: Triage::Orange,
         answer_seconds: 900,
         decide_seconds: 86_400,
-        undecided: Disposal::Release,
+        default_disposition: Disposition::Release,
         justify_seconds: 86_400,
         order_roles: Roles(16),
         credential_days: 3_652,
         journal_days: JournalDays(0),
-        overdue_seconds: Added(None),
-        evidence: Added(None),
-        feeders: Added(None),
+        overdue_seconds: Since(None),
+        evidence: Since(None),
+        feeders: Since(None),
         cohorts: Vec::new(),
-        routing: Routing::usual(),
-        referral: ReferralTimes::usual().into(),
+        routing: Routing::standard(),
+        referral: ReferralTimes::standard().into(),
     }
 }
 
-async fn ask(node: &Replica, acts: Vec<Act>) {
-    for group in acts.chunks(500) {
+async fn apply_all(node: &Replica, operations: Vec<Operation>) {
+    for group in operations.chunks(500) {
         let commands = group.iter().cloned().map(command).collect();
-        let until = Instant::now() + Duration::from_secs(20);
-        let applied = node.propose(commands, until).await.expect("the proposal succeeds");
-        assert!(!matches!(applied[0].outcome, Outcome::Refused(_)), "{:?}", applied[0]);
+        let deadline = Instant::now() + Duration::from_secs(20);
+        let applied = node.propose(commands, deadline).await.expect("the proposal succeeds");
+        assert!(!matches!(applied[0].outcome, Outcome::Rejected(_)), "{:?}", applied[0]);
     }
 }
 
-fn command(act: Act) -> Command {
+fn command(operation: Operation) -> Command {
     static REQUESTS: AtomicU64 = AtomicU64::new(0);
     let number = REQUESTS.fetch_add(1, Ordering::Relaxed);
     let millis = u128::from(now().micros() / 1_000);
     let uuid = millis << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number);
     let author = Some(Author { principal: 1, role: Role::Operator });
-    Command { request: RequestId::Unique(uuid), author, ..Command::natural(act) }
+    Command { request: RequestId::Unique(uuid), author, ..Command::unkeyed(operation) }
 }
 
 fn now() -> Moment {
@@ -291,8 +296,8 @@ fn text<const MAX: usize>(text: &str) -> Text<MAX> {
     Text::new(text).expect("the text fits the limit")
 }
 
-fn facility(number: u32) -> Act {
+fn facility(number: u32) -> Operation {
     let code = if number.is_multiple_of(2) { "IMS" } else { "IMB" };
     let visits = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
-    Act::PutFacility(PutFacility::example(&format!("OC{code}{number:06}"), vec![visits]))
+    Operation::PutFacility(PutFacility::example(&format!("OC{code}{number:06}"), vec![visits]))
 }

@@ -5,14 +5,14 @@
 
 use ledger::model::{Institution, InstitutionCode, RequestId, Text};
 use ledger::operations::PutInstitution;
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use replica::{Instant, Replica};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// How long each row is measured.
-const MEASURED: Duration = Duration::from_secs(4);
+const ROW_DURATION: Duration = Duration::from_secs(4);
 
 mod three;
 
@@ -29,26 +29,26 @@ fn main() {
             for (callers, batch) in
                 [(1, 1), (64, 1), (256, 1), (1, 64), (8, 64), (16, 64), (4, 8_192)]
             {
-                row(at, node, callers, batch).await;
+                measure_row(at, node, callers, batch).await;
             }
         }
     });
 }
 
-async fn row(at: &str, node: &Replica, callers: usize, batch: usize) {
+async fn measure_row(at: &str, node: &Replica, callers: usize, batch: usize) {
     let done = Arc::new(AtomicU64::new(0));
-    let begun = Instant::now();
+    let started = Instant::now();
     let mut tasks = Vec::new();
     for _ in 0..callers {
         let (node, done) = (node.clone(), done.clone());
         tasks.push(tokio::spawn(async move {
             let mut times = Vec::new();
-            while begun.elapsed() < MEASURED {
+            while started.elapsed() < ROW_DURATION {
                 let commands = (0..batch).map(|_| command()).collect();
-                let asked = Instant::now();
-                let until = asked + Duration::from_secs(10);
-                node.propose(commands, until).await.expect("the proposal succeeds");
-                times.push(asked.elapsed());
+                let sent_at = Instant::now();
+                let deadline = sent_at + Duration::from_secs(10);
+                node.propose(commands, deadline).await.expect("the proposal succeeds");
+                times.push(sent_at.elapsed());
                 done.fetch_add(batch as u64, Ordering::Relaxed);
             }
             times
@@ -59,7 +59,7 @@ async fn row(at: &str, node: &Replica, callers: usize, batch: usize) {
         times.extend(task.await.expect("the task does not panic"));
     }
     times.sort_unstable();
-    let rate = done.load(Ordering::Relaxed) as f64 / begun.elapsed().as_secs_f64();
+    let rate = done.load(Ordering::Relaxed) as f64 / started.elapsed().as_secs_f64();
     let quantile = |part: f64| times[((times.len() - 1) as f64 * part) as usize];
     println!(
         "{at:>9} {callers:>7} {batch:>5} {rate:>12.0} {:>9.2?} {:>9.2?}",
@@ -76,6 +76,7 @@ fn command() -> Command {
     let uuid = since.as_millis() << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number);
     let code = InstitutionCode::parse("IMS").expect("three letters");
     let name = Text::new("Instituto Mexicano del Seguro Social").expect("the text fits the limit");
-    let act = Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
-    Command { request: RequestId::Unique(uuid), ..Command::natural(act) }
+    let operation =
+        Operation::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
+    Command { request: RequestId::Unique(uuid), ..Command::unkeyed(operation) }
 }

@@ -2,7 +2,7 @@
 
 use crate::checkpoint;
 use crate::checkpoint::identity_keys::Fingerprints;
-use crate::raft::snapshot::AboutWord;
+use crate::raft::snapshot::CheckpointMetaMessage;
 use bytes::Bytes;
 use ledger::Digest;
 use ledger::model::Revision;
@@ -13,7 +13,7 @@ use store::checkpoint::{Checkpoint, CheckpointReader};
 
 /// A checkpoint on this node's disk, held for a backup. Its chunks are retained while it is held,
 /// even after newer checkpoints replace it.
-pub struct CheckpointCopy {
+pub struct CheckpointBackup {
     reader: CheckpointReader,
     checkpoint: Arc<Checkpoint>,
     revision: Revision,
@@ -21,23 +21,23 @@ pub struct CheckpointCopy {
     meta: Vec<u8>,
 }
 
-impl CheckpointCopy {
+impl CheckpointBackup {
     /// Returns the newest checkpoint, if any.
     ///
     /// # Errors
     /// Fails if its metadata cannot be decoded.
     pub(crate) fn newest(reader: &CheckpointReader) -> Result<Option<Self>, String> {
         let Some(checkpoint) = reader.latest() else { return Ok(None) };
-        let about = AboutWord::of(&checkpoint)?;
-        let numbers = checkpoint::meta(&about.ledger).map_err(|error| error.to_string())?;
-        let (revision, digest) = (numbers.revision, numbers.digest);
+        let metadata = CheckpointMetaMessage::of(&checkpoint)?;
+        let ledger_meta = checkpoint::meta(&metadata.ledger).map_err(|error| error.to_string())?;
+        let (revision, digest) = (ledger_meta.revision, ledger_meta.digest);
         let (reader, meta) = (reader.clone(), checkpoint.meta.to_vec());
         Ok(Some(Self { reader, checkpoint, revision, digest, meta }))
     }
 
     /// Adds what a backup needs on another node: the cluster ID, the note for a journal that starts
     /// after it, and the fingerprints of the identity keys.
-    pub(crate) fn signed(
+    pub(crate) fn with_cluster_info(
         self,
         cluster: u128,
         note: Option<Vec<u8>>,
@@ -46,8 +46,13 @@ impl CheckpointCopy {
         let cluster = Bytes::copy_from_slice(&cluster.to_be_bytes());
         let note = Bytes::from(note.unwrap_or_default());
         let identity_keys = identity_keys.clone();
-        let about = AboutWord { cluster, note, identity_keys, ..AboutWord::of(&self.checkpoint)? };
-        Ok(Self { meta: about.encode_to_vec(), ..self })
+        let metadata = CheckpointMetaMessage {
+            cluster,
+            note,
+            identity_keys,
+            ..CheckpointMetaMessage::of(&self.checkpoint)?
+        };
+        Ok(Self { meta: metadata.encode_to_vec(), ..self })
     }
 
     /// Returns the checkpoint's revision.
@@ -78,8 +83,8 @@ impl CheckpointCopy {
     ///
     /// # Errors
     /// Fails if the chunk is corrupt or cannot be read.
-    pub fn chunk(&self, at: usize) -> Option<Result<(&str, Vec<u8>), StoreError>> {
-        let chunk = self.checkpoint.chunks.get(at)?;
+    pub fn chunk(&self, index: usize) -> Option<Result<(&str, Vec<u8>), StoreError>> {
+        let chunk = self.checkpoint.chunks.get(index)?;
         Some(self.reader.chunk(&chunk.hash).map(|bytes| (chunk.name.as_str(), bytes)))
     }
 }

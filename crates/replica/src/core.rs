@@ -1,7 +1,7 @@
 //! The state shared by most components of a replica.
 
 use crate::gate::Gate;
-use crate::member::{NodeId, Pact, Residence};
+use crate::member::{ClusterIdentity, NodeId, Residency};
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
 use crate::raft::config::{Metrics, Raft};
@@ -9,7 +9,7 @@ use crate::raft::members;
 use crate::runtime::background::supervisor::Supervisor;
 use crate::runtime::clock::Clock;
 use crate::runtime::fatal::Fatal;
-use crate::views::published::Published;
+use crate::views::published::PublishedState;
 use ledger::model::FeatureLevel;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
@@ -23,13 +23,13 @@ pub(crate) struct Core {
     /// This node's ID.
     pub node: NodeId,
     /// The cluster ID and configuration fingerprint, which all peers must share.
-    pub pact: Pact,
+    pub cluster_identity: ClusterIdentity,
     /// The ID of this node's store. It changes if the data is lost.
     pub store: u128,
     /// The highest feature level that this binary supports.
     pub level: FeatureLevel,
     /// This node's jurisdiction, and those allowed for members.
-    pub residence: Residence,
+    pub residence: Residency,
     /// The fingerprints of this node's identity keys, by version.
     pub identity_keys: Arc<BTreeMap<u32, u64>>,
     /// The raft instance.
@@ -41,7 +41,7 @@ pub(crate) struct Core {
     /// The members' clocks.
     pub clocks: Arc<Clocks>,
     /// The state that this node publishes to readers.
-    pub published: Arc<Published>,
+    pub published: Arc<PublishedState>,
     /// The flags that decide whether this node accepts commands.
     pub gate: Arc<Gate>,
     /// The supervisor of this node's background tasks.
@@ -52,21 +52,21 @@ pub(crate) struct Core {
 
 impl Core {
     /// Returns whether this node believes that it is the leader.
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         self.metrics.borrow().current_leader == Some(self.node.0)
     }
 }
 
 /// The cluster's time: the quorum time, or this node's if there are too few samples.
-pub(crate) struct AgreedClock {
+pub(crate) struct ClusterClock {
     pub clocks: Arc<Clocks>,
     pub metrics: watch::Receiver<Metrics>,
 }
 
-impl Clock for AgreedClock {
+impl Clock for ClusterClock {
     fn now(&self) -> Moment {
         let voters = members::voters(&self.metrics.borrow());
-        self.clocks.quorum(&voters).unwrap_or_else(|| self.clocks.own())
+        self.clocks.quorum_time(&voters).unwrap_or_else(|| self.clocks.local())
     }
 
     fn monotonic(&self) -> Duration {

@@ -1,8 +1,8 @@
 //! The replica's errors, one type per operation. Each message tells the caller what to do.
 
 use crate::member::{Member, NodeId};
-use crate::member::{MemberLevel, told};
-use ledger::Refusal;
+use crate::member::{MemberLevel, describe_behind};
+use ledger::Rejection;
 use ledger::model::{FeatureLevel, Revision};
 use std::time::Duration;
 
@@ -36,7 +36,7 @@ pub enum StartError {
     },
     /// Raft could not start from the data on disk.
     #[error("raft cannot start from the data on disk: {reason}")]
-    Agreement {
+    Raft {
         /// The error that raft reported.
         reason: String,
     },
@@ -49,7 +49,7 @@ pub enum RaiseError {
     #[error(
         "feature level {level} must be supported by every member, but {}: upgrade and start \
          them, or remove those that are gone",
-        told(behind)
+        describe_behind(behind)
     )]
     Behind {
         /// The highest level that any member supports.
@@ -59,7 +59,7 @@ pub enum RaiseError {
     },
     /// The ledger rejected the change.
     #[error("the feature level was not changed: {0:?}")]
-    Refused(Refusal),
+    Rejected(Rejection),
     /// The proposal failed, or its outcome is unknown.
     #[error(transparent)]
     Propose(#[from] ProposeError),
@@ -342,5 +342,5 @@ pub enum CheckpointError {
     Stopping,
     /// The checkpoint did not finish in time.
     #[error("the checkpoint did not finish in time; it is still being written")]
-    Late,
+    TimedOut,
 }

@@ -2,14 +2,14 @@
 //! each, and bookings.
 
 use ledger::model::{
-    Added, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Institution,
-    InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind, SlotId,
-    Specialty, Text,
+    AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Institution,
+    InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind, Since,
+    SlotId, Specialty, Text,
 };
 use ledger::operations::{
-    Cancel, Hold, Leg, PublishAgenda, PutFacility, PutInstitution, PutService, Report, Terms,
+    Cancel, Hold, HoldItem, PublishAgenda, PutFacility, PutInstitution, PutService, Report, Terms,
 };
-use ledger::{Act, Applied, Command, Event, Ledger};
+use ledger::{Applied, Command, Event, Ledger, Operation};
 use std::num::NonZeroU128;
 
 /// The number of commands per entry.
@@ -20,7 +20,7 @@ const DESK: Author = Author { principal: 17, role: Role::Desk };
 pub const SLOTS: u16 = 360;
 
 /// A ledger, and the events that it has emitted since they were last taken.
-pub struct Nation {
+pub struct SyntheticCountry {
     pub ledger: Ledger,
     pub events: Vec<Event>,
     pub seconds: u64,
@@ -29,11 +29,11 @@ pub struct Nation {
     requests: u128,
 }
 
-impl Nation {
+impl SyntheticCountry {
     /// Creates facilities, each with a ward of 100 free beds and an agenda of [`SLOTS`] slots for
     /// two patients.
     pub fn new(facilities: u32) -> Self {
-        let mut nation = Self {
+        let mut country = Self {
             ledger: Ledger::new(1),
             events: Vec::new(),
             seconds: 1_800_000_000,
@@ -43,18 +43,21 @@ impl Nation {
         };
         let code = InstitutionCode::parse("IMB").expect("valid institution code");
         let institution = Institution::named(text("IMSS-Bienestar"));
-        nation.ask([Act::PutInstitution(PutInstitution { code, institution })]);
-        nation.ask((0..facilities).map(facility));
-        nation.ask((0..facilities).map(|number| report(2 * number)));
-        let start = Moment::from_seconds(nation.seconds + 86_400);
-        nation.ask((0..facilities).map(|number| publish(2 * number + 1, start)));
-        nation
+        country.apply_operations([Operation::PutInstitution(PutInstitution { code, institution })]);
+        country.apply_operations((0..facilities).map(facility));
+        country.apply_operations((0..facilities).map(|number| report(2 * number)));
+        let start = Moment::from_seconds(country.seconds + 86_400);
+        country.apply_operations((0..facilities).map(|number| publish(2 * number + 1, start)));
+        country
     }
 
     /// Applies operations without idempotency keys.
-    pub fn ask(&mut self, acts: impl IntoIterator<Item = Act>) -> Vec<Applied> {
-        let asked = |act| Command { author: Some(DESK), ..Command::natural(act) };
-        let commands: Vec<_> = acts.into_iter().map(asked).collect();
+    pub fn apply_operations(
+        &mut self,
+        operations: impl IntoIterator<Item = Operation>,
+    ) -> Vec<Applied> {
+        let to_command = |operation| Command { author: Some(DESK), ..Command::unkeyed(operation) };
+        let commands: Vec<_> = operations.into_iter().map(to_command).collect();
         self.apply(&commands)
     }
 
@@ -77,8 +80,8 @@ impl Nation {
 
     /// Cancels these commitments.
     pub fn cancel(&mut self, commitments: impl IntoIterator<Item = u64>) -> Vec<Applied> {
-        let cancel = |number| Act::Cancel(Cancel { commitment: CommitmentId(number) });
-        self.ask(commitments.into_iter().map(cancel))
+        let cancel = |number| Operation::Cancel(Cancel { commitment: CommitmentId(number) });
+        self.apply_operations(commitments.into_iter().map(cancel))
     }
 
     /// Returns a command that books one place for a person.
@@ -94,14 +97,14 @@ impl Nation {
         Command {
             request: self.request(),
             author: Some(DESK),
-            ..Command::natural(Act::Hold(Hold {
-                legs: vec![Leg { candidates: vec![place] }],
+            ..Command::unkeyed(Operation::Hold(Hold {
+                items: vec![HoldItem { candidates: vec![place] }],
                 terms: Terms::Book,
                 arrival_seconds: 0,
                 person: NonZeroU128::new(person).map(PersonId),
                 triage: None,
-                asks: false,
-                another: Added(None),
+                request_consent: false,
+                allow_conflict: Since(None),
                 overcapacity: None,
             }))
         }
@@ -137,15 +140,15 @@ fn text<const MAX: usize>(text: &str) -> Text<MAX> {
     Text::new(text).expect("within the length limit")
 }
 
-fn facility(number: u32) -> Act {
-    let beds = ServiceKind::Bed(BedType::usual(BedArea::General));
+fn facility(number: u32) -> Operation {
+    let beds = ServiceKind::Bed(BedType::standard(BedArea::General));
     let ward = PutService::new("bed-general", beds).with_beds(100);
     let agenda = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
-    Act::PutFacility(PutFacility::example(&format!("OCIMB{number:06}"), vec![ward, agenda]))
+    Operation::PutFacility(PutFacility::example(&format!("OCIMB{number:06}"), vec![ward, agenda]))
 }
 
-fn report(service: u32) -> Act {
-    Act::Report(Report {
+fn report(service: u32) -> Operation {
+    Operation::Report(Report {
         service: ServiceId(service),
         sequence: 1,
         incarnation: 1,
@@ -153,11 +156,11 @@ fn report(service: u32) -> Act {
         available: 100,
         accounted_through: 0,
         exceptions: Vec::new(),
-        counted: Added(None),
+        counted: Since(None),
     })
 }
 
-fn publish(service: u32, start: Moment) -> Act {
+fn publish(service: u32, start: Moment) -> Operation {
     let shape = AgendaShape {
         start,
         step_seconds: 1_200,
@@ -167,5 +170,5 @@ fn publish(service: u32, start: Moment) -> Act {
         rows: SLOTS / 18,
         capacity: 2,
     };
-    Act::PublishAgenda(PublishAgenda { service: ServiceId(service), shape })
+    Operation::PublishAgenda(PublishAgenda { service: ServiceId(service), shape })
 }

@@ -6,12 +6,12 @@ use tokio::sync::watch;
 /// The conditions under which this node rejects work, and its shutdown state.
 pub(crate) struct Gate {
     stopping: AtomicBool,
-    handing_over: AtomicBool,
+    transferring_leadership: AtomicBool,
     diverged: AtomicBool,
     full: AtomicBool,
     out_of_space: AtomicBool,
-    clock_off: AtomicBool,
-    introduced: AtomicBool,
+    clock_skewed: AtomicBool,
+    startup_checked: AtomicBool,
     idle: watch::Sender<bool>,
 }
 
@@ -19,12 +19,12 @@ impl Gate {
     pub fn new() -> Self {
         Self {
             stopping: AtomicBool::new(false),
-            handing_over: AtomicBool::new(false),
+            transferring_leadership: AtomicBool::new(false),
             diverged: AtomicBool::new(false),
             full: AtomicBool::new(false),
             out_of_space: AtomicBool::new(false),
-            clock_off: AtomicBool::new(false),
-            introduced: AtomicBool::new(false),
+            clock_skewed: AtomicBool::new(false),
+            startup_checked: AtomicBool::new(false),
             idle: watch::Sender::new(true),
         }
     }
@@ -40,13 +40,13 @@ impl Gate {
     }
 
     /// Marks a leadership transfer as in progress. The leader proposes nothing meanwhile.
-    pub fn set_handing_over(&self, handing_over: bool) {
-        self.handing_over.store(handing_over, Ordering::Release);
+    pub fn set_transferring_leadership(&self, transferring_leadership: bool) {
+        self.transferring_leadership.store(transferring_leadership, Ordering::Release);
     }
 
     /// Returns whether a leadership transfer is in progress.
-    pub fn is_handing_over(&self) -> bool {
-        self.handing_over.load(Ordering::Acquire)
+    pub fn is_transferring_leadership(&self) -> bool {
+        self.transferring_leadership.load(Ordering::Acquire)
     }
 
     /// Records whether nodes have diverged with no known majority.
@@ -77,29 +77,29 @@ impl Gate {
     }
 
     /// Records whether this node's clock is too skewed for it to lead.
-    pub fn set_clock_off(&self, off: bool) {
-        if self.clock_off.swap(off, Ordering::AcqRel) != off {
+    pub fn set_clock_skewed(&self, skewed: bool) {
+        if self.clock_skewed.swap(skewed, Ordering::AcqRel) != skewed {
             tracing::warn!(
-                off,
+                skewed,
                 "clock skew status changed; a node with a skewed clock does not lead"
             );
         }
     }
 
     /// Returns whether this node's clock is too skewed for it to lead.
-    pub fn is_clock_off(&self) -> bool {
-        self.clock_off.load(Ordering::Acquire)
+    pub fn is_clock_skewed(&self) -> bool {
+        self.clock_skewed.load(Ordering::Acquire)
     }
 
     /// Records that the peers have reported their last known state of this node.
-    pub fn set_introduced(&self) {
-        self.introduced.store(true, Ordering::Release);
+    pub fn set_startup_checked(&self) {
+        self.startup_checked.store(true, Ordering::Release);
     }
 
     /// Returns whether the peers have reported their last known state of this node. Until then it
     /// neither votes nor accepts entries from a leader.
-    pub fn is_introduced(&self) -> bool {
-        self.introduced.load(Ordering::Acquire)
+    pub fn is_startup_checked(&self) -> bool {
+        self.startup_checked.load(Ordering::Acquire)
     }
 
     /// Records whether this node has no commands in flight.

@@ -1,7 +1,7 @@
 //! Raft consensus: timestamps and batches commands, replicates them with openraft, and publishes
 //! views.
 //!
-//! Start at [`Replica`]: call [`Replica::start`] with [`Settings`] (configuration) and [`Parts`]
+//! Start at [`Replica`]: call [`Replica::start`] with [`Settings`] (configuration) and [`Dependencies`]
 //! (clock, disk, network, threads), then use [`Replica::propose`], [`Replica::read`] and
 //! [`Replica::watch`].
 //!
@@ -43,24 +43,24 @@ mod status;
 mod views;
 
 pub use crate::handle::Replica;
-pub use backup::CheckpointCopy;
+pub use backup::CheckpointBackup;
 pub use error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseError, ReadError, StartError,
     WatchError,
 };
 pub use journal::leaves::{LeafBatch, Leaves};
-pub use maintenance::soundness::Soundness;
+pub use maintenance::soundness::IntegrityReport;
 pub use member::MemberLevel;
-pub use member::{Member, NodeId, Pact, Residence};
+pub use member::{ClusterIdentity, Member, NodeId, Residency};
 pub use read::Consistency;
 pub use runtime::background::{
-    Announcements, Background, Job, TaskFailure, TaskFailures, Tasks, Threads,
+    Background, Completions, Job, TaskFailure, TaskFailures, Tasks, Threads,
 };
 pub use runtime::clock::{Clock, SystemClock};
 pub use runtime::fatal::Fatal;
-pub use runtime::parts::{Network, Parts, PeerCall, Unreachable};
-pub use runtime::{House, Instant};
-pub use settings::{CheckpointPolicy, Election, RingBounds, Settings};
+pub use runtime::parts::{Dependencies, Network, PeerCall, Unreachable};
+pub use runtime::{Instant, TaskGroup};
+pub use settings::{CheckpointPolicy, ElectionTiming, RingLimits, Settings};
 pub use status::{LogStatus, MemberStatus, Role, Status};
-pub use views::ring::Happenings;
+pub use views::ring::EventBatch;
 pub use views::watch::Watch;

@@ -24,11 +24,11 @@ pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 /// The minimum number of commands in a group that is sent while others are in flight. openraft 0.9
 /// has one append in flight per follower, so a smaller group would only wait there, and cost a
 /// sync.
-pub const GROUP_BESIDE_COMMANDS_MIN: usize = 512;
+pub const PIPELINED_GROUP_COMMANDS_MIN: usize = 512;
 
 /// The maximum number of times that the proposer yields to ready tasks before it sends a first
 /// group. It stops as soon as a yield brings no new commands.
-pub const GATHER_TURNS_MAX: usize = 16;
+pub const GATHER_YIELDS_MAX: usize = 16;
 
 /// The maximum number of forwarded groups in flight. The leader groups them again.
 pub const FORWARDS_IN_FLIGHT_MAX: usize = 8;
@@ -67,13 +67,13 @@ pub const JOURNAL_QUEUE_MAX: usize = 4_096;
 
 /// The capacity of the queue of watchers that are catching up from the journal. Further watchers
 /// wait to enter it.
-pub const RECALL_QUEUE_MAX: usize = 64;
+pub const CATCH_UP_QUEUE_MAX: usize = 64;
 
 /// The maximum number of journal entries read for one such watcher before the next is served.
-pub const RECALLED_ENTRIES: usize = 256;
+pub const CATCH_UP_ENTRIES_MAX: usize = 256;
 
 /// The maximum bytes of events read for one such watcher before the next is served.
-pub const RECALLED_BYTES: usize = 1 << 20;
+pub const CATCH_UP_BYTES_MAX: usize = 1 << 20;
 
 /// The capacity of the log writer's queue. openraft has few requests open at a time.
 pub const LOG_QUEUE_MAX: usize = 4_096;
@@ -86,18 +86,18 @@ pub const DIGEST_INTERVAL: u64 = 256;
 pub const DIGESTS_MAX: usize = 1_024;
 
 /// The number of newest digests sent in one gossip message.
-pub const DIGESTS_PER_PULSE_MAX: usize = 64;
+pub const DIGESTS_PER_GOSSIP_MAX: usize = 64;
 
 /// How far an entry's timestamp may run ahead of the elapsed time and of the quorum time.
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(1);
 
 /// The maximum distance of a node's clock from the median. A node with a larger skew refuses to
 /// lead.
-pub const CLOCK_OFF_MAX: Duration = Duration::from_millis(500);
+pub const CLOCK_SKEW_MAX: Duration = Duration::from_millis(500);
 
 /// How long a peer's best clock sample overrides samples with an earlier time, which may only have
 /// been delayed. After that they are accepted, because a clock can be set back.
-pub const CLOCK_SAMPLE_BEST: Duration = Duration::from_secs(2);
+pub const CLOCK_SAMPLE_WINDOW: Duration = Duration::from_secs(2);
 
 /// The age after which a peer's clock sample is ignored.
 pub const CLOCK_SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
@@ -107,7 +107,7 @@ pub const CLOCK_SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
 pub const TICK_INTERVAL_MIN: Duration = Duration::from_millis(20);
 
 /// The delay before a group is resent to a leader that did not accept it.
-pub const RETRY_PAUSE: Duration = Duration::from_millis(20);
+pub const RETRY_DELAY: Duration = Duration::from_millis(20);
 
 /// The retry delay suggested to callers when there is no quorum: the duration of an election.
 pub const NO_QUORUM_RETRY: Duration = Duration::from_secs(1);
@@ -168,5 +168,5 @@ const _: () = {
     assert!(CALL_BYTES_MAX + GROUP_BYTES_MAX + (1 << 20) <= PEER_BODY_BYTES_MAX);
     assert!(JOURNAL_PAGE_BYTES < PEER_BODY_BYTES_MAX);
     assert!(APPEND_BYTES_MAX as usize + CALL_BYTES_MAX < PEER_BODY_BYTES_MAX);
-    assert!(DIGESTS_PER_PULSE_MAX <= DIGESTS_MAX);
+    assert!(DIGESTS_PER_GOSSIP_MAX <= DIGESTS_MAX);
 };

@@ -27,7 +27,7 @@ pub struct Member {
 
 /// The identity of a cluster. Nodes communicate only if theirs are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pact {
+pub struct ClusterIdentity {
     /// The cluster ID: 128 random bits generated at bootstrap.
     pub cluster: u128,
     /// The SHA-256 of the configuration that must be equal on all nodes.
@@ -36,22 +36,22 @@ pub struct Pact {
 
 /// Data residency: a node's jurisdiction, and those allowed in its cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Residence {
+pub struct Residency {
     /// This node's jurisdiction.
-    pub here: Jurisdiction,
+    pub local: Jurisdiction,
     /// The jurisdictions allowed for members. The set is equal on all nodes, and is part of the
     /// fingerprint.
     pub allowed: BTreeSet<Jurisdiction>,
 }
 
-impl Default for Residence {
+impl Default for Residency {
     /// Places this node and all members in Mexico.
     fn default() -> Self {
-        Self { here: Jurisdiction::MEXICO, allowed: [Jurisdiction::MEXICO].into() }
+        Self { local: Jurisdiction::MEXICO, allowed: [Jurisdiction::MEXICO].into() }
     }
 }
 
-impl Residence {
+impl Residency {
     /// Returns the allowed jurisdictions as a comma-separated list.
     #[must_use]
     pub fn allowed_text(&self) -> String {
@@ -66,17 +66,17 @@ pub struct MemberLevel {
     /// The member that was queried.
     pub member: Member,
     /// The highest feature level that the member supports, or the reason why it is unknown.
-    pub known: Result<FeatureLevel, String>,
+    pub supported: Result<FeatureLevel, String>,
 }
 
 /// Describes the members that are behind.
-pub(crate) fn told(behind: &[MemberLevel]) -> String {
+pub(crate) fn describe_behind(behind: &[MemberLevel]) -> String {
     let mut text = String::new();
-    for MemberLevel { member, known } in behind {
-        let parting = if text.is_empty() { "" } else { ", " };
-        let written = match known {
-            Ok(level) => write!(text, "{parting}node {} supports {level}", member.id),
-            Err(reason) => write!(text, "{parting}{reason}"),
+    for MemberLevel { member, supported } in behind {
+        let separator = if text.is_empty() { "" } else { ", " };
+        let written = match supported {
+            Ok(level) => write!(text, "{separator}node {} supports {level}", member.id),
+            Err(reason) => write!(text, "{separator}{reason}"),
         };
         written.expect("writing to a String cannot fail");
     }

@@ -30,11 +30,11 @@ pub enum Consistency {
 
 /// A request for the read index: the entry that a node must have applied for a linearizable read.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AskIndexWord {}
+pub(crate) struct ReadIndexRequestMessage {}
 
 /// The leader's response with the read index.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct IndexWord {
+pub(crate) struct ReadIndexMessage {
     /// False if the responding node is not the leader, or has no quorum.
     #[prost(bool, tag = "1")]
     pub confirmed: bool,
@@ -51,26 +51,30 @@ pub(crate) struct Reader {
 
 impl Reader {
     /// Creates a reader, and the task that confirms leadership for it.
-    pub fn new(core: Core, heartbeat: Duration) -> (Self, Rounds) {
+    pub fn new(core: Core, heartbeat: Duration) -> (Self, ReadIndexTask) {
         let (rounds, waiting) = mpsc::unbounded_channel();
         let reader = Self { core: core.clone(), rounds };
-        (reader, Rounds { core, heartbeat, waiting })
+        (reader, ReadIndexTask { core, heartbeat, waiting })
     }
 
     /// Returns a view with the requested consistency.
     ///
     /// # Errors
     /// Fails if none is available before the deadline.
-    pub async fn read(&self, want: Consistency, until: Instant) -> Result<Arc<View>, ReadError> {
-        match want {
-            Consistency::Linearizable => self.truth(until).await,
-            Consistency::AtLeast(revision) => self.at_least(revision, until).await,
+    pub async fn read(
+        &self,
+        consistency: Consistency,
+        deadline: Instant,
+    ) -> Result<Arc<View>, ReadError> {
+        match consistency {
+            Consistency::Linearizable => self.linearizable(deadline).await,
+            Consistency::AtLeast(revision) => self.at_least(revision, deadline).await,
             Consistency::Stale { age_max } => {
                 if self.age() <= age_max {
                     return Ok(self.core.published.view());
                 }
                 // A leader may just have been elected, so briefly try a linearizable read.
-                match self.truth(until.min(Instant::now() + FRESHEN)).await {
+                match self.linearizable(deadline.min(Instant::now() + CONFIRM_INTERVAL)).await {
                     Ok(view) => Ok(view),
                     Err(_) => Err(ReadError::TooOld { age: self.age(), age_max }),
                 }
@@ -82,30 +86,31 @@ impl Reader {
         self.core.published.age(Instant::now()).unwrap_or(Duration::MAX)
     }
 
-    async fn truth(&self, until: Instant) -> Result<Arc<View>, ReadError> {
-        let (confirmed, answer) = oneshot::channel();
+    async fn linearizable(&self, deadline: Instant) -> Result<Arc<View>, ReadError> {
+        let (confirmed, response) = oneshot::channel();
         let no_quorum = ReadError::NoQuorum { retry_after: NO_QUORUM_RETRY };
         if self.rounds.send(confirmed).is_err() {
             return Err(no_quorum);
         }
-        let Ok(Ok(index)) = tokio::time::timeout_at(until, answer).await else {
+        let Ok(Ok(index)) = tokio::time::timeout_at(deadline, response).await else {
             return Err(no_quorum);
         };
-        let mut positions = self.core.published.positions();
+        let mut positions = self.core.published.subscribe();
         let applied = positions.wait_for(|position| position.index >= index);
         // Release the position's lock before taking the state's, because the state machine needs
         // both.
-        let applied = tokio::time::timeout_at(until, applied).await.is_ok_and(|come| come.is_ok());
+        let applied =
+            tokio::time::timeout_at(deadline, applied).await.is_ok_and(|reached| reached.is_ok());
         if applied { Ok(self.core.published.view()) } else { Err(no_quorum) }
     }
 
-    async fn at_least(&self, wanted: Revision, until: Instant) -> Result<Arc<View>, ReadError> {
-        let mut positions = self.core.published.positions();
-        let come = positions.wait_for(|position| position.revision >= wanted);
-        if tokio::time::timeout_at(until, come).await.is_ok_and(|come| come.is_ok()) {
+    async fn at_least(&self, wanted: Revision, deadline: Instant) -> Result<Arc<View>, ReadError> {
+        let mut positions = self.core.published.subscribe();
+        let reached = positions.wait_for(|position| position.revision >= wanted);
+        if tokio::time::timeout_at(deadline, reached).await.is_ok_and(|reached| reached.is_ok()) {
             let view = self.core.published.view();
             // The revision that the caller saw was lost in a restore.
-            let lost = view.lost_in(wanted).map(|lost| Revision(lost.first));
+            let lost = view.restoration_that_lost(wanted).map(|lost| Revision(lost.first));
             return lost.map_or(Ok(view), |first| Err(ReadError::Lost { wanted, first }));
         }
         Err(ReadError::NotYet { wanted, newest: self.core.published.position().revision })
@@ -114,49 +119,49 @@ impl Reader {
 
 /// The interval at which leadership is confirmed when there are no readers. It bounds how fresh a
 /// view is known to be.
-const FRESHEN: Duration = Duration::from_millis(250);
+const CONFIRM_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Repeatedly confirms leadership for waiting readers. One round serves all readers that were
 /// waiting when it started, and establishes the freshness of this node's view.
 ///
 /// A message from the leader would not be enough: it may have been delayed, and another node may
 /// lead by then.
-pub(crate) struct Rounds {
+pub(crate) struct ReadIndexTask {
     core: Core,
     heartbeat: Duration,
     waiting: mpsc::UnboundedReceiver<oneshot::Sender<u64>>,
 }
 
-impl Rounds {
+impl ReadIndexTask {
     /// Runs until every reader handle is dropped.
     pub async fn run(mut self) {
-        let mut pause = Duration::ZERO;
+        let mut delay = Duration::ZERO;
         loop {
-            match tokio::time::timeout(pause, self.waiting.recv()).await {
+            match tokio::time::timeout(delay, self.waiting.recv()).await {
                 Ok(Some(first)) => self.serve(first).await,
                 Ok(None) => return,
                 Err(_) => {
                     let fresh = self.round().await.is_some();
-                    pause = if fresh { FRESHEN } else { self.heartbeat / 4 };
+                    delay = if fresh { CONFIRM_INTERVAL } else { self.heartbeat / 4 };
                 }
             }
         }
     }
 
     async fn serve(&mut self, first: oneshot::Sender<u64>) {
-        let mut asking = vec![first];
+        let mut readers = vec![first];
         loop {
             while let Ok(next) = self.waiting.try_recv() {
-                asking.push(next);
+                readers.push(next);
             }
-            asking.retain(|one| !one.is_closed());
-            if asking.is_empty() {
+            readers.retain(|waiter| !waiter.is_closed());
+            if readers.is_empty() {
                 return;
             }
             if let Some(index) = self.round().await {
-                for one in asking.drain(..) {
+                for waiter in readers.drain(..) {
                     // The reader may have given up meanwhile.
-                    let _ = one.send(index);
+                    let _ = waiter.send(index);
                 }
             } else {
                 // An election may be in progress. Readers that time out are dropped above.
@@ -168,12 +173,12 @@ impl Rounds {
     /// Runs one round, and returns the read index as of its start.
     async fn round(&self) -> Option<u64> {
         let began = Instant::now();
-        let index = self.ask().await?;
-        self.core.published.confirmed(began, index);
+        let index = self.fetch_read_index().await?;
+        self.core.published.record_confirmation(began, index);
         Some(index)
     }
 
-    async fn ask(&self) -> Option<u64> {
+    async fn fetch_read_index(&self) -> Option<u64> {
         let leader = {
             let metrics = self.core.metrics.borrow();
             let leader = metrics.current_leader?;
@@ -182,11 +187,15 @@ impl Rounds {
         match leader {
             None => confirm(&self.core).await,
             Some(leader) => {
-                let ask = AskIndexWord {};
-                let within = self.heartbeat * 4;
-                let answer: IndexWord =
-                    self.core.peers.call(&leader, PeerCall::ReadIndex, &ask, within).await.ok()?;
-                answer.confirmed.then_some(answer.index)
+                let request = ReadIndexRequestMessage {};
+                let timeout = self.heartbeat * 4;
+                let response: ReadIndexMessage = self
+                    .core
+                    .peers
+                    .call(&leader, PeerCall::ReadIndex, &request, timeout)
+                    .await
+                    .ok()?;
+                response.confirmed.then_some(response.index)
             }
         }
     }
@@ -196,7 +205,7 @@ impl Rounds {
 /// leadership transfer, because confirming sends heartbeats, which would prevent an election for as
 /// long as there are reads.
 pub(crate) async fn confirm(core: &Core) -> Option<u64> {
-    if core.gate.is_handing_over() {
+    if core.gate.is_transferring_leadership() {
         return None;
     }
     let (read, _) = core.raft.get_read_log_id().await.ok()?;

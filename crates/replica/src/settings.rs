@@ -1,6 +1,6 @@
-//! A replica's configuration, as plain data. Injected components are in [`crate::Parts`].
+//! A replica's configuration, as plain data. Injected components are in [`crate::Dependencies`].
 
-use crate::member::{NodeId, Pact, Residence};
+use crate::member::{ClusterIdentity, NodeId, Residency};
 use ledger::model::FeatureLevel;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,9 +14,9 @@ pub struct Settings {
     /// data is lost. Members use it to identify each other's data.
     pub store: u128,
     /// The cluster ID and configuration fingerprint, equal on all nodes.
-    pub pact: Pact,
+    pub cluster_identity: ClusterIdentity,
     /// This node's jurisdiction, and those allowed for members.
-    pub residence: Residence,
+    pub residency: Residency,
     /// The incarnation of an empty ledger, equal on all nodes.
     pub incarnation: u64,
     /// The highest feature level that this node supports: the binary's, or a lower one to emulate
@@ -26,13 +26,13 @@ pub struct Settings {
     /// with different keys for a version would map one person to two. Empty if there are no keys.
     pub identity_keys: BTreeMap<u32, u64>,
     /// The heartbeat interval and election timeouts.
-    pub election: Election,
+    pub election: ElectionTiming,
     /// The conditions that trigger a checkpoint.
     pub checkpoint: CheckpointPolicy,
     /// The size of the in-memory buffer of recent events for watchers.
-    pub ring: RingBounds,
+    pub ring: RingLimits,
     /// The interval at which nodes gossip their time, digests and revisions.
-    pub pulse_interval: Duration,
+    pub gossip_interval: Duration,
     /// The size at which the log or the journal rolls to a new segment, in bytes.
     pub segment_bytes: u64,
     /// The free disk space below which no more commands are accepted, in bytes.
@@ -46,7 +46,7 @@ pub struct Settings {
 /// has passed since its last message. A follower then starts an election after a further `wait_min`
 /// to `wait_max`.
 #[derive(Clone, Copy, Debug)]
-pub struct Election {
+pub struct ElectionTiming {
     /// The interval between a leader's heartbeats, which is also the timeout of an append.
     pub heartbeat: Duration,
     /// The minimum time that a follower waits after the lease expires.
@@ -72,7 +72,7 @@ pub struct CheckpointPolicy {
 
 /// The limits of the in-memory buffer of recent events.
 #[derive(Clone, Copy, Debug)]
-pub struct RingBounds {
+pub struct RingLimits {
     /// The maximum number of events.
     pub events: usize,
     /// The maximum size of the events as encoded in the journal, in bytes.
@@ -83,19 +83,24 @@ impl Settings {
     /// Returns default settings for a small machine. The arguments are the settings without a
     /// default.
     #[must_use]
-    pub fn new(node: NodeId, pact: Pact, incarnation: u64, store: u128) -> Self {
+    pub fn new(
+        node: NodeId,
+        cluster_identity: ClusterIdentity,
+        incarnation: u64,
+        store: u128,
+    ) -> Self {
         Self {
             node,
             store,
-            pact,
-            residence: Residence::default(),
+            cluster_identity,
+            residency: Residency::default(),
             incarnation,
             level: FeatureLevel::NEWEST,
             identity_keys: BTreeMap::new(),
-            election: Election::default(),
+            election: ElectionTiming::default(),
             checkpoint: CheckpointPolicy::default(),
-            ring: RingBounds::default(),
-            pulse_interval: Duration::from_millis(500),
+            ring: RingLimits::default(),
+            gossip_interval: Duration::from_millis(500),
             segment_bytes: 64 << 20,
             free_bytes_min: crate::limits::FREE_BYTES_MIN,
             history_events_per_second: 20_000,
@@ -103,7 +108,7 @@ impl Settings {
     }
 }
 
-impl Default for Election {
+impl Default for ElectionTiming {
     /// Failover takes about 0.85 s: the 400 ms lease, 300 to 400 ms until the first follower
     /// campaigns, and openraft's timer, which ticks every 150 ms. The values come from the curve
     /// that `simulations failover` prints. Waits of 100 to 150 ms cause thousands of elections per
@@ -129,7 +134,7 @@ impl Default for CheckpointPolicy {
     }
 }
 
-impl Default for RingBounds {
+impl Default for RingLimits {
     fn default() -> Self {
         Self { events: 262_144, bytes: 64 << 20 }
     }

@@ -31,16 +31,16 @@ pub struct Status {
     /// The state of the raft log.
     pub log: LogStatus,
     /// The last revision that the journal index covers; `None` while the index is not open.
-    pub history: Option<Revision>,
+    pub indexed_revision: Option<Revision>,
     /// Time since a quorum last confirmed this leader, or since the last leader message that this
     /// node has caught up with; `None` if neither has happened.
     pub age: Option<Duration>,
     /// The number of commands queued on this node.
-    pub waiting: usize,
+    pub queued: usize,
     /// Whether the disk has too little free space to accept commands.
-    pub full: bool,
+    pub disk_full: bool,
     /// Whether this node's clock is too far from the others' to lead.
-    pub clock_off: bool,
+    pub clock_skewed: bool,
     /// Whether nodes disagree about the state and no majority is known.
     pub diverged: bool,
 }
@@ -78,13 +78,13 @@ pub struct MemberStatus {
     /// The member's id and address.
     pub member: Member,
     /// Whether the member is a voter.
-    pub votes: bool,
+    pub is_voter: bool,
     /// The last applied revision that the member reported; `None` before its first report.
     pub revision: Option<Revision>,
     /// The highest feature level that the member's binary supports; `None` before its first report.
     pub level: Option<FeatureLevel>,
     /// Whether this node has received no recent message from the member.
-    pub silent: bool,
+    pub is_silent: bool,
 }
 
 /// Positions in the raft log, as entry indices.
@@ -95,7 +95,7 @@ pub struct LogStatus {
     /// The last entry applied.
     pub applied: u64,
     /// The last entry that the newest checkpoint covers; 0 before the first.
-    pub covered: u64,
+    pub checkpointed: u64,
     /// The last entry purged from the log; 0 before the first purge.
     pub purged: u64,
 }

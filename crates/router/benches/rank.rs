@@ -2,32 +2,32 @@
 //! reports. The cases are a common bed, a rare bed, and an appointment among 30 million open slots
 //! with the next ten working days full.
 //!
-//! Run `cargo bench -p router --bench rank`. `FACILITIES`, `SEARCHES` and `COMMANDS_PER_SECOND` set
+//! Run `cargo bench -p router --bench rank`. `FACILITIES`, `SEARCHES_PER_BOOKING` and `COMMANDS_PER_SECOND` set
 //! the size. The default rate is half of what a cluster commits per second (`cargo bench -p replica
 //! --bench permission`).
 
 use ledger::model::{
-    Added, AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel,
-    Horizon, Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role,
-    ServiceId, ServiceKind, Sex, SlotId, Specialty, Text, Timetable,
+    AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel, Horizon,
+    Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role, ServiceId,
+    ServiceKind, Sex, Since, SlotId, Specialty, Text, Timetable,
 };
 use ledger::operations::{
-    Cancel, Hold, Leg, PutFacility, PutInstitution, PutSchedule, PutService, RaiseLevel, Report,
-    Terms,
+    Cancel, Hold, HoldItem, PutFacility, PutInstitution, PutSchedule, PutService, RaiseLevel,
+    Report, Terms,
 };
-use ledger::{Act, Command, Ledger};
-use router::{Atlas, Query, rank};
+use ledger::{Command, Ledger, Operation};
+use router::{Query, ServiceIndex, rank};
 use rustix::time::{ClockId, clock_gettime};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 const SERVICES: u32 = 8;
-const GROUP: usize = 64;
+const BATCH: usize = 64;
 const CANDIDATES: usize = 8;
 /// A clinic's slots per day, its number of five-day weeks, and how many of the first weeks are
 /// full.
-const DAY: u16 = 15;
+const SLOTS_PER_DAY: u16 = 15;
 const WEEKS: u16 = 15;
 const FULL_WEEKS: u16 = 2;
 
@@ -35,15 +35,15 @@ fn main() {
     let facilities = setting("FACILITIES", 31_000) as u32;
     let searches = setting("SEARCHES", 20_000);
     let rate = setting("COMMANDS_PER_SECOND", 25_000);
-    let mut nation = Nation::new(facilities);
-    let atlas = Atlas::draw(&nation.ledger);
-    let view = Mutex::new(Arc::new(nation.ledger.clone()));
+    let mut country = SyntheticCountry::new(facilities);
+    let atlas = ServiceIndex::build(&country.ledger);
+    let view = Mutex::new(Arc::new(country.ledger.clone()));
     println!("{facilities} facilities of {SERVICES} services; {searches} searches each");
-    figures("no concurrent writes", &atlas, &view, searches);
+    print_timings("no concurrent writes", &atlas, &view, searches);
     let (done, applied, started) = (AtomicBool::new(false), AtomicU64::new(0), Instant::now());
     std::thread::scope(|scope| {
-        let worker = scope.spawn(|| nation.work(rate, &view, &done, &applied));
-        figures("with concurrent bookings and reports", &atlas, &view, searches);
+        let worker = scope.spawn(|| country.run_writes(rate, &view, &done, &applied));
+        print_timings("with concurrent bookings and reports", &atlas, &view, searches);
         done.store(true, Ordering::Relaxed);
         worker.join().expect("the worker does not panic");
     });
@@ -52,11 +52,11 @@ fn main() {
     exhaustive(&atlas, &view);
 }
 
-fn setting(name: &str, usual: u64) -> u64 {
-    std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(usual)
+fn setting(name: &str, default: u64) -> u64 {
+    std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(default)
 }
 
-fn figures(beside: &str, atlas: &Atlas, view: &Mutex<Arc<Ledger>>, searches: u64) {
+fn print_timings(load_label: &str, atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>, searches: u64) {
     let appointment = NeedKind::Slot {
         specialty: Specialty(1),
         remote: false,
@@ -68,13 +68,18 @@ fn figures(beside: &str, atlas: &Atlas, view: &Mutex<Arc<Ledger>>, searches: u64
         ("rare", bed(BedArea::NeonatalIntensive)),
         ("appointment", appointment),
     ];
-    for (what, need) in needs {
-        println!("{beside}, {what}: {}", search(atlas, view, need, searches));
+    for (need_label, need) in needs {
+        println!("{load_label}, {need_label}: {}", search(atlas, view, need, searches));
     }
 }
 
 /// Times `searches` searches from random positions, each on the newest view.
-fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u64) -> String {
+fn search(
+    atlas: &ServiceIndex,
+    view: &Mutex<Arc<Ledger>>,
+    need: NeedKind,
+    searches: u64,
+) -> String {
     let mut random = Random(7);
     // Reading the clock has a cost of its own. Subtract its minimum from each sample.
     let clock = (0..1_000).map(|_| {
@@ -105,7 +110,7 @@ fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u6
 }
 
 /// Compares the first choice with that of a much wider search.
-fn exhaustive(atlas: &Atlas, view: &Mutex<Arc<Ledger>>) {
+fn exhaustive(atlas: &ServiceIndex, view: &Mutex<Arc<Ledger>>) {
     let view = Arc::clone(&view.lock().expect("the lock is not poisoned"));
     let (mut random, mut same) = (Random(11), 0);
     let needs = 200;
@@ -130,7 +135,7 @@ const fn bed(area: BedArea) -> NeedKind {
 
 fn query(kind: NeedKind, near: Position) -> Query {
     let need = Need { kind, near: Some(near), level: Level::Second, sex: Sex::Any };
-    Query { survey: false, ..Query::of(need, CANDIDATES) }
+    Query { count_exclusions: false, ..Query::new(need, CANDIDATES) }
 }
 
 fn thread_time() -> Duration {
@@ -138,7 +143,7 @@ fn thread_time() -> Duration {
     Duration::new(now.tv_sec as u64, now.tv_nsec as u32)
 }
 
-struct Nation {
+struct SyntheticCountry {
     ledger: Ledger,
     facilities: u32,
     micros: u64,
@@ -146,33 +151,33 @@ struct Nation {
     granted: Vec<ledger::model::CommitmentId>,
 }
 
-impl Nation {
+impl SyntheticCountry {
     fn new(facilities: u32) -> Self {
-        let mut nation = Self {
+        let mut country = Self {
             ledger: Ledger::new(1),
             facilities,
             micros: 1_800_000_000_000_000,
             random: Random(3),
             granted: Vec::new(),
         };
-        nation.apply(vec![Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]);
+        country.apply(vec![Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]);
         for code in ["IMS", "IST", "IMB"] {
             let code = InstitutionCode::parse(code).expect("valid institution code");
             let institution = Institution::named(Text::new(code.as_str()).expect("short"));
-            nation.apply(vec![Act::PutInstitution(PutInstitution { code, institution })]);
+            country.apply(vec![Operation::PutInstitution(PutInstitution { code, institution })]);
         }
         for number in 0..facilities {
-            let facility = nation.facility(number);
-            nation.apply(vec![Act::PutFacility(facility)]);
+            let facility = country.facility(number);
+            country.apply(vec![Operation::PutFacility(facility)]);
         }
         for service in 0..facilities * SERVICES {
-            let report = nation.report(ServiceId(service));
-            nation.apply(vec![report]);
+            let report = country.report(ServiceId(service));
+            country.apply(vec![report]);
         }
         for clinic in 0..facilities {
-            nation.clinic(clinic);
+            country.clinic(clinic);
         }
-        nation
+        country
     }
 
     /// Registers a clinic with a schedule. Clinics are numbered after all hospitals.
@@ -185,7 +190,7 @@ impl Nation {
             start: Moment::from_micros(self.micros).plus_seconds(u64::from(day + 1) * 86_400),
             step_seconds: 1_200,
             length_seconds: 1_200,
-            columns: DAY,
+            columns: SLOTS_PER_DAY,
             row_seconds: 0,
             rows: 1,
             capacity: 1,
@@ -194,20 +199,24 @@ impl Nation {
         let horizon = Horizon { until: Moment::MAX, ..Horizon::default() };
         let timetable = Arc::new(Timetable { horizon, ..Timetable::default() });
         let service = ServiceId(self.facilities * SERVICES + number);
-        let hours = PutSchedule {
+        let schedule = PutSchedule {
             practitioners: Default::default(),
             service,
             timetable,
             shapes,
-            sessions: Added(None),
-            strands: false,
+            sessions: Since(None),
+            allow_stranding: false,
         };
-        self.apply(vec![Act::PutFacility(put), Act::PutSchedule(hours)]);
+        self.apply(vec![Operation::PutFacility(put), Operation::PutSchedule(schedule)]);
         for agenda in (5 * number..5 * number + 5).map(AgendaId) {
             let slot = |index| Place::Slot(SlotId { agenda, index });
-            self.apply((0..DAY * FULL_WEEKS).map(|index| Act::Hold(book(slot(index)))).collect());
+            self.apply(
+                (0..SLOTS_PER_DAY * FULL_WEEKS)
+                    .map(|index| Operation::Hold(book(slot(index))))
+                    .collect(),
+            );
         }
-        assert_eq!(self.granted.len(), usize::from(5 * DAY * FULL_WEEKS));
+        assert_eq!(self.granted.len(), usize::from(5 * SLOTS_PER_DAY * FULL_WEEKS));
         self.granted.clear();
     }
 
@@ -215,7 +224,7 @@ impl Nation {
         let institution = ["IMS", "IST", "IMB"][self.random.below(3) as usize];
         let areas = BedArea::ALL.into_iter().take(SERVICES as usize).enumerate();
         let services = areas.map(|(at, area)| {
-            let bed = BedType { censable: false, ..BedType::usual(area) };
+            let bed = BedType { censable: false, ..BedType::standard(area) };
             PutService::new(&format!("bed-{at}"), ServiceKind::Bed(bed)).with_beds(30)
         });
         let code = format!("DF{institution}{number:05}0");
@@ -228,7 +237,7 @@ impl Nation {
 
     /// Returns a report with the same share of free beds as in the PostGIS comparison query: about
     /// a quarter of the wards have some, but only one in 2,000 for the last bed type.
-    fn report(&mut self, service: ServiceId) -> Act {
+    fn report(&mut self, service: ServiceId) -> Operation {
         let rare = service.0 % SERVICES == SERVICES - 1;
         let available = if rare {
             u32::from(self.random.below(2_000) == 0)
@@ -236,7 +245,7 @@ impl Nation {
             (self.random.below(31) as u32).saturating_sub(22)
         };
         self.micros += 1;
-        Act::Report(Report {
+        Operation::Report(Report {
             service,
             sequence: self.micros,
             incarnation: 1,
@@ -244,15 +253,17 @@ impl Nation {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Added(None),
+            counted: Since(None),
         })
     }
 
-    fn apply(&mut self, acts: Vec<Act>) {
+    fn apply(&mut self, operations: Vec<Operation>) {
         self.micros += 1;
         let author = Some(Author { principal: 1, role: Role::Operator });
-        let commands: Vec<_> =
-            acts.into_iter().map(|act| Command { author, ..Command::natural(act) }).collect();
+        let commands: Vec<_> = operations
+            .into_iter()
+            .map(|operation| Command { author, ..Command::unkeyed(operation) })
+            .collect();
         let moment = Moment::from_micros(self.micros);
         let applied = self.ledger.apply(moment, &commands, &mut Vec::new());
         let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
@@ -261,32 +272,32 @@ impl Nation {
 
     /// Applies bookings and reports in equal shares at a steady rate, and publishes the view after
     /// each batch.
-    fn work(
+    fn run_writes(
         &mut self,
         rate: u64,
         view: &Mutex<Arc<Ledger>>,
         done: &AtomicBool,
         applied: &AtomicU64,
     ) {
-        let pause = Duration::from_secs_f64(GROUP as f64 / rate as f64);
+        let pause = Duration::from_secs_f64(BATCH as f64 / rate as f64);
         let mut due = Instant::now();
         while !done.load(Ordering::Relaxed) {
-            let mut acts = Vec::with_capacity(GROUP);
+            let mut operations = Vec::with_capacity(BATCH);
             for commitment in self.granted.drain(..) {
-                acts.push(Act::Cancel(Cancel { commitment }));
+                operations.push(Operation::Cancel(Cancel { commitment }));
             }
-            while acts.len() < GROUP {
+            while operations.len() < BATCH {
                 let all = u64::from(self.facilities * SERVICES);
                 let service = ServiceId(self.random.below(all) as u32);
-                if acts.len() % 2 == 0 {
-                    acts.push(self.report(service));
+                if operations.len() % 2 == 0 {
+                    operations.push(self.report(service));
                 } else {
-                    acts.push(Act::Hold(book(Place::Bed(service))));
+                    operations.push(Operation::Hold(book(Place::Bed(service))));
                 }
             }
-            self.apply(acts);
+            self.apply(operations);
             *view.lock().expect("the lock is not poisoned") = Arc::new(self.ledger.clone());
-            applied.fetch_add(GROUP as u64, Ordering::Relaxed);
+            applied.fetch_add(BATCH as u64, Ordering::Relaxed);
             due += pause;
             std::thread::sleep(due.saturating_duration_since(Instant::now()));
         }
@@ -295,13 +306,13 @@ impl Nation {
 
 fn book(place: Place) -> Hold {
     Hold {
-        legs: vec![Leg { candidates: vec![place] }],
+        items: vec![HoldItem { candidates: vec![place] }],
         terms: Terms::Book,
         arrival_seconds: 0,
         person: None,
         triage: None,
-        asks: false,
-        another: Added(None),
+        request_consent: false,
+        allow_conflict: Since(None),
         overcapacity: None,
     }
 }

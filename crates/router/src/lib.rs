@@ -1,11 +1,11 @@
 //! Ranks places for a patient over a read-only view, and explains the ranking.
 //!
-//! Start at [`rank()`]. The [`Atlas`] that it searches is rebuilt when the catalogue changes.
+//! Start at [`rank()`]. The [`ServiceIndex`] that it searches is rebuilt when the catalogue changes.
 //! Places are ranked by [`Cost`]; `way.rs` estimates travel times, `judge.rs` determines why a
 //! service is excluded, and [`remedies`] suggests changes to the query that would find a better
 //! place. For referrals, [`plan()`] decides what to propose, `reach.rs` how far to search,
 //! `overcapacity.rs` when to use a full ward, [`nearer()`] whether a patient who got worse should
-//! go somewhere nearer, and [`Turns`] and `rivals.rs` which referral is served next.
+//! go somewhere nearer, and [`DispatchQueue`] and `rivals.rs` which referral is served next.
 //!
 //! Invariants: the same index, view, query and time give the same ranking on every machine; the
 //! first candidate has the lowest cost in the country; ranking only reads, so it can be stale but
@@ -18,14 +18,14 @@ pub mod limits;
 mod ranking;
 mod referrals;
 
-pub use geo::atlas::Atlas;
-pub use geo::way::MeasuredWays;
+pub use geo::atlas::ServiceIndex;
+pub use geo::way::MeasuredTravelTimes;
 pub use ranking::candidate::Candidate;
-pub use ranking::cost::{Cost, Facts};
-pub use ranking::exclusion::{Excluded, Exclusion};
-pub use ranking::query::{Query, Suits};
+pub use ranking::cost::{Cost, CostInputs};
+pub use ranking::exclusion::{Exclusion, ExclusionCounts};
+pub use ranking::query::{Query, TimePreference};
 pub use ranking::remedy::{Remedies, remedies};
 pub use ranking::{Ranking, rank};
 pub use referrals::nearer::nearer;
 pub use referrals::plan::{Recomputed, advise, is_ordered, plan, recompute};
-pub use referrals::turns::{Planned, Turns};
+pub use referrals::turns::{DispatchQueue, PlannedOffers};

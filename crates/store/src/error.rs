@@ -22,7 +22,7 @@ pub enum StoreError {
         "{file} is corrupt at byte {offset} ({reason}): this node must rejoin under a new id \
          and must not vote with its remaining data"
     )]
-    Damaged {
+    Corrupt {
         /// The corrupt file.
         file: String,
         /// The offset of the first corrupt byte range.
@@ -35,7 +35,7 @@ pub enum StoreError {
         "{file} was written by a newer version of cupo, in format {format}: start that \
          version instead; nothing was modified"
     )]
-    Newer {
+    NewerFormat {
         /// The file with the unsupported format.
         file: String,
         /// The file's format version.
@@ -107,9 +107,9 @@ impl StoreError {
     /// Describes the error without the recovery advice for a node. Use it for data that does not
     /// belong to a running node.
     #[must_use]
-    pub fn finding(&self) -> String {
+    pub fn describe(&self) -> String {
         match self {
-            Self::Damaged { file, offset, reason } => {
+            Self::Corrupt { file, offset, reason } => {
                 format!("{file} is corrupt at byte {offset} ({reason})")
             }
             other => other.to_string(),
@@ -117,15 +117,15 @@ impl StoreError {
     }
 
     /// Fails if `given` exceeds `bound`.
-    pub(crate) fn check_bound(what: &'static str, given: u64, bound: u64) -> Result<(), Self> {
+    pub(crate) fn check_limit(what: &'static str, given: u64, bound: u64) -> Result<(), Self> {
         if given > bound {
             return Err(Self::TooLarge { what, given, bound });
         }
         Ok(())
     }
 
-    pub(crate) fn damaged(file: &str, offset: u64, reason: &'static str) -> Self {
-        Self::Damaged { file: file.to_owned(), offset, reason }
+    pub(crate) fn corrupt(file: &str, offset: u64, reason: &'static str) -> Self {
+        Self::Corrupt { file: file.to_owned(), offset, reason }
     }
 }
 

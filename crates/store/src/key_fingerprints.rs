@@ -22,7 +22,7 @@ pub fn read(disk: &dyn Disk, directory: &str) -> Result<BTreeMap<u32, u64>, Stor
     };
     let parsed =
         std::str::from_utf8(&bytes).ok().and_then(|text| text.lines().map(parse).collect());
-    parsed.ok_or_else(|| StoreError::damaged(&file, 0, "a line is not a version and a fingerprint"))
+    parsed.ok_or_else(|| StoreError::corrupt(&file, 0, "a line is not a version and a fingerprint"))
 }
 
 /// Replaces the file atomically.
@@ -49,6 +49,6 @@ mod tests {
         write(&disk, "node", &fingerprints).unwrap();
         assert_eq!(read(&disk, "node").unwrap(), fingerprints);
         write_atomically(&disk, "node", NAME, b"1\n").unwrap();
-        assert!(matches!(read(&disk, "node"), Err(StoreError::Damaged { .. })));
+        assert!(matches!(read(&disk, "node"), Err(StoreError::Corrupt { .. })));
     }
 }

@@ -34,4 +34,4 @@ mod random;
 mod segments;
 
 pub use error::{InstallError, StoreError};
-pub use newer::refuse_newer;
+pub use newer::reject_newer_format;

@@ -7,11 +7,11 @@ pub const SEGMENT_BYTES: u64 = 64 << 20;
 /// The number of zero bytes that the log preallocates at a time. The sync that includes them takes
 /// half a millisecond longer, once in 50 syncs of 5 KB. It took 3 ms longer with 1 MiB and 17 ms
 /// longer with 4 MiB, and the syncs in between were no faster.
-pub const ZEROS_BYTES: u64 = 256 << 10;
+pub const PREALLOCATE_BYTES: u64 = 256 << 10;
 
 /// Space is preallocated only if it would serve at least this many syncs of the current size. The
 /// zeros must be written too, and from 100 KB per sync they cost as much as they save.
-pub const ZEROS_SYNCS_MIN: u64 = 4;
+pub const PREALLOCATE_SYNCS_MIN: u64 = 4;
 
 /// The maximum configurable segment size, because offsets within a segment are 32-bit.
 pub const SEGMENT_BYTES_MAX: u64 = 1 << 30;

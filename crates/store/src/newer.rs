@@ -12,8 +12,8 @@ use crate::segments::{HEADER_BYTES, segment_format};
 /// and leaves corrupt files to be reported when they are opened.
 ///
 /// # Errors
-/// [`StoreError::Newer`] for the first such file, or a disk error.
-pub fn refuse_newer(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> {
+/// [`StoreError::NewerFormat`] for the first such file, or a disk error.
+pub fn reject_newer_format(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> {
     let names = match disk.list(directory) {
         Err(StoreError::Missing { .. }) => return Ok(()),
         names => names?,
@@ -30,7 +30,7 @@ pub fn refuse_newer(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> 
             None
         };
         if let Some(format) = format.filter(|format| *format > FORMAT) {
-            return Err(StoreError::Newer { file, format });
+            return Err(StoreError::NewerFormat { file, format });
         }
     }
     Ok(())
@@ -38,19 +38,19 @@ pub fn refuse_newer(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> 
 
 #[cfg(test)]
 mod tests {
-    use super::refuse_newer;
+    use super::reject_newer_format;
     use crate::checkpoint::Checkpoints;
     use crate::disk::{Disk, MemoryDisk};
     use crate::log::{Log, LogOptions};
     use sha2::{Digest, Sha256};
     use std::sync::Arc;
 
-    /// Sets a file's format to 2, and lets `seal` fix its checksum.
-    fn raise(disk: &MemoryDisk, file: &str, seal: impl Fn(&[u8]) -> Vec<u8>) {
+    /// Sets a file's format to 2, and lets `fix_checksum` fix its checksum.
+    fn bump_format(disk: &MemoryDisk, file: &str, fix_checksum: impl Fn(&[u8]) -> Vec<u8>) {
         let mut bytes = vec![0; usize::try_from(disk.size(file).unwrap()).unwrap()];
         disk.read_at(file, 0, &mut bytes).unwrap();
         bytes[8] = 2;
-        disk.create(file).unwrap().append(&seal(&bytes)).unwrap();
+        disk.create(file).unwrap().append(&fix_checksum(&bytes)).unwrap();
     }
 
     #[test]
@@ -59,23 +59,23 @@ mod tests {
         let shared: Arc<dyn Disk> = Arc::new(disk.clone());
         drop(Log::open(shared.clone(), "log", &LogOptions::default()).unwrap());
         Checkpoints::open(shared, "checkpoints").unwrap().write().unwrap().finish(b"x").unwrap();
-        let check = |directory| match refuse_newer(&disk, directory) {
+        let check = |directory| match reject_newer_format(&disk, directory) {
             Ok(()) => String::new(),
             Err(error) => error.to_string(),
         };
         assert_eq!(["absent", "log", "checkpoints"].map(check), [""; 3]);
-        raise(&disk, "log/00000001.seg", <[u8]>::to_vec);
+        bump_format(&disk, "log/00000001.seg", <[u8]>::to_vec);
         assert_eq!(check("log"), "", "a bad checksum means corruption, not a newer format");
-        raise(&disk, "log/00000001.seg", |bytes| {
+        bump_format(&disk, "log/00000001.seg", |bytes| {
             [&bytes[..108], &crc32fast::hash(&bytes[..108]).to_le_bytes()].concat()
         });
-        raise(&disk, "checkpoints/00000001.manifest", |bytes| {
+        bump_format(&disk, "checkpoints/00000001.manifest", |bytes| {
             let body = &bytes[..bytes.len() - 32];
             [body, &Sha256::digest(body)[..]].concat()
         });
         for (directory, file) in [("log", "00000001.seg"), ("checkpoints", "00000001.manifest")] {
-            let found = check(directory);
-            assert!(found.contains(file) && found.contains("newer"), "{found}");
+            let message = check(directory);
+            assert!(message.contains(file) && message.contains("newer"), "{message}");
         }
     }
 }

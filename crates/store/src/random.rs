@@ -28,7 +28,7 @@ impl Random {
     }
 
     /// Returns true with a probability of `percent` in 100.
-    pub(crate) fn chance(&mut self, percent: u64) -> bool {
+    pub(crate) fn percent_chance(&mut self, percent: u64) -> bool {
         self.below(100) < percent
     }
 }
@@ -39,20 +39,20 @@ mod tests {
 
     #[test]
     fn output_depends_only_on_the_seed() {
-        let draw = |seed| {
-            let mut random = Random::new(seed);
-            (0..8).map(|_| random.next()).collect::<Vec<_>>()
+        let generate = |seed| {
+            let mut rng = Random::new(seed);
+            (0..8).map(|_| rng.next()).collect::<Vec<_>>()
         };
-        assert_eq!(draw(7), draw(7));
-        assert_ne!(draw(7), draw(8));
+        assert_eq!(generate(7), generate(7));
+        assert_ne!(generate(7), generate(8));
     }
 
     #[test]
     fn below_stays_under_its_bound() {
-        let mut random = Random::new(1);
+        let mut rng = Random::new(1);
         for bound in [0, 1, 2, 10, 1 << 40] {
             for _ in 0..100 {
-                assert!(random.below(bound) < bound.max(1));
+                assert!(rng.below(bound) < bound.max(1));
             }
         }
     }

@@ -6,9 +6,9 @@ use rand_chacha::rand_core::{RngCore, SeedableRng};
 /// A deterministic random stream. `ChaCha8` is fully specified and the sampling methods are
 /// implemented here, so neither the platform nor a library update changes the generated data.
 #[derive(Clone, Debug)]
-pub struct Chance(ChaCha8Rng);
+pub struct SeededRng(ChaCha8Rng);
 
-impl Chance {
+impl SeededRng {
     /// Creates one of a seed's many independent streams.
     #[must_use]
     pub fn new(seed: u64, stream: u64) -> Self {
@@ -26,15 +26,15 @@ impl Chance {
         u32::try_from(scaled >> 32).unwrap_or(0)
     }
 
-    /// Returns a number from `least` to `most`, inclusive.
-    pub fn between(&mut self, least: u32, most: u32) -> u32 {
-        least + self.below(most.saturating_sub(least).saturating_add(1))
+    /// Returns a number from `min` to `max`, inclusive.
+    pub fn between(&mut self, min: u32, max: u32) -> u32 {
+        min + self.below(max.saturating_sub(min).saturating_add(1))
     }
 
-    /// Returns a number within `reach` of zero, with a triangular distribution.
-    pub fn around(&mut self, reach: u32) -> i32 {
-        let (one, other) = (self.below(reach + 1), self.below(reach + 1));
-        i32::try_from(one).unwrap_or(0) - i32::try_from(other).unwrap_or(0)
+    /// Returns a number within `max_offset` of zero, with a triangular distribution.
+    pub fn around(&mut self, max_offset: u32) -> i32 {
+        let (first, other) = (self.below(max_offset + 1), self.below(max_offset + 1));
+        i32::try_from(first).unwrap_or(0) - i32::try_from(other).unwrap_or(0)
     }
 
     /// Returns true with a probability of `percent` %.
@@ -43,20 +43,20 @@ impl Chance {
     }
 
     /// Picks an element uniformly. The slice must not be empty.
-    pub fn pick<'a, T>(&mut self, from: &'a [T]) -> &'a T {
-        let index = self.below(u32::try_from(from.len()).unwrap_or(u32::MAX));
-        &from[index as usize]
+    pub fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
+        let index = self.below(u32::try_from(items.len()).unwrap_or(u32::MAX));
+        &items[index as usize]
     }
 
     /// Picks an index with probability proportional to its weight. Returns 0 if all weights are
     /// zero.
     pub fn weighted(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
-        let mut left = self.below(weights.clone().sum());
+        let mut remaining = self.below(weights.clone().sum());
         for (index, weight) in weights.enumerate() {
-            if left < weight {
+            if remaining < weight {
                 return index;
             }
-            left -= weight;
+            remaining -= weight;
         }
         0
     }
@@ -73,30 +73,30 @@ mod tests {
 
     #[test]
     fn output_for_a_seed_is_stable() {
-        let mut chance = Chance::new(42, 7);
-        let drawn: Vec<u32> = (0..6).map(|_| chance.below(1_000)).collect();
-        assert_eq!(drawn, DRAWN);
-        let mut other = Chance::new(42, 8);
+        let mut rng = SeededRng::new(42, 7);
+        let values: Vec<u32> = (0..6).map(|_| rng.below(1_000)).collect();
+        assert_eq!(values, EXPECTED);
+        let mut other = SeededRng::new(42, 8);
         let others: Vec<u32> = (0..6).map(|_| other.below(1_000)).collect();
-        assert_ne!(others, drawn);
+        assert_ne!(others, values);
     }
 
-    const DRAWN: [u32; 6] = [634, 185, 810, 580, 397, 945];
+    const EXPECTED: [u32; 6] = [634, 185, 810, 580, 397, 945];
 
     #[test]
     fn values_stay_within_their_bounds() {
-        let mut chance = Chance::new(1, 1);
+        let mut rng = SeededRng::new(1, 1);
         let mut seen = [false; 3];
         for _ in 0..1_000 {
-            assert!((5..=7).contains(&chance.between(5, 7)));
-            assert!(chance.around(10).abs() <= 10);
-            assert_eq!(chance.weighted([0, 5, 0].into_iter()), 1);
-            seen[*chance.pick(&[0, 1, 2])] = true;
-            assert_ne!(chance.bits(), 0);
+            assert!((5..=7).contains(&rng.between(5, 7)));
+            assert!(rng.around(10).abs() <= 10);
+            assert_eq!(rng.weighted([0, 5, 0].into_iter()), 1);
+            seen[*rng.pick(&[0, 1, 2])] = true;
+            assert_ne!(rng.bits(), 0);
         }
         assert_eq!(seen, [true; 3]);
-        assert_eq!(chance.below(0), 0);
-        assert_eq!(chance.weighted([0, 0].into_iter()), 0);
-        assert!(!chance.percent(0) && chance.percent(100));
+        assert_eq!(rng.below(0), 0);
+        assert_eq!(rng.weighted([0, 0].into_iter()), 0);
+        assert!(!rng.percent(0) && rng.percent(100));
     }
 }

@@ -1,12 +1,12 @@
 //! Generates facilities, each from its own random stream.
 
-use super::chance::Chance;
-use super::names::{self, Sort};
+use super::chance::SeededRng;
+use super::names::{self, FacilityKind};
 use super::services;
-use super::site::{Site, site, towns};
+use super::site::{Site, site, town_count};
 use calendar::{WeeklyPattern, Zone, zone_of_municipality};
 use ledger::model::{
-    Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Text,
+    Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Since, Text,
 };
 use ledger::operations::PutFacility;
 
@@ -15,7 +15,7 @@ pub const ESTABLISHMENTS_MAX: u32 = 99_999;
 
 /// A synthetic country, defined by a seed and a size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Nation {
+pub struct SyntheticCountry {
     /// The RNG seed.
     pub seed: u64,
     /// Number of facilities, at most [`ESTABLISHMENTS_MAX`].
@@ -48,7 +48,7 @@ const HANDOVER_BEGAN: u64 = 1_667_260_800;
 /// Duration of that transfer, in days.
 const HANDOVER_DAYS: u32 = 600;
 
-impl Nation {
+impl SyntheticCountry {
     /// Generates all facilities, in order.
     pub fn establishments(self) -> impl Iterator<Item = Establishment> {
         (0..self.facilities.min(ESTABLISHMENTS_MAX)).map(move |index| self.establishment(index))
@@ -58,28 +58,28 @@ impl Nation {
     /// facilities of a smaller one.
     #[must_use]
     pub fn establishment(self, index: u32) -> Establishment {
-        let mut chance = Chance::new(self.seed, u64::from(index));
-        let site = site(index, &mut chance);
-        let sort = names::sort(index, towns(), &mut chance);
-        let institution = names::institution(&site, sort, &mut chance);
-        let offer = services::offer(sort, site.urban, &mut chance);
+        let mut rng = SeededRng::new(self.seed, u64::from(index));
+        let site = site(index, &mut rng);
+        let kind = names::facility_kind(index, town_count(), &mut rng);
+        let institution = names::institution(&site, kind, &mut rng);
+        let offered = services::service_set(kind, site.urban, &mut rng);
         let clues = code(&site, institution, index + 1);
-        let aliases = former_code(&site, institution, index + 1, &mut chance);
+        let aliases = former_code(&site, institution, index + 1, &mut rng);
         let zone = zone_of_municipality(site.municipality).expect("states 1 to 32 have time zones");
-        let name = names::name(&site, sort, institution, index + 1);
+        let name = names::name(&site, kind, institution, index + 1);
         let profile = FacilityProfile {
             institution: InstitutionCode::parse(institution).expect("three letters"),
             name: Text::new(&name).expect("town names are short"),
-            level: level(sort),
+            level: level(kind),
             position: site.position,
             municipality: site.municipality,
             zone: Text::new(zone.name()).expect("time zone names are short"),
-            telephone: Added(None),
-            address: Added(None),
+            telephone: Since(None),
+            address: Since(None),
         };
         Establishment {
-            record: PutFacility { clues, aliases, profile, services: offer.services },
-            patterns: offer.patterns,
+            record: PutFacility { clues, aliases, profile, services: offered.services },
+            patterns: offered.patterns,
             zone,
         }
     }
@@ -87,9 +87,9 @@ impl Nation {
 
 /// Units transferred to IMSS-Bienestar keep their state-services CLUES as an alias: 10,503 of
 /// 10,573 real units have one.
-fn former_code(site: &Site, institution: &str, serial: u32, chance: &mut Chance) -> Vec<Alias> {
-    let day = u64::from(chance.below(HANDOVER_DAYS));
-    if institution != "IMB" || !chance.percent(99) {
+fn former_code(site: &Site, institution: &str, serial: u32, rng: &mut SeededRng) -> Vec<Alias> {
+    let day = u64::from(rng.below(HANDOVER_DAYS));
+    if institution != "IMB" || !rng.percent(99) {
         return Vec::new();
     }
     let since = Moment::from_seconds(HANDOVER_BEGAN + day * 86_400);
@@ -105,11 +105,13 @@ fn code(site: &Site, institution: &str, serial: u32) -> Clues {
     with_digit(with_digit(0).check_digit())
 }
 
-const fn level(sort: Sort) -> Level {
-    match sort {
-        Sort::FirstLevel => Level::First,
-        Sort::Clinic | Sort::CommunityHospital | Sort::GeneralHospital => Level::Second,
-        Sort::ThirdLevel => Level::Third,
+const fn level(kind: FacilityKind) -> Level {
+    match kind {
+        FacilityKind::FirstLevel => Level::First,
+        FacilityKind::Clinic | FacilityKind::CommunityHospital | FacilityKind::GeneralHospital => {
+            Level::Second
+        }
+        FacilityKind::ThirdLevel => Level::Third,
     }
 }
 
@@ -121,26 +123,26 @@ mod tests {
     use sha2::{Digest, Sha256};
     use std::collections::{BTreeMap, BTreeSet};
 
-    const NATION: Nation = Nation { seed: 1, facilities: 3_000 };
+    const COUNTRY: SyntheticCountry = SyntheticCountry { seed: 1, facilities: 3_000 };
 
     #[test]
     fn generated_country_is_stable_for_a_seed() {
         let mut hash = Sha256::new();
-        for establishment in NATION.establishments() {
-            hash.update(written(&establishment));
+        for establishment in COUNTRY.establishments() {
+            hash.update(canonical_text(&establishment));
         }
         let digest: String = hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect();
         assert_eq!(digest, DIGEST, "the country of seed 1 changed");
-        let larger = Nation { facilities: 30_000, ..NATION };
-        assert_eq!(larger.establishment(2_999), NATION.establishment(2_999));
-        let other = Nation { seed: 2, ..NATION };
-        assert_ne!(other.establishment(2_999), NATION.establishment(2_999));
+        let larger = SyntheticCountry { facilities: 30_000, ..COUNTRY };
+        assert_eq!(larger.establishment(2_999), COUNTRY.establishment(2_999));
+        let other = SyntheticCountry { seed: 2, ..COUNTRY };
+        assert_ne!(other.establishment(2_999), COUNTRY.establishment(2_999));
     }
 
     const DIGEST: &str = "dc0a9db4d0f72e1d5e1d1e03bbc4d737d5f9702bf64878751bdb5cf0c57f3163";
 
     /// Serialises all generated values in a format that depends on no library.
-    fn written(establishment: &Establishment) -> String {
+    fn canonical_text(establishment: &Establishment) -> String {
         let Establishment { record, patterns, zone } = establishment;
         let profile = &record.profile;
         let mut text = format!(
@@ -161,7 +163,7 @@ mod tests {
         }
         for Pattern { service, weekly } in patterns {
             let (opening, capacity) = (weekly.opening, weekly.capacity);
-            let days: Vec<bool> = Weekday::ALL.map(|day| weekly.days.has(day)).to_vec();
+            let days: Vec<bool> = Weekday::ALL.map(|day| weekly.days.contains(day)).to_vec();
             text += &format!(" {service}:{days:?}:{opening}-{}", weekly.closing);
             text += &format!("/{}x{capacity}", weekly.step_seconds);
         }
@@ -175,10 +177,10 @@ mod tests {
         let mut zones = BTreeSet::new();
         let mut institutions = BTreeSet::new();
         let (mut beds, mut hospitals, mut former) = (0, 0, 0);
-        for Establishment { record, patterns, zone } in NATION.establishments() {
+        for Establishment { record, patterns, zone } in COUNTRY.establishments() {
             let all = record.aliases.iter().map(|alias| alias.clues).chain([record.clues]);
             for clues in all {
-                assert!(clues.check_digit_holds() && codes.insert(clues), "{clues}");
+                assert!(clues.has_valid_check_digit() && codes.insert(clues), "{clues}");
             }
             assert_eq!(record.clues.institution(), record.profile.institution.as_str());
             assert!(record.profile.name.len() <= NAME_BYTES_MAX);
@@ -186,13 +188,14 @@ mod tests {
             *states.entry(record.clues.state().to_owned()).or_default() += 1;
             institutions.insert(record.profile.institution);
             zones.insert(zone.name());
-            let here: u32 = record.services.iter().filter_map(|service| service.beds).sum();
-            beds += here;
-            hospitals += u32::from(here > 0);
+            let facility_beds: u32 =
+                record.services.iter().filter_map(|service| service.beds).sum();
+            beds += facility_beds;
+            hospitals += u32::from(facility_beds > 0);
             former += record.aliases.len();
             for pattern in patterns {
-                let known = |s: &ledger::operations::PutService| s.code == pattern.service;
-                assert!(record.services.iter().any(known));
+                let is_its_service = |s: &ledger::operations::PutService| s.code == pattern.service;
+                assert!(record.services.iter().any(is_its_service));
                 let monday = LocalDate::new(2026, 11, 23).expect("a date");
                 let agendas = pattern.weekly.agendas(zone, monday, 14).expect("a valid pattern");
                 assert!(!agendas.is_empty());

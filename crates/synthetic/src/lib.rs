@@ -1,7 +1,7 @@
 //! Generates a synthetic country from a seed: facilities in the 32 states with beds and weekly
 //! schedules, and simulated wards that report.
 //!
-//! Start at [`Nation`]. No facility is real. States, towns and population come from INEGI;
+//! Start at [`SyntheticCountry`]. No facility is real. States, towns and population come from INEGI;
 //! institutions and the format of their codes from DGIS.
 //!
 //! Invariants: the same seed gives the same country, byte for byte, on every machine; every code
@@ -16,6 +16,6 @@ mod services;
 mod site;
 mod ward;
 
-pub use chance::Chance;
-pub use establishment::{ESTABLISHMENTS_MAX, Establishment, Nation, Pattern};
-pub use ward::{Doing, Habits, Heard, SimulatedWard, Standing, Statement};
+pub use chance::SeededRng;
+pub use establishment::{ESTABLISHMENTS_MAX, Establishment, Pattern, SyntheticCountry};
+pub use ward::{Census, CommitmentState, ReceivedCommitment, SimulatedWard, WardEvent, WardRates};

@@ -1,11 +1,11 @@
 //! Chooses a facility's kind, institution and name.
 
-use super::chance::Chance;
+use super::chance::SeededRng;
 use super::site::Site;
 
 /// The kind of a facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sort {
+pub enum FacilityKind {
     /// A health centre or family medicine unit.
     FirstLevel,
     /// A specialist clinic without beds.
@@ -20,12 +20,12 @@ pub enum Sort {
 
 /// Weights of the facility kinds, per thousand. Hospitals are slightly over-represented, so that a
 /// small country has enough beds.
-const SORTS: [(Sort, u32); 5] = [
-    (Sort::FirstLevel, 860),
-    (Sort::Clinic, 25),
-    (Sort::CommunityHospital, 45),
-    (Sort::GeneralHospital, 55),
-    (Sort::ThirdLevel, 15),
+const KINDS: [(FacilityKind, u32); 5] = [
+    (FacilityKind::FirstLevel, 860),
+    (FacilityKind::Clinic, 25),
+    (FacilityKind::CommunityHospital, 45),
+    (FacilityKind::GeneralHospital, 55),
+    (FacilityKind::ThirdLevel, 15),
 ];
 
 /// Weights of the institutions, per thousand. The first entry stands for the operator of the
@@ -43,45 +43,45 @@ const INSTITUTIONS: [(&str, u32); 9] = [
 ];
 
 /// Chooses a facility's kind. The first facility of each town is a general hospital.
-pub fn sort(index: u32, towns: usize, chance: &mut Chance) -> Sort {
+pub fn facility_kind(index: u32, towns: usize, rng: &mut SeededRng) -> FacilityKind {
     if (index as usize) < towns {
-        return Sort::GeneralHospital;
+        return FacilityKind::GeneralHospital;
     }
-    SORTS[chance.weighted(SORTS.iter().map(|(_, weight)| *weight))].0
+    KINDS[rng.weighted(KINDS.iter().map(|(_, weight)| *weight))].0
 }
 
 /// Chooses the three-letter code of the institution that runs the facility.
-pub fn institution(site: &Site, sort: Sort, chance: &mut Chance) -> &'static str {
-    let own = if site.state.handed_over { "IMB" } else { "SSA" };
-    let chosen = INSTITUTIONS[chance.weighted(INSTITUTIONS.iter().map(|(_, weight)| *weight))].0;
-    match (chosen, sort) {
+pub fn institution(site: &Site, facility_kind: FacilityKind, rng: &mut SeededRng) -> &'static str {
+    let state_operator = if site.state.handed_over { "IMB" } else { "SSA" };
+    let chosen = INSTITUTIONS[rng.weighted(INSTITUTIONS.iter().map(|(_, weight)| *weight))].0;
+    match (chosen, facility_kind) {
         // The rural programme has no urban units and no high-specialty hospitals.
-        ("IMO", Sort::FirstLevel | Sort::CommunityHospital) if !site.urban => "IMO",
-        ("" | "IMO", _) => own,
+        ("IMO", FacilityKind::FirstLevel | FacilityKind::CommunityHospital) if !site.urban => "IMO",
+        ("" | "IMO", _) => state_operator,
         // Universities do not run first-level units.
-        ("HUN", Sort::FirstLevel) => own,
+        ("HUN", FacilityKind::FirstLevel) => state_operator,
         (other, _) => other,
     }
 }
 
 /// Builds the facility's name.
-pub fn name(site: &Site, sort: Sort, institution: &str, number: u32) -> String {
-    let what = match (sort, institution) {
-        (Sort::FirstLevel, "IMS") => format!("Unidad de Medicina Familiar No. {number}"),
-        (Sort::FirstLevel, "IMO") => format!("Unidad Médica Rural {number}"),
-        (Sort::FirstLevel, "IST") => format!("Clínica de Medicina Familiar {number}"),
-        (Sort::FirstLevel, _) if site.urban => format!("Centro de Salud Urbano {number}"),
-        (Sort::FirstLevel, _) => format!("Centro de Salud Rural {number}"),
-        (Sort::Clinic, _) => format!("Clínica de Especialidades {number}"),
-        (Sort::CommunityHospital, "IMO") => format!("Hospital Rural No. {number}"),
-        (Sort::CommunityHospital, _) => format!("Hospital Comunitario {number}"),
-        (Sort::GeneralHospital, "IMS") => format!("Hospital General de Zona No. {number}"),
-        (Sort::GeneralHospital, "IST") => format!("Clínica Hospital {number}"),
-        (Sort::GeneralHospital, "SDN") => format!("Hospital Militar {number}"),
-        (Sort::GeneralHospital, "SMA") => format!("Hospital Naval {number}"),
-        (Sort::GeneralHospital, _) => format!("Hospital General {number}"),
-        (Sort::ThirdLevel, "IMS") => format!("Hospital de Especialidades No. {number}"),
-        (Sort::ThirdLevel, _) => format!("Hospital Regional de Alta Especialidad {number}"),
+pub fn name(site: &Site, facility_kind: FacilityKind, institution: &str, number: u32) -> String {
+    let title = match (facility_kind, institution) {
+        (FacilityKind::FirstLevel, "IMS") => format!("Unidad de Medicina Familiar No. {number}"),
+        (FacilityKind::FirstLevel, "IMO") => format!("Unidad Médica Rural {number}"),
+        (FacilityKind::FirstLevel, "IST") => format!("Clínica de Medicina Familiar {number}"),
+        (FacilityKind::FirstLevel, _) if site.urban => format!("Centro de Salud Urbano {number}"),
+        (FacilityKind::FirstLevel, _) => format!("Centro de Salud Rural {number}"),
+        (FacilityKind::Clinic, _) => format!("Clínica de Especialidades {number}"),
+        (FacilityKind::CommunityHospital, "IMO") => format!("Hospital Rural No. {number}"),
+        (FacilityKind::CommunityHospital, _) => format!("Hospital Comunitario {number}"),
+        (FacilityKind::GeneralHospital, "IMS") => format!("Hospital General de Zona No. {number}"),
+        (FacilityKind::GeneralHospital, "IST") => format!("Clínica Hospital {number}"),
+        (FacilityKind::GeneralHospital, "SDN") => format!("Hospital Militar {number}"),
+        (FacilityKind::GeneralHospital, "SMA") => format!("Hospital Naval {number}"),
+        (FacilityKind::GeneralHospital, _) => format!("Hospital General {number}"),
+        (FacilityKind::ThirdLevel, "IMS") => format!("Hospital de Especialidades No. {number}"),
+        (FacilityKind::ThirdLevel, _) => format!("Hospital Regional de Alta Especialidad {number}"),
     };
-    format!("{what}, {} ({})", site.town.name, site.state.name)
+    format!("{title}, {} ({})", site.town.name, site.state.name)
 }

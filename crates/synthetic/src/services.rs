@@ -1,15 +1,15 @@
 //! Generates a facility's services: beds by type, and weekly consultation schedules.
 
-use super::chance::Chance;
+use super::chance::SeededRng;
 use super::establishment::Pattern;
-use super::names::Sort;
+use super::names::FacilityKind;
 use calendar::{LocalTime, Weekday, Weekdays, WeeklyPattern};
 use ledger::model::{AgeGroup, BedArea, BedType, ServiceCode, ServiceKind, Specialty};
 use ledger::operations::PutService;
 
 /// The services of a facility.
 #[derive(Clone, Debug, Default)]
-pub struct Offer {
+pub struct ServiceSet {
     /// The service records.
     pub services: Vec<PutService>,
     /// The weekly schedules of the appointment services.
@@ -17,15 +17,15 @@ pub struct Offer {
 }
 
 const fn bed(area: BedArea, age: AgeGroup) -> BedType {
-    BedType { age, ..BedType::usual(area) }
+    BedType { age, ..BedType::standard(area) }
 }
 
-const fn uncounted(area: BedArea, age: AgeGroup) -> BedType {
+const fn non_censable(area: BedArea, age: AgeGroup) -> BedType {
     BedType { censable: false, ..bed(area, age) }
 }
 
 const fn ventilated(area: BedArea, age: AgeGroup) -> BedType {
-    BedType { ventilator: true, ..uncounted(area, age) }
+    BedType { ventilator: true, ..non_censable(area, age) }
 }
 
 /// A ward's code, bed type, share of the hospital's beds per thousand, and the minimum hospital
@@ -35,11 +35,11 @@ type WardShare = (&'static str, BedType, u32, u32);
 const WARDS: [WardShare; 11] = [
     ("bed-general-adult", bed(BedArea::General, AgeGroup::Adult), 560, 0),
     ("bed-general-paediatric", bed(BedArea::General, AgeGroup::Paediatric), 120, 15),
-    ("bed-emergency", uncounted(BedArea::Emergency, AgeGroup::Any), 110, 0),
-    ("bed-labour", uncounted(BedArea::Labour, AgeGroup::Adult), 60, 12),
-    ("bed-newborn", uncounted(BedArea::Newborn, AgeGroup::Paediatric), 40, 25),
+    ("bed-emergency", non_censable(BedArea::Emergency, AgeGroup::Any), 110, 0),
+    ("bed-labour", non_censable(BedArea::Labour, AgeGroup::Adult), 60, 12),
+    ("bed-newborn", non_censable(BedArea::Newborn, AgeGroup::Paediatric), 40, 25),
     ("bed-intensive-adult", ventilated(BedArea::Intensive, AgeGroup::Adult), 60, 30),
-    ("bed-intermediate", uncounted(BedArea::Intermediate, AgeGroup::Adult), 30, 90),
+    ("bed-intermediate", non_censable(BedArea::Intermediate, AgeGroup::Adult), 30, 90),
     (
         "bed-isolation",
         BedType { isolation: true, ..bed(BedArea::General, AgeGroup::Adult) },
@@ -78,73 +78,91 @@ const SPECIALTIES: [(&str, u16); 14] = [
 const SHIFTS: [[u32; 2]; 3] = [[8, 14], [14, 20], [9, 13]];
 
 /// Generates the services of a facility of this kind.
-pub fn offer(sort: Sort, urban: bool, chance: &mut Chance) -> Offer {
-    let mut offer = Offer::default();
-    match sort {
-        Sort::FirstLevel => first_level(&mut offer, urban, chance),
-        Sort::Clinic => specialists(&mut offer, 4, chance),
-        Sort::CommunityHospital => {
-            wards(&mut offer, chance.between(10, 30));
-            specialists(&mut offer, 3, chance);
+pub fn service_set(facility_kind: FacilityKind, urban: bool, rng: &mut SeededRng) -> ServiceSet {
+    let mut service_set = ServiceSet::default();
+    match facility_kind {
+        FacilityKind::FirstLevel => add_first_level(&mut service_set, urban, rng),
+        FacilityKind::Clinic => add_specialists(&mut service_set, 4, rng),
+        FacilityKind::CommunityHospital => {
+            add_wards(&mut service_set, rng.between(10, 30));
+            add_specialists(&mut service_set, 3, rng);
         }
-        Sort::GeneralHospital => {
-            let beds = *chance.pick(&[34, 45, 60, 60, 72, 90, 120, 144, 180, 200]);
-            wards(&mut offer, beds);
-            specialists(&mut offer, 5, chance);
+        FacilityKind::GeneralHospital => {
+            let beds = *rng.pick(&[34, 45, 60, 60, 72, 90, 120, 144, 180, 200]);
+            add_wards(&mut service_set, beds);
+            add_specialists(&mut service_set, 5, rng);
         }
-        Sort::ThirdLevel => {
-            wards(&mut offer, chance.between(180, 450));
-            specialists(&mut offer, 10, chance);
+        FacilityKind::ThirdLevel => {
+            add_wards(&mut service_set, rng.between(180, 450));
+            add_specialists(&mut service_set, 10, rng);
         }
     }
-    offer
+    service_set
 }
 
-fn first_level(offer: &mut Offer, urban: bool, chance: &mut Chance) {
+fn add_first_level(service_set: &mut ServiceSet, urban: bool, rng: &mut SeededRng) {
     let (code, number) = if urban { ("family-medicine", 2) } else { ("general-practice", 1) };
-    let rooms = if urban { chance.between(1, 6) } else { 1 };
+    let rooms = if urban { rng.between(1, 6) } else { 1 };
     let kind = ServiceKind::Outpatient(Specialty(number));
-    by_agenda(offer, code, kind, Weekdays::WORKING, SHIFTS[0], 20, rooms);
-    if urban && chance.percent(60) {
-        hours(offer, code, Weekdays::WORKING, SHIFTS[1], 20, rooms);
+    add_scheduled_service(service_set, code, kind, Weekdays::WORKING, SHIFTS[0], 20, rooms);
+    if urban && rng.percent(60) {
+        add_schedule(service_set, code, Weekdays::WORKING, SHIFTS[1], 20, rooms);
     }
-    if chance.percent(25) {
+    if rng.percent(25) {
         let kind = ServiceKind::Outpatient(Specialty(36));
-        by_agenda(offer, "dentistry", kind, Weekdays::WORKING, SHIFTS[0], 30, 1);
+        add_scheduled_service(service_set, "dentistry", kind, Weekdays::WORKING, SHIFTS[0], 30, 1);
     }
-    if chance.percent(30) {
+    if rng.percent(30) {
         let kind = ServiceKind::Teleconsultation(Specialty(number));
         let days = Weekdays::NONE.with(Weekday::Tuesday).with(Weekday::Thursday);
-        by_agenda(offer, &format!("tele-{code}"), kind, days, SHIFTS[2], 20, 1);
+        add_scheduled_service(service_set, &format!("tele-{code}"), kind, days, SHIFTS[2], 20, 1);
     }
 }
 
-fn specialists(offer: &mut Offer, count: u32, chance: &mut Chance) {
-    let first = chance.below(14);
+fn add_specialists(service_set: &mut ServiceSet, count: u32, rng: &mut SeededRng) {
+    let first = rng.below(14);
     for nth in 0..count {
         let (code, number) = SPECIALTIES[((first + nth) % 14) as usize];
-        let shift = SHIFTS[chance.weighted([6, 3, 1].into_iter())];
+        let shift = SHIFTS[rng.weighted([6, 3, 1].into_iter())];
         let kind = ServiceKind::Outpatient(Specialty(number));
-        by_agenda(offer, code, kind, Weekdays::WORKING, shift, 30, chance.between(1, 3));
-        if chance.percent(20) {
+        add_scheduled_service(
+            service_set,
+            code,
+            kind,
+            Weekdays::WORKING,
+            shift,
+            30,
+            rng.between(1, 3),
+        );
+        if rng.percent(20) {
             let kind = ServiceKind::Teleconsultation(Specialty(number));
             let days = Weekdays::NONE.with(Weekday::Monday).with(Weekday::Friday);
-            by_agenda(offer, &format!("tele-{code}"), kind, days, SHIFTS[2], 20, 1);
+            add_scheduled_service(
+                service_set,
+                &format!("tele-{code}"),
+                kind,
+                days,
+                SHIFTS[2],
+                20,
+                1,
+            );
         }
     }
 }
 
-fn wards(offer: &mut Offer, beds: u32) {
-    for (code, kind, share, least) in WARDS {
-        if beds >= least {
+fn add_wards(service_set: &mut ServiceSet, beds: u32) {
+    for (code, kind, share, min_beds) in WARDS {
+        if beds >= min_beds {
             let beds = (beds * share / 1_000).max(1);
-            offer.services.push(PutService::new(code, ServiceKind::Bed(kind)).with_beds(beds));
+            service_set
+                .services
+                .push(PutService::new(code, ServiceKind::Bed(kind)).with_beds(beds));
         }
     }
 }
 
-fn by_agenda(
-    offer: &mut Offer,
+fn add_scheduled_service(
+    service_set: &mut ServiceSet,
     code: &str,
     kind: ServiceKind,
     days: Weekdays,
@@ -152,13 +170,20 @@ fn by_agenda(
     minutes: u32,
     rooms: u32,
 ) {
-    offer.services.push(PutService::new(code, kind));
-    hours(offer, code, days, shift, minutes, rooms);
+    service_set.services.push(PutService::new(code, kind));
+    add_schedule(service_set, code, days, shift, minutes, rooms);
 }
 
-fn hours(offer: &mut Offer, code: &str, days: Weekdays, shift: [u32; 2], minutes: u32, rooms: u32) {
+fn add_schedule(
+    service_set: &mut ServiceSet,
+    code: &str,
+    days: Weekdays,
+    shift: [u32; 2],
+    minutes: u32,
+    rooms: u32,
+) {
     let hour = |hour| LocalTime::new(hour, 0, 0).expect("shift hours are valid times");
-    offer.patterns.push(Pattern {
+    service_set.patterns.push(Pattern {
         service: service_code(code),
         weekly: WeeklyPattern {
             days,

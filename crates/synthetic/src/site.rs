@@ -1,6 +1,6 @@
 //! Chooses where a facility is located.
 
-use super::chance::Chance;
+use super::chance::SeededRng;
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 
@@ -23,33 +23,33 @@ pub struct Site {
 const HUNDREDTH: i32 = 10_000;
 
 /// A town's radius, in micro-degrees: about 5 km.
-const TOWN_REACH: u32 = 45_000;
+const TOWN_RADIUS: u32 = 45_000;
 
 /// Maximum distance of a village from the line between two towns, in micro-degrees: about 4 km.
 /// More would put some in the sea.
-const VILLAGE_REACH: u32 = 35_000;
+const VILLAGE_RADIUS: u32 = 35_000;
 
 /// Returns the number of towns in all states.
 #[must_use]
-pub fn towns() -> usize {
+pub fn town_count() -> usize {
     STATES.iter().map(|state| state.towns.len()).sum()
 }
 
 /// Chooses a site. The first sites are the towns in table order, so that every town and every time
 /// zone has a facility. The rest are weighted by population.
 #[must_use]
-pub fn site(index: u32, chance: &mut Chance) -> Site {
+pub fn site(index: u32, rng: &mut SeededRng) -> Site {
     let (state, town) = match nth_town(index as usize) {
         Some(found) => found,
         None => {
-            let state = chance.weighted(STATES.iter().map(|state| state.thousands));
+            let state = rng.weighted(STATES.iter().map(|state| state.population_thousands));
             let towns = STATES[state].towns.iter();
             // Add a constant weight, because small towns also serve the surrounding countryside.
-            (state, chance.weighted(towns.map(|town| town.thousands + 60)))
+            (state, rng.weighted(towns.map(|town| town.population_thousands + 60)))
         }
     };
-    let urban = (index as usize) < towns() || chance.percent(48);
-    place(state, town, urban, chance)
+    let urban = (index as usize) < town_count() || rng.percent(48);
+    locate(state, town, urban, rng)
 }
 
 fn nth_town(index: usize) -> Option<(usize, usize)> {
@@ -57,28 +57,28 @@ fn nth_town(index: usize) -> Option<(usize, usize)> {
     all.flat_map(|(state, s)| (0..s.towns.len()).map(move |town| (state, town))).nth(index)
 }
 
-fn place(state: usize, town: usize, urban: bool, chance: &mut Chance) -> Site {
-    let found = &STATES[state];
-    let here = &found.towns[town];
-    let reach = if urban { TOWN_REACH } else { VILLAGE_REACH };
-    let (mut north, mut west) = (here.north_e2 * HUNDREDTH, here.west_e2 * HUNDREDTH);
+fn locate(state: usize, town: usize, urban: bool, rng: &mut SeededRng) -> Site {
+    let state_data = &STATES[state];
+    let own_town = &state_data.towns[town];
+    let radius = if urban { TOWN_RADIUS } else { VILLAGE_RADIUS };
+    let (mut north, mut west) = (own_town.north_e2 * HUNDREDTH, own_town.west_e2 * HUNDREDTH);
     if !urban {
-        let other = if town + 1 < found.towns.len() { town + 1 } else { town - 1 };
-        let there = &found.towns[other];
+        let other = if town + 1 < state_data.towns.len() { town + 1 } else { town - 1 };
+        let neighbour = &state_data.towns[other];
         // Go at most halfway, so that this town remains the nearer one.
-        let hundredths = i32::try_from(chance.between(8, 50)).unwrap_or(0);
-        north += (there.north_e2 - here.north_e2) * HUNDREDTH / 100 * hundredths;
-        west += (there.west_e2 - here.west_e2) * HUNDREDTH / 100 * hundredths;
+        let hundredths = i32::try_from(rng.between(8, 50)).unwrap_or(0);
+        north += (neighbour.north_e2 - own_town.north_e2) * HUNDREDTH / 100 * hundredths;
+        west += (neighbour.west_e2 - own_town.west_e2) * HUNDREDTH / 100 * hundredths;
     }
     let position = Position {
-        latitude_e6: north + chance.around(reach),
-        longitude_e6: -west + chance.around(reach),
+        latitude_e6: north + rng.around(radius),
+        longitude_e6: -west + rng.around(radius),
     };
     let number = u16::try_from(state + 1).unwrap_or(0);
     Site {
-        state: found,
-        town: here,
-        municipality: number * 1_000 + here.municipality,
+        state: state_data,
+        town: own_town,
+        municipality: number * 1_000 + own_town.municipality,
         position,
         urban,
     }
@@ -90,11 +90,11 @@ mod tests {
 
     #[test]
     fn state_table_is_well_formed() {
-        assert_eq!(STATES.iter().map(|state| state.thousands).sum::<u32>(), 126_014);
+        assert_eq!(STATES.iter().map(|state| state.population_thousands).sum::<u32>(), 126_014);
         for (index, state) in STATES.iter().enumerate() {
             assert!(state.letters.len() == 2 && state.towns.len() >= 3, "{}", state.name);
-            let people: u32 = state.towns.iter().map(|town| town.thousands).sum();
-            assert!(people <= state.thousands, "{}", state.name);
+            let people: u32 = state.towns.iter().map(|town| town.population_thousands).sum();
+            assert!(people <= state.population_thousands, "{}", state.name);
             let repeated = STATES[..index].iter().any(|other| other.letters == state.letters);
             assert!(!repeated, "{}", state.letters);
             for town in state.towns {
@@ -107,17 +107,17 @@ mod tests {
 
     #[test]
     fn sites_are_near_their_town() {
-        let mut chance = Chance::new(3, 3);
+        let mut rng = SeededRng::new(3, 3);
         for index in 0..5_000 {
-            let site = site(index, &mut chance);
-            let near = |town: &Town| {
+            let site = site(index, &mut rng);
+            let distance_squared = |town: &Town| {
                 let north = site.position.latitude_e6 - town.north_e2 * HUNDREDTH;
                 let east = site.position.longitude_e6 + town.west_e2 * HUNDREDTH;
                 i64::from(north).pow(2) + i64::from(east).pow(2)
             };
-            assert!(site.position.is_on_earth());
-            let reach = if site.urban { 2 * 45_000_i64.pow(2) } else { i64::MAX };
-            assert!(near(site.town) <= reach, "{site:?}");
+            assert!(site.position.is_valid());
+            let radius = if site.urban { 2 * 45_000_i64.pow(2) } else { i64::MAX };
+            assert!(distance_squared(site.town) <= radius, "{site:?}");
             assert_eq!(u32::from(site.municipality % 1_000), u32::from(site.town.municipality));
         }
     }

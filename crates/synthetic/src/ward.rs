@@ -5,7 +5,7 @@
 //! those for which no bed is set aside yet. A bed that is set aside is never reported as available,
 //! so the ledger can safely subtract the commitments that the report does not account for.
 
-use super::chance::Chance;
+use super::chance::SeededRng;
 use ledger::limits::EXCEPTIONS_MAX;
 use ledger::model::BedCount;
 use std::collections::BTreeMap;
@@ -23,25 +23,25 @@ pub struct SimulatedWard {
     /// Commitments for which a bed is set aside, by number.
     counted: BTreeMap<u64, Bed>,
     /// Received commitments for which no bed is set aside yet, by number.
-    unseen: BTreeMap<u64, Heard>,
+    pending: BTreeMap<u64, ReceivedCommitment>,
     /// The highest commitment number received.
-    heard_through: u64,
+    received_through: u64,
     /// The last report.
-    said: Statement,
+    last_report: Census,
 }
 
 /// A commitment as a ward receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Heard {
+pub struct ReceivedCommitment {
     /// The commitment's ID, used to report arrivals and discharges.
     pub id: u64,
     /// The commitment's state.
-    pub standing: Standing,
+    pub state: CommitmentState,
 }
 
 /// The state of a commitment, as a ward sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum CommitmentState {
     /// A hold: a bed is set aside, but no patient is expected yet.
     Held,
     /// A booking: the patient is expected.
@@ -75,7 +75,7 @@ impl Stage {
 
 /// A ward's bed report.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Statement {
+pub struct Census {
     /// The report's sequence number.
     pub sequence: u64,
     /// The beds, counted by physical state and by usability.
@@ -90,7 +90,7 @@ pub struct Statement {
 
 /// An event in a ward that must be sent to cupo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Doing {
+pub enum WardEvent {
     /// The patient of the commitment with this ID arrived.
     Arrived(u64),
     /// The patient of the commitment with this ID was discharged.
@@ -104,7 +104,7 @@ pub enum Doing {
 
 /// The probabilities of a ward's events, in percent per round.
 #[derive(Clone, Copy, Debug)]
-pub struct Habits {
+pub struct WardRates {
     /// Probability that a bed is set aside for a received commitment.
     pub notice: u32,
     /// Probability that an expected patient arrives.
@@ -120,41 +120,41 @@ pub struct Habits {
 impl SimulatedWard {
     /// Creates a ward with `beds` beds, some of which are already occupied.
     #[must_use]
-    pub fn new(beds: u32, chance: &mut Chance) -> Self {
-        let walk_ins = beds * chance.between(45, 85) / 100;
+    pub fn new(beds: u32, rng: &mut SeededRng) -> Self {
+        let walk_ins = beds * rng.between(45, 85) / 100;
         Self {
             beds,
             walk_ins,
             dirty: Vec::new(),
             counted: BTreeMap::new(),
-            unseen: BTreeMap::new(),
-            heard_through: 0,
-            said: Statement::default(),
+            pending: BTreeMap::new(),
+            received_through: 0,
+            last_report: Census::default(),
         }
     }
 
     /// Resumes from the sequence number and watermark of the last report that cupo has.
     pub fn resume(&mut self, sequence: u64, accounted_through: u64) {
-        self.said.sequence = self.said.sequence.max(sequence);
-        self.heard_through = self.heard_through.max(accounted_through);
+        self.last_report.sequence = self.last_report.sequence.max(sequence);
+        self.received_through = self.received_through.max(accounted_through);
     }
 
     /// Handles a new commitment, or a change of its state.
-    pub fn heard(&mut self, number: u64, heard: Heard) {
-        self.heard_through = self.heard_through.max(number);
-        match (self.counted.get_mut(&number), heard.standing) {
-            (None, Standing::Arrived) => {
+    pub fn on_commitment(&mut self, number: u64, commitment: ReceivedCommitment) {
+        self.received_through = self.received_through.max(number);
+        match (self.counted.get_mut(&number), commitment.state) {
+            (None, CommitmentState::Arrived) => {
                 // A patient who has arrived already occupies a bed.
-                self.unseen.remove(&number);
-                self.counted.insert(number, Bed { id: heard.id, stage: Stage::Arrived });
+                self.pending.remove(&number);
+                self.counted.insert(number, Bed { id: commitment.id, stage: Stage::Arrived });
             }
             (None, _) => {
-                self.unseen.insert(number, heard);
+                self.pending.insert(number, commitment);
             }
-            (Some(bed), Standing::Arrived) if bed.stage != Stage::Leaving => {
+            (Some(bed), CommitmentState::Arrived) if bed.stage != Stage::Leaving => {
                 bed.stage = Stage::Arrived;
             }
-            (Some(bed), Standing::Booked) if bed.stage == Stage::Held => {
+            (Some(bed), CommitmentState::Booked) if bed.stage == Stage::Held => {
                 bed.stage = Stage::Expected;
             }
             (Some(_), _) => {}
@@ -162,9 +162,9 @@ impl SimulatedWard {
     }
 
     /// Handles the end of a commitment, whatever the cause.
-    pub fn ended(&mut self, number: u64) {
-        self.heard_through = self.heard_through.max(number);
-        self.unseen.remove(&number);
+    pub fn on_ended(&mut self, number: u64) {
+        self.received_through = self.received_through.max(number);
+        self.pending.remove(&number);
         if self.counted.remove(&number).is_some() {
             // Used or not, the bed is checked before it becomes available again.
             self.dirty.push(number);
@@ -173,67 +173,66 @@ impl SimulatedWard {
 
     /// Resynchronises with the full set of live commitments, by number, after events may have been
     /// missed.
-    pub fn live(&mut self, live: &BTreeMap<u64, Heard>) {
-        let known = self.counted.keys().chain(self.unseen.keys());
+    pub fn resync(&mut self, live: &BTreeMap<u64, ReceivedCommitment>) {
+        let known = self.counted.keys().chain(self.pending.keys());
         let gone: Vec<u64> = known.filter(|number| !live.contains_key(number)).copied().collect();
-        gone.into_iter().for_each(|number| self.ended(number));
-        live.iter().for_each(|(number, heard)| self.heard(*number, *heard));
+        gone.into_iter().for_each(|number| self.on_ended(number));
+        live.iter().for_each(|(number, commitment)| self.on_commitment(*number, *commitment));
     }
 
     /// Simulates one round, and returns its events in the order in which to send them.
-    pub fn round(&mut self, habits: Habits, chance: &mut Chance) -> Vec<Doing> {
-        let mut doings = Vec::new();
-        let unseen: Vec<u64> = self.unseen.keys().copied().collect();
-        let noticed: Vec<u64> =
-            unseen.into_iter().filter(|_| chance.percent(habits.notice)).collect();
-        let mut counted = !noticed.is_empty();
-        noticed.into_iter().for_each(|number| self.make_room(number));
-        self.cleaned(habits, chance, &mut doings, &mut counted);
+    pub fn round(&mut self, rates: WardRates, rng: &mut SeededRng) -> Vec<WardEvent> {
+        let mut events = Vec::new();
+        let pending: Vec<u64> = self.pending.keys().copied().collect();
+        let noticed: Vec<u64> = pending.into_iter().filter(|_| rng.percent(rates.notice)).collect();
+        let mut count_changed = !noticed.is_empty();
+        noticed.into_iter().for_each(|number| self.set_bed_aside(number));
+        self.clean_beds(rates, rng, &mut events, &mut count_changed);
         for bed in self.counted.values_mut() {
             match bed.stage {
-                Stage::Expected if chance.percent(habits.arrive) => {
+                Stage::Expected if rng.percent(rates.arrive) => {
                     bed.stage = Stage::Arrived;
-                    doings.push(Doing::Arrived(bed.id));
-                    counted = true;
+                    events.push(WardEvent::Arrived(bed.id));
+                    count_changed = true;
                 }
-                Stage::Arrived if chance.percent(habits.leave) => {
+                Stage::Arrived if rng.percent(rates.leave) => {
                     bed.stage = Stage::Leaving;
-                    doings.push(Doing::Discharged(bed.id));
+                    events.push(WardEvent::Discharged(bed.id));
                 }
                 _ => {}
             }
         }
-        counted |= chance.percent(habits.walk_in) && self.walk(chance);
-        if counted {
-            doings.push(Doing::Counted);
+        count_changed |= rng.percent(rates.walk_in) && self.simulate_walk_in(rng);
+        if count_changed {
+            events.push(WardEvent::Counted);
         }
-        doings
+        events
     }
 
     /// Counts the beds and returns a new report.
-    pub fn count(&mut self) -> Statement {
-        while self.unseen.len() > EXCEPTIONS_MAX {
-            let oldest = self.unseen.keys().next().copied();
-            oldest.into_iter().for_each(|number| self.make_room(number));
+    pub fn count(&mut self) -> Census {
+        while self.pending.len() > EXCEPTIONS_MAX {
+            let oldest = self.pending.keys().next().copied();
+            oldest.into_iter().for_each(|number| self.set_bed_aside(number));
         }
         let dirty = u32::try_from(self.dirty.len()).unwrap_or(u32::MAX).min(self.beds);
         let occupied = self.occupied().min(self.beds - dirty);
         let free = self.beds - dirty - occupied;
         let beds = BedCount { free, occupied, dirty, open: self.beds, ..BedCount::default() };
-        self.said = Statement {
-            sequence: self.said.sequence + 1,
+        self.last_report = Census {
+            sequence: self.last_report.sequence + 1,
             beds,
             available: self.available(),
-            accounted_through: self.heard_through,
-            exceptions: self.unseen.keys().copied().collect(),
+            accounted_through: self.received_through,
+            exceptions: self.pending.keys().copied().collect(),
         };
-        self.said.clone()
+        self.last_report.clone()
     }
 
     /// Returns the last report.
     #[must_use]
-    pub const fn said(&self) -> &Statement {
-        &self.said
+    pub const fn last_report(&self) -> &Census {
+        &self.last_report
     }
 
     /// Returns the number of beds that are free, clean and not set aside.
@@ -250,36 +249,36 @@ impl SimulatedWard {
         self.walk_ins + u32::try_from(inside).unwrap_or(u32::MAX)
     }
 
-    fn make_room(&mut self, number: u64) {
-        if let Some(heard) = self.unseen.remove(&number) {
-            let stage = match heard.standing {
-                Standing::Held => Stage::Held,
-                Standing::Booked => Stage::Expected,
-                Standing::Arrived => Stage::Arrived,
+    fn set_bed_aside(&mut self, number: u64) {
+        if let Some(commitment) = self.pending.remove(&number) {
+            let stage = match commitment.state {
+                CommitmentState::Held => Stage::Held,
+                CommitmentState::Booked => Stage::Expected,
+                CommitmentState::Arrived => Stage::Arrived,
             };
-            self.counted.insert(number, Bed { id: heard.id, stage });
+            self.counted.insert(number, Bed { id: commitment.id, stage });
         }
     }
 
     /// Cleans beds. A bed is returned by its commitment number if the last report accounted for
     /// that commitment and had no dirty beds. Any other is returned with the next count.
-    fn cleaned(
+    fn clean_beds(
         &mut self,
-        habits: Habits,
-        chance: &mut Chance,
-        doings: &mut Vec<Doing>,
-        counted: &mut bool,
+        rates: WardRates,
+        rng: &mut SeededRng,
+        events: &mut Vec<WardEvent>,
+        count_changed: &mut bool,
     ) {
-        let said = &self.said;
+        let census = &self.last_report;
         self.dirty.retain(|number| {
-            let clean = chance.percent(habits.clean);
+            let clean = rng.percent(rates.clean);
             if clean {
-                let had_in_mind = (1..=said.accounted_through).contains(number)
-                    && !said.exceptions.contains(number)
-                    && said.beds.dirty == 0;
-                match had_in_mind {
-                    true => doings.push(Doing::Returned(*number)),
-                    false => *counted = true,
+                let accounted_for = (1..=census.accounted_through).contains(number)
+                    && !census.exceptions.contains(number)
+                    && census.beds.dirty == 0;
+                match accounted_for {
+                    true => events.push(WardEvent::Returned(*number)),
+                    false => *count_changed = true,
                 }
             }
             !clean
@@ -287,8 +286,8 @@ impl SimulatedWard {
     }
 
     /// Simulates a walk-in arriving or leaving. Returns whether the count changed.
-    fn walk(&mut self, chance: &mut Chance) -> bool {
-        if chance.percent(50) && self.available() > 0 {
+    fn simulate_walk_in(&mut self, rng: &mut SeededRng) -> bool {
+        if rng.percent(50) && self.available() > 0 {
             self.walk_ins += 1;
         } else if self.walk_ins > 0 {
             self.walk_ins -= 1;
@@ -305,37 +304,38 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const BUSY: Habits = Habits { notice: 40, arrive: 30, leave: 20, clean: 50, walk_in: 0 };
+    const BUSY: WardRates = WardRates { notice: 40, arrive: 30, leave: 20, clean: 50, walk_in: 0 };
 
     /// An independent model of the ledger's arithmetic for ward reports.
     #[derive(Default)]
-    struct Desk {
-        said: Statement,
+    struct LedgerModel {
+        last_report: Census,
         returned: u32,
         last: u64,
         live: BTreeSet<u64>,
         awaiting: BTreeSet<u64>,
     }
 
-    impl Desk {
+    impl LedgerModel {
         fn accounts_for(&self, number: u64) -> bool {
-            number <= self.said.accounted_through && !self.said.exceptions.contains(&number)
+            number <= self.last_report.accounted_through
+                && !self.last_report.exceptions.contains(&number)
         }
 
         fn available(&self) -> u32 {
             let unaccounted = self.live.iter().filter(|n| !self.accounts_for(**n)).count();
-            (self.said.available + self.returned)
+            (self.last_report.available + self.returned)
                 .saturating_sub(u32::try_from(unaccounted).expect("small"))
         }
 
-        fn report(&mut self, said: Statement) {
-            assert!(said.sequence > self.said.sequence);
-            assert!(said.accounted_through >= self.said.accounted_through);
-            assert!(said.accounted_through <= self.last);
-            assert!(said.exceptions.iter().all(|number| *number <= said.accounted_through));
-            assert_eq!(said.beds.physical_total(), said.beds.usable_total());
-            assert!(said.available <= said.beds.free.min(said.beds.open));
-            self.said = said;
+        fn report(&mut self, census: Census) {
+            assert!(census.sequence > self.last_report.sequence);
+            assert!(census.accounted_through >= self.last_report.accounted_through);
+            assert!(census.accounted_through <= self.last);
+            assert!(census.exceptions.iter().all(|number| *number <= census.accounted_through));
+            assert_eq!(census.beds.physical_total(), census.beds.usable_total());
+            assert!(census.available <= census.beds.free.min(census.beds.open));
+            self.last_report = census;
             self.returned = 0;
             self.awaiting.clear();
         }
@@ -355,7 +355,7 @@ mod tests {
 
     /// An event in transit from cupo to the ward.
     #[derive(Clone, Copy, Debug)]
-    enum News {
+    enum Notification {
         Granted(u64),
         Ended(u64),
     }
@@ -365,118 +365,118 @@ mod tests {
         /// becomes available again once activity stops.
         #[test]
         fn no_bed_is_double_booked_or_lost(seed in 0..u64::MAX, beds in 1..40_u32) {
-            let mut chance = Chance::new(seed, 0);
-            let mut ward = SimulatedWard::new(beds, &mut chance);
-            let room = beds - ward.walk_ins;
-            let mut desk = Desk::default();
-            let mut news: Vec<News> = Vec::new();
+            let mut rng = SeededRng::new(seed, 0);
+            let mut ward = SimulatedWard::new(beds, &mut rng);
+            let capacity = beds - ward.walk_ins;
+            let mut model = LedgerModel::default();
+            let mut notifications: Vec<Notification> = Vec::new();
             for _ in 0..400 {
-                match chance.below(6) {
-                    0 | 1 if desk.available() > 0 => {
-                        desk.last += 1;
-                        desk.live.insert(desk.last);
-                        news.push(News::Granted(desk.last));
+                match rng.below(6) {
+                    0 | 1 if model.available() > 0 => {
+                        model.last += 1;
+                        model.live.insert(model.last);
+                        notifications.push(Notification::Granted(model.last));
                     }
                     2 => {
-                        if let Some(number) = desk.live.iter().next().copied() {
-                            desk.end(number);
-                            news.push(News::Ended(number));
+                        if let Some(number) = model.live.iter().next().copied() {
+                            model.end(number);
+                            notifications.push(Notification::Ended(number));
                         }
                     }
-                    3 => desk.report(ward.count()),
-                    4 if !news.is_empty() => hear(&mut ward, news.remove(0)),
-                    _ => act(&mut ward, &mut desk, &mut news, BUSY, &mut chance),
+                    3 => model.report(ward.count()),
+                    4 if !notifications.is_empty() => deliver(&mut ward, notifications.remove(0)),
+                    _ => run_round(&mut ward, &mut model, &mut notifications, BUSY, &mut rng),
                 }
-                prop_assert!(desk.live.len() <= room as usize);
+                prop_assert!(model.live.len() <= capacity as usize);
             }
-            for number in desk.live.clone() {
-                desk.end(number);
-                news.push(News::Ended(number));
+            for number in model.live.clone() {
+                model.end(number);
+                notifications.push(Notification::Ended(number));
             }
-            news.into_iter().for_each(|news| hear(&mut ward, news));
-            let spotless = Habits { clean: 100, arrive: 0, leave: 0, ..BUSY };
-            act(&mut ward, &mut desk, &mut Vec::new(), spotless, &mut chance);
-            desk.report(ward.count());
-            prop_assert_eq!(desk.available(), room);
+            notifications.into_iter().for_each(|notifications| deliver(&mut ward, notifications));
+            let spotless = WardRates { clean: 100, arrive: 0, leave: 0, ..BUSY };
+            run_round(&mut ward, &mut model, &mut Vec::new(), spotless, &mut rng);
+            model.report(ward.count());
+            prop_assert_eq!(model.available(), capacity);
         }
 
         /// The counts stay consistent with walk-ins.
         #[test]
         fn counts_stay_consistent_with_walk_ins(seed in 0..u64::MAX, beds in 1..40_u32) {
-            let mut chance = Chance::new(seed, 1);
-            let mut ward = SimulatedWard::new(beds, &mut chance);
-            let mut desk = Desk::default();
+            let mut rng = SeededRng::new(seed, 1);
+            let mut ward = SimulatedWard::new(beds, &mut rng);
+            let mut model = LedgerModel::default();
             for number in 1..200 {
-                if chance.percent(30) {
-                    desk.last = number;
-                    ward.heard(number, booked(number));
+                if rng.percent(30) {
+                    model.last = number;
+                    ward.on_commitment(number, booked(number));
                 }
-                if chance.percent(20) {
-                    ward.ended(number.saturating_sub(u64::from(chance.below(9))));
-                    desk.last = desk.last.max(number);
+                if rng.percent(20) {
+                    ward.on_ended(number.saturating_sub(u64::from(rng.below(9))));
+                    model.last = model.last.max(number);
                 }
-                ward.round(Habits { walk_in: 60, ..BUSY }, &mut chance);
-                desk.report(ward.count());
-                prop_assert_eq!(desk.said.beds.physical_total(), u64::from(beds));
+                ward.round(WardRates { walk_in: 60, ..BUSY }, &mut rng);
+                model.report(ward.count());
+                prop_assert_eq!(model.last_report.beds.physical_total(), u64::from(beds));
             }
         }
     }
 
-    fn hear(ward: &mut SimulatedWard, news: News) {
-        match news {
-            News::Granted(number) => ward.heard(number, booked(number)),
-            News::Ended(number) => ward.ended(number),
+    fn deliver(ward: &mut SimulatedWard, notification: Notification) {
+        match notification {
+            Notification::Granted(number) => ward.on_commitment(number, booked(number)),
+            Notification::Ended(number) => ward.on_ended(number),
         }
     }
 
-    fn act(
+    fn run_round(
         ward: &mut SimulatedWard,
-        desk: &mut Desk,
-        news: &mut Vec<News>,
-        habits: Habits,
-        chance: &mut Chance,
+        model: &mut LedgerModel,
+        notifications: &mut Vec<Notification>,
+        rates: WardRates,
+        rng: &mut SeededRng,
     ) {
-        for doing in ward.round(habits, chance) {
-            match doing {
-                Doing::Discharged(id) => {
-                    desk.end(id);
-                    news.push(News::Ended(id));
+        for event in ward.round(rates, rng) {
+            match event {
+                WardEvent::Discharged(id) => {
+                    model.end(id);
+                    notifications.push(Notification::Ended(id));
                 }
-                Doing::Returned(number) => desk.give_back(number),
-                Doing::Arrived(_) | Doing::Counted => {}
+                WardEvent::Returned(number) => model.give_back(number),
+                WardEvent::Arrived(_) | WardEvent::Counted => {}
             }
         }
     }
 
     #[test]
     fn resync_recovers_missed_events() {
-        let mut ward = SimulatedWard::new(10, &mut Chance::new(1, 1));
+        let mut ward = SimulatedWard::new(10, &mut SeededRng::new(1, 1));
         ward.resume(7, 3);
-        ward.heard(4, booked(104));
-        ward.heard(5, booked(105));
-        ward.heard(5, Heard { id: 105, standing: Standing::Arrived });
-        ward.live(&BTreeMap::from([(5, booked(105)), (6, booked(106))]));
-        let said = ward.count();
-        assert_eq!((said.sequence, said.accounted_through), (8, 6));
-        assert_eq!(said.exceptions, [6]);
+        ward.on_commitment(4, booked(104));
+        ward.on_commitment(5, booked(105));
+        ward.on_commitment(5, ReceivedCommitment { id: 105, state: CommitmentState::Arrived });
+        ward.resync(&BTreeMap::from([(5, booked(105)), (6, booked(106))]));
+        let census = ward.count();
+        assert_eq!((census.sequence, census.accounted_through), (8, 6));
+        assert_eq!(census.exceptions, [6]);
     }
 
     #[test]
     fn patient_does_not_arrive_on_a_hold() {
-        let eager = Habits { notice: 100, arrive: 100, leave: 0, clean: 0, walk_in: 0 };
-        let mut chance = Chance::new(1, 1);
-        let mut ward = SimulatedWard::new(10, &mut chance);
+        let eager = WardRates { notice: 100, arrive: 100, leave: 0, clean: 0, walk_in: 0 };
+        let mut rng = SeededRng::new(1, 1);
+        let mut ward = SimulatedWard::new(10, &mut rng);
         let free = ward.available();
-        ward.heard(1, Heard { id: 101, standing: Standing::Held });
-        assert_eq!(ward.round(eager, &mut chance), [Doing::Counted]);
+        ward.on_commitment(1, ReceivedCommitment { id: 101, state: CommitmentState::Held });
+        assert_eq!(ward.round(eager, &mut rng), [WardEvent::Counted]);
         assert_eq!(ward.available(), free - 1);
-        assert_eq!(ward.round(eager, &mut chance), []);
-        ward.heard(1, booked(101));
-        assert_eq!(ward.round(eager, &mut chance), [Doing::Arrived(101), Doing::Counted]);
+        assert_eq!(ward.round(eager, &mut rng), []);
+        ward.on_commitment(1, booked(101));
+        assert_eq!(ward.round(eager, &mut rng), [WardEvent::Arrived(101), WardEvent::Counted]);
         assert_eq!(ward.available(), free - 1);
     }
 
-    const fn booked(id: u64) -> Heard {
-        Heard { id, standing: Standing::Booked }
+    const fn booked(id: u64) -> ReceivedCommitment {
+        ReceivedCommitment { id, state: CommitmentState::Booked }
     }
 }

@@ -20,6 +20,6 @@ mod rules;
 mod suggestion;
 
 pub use findings::{Consciousness, Findings, Measure, Pregnancy, Sign, bounds};
-pub use rule::{Rule, Source, When, Who};
+pub use rule::{Condition, PatientGroup, Rule, Source};
 pub use rules::{RULES, VERSION};
 pub use suggestion::{reasons, suggest};

@@ -10,23 +10,23 @@ pub struct Rule {
     /// The level that the rule suggests.
     pub level: Triage,
     /// The patients to which the rule applies.
-    pub who: Who,
+    pub group: PatientGroup,
     /// The condition that triggers the rule.
-    pub when: When,
+    pub condition: Condition,
     /// The guideline that the rule comes from.
     pub source: Source,
     /// Whether the level is a reference value: the source names the finding, and this table maps it
     /// to one of the five levels.
     pub is_reference: bool,
     /// The rule's description.
-    pub words: Message,
+    pub description: Message,
 }
 
 /// The patients to which a rule applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Who {
+pub enum PatientGroup {
     /// All patients, including those of unknown age.
-    Anybody,
+    All,
     /// Patients who are 16 or older and not pregnant.
     Adult,
     /// Patients within an age range.
@@ -42,21 +42,21 @@ pub enum Who {
 
 /// The condition that triggers a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum When {
+pub enum Condition {
     /// The early warning score, complete or not, reaches a threshold.
     Score {
         /// The minimum score, inclusive.
         from: u8,
     },
     /// The early warning score is complete and within a range.
-    WholeScore {
+    CompleteScore {
         /// The minimum score, inclusive.
         from: u8,
         /// The maximum score, inclusive.
         to: u8,
     },
     /// A single parameter of the early warning score has three points.
-    Three,
+    SingleParameterThree,
     /// A measure is within a range.
     Measured {
         /// The measure to test.
@@ -83,13 +83,13 @@ pub enum When {
         to: i32,
     },
     /// At least one of these conditions is met.
-    Any(&'static [When]),
+    Any(&'static [Condition]),
     /// Any finding other than the age was recorded, even a normal one.
     Examined,
     /// The level of consciousness is one of these.
     Conscious(&'static [Consciousness]),
     /// This sign is present.
-    Found(Sign),
+    HasSign(Sign),
 }
 
 /// The guideline that a rule comes from.

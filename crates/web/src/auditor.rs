@@ -1,19 +1,19 @@
 //! The auditor's portal: a single search box, and the log of reads and decisions.
 
-use crate::components::forms::{self, Line};
+use crate::components::forms::{self, TextInput};
 use crate::components::{card, consent, events, frame, receipt, when};
 use crate::limits::EVENTS_SHOWN;
-use crate::request::calls::{Directory, reference};
+use crate::request::calls::{FacilityDirectory, person_reference};
 use crate::request::cases::Case;
-use crate::request::failure::{Answer, Failure};
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use crate::request::workplace::HOME;
 use calendar::Zone;
 use i18n::t;
 use input::values;
 use maud::{Markup, html};
-use output::tables::NO_PLACE;
+use output::tables::NO_FACILITY;
 use wire::convert::request::author_text;
 use wire::v1::event::Happening;
 use wire::v1::{self, search_events_request::Of};
@@ -24,7 +24,7 @@ routes! {
     GET "person" => person;
     GET "booking" => booking;
     GET "journal" => journal;
-    GET "owed" => owed;
+    GET "owed" => unjustified;
     GET "disputes" => disputes;
     POST "disputes" => close_dispute;
     GET "receipt" => receipt::download;
@@ -32,156 +32,160 @@ routes! {
     POST "verify" => receipt::page;
 }
 
-async fn home(visit: &Visit<'_>) -> Answer {
-    first_page(visit, None).await
+async fn home(context: &RequestContext<'_>) -> PageResult {
+    first_page(context, None).await
 }
 
-async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
-    let trial = card::of_trial(visit).await;
+async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+    let demo_person = card::demo_person(context).await;
     let (label, hint) = (
-        t!(visit, "web-auditor-person-booking-facility"),
-        t!(visit, "web-auditor-curp-credential-booking"),
+        t!(context, "web-auditor-person-booking-facility"),
+        t!(context, "web-auditor-curp-credential-booking"),
     );
-    let (value, button) = (visit.fields.text("what"), t!(visit, "web-auditor-search"));
-    let line = Line { name: "what", label, hint, value, wrong, button };
+    let (value, button) = (context.fields.text("what"), t!(context, "web-auditor-search"));
+    let line = TextInput { name: "what", label, hint, value, error, button };
     let lists = [
-        (t!(visit, "web-auditor-emergencies-owe"), "owed"),
-        (t!(visit, "web-auditor-disputed-permissions"), "disputes"),
-        (t!(visit, "web-auditor-permissions-withdrawn"), "journal"),
-        (t!(visit, "web-verify-receipt"), "verify"),
+        (t!(context, "web-auditor-emergencies-owe"), "owed"),
+        (t!(context, "web-auditor-disputed-permissions"), "disputes"),
+        (t!(context, "web-auditor-permissions-withdrawn"), "journal"),
+        (t!(context, "web-verify-receipt"), "verify"),
     ];
     let body = html! {
         (forms::form(HOME, Fields::default(), html! { (line) }))
-        @if let Some(person) = trial {
+        @if let Some(person) = demo_person {
             div.actions {
-                (forms::button(HOME, with("what", person), t!(visit, "web-demo-citizen")))
+                (forms::button(HOME, with("what", person), t!(context, "web-demo-citizen")))
             }
         }
         (forms::choices(lists.map(|(label, to)| (label, to.to_owned()))))
     };
-    visit.page(t!(visit, "web-auditor-search-journal"), body)
+    context.page(t!(context, "web-auditor-search-journal"), body)
 }
 
-async fn search(visit: &Visit<'_>) -> Answer {
-    match address(visit, visit.fields.text("what")).await {
-        Ok(address) => frame::see(&address),
-        Err(failure) => first_page(visit, Some(&failure.told(visit))).await,
+async fn search(context: &RequestContext<'_>) -> PageResult {
+    match resolve_query(context, context.fields.text("what")).await {
+        Ok(url) => frame::redirect(&url),
+        Err(failure) => first_page(context, Some(&failure.message(context))).await,
     }
 }
 
-async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
-    let short = what.trim().to_lowercase();
-    if let Ok(id) = values::commitment(short.trim_start_matches("folio ")) {
-        return Ok(crate::components::booking::address(id));
-    } else if let Ok(clues) = values::clues(what.trim()) {
-        return Ok(with("facility", clues).to("journal"));
-    } else if let Ok(author) = values::author(&short.replace(' ', ":")) {
-        return Ok(with("author", author_text(&author)).to("journal"));
+async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<String, PageError> {
+    let normalized = query.trim().to_lowercase();
+    if let Ok(id) = values::commitment(normalized.trim_start_matches("folio ")) {
+        return Ok(crate::components::booking::url(id));
+    } else if let Ok(clues) = values::clues(query.trim()) {
+        return Ok(with("facility", clues).to_url("journal"));
+    } else if let Ok(author) = values::author(&normalized.replace(' ', ":")) {
+        return Ok(with("author", author_text(&author)).to_url("journal"));
     }
     // Five letters followed by digits is a mistyped CLUES, since no CURP starts that way.
-    let (letters, digits) = short.split_at_checked(5).unwrap_or_default();
-    if let Err(why) = values::clues(what.trim())
-        && letters.bytes().all(|one| one.is_ascii_alphabetic())
+    let (letters, digits) = normalized.split_at_checked(5).unwrap_or_default();
+    if let Err(error) = values::clues(query.trim())
+        && letters.bytes().all(|item| item.is_ascii_alphabetic())
         && (4..=7).contains(&digits.len())
-        && digits.starts_with(|one: char| one.is_ascii_digit())
+        && digits.starts_with(|item: char| item.is_ascii_digit())
     {
-        return Err(visit.unread(&why));
+        return Err(context.invalid_input(&error));
     }
-    let unknown = |why: Failure| {
-        Failure::Wrong(t!(visit, "web-auditor-no-booking-clues-clerk", problem = why.told(visit)))
+    let unknown = |error: PageError| {
+        PageError::InvalidInput(t!(
+            context,
+            "web-auditor-no-booking-clues-clerk",
+            problem = error.message(context)
+        ))
     };
-    let person = reference(card::read(visit, what).map_err(unknown)?.0);
-    let found = ask!(visit, People.get_person(GetPersonRequest { person }))?;
-    let case = Case::of(visit, &found.person.unwrap_or_default().number);
-    case.keep(visit);
-    Ok(case.name().to("person"))
+    let person = person_reference(card::identify(context, query).map_err(unknown)?.0);
+    let response = rpc!(context, People.get_person(GetPersonRequest { person }))?;
+    let case = Case::new(context, &response.person.unwrap_or_default().number);
+    case.save(context);
+    Ok(case.query().to_url("person"))
 }
 
-async fn person(visit: &Visit<'_>) -> Answer {
-    let Some(case) = Case::named(visit) else {
-        return first_page(visit, Some(t!(visit, "web-auditor-address-not-say-whom"))).await;
+async fn person(context: &RequestContext<'_>) -> PageResult {
+    let Some(case) = Case::from_request(context) else {
+        return first_page(context, Some(t!(context, "web-auditor-address-not-say-whom"))).await;
     };
-    let found = ask!(
-        visit,
+    let response = rpc!(
+        context,
         Audit.who_saw(WhoSawRequest {
             person: case.person(),
             page_size: EVENTS_SHOWN as i32,
-            page_token: visit.fields.text("from").to_owned(),
+            page_token: context.fields.text("from").to_owned(),
         })
     )?;
-    let older = Some(found.next_page_token).filter(|token| !token.is_empty());
-    let older = older.map(|token| case.name().with("from", token));
-    let title = t!(visit, "web-auditor-person-mark", mark = card::mark(&case.person()));
-    visit.page(&title, table(visit, &found.events, older).await?)
+    let older = Some(response.next_page_token).filter(|token| !token.is_empty());
+    let older = older.map(|token| case.query().with("from", token));
+    let title = t!(context, "web-auditor-person-mark", mark = card::short_id(&case.person()));
+    context.page(&title, table(context, &response.events, older).await?)
 }
 
-async fn booking(visit: &Visit<'_>) -> Answer {
-    let id = visit.needs("id")?;
-    let mut all = events::of_booking(visit, id).await?;
-    all.reverse();
-    let body = table(visit, &all, None).await?;
-    visit.page(&t!(visit, "web-auditor-booking-id", id), body)
+async fn booking(context: &RequestContext<'_>) -> PageResult {
+    let id = context.required_field("id")?;
+    let mut entries = events::booking_history(context, id).await?;
+    entries.reverse();
+    let body = table(context, &entries, None).await?;
+    context.page(&t!(context, "web-auditor-booking-id", id), body)
 }
 
 /// Lists the events at a `facility`, those by an `author`, or else the consent withdrawals.
-async fn journal(visit: &Visit<'_>) -> Answer {
-    let asked = visit.fields.only(&["facility", "author"]);
-    let author = asked.has("author").then(|| values::author(asked.text("author")));
-    let author = author.transpose().map_err(|_| Failure::NoPage)?;
-    let (title, of) = match (asked.text("facility"), author) {
+async fn journal(context: &RequestContext<'_>) -> PageResult {
+    let filter_fields = context.fields.only(&["facility", "author"]);
+    let author = filter_fields.has("author").then(|| values::author(filter_fields.text("author")));
+    let author = author.transpose().map_err(|_| PageError::NotFound)?;
+    let (title, filter) = match (filter_fields.text("facility"), author) {
         ("", None) => {
-            (t!(visit, "web-auditor-permissions-withdrawn").to_owned(), Of::Withdrawals(true))
+            (t!(context, "web-auditor-permissions-withdrawn").to_owned(), Of::Withdrawals(true))
         }
         ("", Some(author)) => (author_text(&author), Of::Staff(author)),
         (clues, _) => {
-            let found = visit.facility(&format!("facilities/{clues}")).await?;
+            let response = context.facility(&format!("facilities/{clues}")).await?;
             (
-                format!("{} · {}", found.display_name, wire::names::code(&found.name)),
-                Of::Facility(found.name),
+                format!("{} · {}", response.display_name, wire::names::code(&response.name)),
+                Of::Facility(response.name),
             )
         }
     };
-    let found = ask!(
-        visit,
+    let response = rpc!(
+        context,
         Audit.search_events(SearchEventsRequest {
-            of: Some(of),
-            last: last_revision(visit).await?,
+            of: Some(filter),
+            last: last_revision(context).await?,
             page_size: EVENTS_SHOWN as i32,
-            page_token: visit.fields.text("from").to_owned(),
+            page_token: context.fields.text("from").to_owned(),
         })
     )?;
-    let older = Some(found.next_page_token).filter(|token| !token.is_empty());
-    let older = older.map(|token| asked.clone().with("from", token));
-    let table = table(visit, &found.events, older).await?;
+    let older = Some(response.next_page_token).filter(|token| !token.is_empty());
+    let older = older.map(|token| filter_fields.clone().with("from", token));
+    let table = table(context, &response.events, older).await?;
     let body = html! {
         form action="journal" {
-            (forms::hidden(&asked))
-            label for="until" { (t!(visit, "web-auditor-until-mexico-city-time")) }
+            (forms::hidden(&filter_fields))
+            label for="until" { (t!(context, "web-auditor-until-mexico-city-time")) }
             div.line {
                 input id="until" name="until" type="datetime-local"
-                    value=(visit.fields.text("until"));
-                button { (t!(visit, "web-auditor-search")) }
+                    value=(context.fields.text("until"));
+                button { (t!(context, "web-auditor-search")) }
             }
         }
         (table)
     };
-    visit.page(&title, body)
+    context.page(&title, body)
 }
 
 /// Returns the revision in `last`, or else the last revision in the minute `until`.
-async fn last_revision(visit: &Visit<'_>) -> Result<Option<u64>, Failure> {
-    if !visit.fields.has("until") {
-        return Ok(visit.fields.parsed("last"));
+async fn last_revision(context: &RequestContext<'_>) -> Result<Option<u64>, PageError> {
+    if !context.fields.has("until") {
+        return Ok(context.fields.parsed("last"));
     }
-    let until = values::time::time(&visit.fields.text("until").replace('T', " "));
-    let until = until.and_then(|time| time.at(Zone::CAPITAL));
-    let until = until.map_err(|error| visit.unread(&error))?;
-    let (mut low, mut high) = (0, ask!(visit, Audit.get_head(GetHeadRequest {}))?.revision);
+    let until = values::time::time(&context.fields.text("until").replace('T', " "));
+    let until = until.and_then(|time| time.resolve_in(Zone::CAPITAL));
+    let until = until.map_err(|error| context.invalid_input(&error))?;
+    let (mut low, mut high) = (0, rpc!(context, Audit.get_head(GetHeadRequest {}))?.revision);
     while low < high {
         let middle = high - (high - low) / 2;
-        let time = match ask!(visit, Audit.get_head(GetHeadRequest { revision: Some(middle) })) {
-            Err(gone) if gone.reason() == Some(v1::ErrorReason::RevisionCompacted) => None,
-            found => found?.head.and_then(|head| head.time),
+        let time = match rpc!(context, Audit.get_head(GetHeadRequest { revision: Some(middle) })) {
+            Err(error) if error.reason() == Some(v1::ErrorReason::RevisionCompacted) => None,
+            response => response?.head.and_then(|head| head.time),
         };
         let is_before = when::moment(time) < until.plus_seconds(60);
         (low, high) = if is_before { (middle, high) } else { (low, middle - 1) };
@@ -189,94 +193,95 @@ async fn last_revision(visit: &Visit<'_>) -> Result<Option<u64>, Failure> {
     Ok(Some(low))
 }
 
-async fn owed(visit: &Visit<'_>) -> Answer {
-    let page = ask!(
-        visit,
+async fn unjustified(context: &RequestContext<'_>) -> PageResult {
+    let page = rpc!(
+        context,
         Policies.list_justifications(ListJustificationsRequest {
-            page_token: visit.fields.text("from").to_owned(),
+            page_token: context.fields.text("from").to_owned(),
         })
     )?;
     let body = html! {
-        @if page.justifications.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } }
-        ul.rows { @for one in &page.justifications { li { p {
-            (booking_link(visit, one.commitment_id)) " · " (author_link(visit, one.author)) " · "
-            (t!(visit, "web-auditor-due-when", when = visit.when(one.due_time, NO_PLACE)))
-            @if one.overdue { " " span.late { (t!(visit, "web-auditor-overdue")) } }
+        @if page.justifications.is_empty() { p { (t!(context, "web-auditor-nothing-found")) } }
+        ul.rows { @for item in &page.justifications { li { p {
+            (booking_link(context, item.commitment_id)) " · " (author_link(context, item.author)) " · "
+            (t!(context, "web-auditor-due-when", when = context.date_time(item.due_time, NO_FACILITY)))
+            @if item.overdue { " " span.late { (t!(context, "web-auditor-overdue")) } }
         } } } }
         @if !page.next_page_token.is_empty() {
             p {
                 a href=(with("from",
-                    &page.next_page_token).to("owed")) { (t!(visit, "web-auditor-see-more")) }
+                    &page.next_page_token).to_url("owed")) { (t!(context, "web-auditor-see-more")) }
             }
         }
     };
-    visit.page(t!(visit, "web-auditor-emergencies-owe"), body)
+    context.page(t!(context, "web-auditor-emergencies-owe"), body)
 }
 
 /// Lists the consents that patients report they did not give.
-async fn disputes(visit: &Visit<'_>) -> Answer {
-    let page_token = visit.fields.text("from").to_owned();
+async fn disputes(context: &RequestContext<'_>) -> PageResult {
+    let page_token = context.fields.text("from").to_owned();
     let page =
-        ask!(visit, Consents.list_consent_disputes(ListConsentDisputesRequest { page_token }))?;
+        rpc!(context, Consents.list_consent_disputes(ListConsentDisputesRequest { page_token }))?;
     let directory =
-        visit.directory(page.consents.iter().map(|one| &one.recorded_at).collect()).await?;
+        context.directory(page.consents.iter().map(|item| &item.recorded_at).collect()).await?;
     let body = html! {
-        @if page.consents.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } }
-        @for one in &page.consents { div.card {
-            (consent::summary(visit, one, &directory))
+        @if page.consents.is_empty() { p { (t!(context, "web-auditor-nothing-found")) } }
+        @for item in &page.consents { div.card {
+            (consent::summary(context, item, &directory))
             p {
-                (t!(visit, "web-auditor-permission-recorded", id = one.id)) " "
-                @if one.recorded_by.is_some() { (author_link(visit, one.recorded_by)) }
-                @else if let Some(witness) = one.given.and_then(|given| given.witness) {
-                    (t!(visit, "web-auditor-witness", witness))
+                (t!(context, "web-auditor-permission-recorded", id = item.id)) " "
+                @if item.recorded_by.is_some() { (author_link(context, item.recorded_by)) }
+                @else if let Some(witness) = item.given.and_then(|given| given.witness) {
+                    (t!(context, "web-auditor-witness", witness))
                 }
-                @if one.countersigned_by.is_some() {
-                    br; (t!(visit, "web-auditor-countersigned")) " "
-                    (author_link(visit, one.countersigned_by))
+                @if item.countersigned_by.is_some() {
+                    br; (t!(context, "web-auditor-countersigned")) " "
+                    (author_link(context, item.countersigned_by))
                 }
             }
             div.actions {
-                @let person = uuid::Uuid::from_slice(&one.person).unwrap_or_default();
-                (forms::button(HOME, with("what", person), t!(visit, "web-auditor-see-person")))
-                (forms::button("disputes", with("id", one.id),
-                    t!(visit, "web-auditor-mark-examined")))
+                @let person = uuid::Uuid::from_slice(&item.person).unwrap_or_default();
+                (forms::button(HOME, with("what", person), t!(context, "web-auditor-see-person")))
+                (forms::button("disputes", with("id", item.id),
+                    t!(context, "web-auditor-mark-examined")))
             }
         } }
         @if !page.next_page_token.is_empty() {
-            @let to = with("from", &page.next_page_token).to("disputes");
-            p { a href=(to) { (t!(visit, "web-auditor-see-more")) } }
+            @let to = with("from", &page.next_page_token).to_url("disputes");
+            p { a href=(to) { (t!(context, "web-auditor-see-more")) } }
         }
     };
-    visit.page(t!(visit, "web-auditor-disputed-permissions"), body)
+    context.page(t!(context, "web-auditor-disputed-permissions"), body)
 }
 
-async fn close_dispute(visit: &Visit<'_>) -> Answer {
-    let id = visit.needs("id")?;
-    change!(visit, Consents.close_consent_dispute(CloseConsentDisputeRequest { id }))?;
-    frame::see("disputes")
+async fn close_dispute(context: &RequestContext<'_>) -> PageResult {
+    let id = context.required_field("id")?;
+    rpc_write!(context, Consents.close_consent_dispute(CloseConsentDisputeRequest { id }))?;
+    frame::redirect("disputes")
 }
 
-fn booking_link(visit: &Visit<'_>, id: u64) -> Markup {
-    html! { a href=(crate::components::booking::address(id)) { (t!(visit, "web-auditor-booking-id", id)) } }
+fn booking_link(context: &RequestContext<'_>, id: u64) -> Markup {
+    html! { a href=(crate::components::booking::url(id)) { (t!(context, "web-auditor-booking-id", id)) } }
 }
 
 /// Renders an author, with a link for staff only: a citizen's ID would identify them in the URL.
-fn author_link(visit: &Visit<'_>, author: Option<v1::Author>) -> Markup {
-    let staff = author.filter(|one| one.role() != v1::Role::Citizen).map(|one| author_text(&one));
+fn author_link(context: &RequestContext<'_>, author: Option<v1::Author>) -> Markup {
+    let staff =
+        author.filter(|item| item.role() != v1::Role::Citizen).map(|item| author_text(&item));
     html! {
-        (events::role(visit, author))
+        (events::role(context, author))
         @if let Some(staff) = staff {
-            " " a href=(with("author", &staff).to("journal")) { (staff) }
+            " " a href=(with("author", &staff).to_url("journal")) { (staff) }
         }
     }
 }
 
 async fn table(
-    visit: &Visit<'_>,
-    all: &[v1::Event],
+    context: &RequestContext<'_>,
+    entries: &[v1::Event],
     older: Option<Fields>,
-) -> Result<Markup, Failure> {
-    let directory = events::directory(visit, all).await?;
+) -> Result<Markup, PageError> {
+    let directory = events::directory(context, entries).await?;
     let headings = [
         t!("web-auditor-when"),
         t!("web-auditor-who"),
@@ -285,42 +290,42 @@ async fn table(
         t!("web-auditor-proof"),
     ];
     Ok(html! {
-        @if all.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } } @else {
-            @let rows = html! { @for one in all { (row(visit, one, &directory)) } };
-            (forms::table(t!(visit, "web-auditor-newest-first"),
-                &headings.map(|text| visit.say(text)), rows))
+        @if entries.is_empty() { p { (t!(context, "web-auditor-nothing-found")) } } @else {
+            @let rows = html! { @for item in entries { (row(context, item, &directory)) } };
+            (forms::table(t!(context, "web-auditor-newest-first"),
+                &headings.map(|text| context.translate(text)), rows))
         }
         @if let Some(older) = older {
-            p { a href=(older.to(&visit.page)) { (t!(visit, "web-auditor-see-older-ones")) } }
+            p { a href=(older.to_url(&context.page)) { (t!(context, "web-auditor-see-older-ones")) } }
         }
     })
 }
 
-fn row(visit: &Visit<'_>, one: &v1::Event, directory: &Directory) -> Markup {
+fn row(context: &RequestContext<'_>, item: &v1::Event, directory: &FacilityDirectory) -> Markup {
     let place = |name: &str| {
-        let to = with("facility", wire::names::code(name)).to("journal");
-        html! { @if !name.is_empty() { br; a href=(to) { (directory.of(name).display_name) } } }
+        let to = with("facility", wire::names::code(name)).to_url("journal");
+        html! { @if !name.is_empty() { br; a href=(to) { (directory.get(name).display_name) } } }
     };
-    let (booking, person) = match &one.happening {
+    let (booking, person) = match &item.happening {
         Some(Happening::Commitment(change)) => (Some(change.id), &change.person[..]),
         Some(Happening::Person(change)) => (None, &change.person[..]),
         Some(Happening::Agenda(change)) => (None, &change.person[..]),
         Some(Happening::Referral(change)) => (None, &change.person[..]),
         _ => (None, &[][..]),
     };
-    let person = uuid::Uuid::from_slice(person).ok().filter(|_| visit.page != "person");
+    let person = uuid::Uuid::from_slice(person).ok().filter(|_| context.page != "person");
     html! { tr {
-        td { (when::exact(one.time, &one.time_zone)) br; small { (visit.clocks(&one.time_zone)) } }
-        td { (author_link(visit, one.author)) (place(&one.author_facility)) }
+        td { (when::exact(item.time, &item.time_zone)) br; small { (context.zone_label(&item.time_zone)) } }
+        td { (author_link(context, item.author)) (place(&item.author_facility)) }
         td {
-            (events::what(visit, one))
-            @if let Some(id) = booking { " · " (booking_link(visit, id)) }
-            (place(&one.facility))
+            (events::describe(context, item))
+            @if let Some(id) = booking { " · " (booking_link(context, id)) }
+            (place(&item.facility))
             @if let Some(person) = person {
-                (forms::button(HOME, with("what", person), t!(visit, "web-auditor-see-person")))
+                (forms::button(HOME, with("what", person), t!(context, "web-auditor-see-person")))
             }
         }
-        td { (events::right(visit, one).unwrap_or_default()) }
-        td { a href=(with("revision", one.revision).to("receipt")) { "↓\u{a0}" (one.revision) } }
+        td { (events::legal_basis(context, item).unwrap_or_default()) }
+        td { a href=(with("revision", item.revision).to_url("receipt")) { "↓\u{a0}" (item.revision) } }
     } }
 }

@@ -1,7 +1,7 @@
 //! The web UI under `/web/`: five role-specific portals built on the same services as every other
 //! client.
 //!
-//! The entry point is [`Pages`]. A request gets a context (`visit`), is authenticated (`sign_in`),
+//! The entry point is [`WebUi`]. A request gets a context (`visit`), is authenticated (`sign_in`),
 //! and is routed to its portal: `citizen`, `desk`, `ward`, `operations` or `auditor`. Each file
 //! starts with its UI texts.
 //!
@@ -30,4 +30,4 @@ mod translation;
 mod ward;
 
 pub use settings::{Settings, SettingsError};
-pub use state::Pages;
+pub use state::WebUi;

@@ -6,7 +6,7 @@ use std::time::Duration;
 pub const FORM_BYTES_MAX: usize = 32 << 10;
 
 /// The timeout for receiving a form, long enough for a slow phone.
-pub const FORM_PATIENCE: Duration = Duration::from_secs(30);
+pub const FORM_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Maximum size of a cookie's value, in bytes. Browsers silently drop cookies over 4,096.
 pub const COOKIE_BYTES_MAX: usize = 4_000;
@@ -33,14 +33,14 @@ pub const AHEAD_DAYS: u64 = 180;
 pub const EVENTS_SHOWN: usize = 50;
 
 /// The minimum interval between updates of a live screen.
-pub const LIVE_PAUSE: Duration = Duration::from_millis(500);
+pub const LIVE_UPDATE_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The keep-alive interval of an idle stream. `cupo.js` times out after three intervals.
-pub const LIVE_PULSE: Duration = Duration::from_secs(15);
+pub const LIVE_KEEP_ALIVE: Duration = Duration::from_secs(15);
 
 /// The lifetime of a live stream. Reconnecting rechecks the session and refreshes time-dependent
 /// content.
-pub const LIVE_LENGTH: Duration = Duration::from_secs(300);
+pub const LIVE_STREAM_LIFETIME: Duration = Duration::from_secs(300);
 
 /// Maximum number of concurrent calls to identity providers. Each occupies a thread.
 pub const PROVIDER_CALLS_MAX: usize = 16;

@@ -2,10 +2,10 @@
 
 use crate::components::frame;
 use crate::login::{self, providers};
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
-use crate::request::workplace::{ROOT, Workplace};
-use crate::state::Pages;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
+use crate::request::workplace::{Portal, ROOT};
+use crate::state::WebUi;
 use crate::state::{ICON, SCRIPT};
 use crate::{auditor, citizen, desk, operator, ward};
 use futures::future::BoxFuture;
@@ -14,7 +14,7 @@ use tonic::body::Body;
 use tonic::service::Routes;
 
 /// The default headers of every response.
-const GUARDS: [(&str, &str); 4] = [
+const DEFAULT_HEADERS: [(&str, &str); 4] = [
     (
         "content-security-policy",
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
@@ -25,12 +25,12 @@ const GUARDS: [(&str, &str); 4] = [
     ("cache-control", "no-store"),
 ];
 
-impl Pages {
+impl WebUi {
     /// Returns whether a request is for the web UI: a path under `/web/`, or a browser's request
     /// for `/`.
     #[must_use]
-    pub fn takes(request: &Request<Body>) -> bool {
-        let accept = request.headers().get(header::ACCEPT).and_then(|one| one.to_str().ok());
+    pub fn handles(request: &Request<Body>) -> bool {
+        let accept = request.headers().get(header::ACCEPT).and_then(|value| value.to_str().ok());
         match request.uri().path() {
             "/" | "/web" => accept.is_some_and(|accept| accept.contains("text/html")),
             path => path.starts_with(ROOT),
@@ -38,74 +38,85 @@ impl Pages {
     }
 
     /// Handles a request by calling these services. Errors are rendered as pages too.
-    pub fn answer(
+    pub fn handle(
         &self,
         services: Routes,
         request: Request<Body>,
     ) -> BoxFuture<'_, Response<Body>> {
         Box::pin(async move {
             let (head, body) = request.into_parts();
-            let mut visit = Visit::new(self, services, head);
-            let answered = match visit.read_form(body).await {
-                Ok(()) => self.route(&mut visit).await,
+            let mut context = RequestContext::new(self, services, head);
+            let result = match context.read_form(body).await {
+                Ok(()) => self.route(&mut context).await,
                 Err(failure) => Err(failure),
             };
-            let mut answer = answered
-                .unwrap_or_else(|failure| crate::components::error_page::page(&visit, &failure));
-            for (name, value) in GUARDS {
-                answer.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
+            let mut response = result
+                .unwrap_or_else(|failure| crate::components::error_page::page(&context, &failure));
+            for (name, value) in DEFAULT_HEADERS {
+                response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
             }
-            for cookie in visit.into_cookies() {
-                answer.headers_mut().append(header::SET_COOKIE, cookie);
+            for cookie in context.into_cookies() {
+                response.headers_mut().append(header::SET_COOKIE, cookie);
             }
-            answer
+            response
         })
     }
 
-    async fn route(&self, visit: &mut Visit<'_>) -> Answer {
-        let Some(workplace) = visit.workplace else {
+    async fn route(&self, context: &mut RequestContext<'_>) -> PageResult {
+        let Some(portal) = context.portal else {
             let logo = self.settings.logo.as_deref().unwrap_or(ICON);
-            return match visit.page.as_str() {
-                "" => login::front(visit).await,
-                "calendar.ics" => Box::pin(crate::components::subscription::feed(visit)).await,
-                "cupo.css" => Ok(self.asset(visit, "text/css; charset=utf-8", &self.style)),
-                "cupo.js" => Ok(self.asset(visit, "text/javascript; charset=utf-8", SCRIPT)),
-                "logo.svg" => Ok(self.asset(visit, "image/svg+xml", logo)),
-                page if page.starts_with("back") => Box::pin(providers::back(visit)).await,
-                page => frame::see(&Workplace::of(page).ok_or(Failure::NoPage)?.path()),
+            return match context.page.as_str() {
+                "" => login::front_page(context).await,
+                "calendar.ics" => Box::pin(crate::components::subscription::feed(context)).await,
+                "cupo.css" => Ok(self.asset(context, "text/css; charset=utf-8", &self.style)),
+                "cupo.js" => Ok(self.asset(context, "text/javascript; charset=utf-8", SCRIPT)),
+                "logo.svg" => Ok(self.asset(context, "image/svg+xml", logo)),
+                page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
+                page => {
+                    frame::redirect(&Portal::from_code(page).ok_or(PageError::NotFound)?.path())
+                }
             };
         };
-        if let Some(answer) = Box::pin(login::admit(visit, workplace)).await? {
-            return Ok(answer);
+        if let Some(response) = Box::pin(login::authenticate(context, portal)).await? {
+            return Ok(response);
         }
-        let stays = match workplace {
-            _ if visit.whom.is_empty() => true,
-            Workplace::Citizen => citizen::act_for(visit)?,
-            Workplace::Desk => desk::serve(visit),
-            _ => return Err(Failure::NoPage),
+        let is_allowed = match portal {
+            _ if context.subject_key.is_empty() => true,
+            Portal::Citizen => citizen::act_for(context)?,
+            Portal::Desk => desk::enter_case(context),
+            _ => return Err(PageError::NotFound),
         };
-        if !stays {
-            let own = visit.home() + &visit.fields.to(&visit.page);
-            return if visit.posts() { Err(Failure::NoPage) } else { frame::see(&own) };
+        if !is_allowed {
+            let own_url = context.home() + &context.fields.to_url(&context.page);
+            return if context.is_post() {
+                Err(PageError::NotFound)
+            } else {
+                frame::redirect(&own_url)
+            };
         }
-        match workplace {
-            Workplace::Citizen => citizen::route(visit),
-            Workplace::Desk => desk::route(visit),
-            Workplace::Ward => ward::route(visit),
-            Workplace::Operations => operator::route(visit),
-            Workplace::Auditor => auditor::route(visit),
+        match portal {
+            Portal::Citizen => citizen::route(context),
+            Portal::Desk => desk::route(context),
+            Portal::Ward => ward::route(context),
+            Portal::Operations => operator::route(context),
+            Portal::Auditor => auditor::route(context),
         }
         .await
     }
 
     /// Serves an asset. It is cacheable only if the version matches, because during an upgrade a
     /// page from one server may request it from another.
-    fn asset(&self, visit: &Visit<'_>, kind: &'static str, text: &str) -> Response<Body> {
-        let mut answer = frame::content(kind, text.to_owned());
-        if visit.fields.text("v") == self.version {
-            let kept = HeaderValue::from_static("max-age=31536000, immutable");
-            answer.headers_mut().insert(header::CACHE_CONTROL, kept);
+    fn asset(
+        &self,
+        context: &RequestContext<'_>,
+        kind: &'static str,
+        text: &str,
+    ) -> Response<Body> {
+        let mut response = frame::content(kind, text.to_owned());
+        if context.fields.text("v") == self.version {
+            let cache_control = HeaderValue::from_static("max-age=31536000, immutable");
+            response.headers_mut().insert(header::CACHE_CONTROL, cache_control);
         }
-        answer
+        response
     }
 }

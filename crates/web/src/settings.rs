@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// The web UI settings, with the files that they refer to loaded.
 #[derive(Debug, Default)]
 pub struct Settings {
-    pub(crate) said: File,
+    pub(crate) config: SettingsFile,
     pub(crate) logo: Option<String>,
     pub(crate) verifier: Option<Arc<Verifier>>,
     pub(crate) signer: Option<Issuer>,
@@ -23,7 +23,7 @@ pub struct Settings {
 /// The settings file, documented in `README.md`. Paths are relative to its directory.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(crate) struct File {
+pub(crate) struct SettingsFile {
     pub name: String,
     pub colour: String,
     pub telephone: String,
@@ -46,7 +46,7 @@ pub(crate) struct Provider {
     pub resource: Option<String>,
 }
 
-impl Default for File {
+impl Default for SettingsFile {
     fn default() -> Self {
         Self {
             name: "cupo".to_owned(),
@@ -83,12 +83,12 @@ impl Explain for SettingsError {
     }
 }
 
-fn wrong(file: &Path, problem: impl Into<Texts<String>>) -> SettingsError {
+fn invalid(file: &Path, problem: impl Into<Texts<String>>) -> SettingsError {
     SettingsError { file: file.to_owned(), problem: problem.into() }
 }
 
-fn text(file: &Path) -> Result<String, SettingsError> {
-    std::fs::read_to_string(file).map_err(|error| wrong(file, i18n::io_error(&error)))
+fn read_text(file: &Path) -> Result<String, SettingsError> {
+    std::fs::read_to_string(file).map_err(|error| invalid(file, i18n::io_error(&error)))
 }
 
 impl Settings {
@@ -97,29 +97,32 @@ impl Settings {
     /// # Errors
     /// Fails if a file is unreadable or invalid, or the colour is too light for white text.
     pub fn read(file: &Path) -> Result<Self, SettingsError> {
-        let mut said: File = i18n::from_toml(&text(file)?, &[]).map_err(|why| wrong(file, why))?;
-        if contrast(&said.colour).is_none_or(|contrast| contrast < 5.0) {
+        let mut config: SettingsFile =
+            i18n::from_toml(&read_text(file)?, &[]).map_err(|problem| invalid(file, problem))?;
+        if contrast(&config.colour).is_none_or(|contrast| contrast < 5.0) {
             let texts = t!("config-colour-written-1f3a4d-dark");
-            return Err(wrong(file, texts));
+            return Err(invalid(file, texts));
         }
-        let beside = |named: &Option<PathBuf>| named.as_ref().map(|one| file.with_file_name(one));
-        said.trial_logins = beside(&said.trial_logins);
-        let verifier = beside(&said.credential_keys).map(|file| {
-            PublishedKeys::parse(&text(&file)?)
+        let resolve =
+            |relative: &Option<PathBuf>| relative.as_ref().map(|entry| file.with_file_name(entry));
+        config.trial_logins = resolve(&config.trial_logins);
+        let verifier = resolve(&config.credential_keys).map(|file| {
+            PublishedKeys::parse(&read_text(&file)?)
                 .map(|keys| Arc::new(Verifier::new(keys)))
-                .map_err(|e| wrong(&file, e.texts()))
+                .map_err(|e| invalid(&file, e.texts()))
         });
-        let signer = beside(&said.credential_signing_key).map(|file| {
-            let text = auth::secret_text(&file).map_err(|e| wrong(&file, e.problem.texts()))?;
-            Issuer::parse(&text).map_err(|e| wrong(&file, e.texts()))
+        let signer = resolve(&config.credential_signing_key).map(|file| {
+            let read_text =
+                auth::secret_text(&file).map_err(|e| invalid(&file, e.problem.texts()))?;
+            Issuer::parse(&read_text).map_err(|e| invalid(&file, e.texts()))
         });
-        let logo = beside(&said.logo).map(|file| logo(&file)).transpose()?;
-        let translations = said.translations.iter().map(|one| file.with_file_name(one));
+        let logo = resolve(&config.logo).map(|file| logo(&file)).transpose()?;
+        let translations = config.translations.iter().map(|entry| file.with_file_name(entry));
         let translations = translations
             .map(|file| {
                 let is_fluent = file.extension().is_some_and(|extension| extension == "ftl");
                 let parse = if is_fluent { Translation::parse_fluent } else { Translation::parse };
-                parse(&text(&file)?).map_err(|why| wrong(&file, why))
+                parse(&read_text(&file)?).map_err(|problem| invalid(&file, problem))
             })
             .collect::<Result<_, _>>()?;
         Ok(Self {
@@ -127,7 +130,7 @@ impl Settings {
             logo,
             verifier: verifier.transpose()?,
             signer: signer.transpose()?,
-            said,
+            config,
         })
     }
 
@@ -138,10 +141,10 @@ impl Settings {
     /// Fails if a provider is unreachable, reports another issuer, or has no authorisation
     /// endpoint.
     pub fn check_providers(&self, file: &Path) -> Result<(), SettingsError> {
-        self.said.provider.iter().try_for_each(|one| {
-            let found = auth::Provider::find(&one.issuer, &one.client);
-            let page = found.and_then(|provider| provider.page().map(drop));
-            page.map_err(|error| wrong(file, error.texts()))
+        self.config.provider.iter().try_for_each(|entry| {
+            let provider_result = auth::Provider::discover(&entry.issuer, &entry.client);
+            let page = provider_result.and_then(|provider| provider.sign_in_url().map(drop));
+            page.map_err(|error| invalid(file, error.texts()))
         })
     }
 
@@ -153,16 +156,17 @@ impl Settings {
 }
 
 fn logo(file: &Path) -> Result<String, SettingsError> {
-    let bytes = file.metadata().map_err(|error| wrong(file, i18n::io_error(&error)))?.len();
-    let read = (bytes <= LOGO_BYTES_MAX).then(|| text(file).ok()).flatten();
+    let bytes = file.metadata().map_err(|error| invalid(file, i18n::io_error(&error)))?.len();
+    let read = (bytes <= LOGO_BYTES_MAX).then(|| read_text(file).ok()).flatten();
     read.filter(|text| text.contains("<svg")).ok_or_else(|| {
-        wrong(file, t!("config-logo-svg-most-bytes", logo_bytes_max = LOGO_BYTES_MAX))
+        invalid(file, t!("config-logo-svg-most-bytes", logo_bytes_max = LOGO_BYTES_MAX))
     })
 }
 
 /// Returns the contrast ratio of `#rrggbb` with white, as WCAG 2.2 defines it.
 fn contrast(colour: &str) -> Option<f64> {
-    let is_colour = |all: &&str| all.len() == 6 && all.bytes().all(|one| one.is_ascii_hexdigit());
+    let is_colour =
+        |all: &&str| all.len() == 6 && all.bytes().all(|entry| entry.is_ascii_hexdigit());
     let [_, red, green, blue] =
         u32::from_str_radix(colour.strip_prefix('#').filter(is_colour)?, 16).ok()?.to_be_bytes();
     let linear = |part: u8| match f64::from(part) / 255.0 {
@@ -182,20 +186,21 @@ mod tests {
         let file = folder.path().join("pages.toml");
         std::fs::write(folder.path().join("small.svg"), "<svg/>").unwrap();
         std::fs::write(folder.path().join("large.svg"), "<svg/>".repeat(2_000)).unwrap();
-        for (name, tag, own) in
+        for (name, tag, translated) in
             [("good", "qaa", "N {}"), ("tag", "a;b", "N {}"), ("gap", "qaa", "N")]
         {
-            let text = format!("tag = '{tag}'\nname = 'Q'\n[texts]\n'Folio {{}}' = '{own}'");
-            std::fs::write(folder.path().join(name), text).unwrap();
+            let read_text =
+                format!("tag = '{tag}'\nname = 'Q'\n[texts]\n'Folio {{}}' = '{translated}'");
+            std::fs::write(folder.path().join(name), read_text).unwrap();
         }
-        let read = |text: &str| {
-            std::fs::write(&file, text).unwrap();
+        let read = |read_text: &str| {
+            std::fs::write(&file, read_text).unwrap();
             Settings::read(&file)
         };
         assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
-        let own = &read("translations = ['good']").unwrap().translations[0];
-        assert_eq!([own.of("Folio {}"), own.of("Salir")], [Some("N {}"), None]);
-        for (text, told) in [
+        let translated = &read("translations = ['good']").unwrap().translations[0];
+        assert_eq!([translated.get("Folio {}"), translated.get("Salir")], [Some("N {}"), None]);
+        for (read_text, expected) in [
             ("translations = ['tag']", "BCP 47"),
             ("translations = ['gap']", "Folio {}"),
             ("colour = '#ffcc00'", "contrast"),
@@ -205,8 +210,8 @@ mod tests {
             ("credential_keys = 'none.toml'", "none.toml"),
             ("[[provider]]\nname = 'IMSS'", "issuer"),
         ] {
-            let said = read(text).expect_err(text).to_string();
-            assert!(said.contains(told), "{text}: {said}");
+            let config = read(read_text).expect_err(read_text).to_string();
+            assert!(config.contains(expected), "{read_text}: {config}");
         }
     }
 }

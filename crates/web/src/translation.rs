@@ -24,7 +24,7 @@ pub struct Translation {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct TranslationFile {
     tag: String,
     name: String,
     texts: BTreeMap<String, String>,
@@ -37,13 +37,15 @@ impl Translation {
     /// # Errors
     /// What is wrong with the file.
     pub fn parse(text: &str) -> Result<Self, Texts<String>> {
-        let File { tag, name, texts } = i18n::from_toml(text, &[])?;
-        let gaps = |text: &str| text.matches("{}").count();
-        if let Some((text, _)) = texts.iter().find(|(a, b)| gaps(a) != gaps(b) || b.is_empty()) {
+        let TranslationFile { tag, name, texts } = i18n::from_toml(text, &[])?;
+        let placeholders = |text: &str| text.matches("{}").count();
+        if let Some((text, _)) =
+            texts.iter().find(|(a, b)| placeholders(a) != placeholders(b) || b.is_empty())
+        {
             return Err(t!("config-translation-empty-other", text));
         }
         let bundle = bundle(to_fluent(&texts))?;
-        let texts = texts.into_iter().map(|(spanish, own)| (spanish, &*own.leak())).collect();
+        let texts = texts.into_iter().map(|(spanish, custom)| (spanish, &*custom.leak())).collect();
         Self { tag, name, bundle, texts }.checked()
     }
 
@@ -55,8 +57,10 @@ impl Translation {
     pub fn parse_fluent(text: &str) -> Result<Self, Texts<String>> {
         let bundle = bundle(text.to_owned())?;
         for message in bundle.ids().filter_map(Message::find) {
-            let (id, known) = (message.id(), message.variables(Language::Es));
-            if let Some(name) = bundle.variables(id).iter().find(|name| !known.contains(name)) {
+            let (id, find_language) = (message.id(), message.variables(Language::Es));
+            if let Some(name) =
+                bundle.variables(id).iter().find(|name| !find_language.contains(name))
+            {
                 return Err(t!("config-message-no-variable", id, name));
             }
         }
@@ -67,7 +71,7 @@ impl Translation {
 
     fn checked(self) -> Result<Self, Texts<String>> {
         let is_part = |part: &str| {
-            (2..=8).contains(&part.len()) && part.bytes().all(|one| one.is_ascii_alphanumeric())
+            (2..=8).contains(&part.len()) && part.bytes().all(|entry| entry.is_ascii_alphanumeric())
         };
         if !self.tag.split('-').all(is_part)
             || self.name.trim().is_empty()
@@ -83,7 +87,7 @@ impl Translation {
     }
 
     /// Returns the translation of a Spanish text.
-    pub fn of(&self, spanish: &str) -> Option<&'static str> {
+    pub fn get(&self, spanish: &str) -> Option<&'static str> {
         self.texts.get(spanish).copied()
     }
 }
@@ -109,7 +113,7 @@ fn to_fluent(texts: &BTreeMap<String, String>) -> String {
     let mut messages = BTreeMap::new();
     for (spanish, id, variables) in released_texts() {
         // A word is also found under its capitalized form, in which most pages show it.
-        let capitalized = || texts.get(&capital(spanish)).filter(|_| id.starts_with("word-"));
+        let capitalized = || texts.get(&capitalize(spanish)).filter(|_| id.starts_with("word-"));
         let Some(translated) = texts.get(spanish).or_else(capitalized) else { continue };
         let mut variables = variables.into_iter();
         let parts = translated.split("{}").map(|part| {
@@ -124,7 +128,7 @@ fn to_fluent(texts: &BTreeMap<String, String>) -> String {
 }
 
 /// Capitalises the first letter of a text.
-pub fn capital(text: &str) -> String {
+pub fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
@@ -155,20 +159,20 @@ mod tests {
 
     #[test]
     fn a_toml_translation_is_keyed_by_released_texts() {
-        let own = toml("'Folio {}' = \" \\\"N\\\" {\\\\} {}\\n\"\nApartado = 'Tlapia'");
+        let custom = toml("'Folio {}' = \" \\\"N\\\" {\\\\} {}\\n\"\nApartado = 'Tlapia'");
         let folio =
-            own.bundle.format(t!("web-auditor-booking-id").id(), &[("id", &7)], Language::Es);
+            custom.bundle.format(t!("web-auditor-booking-id").id(), &[("id", &7)], Language::Es);
         assert_eq!(folio.unwrap(), " \"N\" {\\} 7\n");
-        assert_eq!(own.bundle.text("word-commitment-status-held"), Some("Tlapia"));
-        assert_eq!(own.bundle.text("word-commitment-status-booked"), None);
+        assert_eq!(custom.bundle.text("word-commitment-status-held"), Some("Tlapia"));
+        assert_eq!(custom.bundle.text("word-commitment-status-booked"), None);
     }
 
     #[test]
     fn a_fluent_translation_is_keyed_by_ids() {
         let id = t!("web-auditor-booking-id").id();
-        let own = fluent(&format!("{id} = N {{ $id }}\nfrom-another-release = x")).unwrap();
-        assert_eq!((&*own.tag, &*own.name), ("nah", "Náhuatl"));
-        assert_eq!(own.bundle.format(id, &[("id", &7)], Language::Es).unwrap(), "N 7");
+        let custom = fluent(&format!("{id} = N {{ $id }}\nfrom-another-release = x")).unwrap();
+        assert_eq!((&*custom.tag, &*custom.name), ("nah", "Náhuatl"));
+        assert_eq!(custom.bundle.format(id, &[("id", &7)], Language::Es).unwrap(), "N 7");
     }
 
     #[test]

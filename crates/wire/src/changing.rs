@@ -3,7 +3,7 @@
 use crate::v1;
 
 /// A request that modifies state.
-pub trait Changing {
+pub trait MutatingRequest {
     /// Returns the request ID, a UUIDv7.
     fn request_id(&self) -> &str;
     /// Returns the author of the request.
@@ -14,7 +14,7 @@ pub trait Changing {
 
 macro_rules! changing {
     ($($request:ident),* $(,)?) => {
-        $(impl Changing for v1::$request {
+        $(impl MutatingRequest for v1::$request {
             fn request_id(&self) -> &str {
                 &self.request_id
             }

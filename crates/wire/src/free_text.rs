@@ -17,9 +17,9 @@ const NSS_GROUPS: [usize; 5] = [2, 2, 2, 4, 1];
 ///
 /// # Errors
 /// Fails if it is too long, or contains control characters, a CURP or an NSS.
-pub fn read<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, FieldError> {
-    let text = Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))?;
-    if holds_identifier(given) {
+pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+    let text = Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))?;
+    if contains_identifier(input) {
         return Err(FieldError::new(
             field,
             Problem::Identifier(t!("field-holds-looks-like-curp").into()),
@@ -31,16 +31,16 @@ pub fn read<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, Fie
 /// Returns whether the text contains something that looks like a CURP or an NSS. A mistyped CURP
 /// still identifies a person, so its check digit is ignored. An NSS's check digit is verified,
 /// because other numbers have the same length.
-fn holds_identifier(text: &str) -> bool {
+fn contains_identifier(text: &str) -> bool {
     let words = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let words: Vec<&[u8]> = words.map(str::as_bytes).collect();
-    let whole = words.iter().any(|word| is_curp(word) || is_nss(word));
-    whole || (0..words.len()).any(|first| begins_divided(&words[first..]))
+    let has_ungrouped = words.iter().any(|word| is_curp(word) || is_nss(word));
+    has_ungrouped || (0..words.len()).any(|first| starts_with_grouped_identifier(&words[first..]))
 }
 
 /// Returns whether the leading words form a CURP or NSS written in groups. Ordinary words can match
 /// the same pattern, so a CURP's sex and state codes are checked too.
-fn begins_divided(words: &[&[u8]]) -> bool {
+fn starts_with_grouped_identifier(words: &[&[u8]]) -> bool {
     let mut joined = Vec::with_capacity(CURP_SHAPE.len());
     for word in words {
         if joined.len() + word.len() > CURP_SHAPE.len() {
@@ -48,22 +48,23 @@ fn begins_divided(words: &[&[u8]]) -> bool {
         }
         joined.extend(word.to_ascii_uppercase());
     }
-    let born = || {
-        let known = CURP_STATES.chunks_exact(2).any(|state| state == &joined[11..13]);
-        b"HMX".contains(&joined[10]) && known
+    let has_sex_and_state = || {
+        let is_state = CURP_STATES.chunks_exact(2).any(|state| state == &joined[11..13]);
+        b"HMX".contains(&joined[10]) && is_state
     };
     let groups = words.get(..NSS_GROUPS.len());
     let printed = groups.filter(|groups| groups.iter().map(|word| word.len()).eq(NSS_GROUPS));
-    (is_curp(&joined) && born()) || printed.is_some_and(|groups| is_nss(&groups.concat()))
+    (is_curp(&joined) && has_sex_and_state())
+        || printed.is_some_and(|groups| is_nss(&groups.concat()))
 }
 
 fn is_curp(word: &[u8]) -> bool {
-    let fits = |(given, shape): (&u8, &u8)| match shape {
-        b'A' => given.is_ascii_alphabetic(),
-        b'0' => given.is_ascii_digit(),
+    let is_valid = |(byte, shape): (&u8, &u8)| match shape {
+        b'A' => byte.is_ascii_alphabetic(),
+        b'0' => byte.is_ascii_digit(),
         _ => true,
     };
-    word.len() == CURP_SHAPE.len() && word.iter().zip(CURP_SHAPE).all(fits)
+    word.len() == CURP_SHAPE.len() && word.iter().zip(CURP_SHAPE).all(is_valid)
 }
 
 /// Returns whether the word is ten digits plus a Luhn check digit (ISO/IEC 7812-1, annex B).
@@ -71,7 +72,8 @@ fn is_nss(word: &[u8]) -> bool {
     let digits = word.len() == NSS_DIGITS && word.iter().all(u8::is_ascii_digit);
     let values = word.iter().rev().map(|digit| u32::from(digit.wrapping_sub(b'0')));
     let doubled = |digit: u32| if digit < 5 { 2 * digit } else { 2 * digit - 9 };
-    let value = |(place, digit): (usize, u32)| if place % 2 == 0 { digit } else { doubled(digit) };
+    let value =
+        |(position, digit): (usize, u32)| if position % 2 == 0 { digit } else { doubled(digit) };
     digits && values.enumerate().map(value).sum::<u32>().is_multiple_of(10)
 }
 
@@ -98,9 +100,9 @@ mod tests {
             ("79 92 73 9871 0", true),
             ("sin ubicación ñandú", true),
         ];
-        for (text, fits) in cases {
+        for (text, is_valid) in cases {
             let read = read::<200>("reason", text);
-            assert_eq!(read.is_ok(), fits, "{text}");
+            assert_eq!(read.is_ok(), is_valid, "{text}");
             if let Err(error) = read {
                 assert!(
                     !error.to_string().contains("41"),

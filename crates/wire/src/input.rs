@@ -2,7 +2,7 @@
 
 use crate::limits::ECHO_BYTES_MAX;
 use i18n::{Texts, t};
-use ledger::Refusal;
+use ledger::Rejection;
 use ledger::model::{CluesError, TextError};
 use std::fmt;
 
@@ -18,7 +18,7 @@ pub enum InputError {
         /// The requested name, truncated.
         name: String,
         /// The rejection that the ledger would return.
-        refusal: Refusal,
+        rejection: Rejection,
     },
 }
 
@@ -55,7 +55,7 @@ pub enum Problem {
     /// A number that is out of range.
     Range {
         /// The value received.
-        given: i64,
+        actual: i64,
         /// The minimum allowed.
         min: i64,
         /// The maximum allowed.
@@ -64,14 +64,14 @@ pub enum Problem {
     /// A list with too many items.
     Count {
         /// The number of items received.
-        given: usize,
+        actual: usize,
         /// The maximum allowed.
         max: usize,
     },
     /// An undefined enum value.
-    Choice {
+    UndefinedEnumValue {
         /// The value received.
-        given: i32,
+        actual: i32,
     },
     /// A person ID that is not 16 bytes long, or is all zeros.
     Person {
@@ -81,7 +81,7 @@ pub enum Problem {
     /// A time before 1970, after 9999, or with invalid nanoseconds.
     Time,
     /// A duration that is negative, exceeds the protobuf maximum, or has invalid nanoseconds.
-    Length,
+    Duration,
     /// Not a valid date from 2000 to 2179.
     Date,
     /// Biometric data, which cupo does not use.
@@ -91,7 +91,7 @@ pub enum Problem {
     /// A malformed value in a JSON body, URL path or query string.
     Json(Texts<String>),
     /// A value that is inconsistent with another field or with stored state.
-    Unfit(Texts<String>),
+    Inconsistent(Texts<String>),
     /// Disclosure of a patient's records, which an emergency does not justify.
     Emergency,
     /// A latitude or longitude that is out of range.
@@ -101,14 +101,14 @@ pub enum Problem {
     /// A resource of a facility other than the one the stream was opened for.
     OtherFacility,
     /// Two mutually exclusive fields are both set.
-    Beside {
+    MutuallyExclusive {
         /// The other field.
         other: &'static str,
     },
     /// A value that must increase from item to item, but does not.
     NotIncreasing {
         /// The value in the previous item.
-        before: u64,
+        previous: u64,
     },
 }
 
@@ -131,21 +131,29 @@ impl Problem {
                 t!("field-bytes-most-allowed", bytes, bytes_max)
             }
             Self::Text(TextError::ControlCharacter) => t!("field-holds-control-character").into(),
-            Self::Range { given, min, max } => t!("field-given-give-min", given, min, max),
-            Self::Count { given, max } => t!("field-items-give-most", given, max),
-            Self::Choice { given } => t!("field-none-published-numbers", given),
+            Self::Range { actual, min, max } => {
+                t!("field-given-give-min", given = actual, min, max)
+            }
+            Self::Count { actual, max } => t!("field-items-give-most", given = actual, max),
+            Self::UndefinedEnumValue { actual } => {
+                t!("field-none-published-numbers", given = actual)
+            }
             Self::Person { bytes } => t!("field-must-16-bytes-not", bytes),
             Self::Time => t!("field-must-time-1970-9999").into(),
-            Self::Length => t!("field-must-length-time-0").into(),
+            Self::Duration => t!("field-must-length-time-0").into(),
             Self::Date => t!("field-must-day-yyyy-mm").into(),
             Self::Biometric => t!("field-holds-biometric-data-serve").into(),
-            Self::Identifier(texts) | Self::Json(texts) | Self::Unfit(texts) => texts.clone(),
+            Self::Identifier(texts) | Self::Json(texts) | Self::Inconsistent(texts) => {
+                texts.clone()
+            }
             Self::Emergency => t!("field-holds-disclose-emergency").into(),
             Self::Position => t!("field-must-degrees-globe").into(),
             Self::Zone => t!("field-must-iana-name-time").into(),
             Self::OtherFacility => t!("field-belongs-another-facility").into(),
-            Self::Beside { other } => t!("field-given-beside", other),
-            Self::NotIncreasing { before } => t!("field-must-greater-item-before", before),
+            Self::MutuallyExclusive { other } => t!("field-given-beside", other),
+            Self::NotIncreasing { previous } => {
+                t!("field-must-greater-item-before", before = previous)
+            }
         }
     }
 }
@@ -173,8 +181,8 @@ impl FieldError {
 impl InputError {
     /// Creates an error for a name that matches no resource.
     #[must_use]
-    pub fn unknown(field: &str, name: &str, refusal: Refusal) -> Self {
-        Self::Unknown { field: field.into(), name: echo(name), refusal }
+    pub fn unknown(field: &str, name: &str, rejection: Rejection) -> Self {
+        Self::Unknown { field: field.into(), name: sanitize(name), rejection }
     }
 
     /// Prefixes the field's path with the enclosing list and the item's index.
@@ -182,15 +190,15 @@ impl InputError {
     pub fn item(self, outer: &str, index: usize) -> Self {
         match self {
             Self::Field(error) => Self::Field(error.item(outer, index)),
-            Self::Unknown { field, name, refusal } => {
-                Self::Unknown { field: format!("{outer}[{index}].{field}"), name, refusal }
+            Self::Unknown { field, name, rejection } => {
+                Self::Unknown { field: format!("{outer}[{index}].{field}"), name, rejection }
             }
         }
     }
 }
 
 /// Makes untrusted text safe to echo in an error: truncates it and removes control characters.
-fn echo(text: &str) -> String {
+fn sanitize(text: &str) -> String {
     let mut end = text.len().min(ECHO_BYTES_MAX);
     while !text.is_char_boundary(end) {
         end -= 1;

@@ -20,7 +20,7 @@ pub mod reason;
 pub mod time;
 mod unary;
 
-pub use changing::Changing;
+pub use changing::MutatingRequest;
 pub use input::{FieldError, InputError, Problem};
 pub use limits::DEADLINE_MAX;
 

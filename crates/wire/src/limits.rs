@@ -10,7 +10,7 @@ pub const DEADLINE_MAX: Duration = Duration::from_secs(120);
 pub const SECONDS_MAX: i64 = 253_402_300_799;
 
 /// The longest duration in seconds, as limited by `google.protobuf.Duration`: 10,000 years.
-pub const LENGTH_SECONDS_MAX: i64 = 315_576_000_000;
+pub const DURATION_SECONDS_MAX: i64 = 315_576_000_000;
 
 /// Maximum bytes of input echoed in an error. Longer text is truncated, so that an error is never
 /// larger than its cause.

@@ -4,14 +4,14 @@ use crate::convert::request;
 use crate::input::InputError;
 use crate::{reason, v1};
 use ledger::model::Revision;
-use ledger::{Applied, Done, Granted, Outcome, Refusal};
+use ledger::{Applied, Done, Granted, Outcome, Rejection};
 use v1::ErrorReason;
 
 /// Converts the outcome of one command to a message.
 #[must_use]
 pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
     match &applied.outcome {
-        Outcome::Refused(refusal) => refused(sequence, applied.revision, refusal),
+        Outcome::Rejected(rejection) => rejected(sequence, applied.revision, rejection),
         Outcome::Done(done) => {
             let mut outcome =
                 v1::Outcome { sequence, revision: applied.revision.0, ..Default::default() };
@@ -30,7 +30,7 @@ pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
                 Done::ClaimHeld { registered } => outcome.claim_held_above = Some(*registered),
                 Done::Overcommitted { by } => outcome.overcommitted = Some(*by),
                 Done::Person(id) => outcome.person = request::person_bytes(Some(*id)),
-                Done::Fed { changed, unknown } => {
+                Done::FeedApplied { changed, unknown } => {
                     (outcome.changed, outcome.unknown) = (Some(*changed), Some(*unknown));
                 }
                 Done::Consent(id) => outcome.number = Some(id.0),
@@ -52,44 +52,44 @@ pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
 
 /// Builds the outcome of a command that the ledger rejected.
 #[must_use]
-pub fn refused(sequence: u64, revision: Revision, refusal: &Refusal) -> v1::Outcome {
+pub fn rejected(sequence: u64, revision: Revision, rejection: &Rejection) -> v1::Outcome {
     v1::Outcome {
         sequence,
         revision: revision.0,
-        reason: reason::of(refusal).into(),
-        metadata: reason::metadata(refusal),
+        reason: reason::from_rejection(rejection).into(),
+        metadata: reason::metadata(rejection),
         ..Default::default()
     }
 }
 
 /// Builds the outcome of a command that was rejected before it reached the ledger.
 #[must_use]
-pub fn unasked(sequence: u64, reason: ErrorReason) -> v1::Outcome {
+pub fn rejected_early(sequence: u64, reason: ErrorReason) -> v1::Outcome {
     v1::Outcome { sequence, reason: reason.into(), ..Default::default() }
 }
 
 /// Builds the outcome of a command with invalid input.
 #[must_use]
-pub fn unfit(sequence: u64, error: &InputError) -> v1::Outcome {
+pub fn invalid_input(sequence: u64, error: &InputError) -> v1::Outcome {
     let (reason, field, problem) = match error {
         InputError::Field(error) => {
             (ErrorReason::InvalidArgument, error.field.clone(), error.problem.texts().en)
         }
-        InputError::Unknown { field, name, refusal } => {
-            (reason::of(refusal), field.clone(), format!("{name} does not exist"))
+        InputError::Unknown { field, name, rejection } => {
+            (reason::from_rejection(rejection), field.clone(), format!("{name} does not exist"))
         }
     };
     let metadata = [("field", field), ("problem", problem)];
     let metadata = metadata.map(|(key, value)| (key.to_owned(), value)).into();
-    v1::Outcome { metadata, ..unasked(sequence, reason) }
+    v1::Outcome { metadata, ..rejected_early(sequence, reason) }
 }
 
 /// Returns the index of the chosen candidate for each item, or an empty list if the first was
 /// always chosen.
 fn choices(granted: &Granted) -> Vec<u32> {
-    let taken = &granted.choices[..usize::from(granted.legs).min(granted.choices.len())];
-    if taken.iter().all(|choice| *choice == 0) {
+    let chosen = &granted.choices[..usize::from(granted.items).min(granted.choices.len())];
+    if chosen.iter().all(|choice| *choice == 0) {
         return Vec::new();
     }
-    taken.iter().map(|choice| u32::from(*choice)).collect()
+    chosen.iter().map(|choice| u32::from(*choice)).collect()
 }

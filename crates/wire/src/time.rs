@@ -1,7 +1,7 @@
 //! Conversions for timestamps, dates and durations.
 
 use crate::input::{FieldError, Problem};
-use crate::limits::{LENGTH_SECONDS_MAX, SECONDS_MAX};
+use crate::limits::{DURATION_SECONDS_MAX, SECONDS_MAX};
 use ledger::model::{Day, Moment};
 use prost_types::Timestamp;
 use std::time::Duration;
@@ -35,7 +35,7 @@ pub fn day_text(day: Day) -> String {
         return String::new();
     }
     // A day starts at the same UTC hour all year, before noon, so the UTC date is the day's date.
-    let text = text(day.begins());
+    let text = text(day.start());
     text.get(..DATE_CHARACTERS).unwrap_or_default().to_owned()
 }
 
@@ -47,29 +47,29 @@ const DATE_CHARACTERS: usize = 10;
 /// # Errors
 /// Fails if the date is malformed, before 2000-01-01 or after 2179-06-05.
 pub fn day(field: &str, given: &str) -> Result<Day, FieldError> {
-    let wrong = || FieldError::new(field, Problem::Date);
+    let invalid = || FieldError::new(field, Problem::Date);
     if given.is_empty() {
         return Ok(Day::MAX);
     }
     if given.len() != DATE_CHARACTERS {
-        return Err(wrong());
+        return Err(invalid());
     }
-    let noon: Timestamp = format!("{given}T12:00:00Z").parse().map_err(|_| wrong())?;
-    let day = Day::of(moment(field, &noon).map_err(|_| wrong())?);
-    if day_text(day) == given { Ok(day) } else { Err(wrong()) }
+    let noon: Timestamp = format!("{given}T12:00:00Z").parse().map_err(|_| invalid())?;
+    let day = Day::of(moment(field, &noon).map_err(|_| invalid())?);
+    if day_text(day) == given { Ok(day) } else { Err(invalid()) }
 }
 
 /// Parses a protobuf timestamp, rounding down to the microsecond.
 ///
 /// # Errors
 /// Fails if it is before 1970 or after 9999, or has invalid nanoseconds.
-pub fn moment(field: &str, given: &Timestamp) -> Result<Moment, FieldError> {
-    let wrong = || FieldError::new(field, Problem::Time);
-    if !(0..=SECONDS_MAX).contains(&given.seconds) || !(0..1_000_000_000).contains(&given.nanos) {
-        return Err(wrong());
+pub fn moment(field: &str, input: &Timestamp) -> Result<Moment, FieldError> {
+    let invalid = || FieldError::new(field, Problem::Time);
+    if !(0..=SECONDS_MAX).contains(&input.seconds) || !(0..1_000_000_000).contains(&input.nanos) {
+        return Err(invalid());
     }
-    let seconds = u64::try_from(given.seconds).map_err(|_| wrong())?;
-    let micros = u64::try_from(given.nanos / 1_000).map_err(|_| wrong())?;
+    let seconds = u64::try_from(input.seconds).map_err(|_| invalid())?;
+    let micros = u64::try_from(input.nanos / 1_000).map_err(|_| invalid())?;
     Ok(Moment::from_micros(seconds * 1_000_000 + micros))
 }
 
@@ -78,15 +78,15 @@ pub fn moment(field: &str, given: &Timestamp) -> Result<Moment, FieldError> {
 ///
 /// # Errors
 /// Fails if it is negative, exceeds 10,000 years, or has invalid nanoseconds.
-pub fn length(field: &str, given: &prost_types::Duration) -> Result<Duration, FieldError> {
-    let wrong = || FieldError::new(field, Problem::Length);
-    if !(0..=LENGTH_SECONDS_MAX).contains(&given.seconds)
-        || !(0..1_000_000_000).contains(&given.nanos)
+pub fn duration(field: &str, input: &prost_types::Duration) -> Result<Duration, FieldError> {
+    let invalid = || FieldError::new(field, Problem::Duration);
+    if !(0..=DURATION_SECONDS_MAX).contains(&input.seconds)
+        || !(0..1_000_000_000).contains(&input.nanos)
     {
-        return Err(wrong());
+        return Err(invalid());
     }
-    let seconds = u64::try_from(given.seconds).map_err(|_| wrong())?;
-    let nanos = u32::try_from(given.nanos).map_err(|_| wrong())?;
+    let seconds = u64::try_from(input.seconds).map_err(|_| invalid())?;
+    let nanos = u32::try_from(input.nanos).map_err(|_| invalid())?;
     Ok(Duration::new(seconds, nanos))
 }
 
@@ -101,8 +101,9 @@ mod tests {
         }
         assert_eq!(day("from", ""), Ok(Day::MAX));
         assert_eq!(day_text(Day::MAX), "");
-        let wrong = ["1999-12-31", "2026-02-30", "26-04-13", "2026-4-13x", "2179-06-06", "ñ-04-13"];
-        for text in wrong {
+        let invalid =
+            ["1999-12-31", "2026-02-30", "26-04-13", "2026-4-13x", "2179-06-06", "ñ-04-13"];
+        for text in invalid {
             assert_eq!(day("from", text), Err(FieldError::new("from", Problem::Date)), "{text}");
         }
     }
@@ -112,13 +113,13 @@ mod tests {
         #[track_caller]
         fn check(seconds: i64, nanos: i32, expected: Option<Duration>) {
             let given = prost_types::Duration { seconds, nanos };
-            let expected = expected.ok_or(FieldError::new("length", Problem::Length));
-            assert_eq!(length("length", &given), expected, "{given:?}");
+            let expected = expected.ok_or(FieldError::new("length", Problem::Duration));
+            assert_eq!(duration("length", &given), expected, "{given:?}");
         }
         check(0, 0, Some(Duration::ZERO));
         check(1, 500_000_000, Some(Duration::from_millis(1_500)));
-        check(LENGTH_SECONDS_MAX, 0, Some(Duration::from_secs(315_576_000_000)));
-        check(LENGTH_SECONDS_MAX + 1, 0, None);
+        check(DURATION_SECONDS_MAX, 0, Some(Duration::from_secs(315_576_000_000)));
+        check(DURATION_SECONDS_MAX + 1, 0, None);
         check(i64::MAX, i32::MAX, None);
         check(0, 1_000_000_000, None);
         check(0, -1, None);

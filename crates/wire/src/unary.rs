@@ -45,16 +45,16 @@ impl Decoder for Raw {
     }
 }
 
-type Answering = BoxFuture<Response<Bytes>, Status>;
+type ResponseFuture = BoxFuture<Response<Bytes>, Status>;
 
 /// A type-erased server method.
-pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Result<Answering, Status> + Send>);
+pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Result<ResponseFuture, Status> + Send>);
 
 impl UnaryService<Bytes> for Method {
     type Response = Bytes;
-    type Future = Answering;
+    type Future = ResponseFuture;
 
-    fn call(&mut self, request: Request<Bytes>) -> Answering {
+    fn call(&mut self, request: Request<Bytes>) -> ResponseFuture {
         self.0(request).unwrap_or_else(|status| Box::pin(async { Err(status) }))
     }
 }
@@ -67,8 +67,8 @@ pub(crate) fn method<Q: Message + Default, A: Message + 'static>(
 ) -> Method {
     Method(Box::new(move |request| {
         let (metadata, extensions, bytes) = request.into_parts();
-        let answer = typed.call(Request::from_parts(metadata, extensions, decoded(bytes)?));
-        Ok(Box::pin(async { Ok(answer.await?.map(encoded)) }))
+        let response = typed.call(Request::from_parts(metadata, extensions, decoded(bytes)?));
+        Ok(Box::pin(async { Ok(response.await?.map(encoded)) }))
     }))
 }
 

@@ -21,7 +21,7 @@ mod supervisor;
 
 pub use executor::Executor;
 pub use node::{Node, Observer};
-pub use search_index::Map;
+pub use search_index::SearchIndex;
 pub use supervisor::{report_proposal, restart_on_panic};
 
 /// Runs all workers until the node stops. A worker that panics is restarted.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 /// How long the service index stays in use after the catalogue changes, so that an import does not
 /// cause a rebuild on every search.
-pub(crate) const MAP_AGE_MAX: Duration = Duration::from_secs(1);
+pub(crate) const SERVICE_INDEX_AGE_MAX: Duration = Duration::from_secs(1);
 
 /// The base interval at which the leader checks for searching referrals; short enough to feel
 /// immediate.
@@ -12,7 +12,7 @@ pub(crate) const DISPATCH_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The ratio of idle time to planning time after a pass that found nothing. A long queue without
 /// capacity uses at most a tenth of a core.
-pub(crate) const DISPATCH_REST: u32 = 9;
+pub(crate) const DISPATCH_IDLE_FACTOR: u32 = 9;
 
 /// The interval and batch size of the leader's review of bookings: a million per minute, using
 /// under 1% of a core.
@@ -32,19 +32,19 @@ pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 pub(crate) const CLINICS_AT_ONCE: usize = 32_768;
 
 /// The operations tried per scan step. An offer without a legal basis is retried in every round.
-pub(crate) const CLINIC_TRIALS_AT_ONCE: usize = 4_096;
+pub(crate) const CLINIC_ATTEMPTS_AT_ONCE: usize = 4_096;
 
 /// The operations proposed at once. Bookings queue behind them, and a year of slots for each must
 /// fit in one call.
-pub(crate) const CLINIC_ACTS_AT_ONCE: usize = 64;
+pub(crate) const CLINIC_OPERATIONS_AT_ONCE: usize = 64;
 
 /// The free slots tried for a waiting patient. More than one, because they may have another
 /// appointment at that time.
-pub(crate) const WAITER_SLOTS_TRIED: usize = 4;
+pub(crate) const WAITING_SLOTS_TRIED: usize = 4;
 
 /// The preferred distance, in seconds, between a slot that did not suit and the next offer: another
 /// shift.
-pub(crate) const WAITER_APART_SECONDS: u64 = 6 * 3_600;
+pub(crate) const OFFER_SPACING_SECONDS: u64 = 6 * 3_600;
 
 /// The local hours during which a patient who left an offer unanswered may get the next one.
 pub(crate) const WAKING_HOURS: std::ops::Range<u32> = 8..21;

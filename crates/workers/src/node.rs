@@ -2,7 +2,7 @@
 
 use crate::executor::Executor;
 use crate::limits::PROPOSAL_TIMEOUT;
-use crate::search_index::Map;
+use crate::search_index::SearchIndex;
 use crate::supervisor::report_proposal;
 use ledger::model::Moment;
 use ledger::{Applied, Command, View};
@@ -20,7 +20,7 @@ pub struct Node {
     /// The cluster's clock.
     pub clock: Arc<dyn Clock>,
     /// The search index, shared with the searches of callers.
-    pub search_index: Arc<Map>,
+    pub search_index: Arc<SearchIndex>,
     /// Where they scan and plan.
     pub executor: Executor,
     /// Becomes true when the node stops.

@@ -68,7 +68,7 @@ mod tests {
     use ledger::operations::{
         JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel,
     };
-    use ledger::{Act, Command, Outcome, View};
+    use ledger::{Command, Operation, Outcome, View};
     use std::num::NonZeroU128;
 
     impl Quarantine {
@@ -98,7 +98,8 @@ mod tests {
         let mut quarantine = Quarantine::fake();
         assert_eq!([panic_on(&mut quarantine, 7), panic_on(&mut quarantine, 7)], [None, None]);
         let failures = quarantine.failures.recent();
-        let listed: Vec<_> = failures.iter().map(|one| (one.item.as_str(), one.count)).collect();
+        let listed: Vec<_> =
+            failures.iter().map(|failure| (failure.item.as_str(), failure.count)).collect();
         assert_eq!(listed, [("items/7", 1)]);
         assert_eq!(quarantine.run(8, String::new, || Some(8)), Some(8));
         assert_eq!(quarantine.run(7, String::new, || Some(7)), None);
@@ -119,21 +120,30 @@ mod tests {
         let service = |code| PutService::new(code, ServiceKind::Outpatient(Specialty(1)));
         let clinic = PutFacility::example("OCIMB000011", vec![service("a"), service("b")]);
         let (code, name) = (clinic.profile.institution, Text::new("IMB").unwrap());
-        let mut acts = vec![
-            Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
-            Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) }),
-            Act::PutFacility(clinic),
+        let mut operations = vec![
+            Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
+            Operation::PutInstitution(PutInstitution {
+                code,
+                institution: Institution::named(name),
+            }),
+            Operation::PutFacility(clinic),
         ];
-        let shape = AgendaShape::of([Opening { start: at(80), end: at(81), capacity: 1 }])[0];
+        let shape =
+            AgendaShape::from_openings([Opening { start: at(80), end: at(81), capacity: 1 }])[0];
         for number in 0..2 {
             let (service, person) = (ServiceId(number), patient(number));
             let (earliest, latest) = (at(0), at(99));
-            acts.push(Act::PublishAgenda(PublishAgenda { service, shape }));
-            acts.push(Act::JoinWaiting(JoinWaiting { service, person, earliest, latest }));
+            operations.push(Operation::PublishAgenda(PublishAgenda { service, shape }));
+            operations.push(Operation::JoinWaiting(JoinWaiting {
+                service,
+                person,
+                earliest,
+                latest,
+            }));
         }
         let (mut view, author) = (View::new(1), Author { principal: 1, role: Role::Operator });
-        for act in acts {
-            let command = Command { author: Some(author), ..Command::natural(act) };
+        for operation in operations {
+            let command = Command { author: Some(author), ..Command::unkeyed(operation) };
             let applied = view.apply(at(18), &[command], &mut Vec::new());
             assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
         }
@@ -143,10 +153,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn later_clinics_are_served_after_a_panic_in_an_earlier_one() {
         let (view, mut quarantine) = (two_clinics(), Quarantine::fake());
-        let (all, _) = (CLINICS.look)(&view, CLINICS.first, at(18), &mut quarantine);
+        let (all, _) = (CLINICS.scan_fn)(&view, CLINICS.first, at(18), &mut quarantine);
         assert_eq!(all.len(), 2);
         panic_on(&mut quarantine, 0);
-        let (rest, _) = (CLINICS.look)(&view, CLINICS.first, at(18), &mut quarantine);
+        let (rest, _) = (CLINICS.scan_fn)(&view, CLINICS.first, at(18), &mut quarantine);
         assert_eq!(rest, all[1..]);
     }
 }

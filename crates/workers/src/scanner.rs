@@ -4,29 +4,29 @@
 use crate::node::Node;
 use crate::quarantine::Quarantine;
 use ledger::model::Moment;
-use ledger::{Act, Command, Outcome, View};
+use ledger::{Command, Operation, Outcome, View};
 use std::time::Duration;
 
 /// Scans records from a cursor. Each record goes through the quarantine, so that a panic skips only
 /// that record.
-pub(crate) type Look<N> = fn(&View, N, Moment, &mut Quarantine) -> (Vec<Act>, N);
+pub(crate) type ScanFn<N> = fn(&View, N, Moment, &mut Quarantine) -> (Vec<Operation>, N);
 
 /// A worker that scans records with cursors of type `N`.
-pub(crate) struct Rounds<N> {
+pub(crate) struct ScanWorker<N> {
     /// The initial cursor.
     pub first: N,
     /// Finds the due work and the next cursor.
-    pub look: Look<N>,
+    pub scan_fn: ScanFn<N>,
     /// The delay after a scan that changed nothing.
     pub idle: Duration,
     /// The delay after a scan that changed something.
     pub busy: Duration,
 }
 
-impl<N: Copy + Send + 'static> Rounds<N> {
+impl<N: Copy + Send + 'static> ScanWorker<N> {
     /// Runs the worker until the node stops.
     pub async fn run(self, task: &'static str, node: &Node) {
-        let Self { first: mut next, look, idle, busy } = self;
+        let Self { first: mut next, scan_fn, idle, busy } = self;
         let (mut closing, mut pause) = (node.closing.clone(), idle);
         let mut quarantine = Quarantine::new(task, node.replica.failures().clone());
         loop {
@@ -40,15 +40,15 @@ impl<N: Copy + Send + 'static> Rounds<N> {
             }
             let view = node.replica.view();
             let now = node.now(&view);
-            let scan = move || (look(&view, next, now, &mut quarantine), quarantine);
-            let found;
-            ((found, next), quarantine) = node.executor.run(scan).await;
-            if found.is_empty() {
+            let scan = move || (scan_fn(&view, next, now, &mut quarantine), quarantine);
+            let operations;
+            ((operations, next), quarantine) = node.executor.run(scan).await;
+            if operations.is_empty() {
                 continue;
             }
-            let commands = found.into_iter().map(Command::natural).collect();
+            let commands = operations.into_iter().map(Command::unkeyed).collect();
             let applied = node.propose(task, commands).await.unwrap_or_default();
-            if applied.iter().any(|one| matches!(one.outcome, Outcome::Done(_))) {
+            if applied.iter().any(|result| matches!(result.outcome, Outcome::Done(_))) {
                 pause = busy;
             }
         }

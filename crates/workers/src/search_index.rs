@@ -1,29 +1,39 @@
 //! The cached spatial index of services, used by searches.
 
 use crate::executor::Executor;
-use crate::limits::MAP_AGE_MAX;
+use crate::limits::SERVICE_INDEX_AGE_MAX;
 use ledger::View;
 use replica::Instant;
 use replica::TaskFailures;
-use router::{Atlas, MeasuredWays};
+use router::{MeasuredTravelTimes, ServiceIndex};
 use std::panic::resume_unwind;
 use std::sync::{Arc, PoisonError, RwLock};
 use tokio::sync::Mutex;
 
 /// The spatial index of services, rebuilt when the catalogue changes.
-pub struct Map {
+pub struct SearchIndex {
     /// The measured travel times, if any.
-    ways: Arc<MeasuredWays>,
-    drawn: RwLock<Option<(Instant, Arc<Atlas>)>>,
-    drawing: Mutex<()>,
+    travel_times: Arc<MeasuredTravelTimes>,
+    built: RwLock<Option<(Instant, Arc<ServiceIndex>)>>,
+    building: Mutex<()>,
     failures: TaskFailures,
     executor: Executor,
 }
 
-impl Map {
+impl SearchIndex {
     /// Creates a cache whose index is built on first use.
-    pub fn new(ways: Arc<MeasuredWays>, failures: TaskFailures, executor: Executor) -> Self {
-        Self { ways, drawn: RwLock::default(), drawing: Mutex::default(), failures, executor }
+    pub fn new(
+        travel_times: Arc<MeasuredTravelTimes>,
+        failures: TaskFailures,
+        executor: Executor,
+    ) -> Self {
+        Self {
+            travel_times,
+            built: RwLock::default(),
+            building: Mutex::default(),
+            failures,
+            executor,
+        }
     }
 
     /// Returns the index for a view. During an import it may lag briefly; closures are still seen
@@ -32,30 +42,30 @@ impl Map {
     /// # Panics
     /// If building the first index panics, because an empty one would report that no place is free.
     /// Later failures keep the previous index in use.
-    pub async fn of(&self, view: &Arc<View>) -> Arc<Atlas> {
-        if let Some(atlas) = self.fresh(view) {
-            return atlas;
+    pub async fn get(&self, view: &Arc<View>) -> Arc<ServiceIndex> {
+        if let Some(index) = self.fresh(view) {
+            return index;
         }
-        let _one_at_a_time = self.drawing.lock().await;
-        if let Some(atlas) = self.fresh(view) {
-            return atlas;
+        let _one_at_a_time = self.building.lock().await;
+        if let Some(index) = self.fresh(view) {
+            return index;
         }
-        let (seen, ways) = (Arc::clone(view), Arc::clone(&self.ways));
-        let draw = move || Atlas::draw(&seen).with_measured(ways);
-        let drawn = self.failures.catch_future("search-index", self.executor.run(draw)).await;
-        let mut slot = self.drawn.write().unwrap_or_else(PoisonError::into_inner);
-        let previous = || slot.as_ref().map(|(_, atlas)| Arc::clone(atlas));
-        let Some(atlas) = drawn.map(Arc::new).or_else(previous) else {
+        let (snapshot, travel_times) = (Arc::clone(view), Arc::clone(&self.travel_times));
+        let build = move || ServiceIndex::build(&snapshot).with_measured(travel_times);
+        let built = self.failures.catch_future("search-index", self.executor.run(build)).await;
+        let mut slot = self.built.write().unwrap_or_else(PoisonError::into_inner);
+        let previous = || slot.as_ref().map(|(_, index)| Arc::clone(index));
+        let Some(index) = built.map(Arc::new).or_else(previous) else {
             resume_unwind(Box::new("the search index could not be built"))
         };
-        *slot = Some((Instant::now(), Arc::clone(&atlas)));
-        atlas
+        *slot = Some((Instant::now(), Arc::clone(&index)));
+        index
     }
 
-    fn fresh(&self, view: &View) -> Option<Arc<Atlas>> {
-        let drawn = self.drawn.read().unwrap_or_else(PoisonError::into_inner);
-        let (at, atlas) = drawn.as_ref()?;
-        let current = atlas.revision() == view.catalogue_revision();
-        (current || at.elapsed() < MAP_AGE_MAX).then(|| Arc::clone(atlas))
+    fn fresh(&self, view: &View) -> Option<Arc<ServiceIndex>> {
+        let built = self.built.read().unwrap_or_else(PoisonError::into_inner);
+        let (built_at, index) = built.as_ref()?;
+        let current = index.revision() == view.catalogue_revision();
+        (current || built_at.elapsed() < SERVICE_INDEX_AGE_MAX).then(|| Arc::clone(index))
     }
 }

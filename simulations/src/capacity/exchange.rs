@@ -1,8 +1,8 @@
 //! The exchange modes that are compared.
 
 use ledger::model::{
-    Added, BasisKind, Deed, Deeds, Disposal, JournalDays, Moment, Policy, Purposes, ReferralTimes,
-    Role, Roles, Routing, Rule, Text, Triage,
+    Action, Actions, BasisKind, Disposition, JournalDays, Moment, Policy, Purposes, ReferralTimes,
+    Role, Roles, Routing, Rule, Since, Text, Triage,
 };
 use std::fmt;
 
@@ -10,7 +10,7 @@ use std::fmt;
 /// in every mode, as the law requires (LGS art. 55), so the modes differ only in the effect of
 /// consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Exchange {
+pub enum ExchangeMode {
     /// No patient consents: each institution treats only its own.
     Alone,
     /// This many patients per thousand consent.
@@ -20,15 +20,15 @@ pub enum Exchange {
 }
 
 /// The modes that are compared, in report order.
-pub const EXCHANGES: [Exchange; 5] = [
-    Exchange::Alone,
-    Exchange::Consent(300),
-    Exchange::Consent(600),
-    Exchange::Consent(900),
-    Exchange::All,
+pub const EXCHANGE_MODES: [ExchangeMode; 5] = [
+    ExchangeMode::Alone,
+    ExchangeMode::Consent(300),
+    ExchangeMode::Consent(600),
+    ExchangeMode::Consent(900),
+    ExchangeMode::All,
 ];
 
-impl Exchange {
+impl ExchangeMode {
     /// Returns the number of patients per thousand who consent.
     #[must_use]
     pub const fn permille(self) -> u16 {
@@ -55,38 +55,38 @@ impl Exchange {
     /// not asked for consent at booking time.
     #[must_use]
     pub fn policy() -> Policy {
-        let rule = |basis, deeds| Rule {
+        let rule = |basis, actions| Rule {
             basis,
-            deeds,
+            actions,
             purposes: Purposes::ALL,
             from: Moment::ZERO,
             until: Moment::MAX,
         };
-        let urgent = Deeds(Deed::Hold as u8 | Deed::Book as u8 | Deed::Receive as u8);
+        let urgent = Actions(Action::Hold as u8 | Action::Book as u8 | Action::Receive as u8);
         Policy {
             source: Text::new("Simulacro").expect("a short text"),
-            rules: vec![rule(BasisKind::Consent, Deeds::ALL), rule(BasisKind::Emergency, urgent)],
+            rules: vec![rule(BasisKind::Consent, Actions::ALL), rule(BasisKind::Emergency, urgent)],
             unaffiliated: None,
             person_required: Moment::ZERO,
             emergency: Triage::Orange,
             answer_seconds: 900,
             decide_seconds: 86_400,
-            undecided: Disposal::Keep,
+            default_disposition: Disposition::Keep,
             justify_seconds: 72 * 3_600,
             order_roles: Roles(1 << Role::Operator as u8),
             credential_days: 1_826,
             cohorts: Vec::new(),
-            routing: Routing::usual(),
-            referral: ReferralTimes::usual().into(),
+            routing: Routing::standard(),
+            referral: ReferralTimes::standard().into(),
             journal_days: JournalDays(0),
-            overdue_seconds: Added(None),
-            evidence: Added(None),
-            feeders: Added(None),
+            overdue_seconds: Since(None),
+            evidence: Since(None),
+            feeders: Since(None),
         }
     }
 }
 
-impl fmt::Display for Exchange {
+impl fmt::Display for ExchangeMode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Alone => f.write_str("no exchange"),

@@ -3,8 +3,8 @@
 //! and a report compares the results.
 //!
 //! Start at [`compare`] with a [`Scenario`]. [`model`] builds one from the synthetic country, and
-//! [`occupancy`] from the daily hospital occupancy of 2020 and 2021. [`live`] simulates it;
-//! [`Tally`] counts the outcomes from journal events alone, as an auditor would; [`report`] writes
+//! [`occupancy`] from the daily hospital occupancy of 2020 and 2021. [`simulate`] simulates it;
+//! [`Counters`] counts the outcomes from journal events alone, as an auditor would; [`report`] writes
 //! the results.
 //!
 //! Invariants: the same scenario gives the same report, byte for byte; every exchange mode gets the
@@ -25,46 +25,48 @@ mod spread;
 mod tally;
 mod world;
 
-pub use balance::{Balance, Published, SMALLEST, Shown};
-pub use exchange::{EXCHANGES, Exchange};
-pub use patient::{Lane, Patient, Wants};
-pub use scenario::{Assumption, Closure, Demand, Former, Scenario, Surge};
-pub use spread::Spread;
-pub use tally::{Counts, Group, Tally};
-pub use world::{Ended, Listener, live};
+pub use balance::{Balance, Cell, MIN_PUBLISHED_COUNT, PublishedTables};
+pub use exchange::{EXCHANGE_MODES, ExchangeMode};
+pub use patient::{Category, Patient, PatientNeed};
+pub use scenario::{Assumption, Closure, Demand, InitialPatient, Scenario, Surge};
+pub use spread::Histogram;
+pub use tally::{Counters, Counts, Group};
+pub use world::{FinalState, Listener, simulate};
 
 use std::panic::resume_unwind;
 use std::thread;
 
 /// The result of simulating a scenario under one exchange mode.
 #[derive(Debug)]
-pub struct Lived {
+pub struct ModeResult {
     /// The exchange mode.
-    pub exchange: Exchange,
+    pub exchange: ExchangeMode,
     /// The patients' outcomes.
-    pub tally: Tally,
+    pub counters: Counters,
     /// The ledger's final state.
-    pub ended: Ended,
+    pub final_state: FinalState,
 }
 
-/// Simulates a scenario once per exchange mode, two independent runs at a time. Calls `told` as
+/// Simulates a scenario once per exchange mode, two independent runs at a time. Calls `on_result` as
 /// each run finishes.
 #[must_use]
-pub fn compare(scenario: &Scenario, told: impl Fn(&Lived) + Sync) -> Vec<Lived> {
-    let lived = |exchange| {
-        let mut tally = Tally::new(scenario);
-        let ended = live(scenario, exchange, &mut |event, view| tally.hear(event, view));
-        let lived = Lived { exchange, tally: tally.finished(), ended };
-        told(&lived);
-        lived
+pub fn compare(scenario: &Scenario, on_result: impl Fn(&ModeResult) + Sync) -> Vec<ModeResult> {
+    let run = |exchange| {
+        let mut counters = Counters::new(scenario);
+        let final_state =
+            simulate(scenario, exchange, &mut |event, view| counters.on_event(event, view));
+        let run = ModeResult { exchange, counters: counters.finished(), final_state };
+        on_result(&run);
+        run
     };
-    let pairs = EXCHANGES.chunks(2).map(|pair| {
+    let pairs = EXCHANGE_MODES.chunks(2).map(|pair| {
         thread::scope(|scope| {
-            let began = pair.iter().map(|exchange| scope.spawn(|| lived(*exchange)));
-            let began: Vec<_> = began.collect();
-            let both =
-                began.into_iter().map(|one| one.join().unwrap_or_else(|why| resume_unwind(why)));
-            both.collect::<Vec<Lived>>()
+            let handles = pair.iter().map(|exchange| scope.spawn(|| run(*exchange)));
+            let handles: Vec<_> = handles.collect();
+            let both = handles
+                .into_iter()
+                .map(|handle| handle.join().unwrap_or_else(|payload| resume_unwind(payload)));
+            both.collect::<Vec<ModeResult>>()
         })
     });
     pairs.flatten().collect()

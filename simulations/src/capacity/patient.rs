@@ -7,29 +7,29 @@ use ledger::model::{AgeGroup, BedArea, InstitutionCode, Moment, NeedKind, Specia
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Patient {
     /// When the place is requested.
-    pub asked: Moment,
+    pub requested_at: Moment,
     /// Index of the requesting facility in the scenario. Travel starts there.
     pub origin: u32,
     /// The institution that covers the patient.
     pub home: InstitutionCode,
     /// The kind of place needed.
-    pub wants: Wants,
+    pub need: PatientNeed,
     /// The triage level.
     pub triage: Triage,
     /// Consent threshold, 1 to 1,000: the patient consents in modes where at least this many per
     /// thousand do.
-    pub permits_from: u16,
+    pub consent_threshold: u16,
     /// Length of stay in a bed, in seconds.
     pub stay_seconds: u32,
     /// How long the patient waits for a place before giving up, in seconds.
-    pub patience_seconds: u32,
+    pub max_wait_seconds: u32,
     /// Seed for the patient's other random events.
-    pub chance: u64,
+    pub seed: u64,
 }
 
 /// A kind of place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wants {
+pub enum PatientNeed {
     /// A bed.
     Bed {
         /// The bed area.
@@ -51,7 +51,7 @@ pub const VISIT_LATEST_SECONDS: u64 = 28 * 86_400;
 
 /// A category of patients that is counted separately, because different rules apply to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Lane {
+pub enum Category {
     /// An emergency, which may cross institutions without consent.
     Emergency,
     /// A non-emergency admission.
@@ -60,7 +60,7 @@ pub enum Lane {
     Visit,
 }
 
-impl Lane {
+impl Category {
     /// All categories.
     pub const ALL: [Self; 3] = [Self::Emergency, Self::Bed, Self::Visit];
 
@@ -89,15 +89,15 @@ impl Patient {
     /// Returns the need, as a referral states it.
     #[must_use]
     pub const fn need_kind(&self) -> NeedKind {
-        match self.wants {
-            Wants::Bed { area, age, ventilator } => {
+        match self.need {
+            PatientNeed::Bed { area, age, ventilator } => {
                 NeedKind::Bed { area, age, isolation: false, ventilator }
             }
-            Wants::Visit(specialty) => NeedKind::Slot {
+            PatientNeed::Visit(specialty) => NeedKind::Slot {
                 specialty,
                 remote: false,
-                earliest: self.asked.plus_seconds(VISIT_EARLIEST_SECONDS),
-                latest: self.asked.plus_seconds(VISIT_LATEST_SECONDS),
+                earliest: self.requested_at.plus_seconds(VISIT_EARLIEST_SECONDS),
+                latest: self.requested_at.plus_seconds(VISIT_LATEST_SECONDS),
             },
         }
     }

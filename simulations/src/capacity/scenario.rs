@@ -20,11 +20,11 @@ pub struct Scenario {
     /// The facilities, all of which belong to these institutions.
     pub establishments: Vec<Establishment>,
     /// The patients who are in beds at the start.
-    pub former: Vec<Former>,
+    pub initial_patients: Vec<InitialPatient>,
     /// Facilities that close.
     pub closures: Vec<Closure>,
     /// Returns whether a facility, by index, does not report on a day.
-    pub silent: Box<dyn Fn(u32, usize) -> bool + Sync>,
+    pub is_silent: Box<dyn Fn(u32, usize) -> bool + Sync>,
     /// The source of patients.
     pub demand: Box<dyn Demand + Sync>,
     /// The assumptions listed in the report.
@@ -41,7 +41,8 @@ impl Scenario {
     /// Returns the INEGI numbers of the states that have a facility.
     #[must_use]
     pub fn states(&self) -> Vec<u8> {
-        let all = self.establishments.iter().map(|one| one.record.profile.municipality / 1_000);
+        let all =
+            self.establishments.iter().map(|facility| facility.record.profile.municipality / 1_000);
         let all: BTreeSet<u8> = all.filter_map(|state| u8::try_from(state).ok()).collect();
         all.into_iter().collect()
     }
@@ -55,7 +56,7 @@ pub trait Demand {
 
 /// A patient who is in a bed when the simulation starts.
 #[derive(Clone, Copy, Debug)]
-pub struct Former {
+pub struct InitialPatient {
     /// Index of the facility.
     pub establishment: usize,
     /// Index of the service within the facility.
@@ -90,7 +91,7 @@ pub struct Surge {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumption {
     /// The subject.
-    pub about: &'static str,
+    pub subject: &'static str,
     /// The assumed value.
     pub value: String,
     /// The source, or *assumed*.
@@ -98,7 +99,7 @@ pub struct Assumption {
 }
 
 /// The three institutions in the exchange, each with the CLUES institution codes that it includes.
-const SERVICES: [(&str, &[&str]); 3] = [
+const INSTITUTIONS: [(&str, &[&str]); 3] = [
     ("IMS", &["IMS"]),
     ("IST", &["IST"]),
     // The provider for everyone else: IMSS-Bienestar, its rural programme, and the state and
@@ -109,64 +110,64 @@ const SERVICES: [(&str, &[&str]); 3] = [
 /// Maps an institution code to one of the three institutions. Returns `None` for those outside the
 /// exchange: the armed forces, Pemex, universities and private hospitals.
 #[must_use]
-pub fn belongs_to(institution: &str) -> Option<InstitutionCode> {
-    let found = SERVICES.iter().find(|(_, letters)| letters.contains(&institution));
+pub fn parent_institution(institution: &str) -> Option<InstitutionCode> {
+    let found = INSTITUTIONS.iter().find(|(_, letters)| letters.contains(&institution));
     found.and_then(|(code, _)| InstitutionCode::parse(code))
 }
 
 /// Returns the three institutions with their names.
 #[must_use]
-pub fn services() -> Vec<(InstitutionCode, &'static str)> {
+pub fn exchange_institutions() -> Vec<(InstitutionCode, &'static str)> {
     let names = ["IMSS", "ISSSTE", "IMSS-Bienestar"];
-    let codes = SERVICES.iter().filter_map(|(code, _)| InstitutionCode::parse(code));
+    let codes = INSTITUTIONS.iter().filter_map(|(code, _)| InstitutionCode::parse(code));
     codes.zip(names).collect()
 }
 
 /// Returns the assumptions about facility and patient behaviour that all scenarios share.
 #[must_use]
-pub fn habits() -> Vec<Assumption> {
+pub fn behaviour_assumptions() -> Vec<Assumption> {
     use super::world::habits;
-    let told = |about, value: String, source| Assumption { about, value, source };
+    let assumption = |subject, value: String, source| Assumption { subject, value, source };
     let accepted = habits::ACCEPTED_PERMILLE / 10;
-    let refused = habits::REFUSED_PERMILLE / 10;
+    let declined = habits::DECLINED_PERMILLE / 10;
     vec![
-        told(
+        assumption(
             "Answers to offers",
             format!(
-                "{accepted} % accepted, {refused} % declined, {} % unanswered; after {} to \
+                "{accepted} % accepted, {declined} % declined, {} % unanswered; after {} to \
                  {} minutes; visits are accepted automatically",
-                100 - accepted - refused,
+                100 - accepted - declined,
                 habits::ANSWER_SECONDS_MIN / 60,
                 habits::ANSWER_SECONDS_MAX / 60
             ),
             "assumed",
         ),
-        told(
+        assumption(
             "Departure",
             format!("{} minutes after acceptance", habits::DEPARTURE_SECONDS / 60),
             "assumed",
         ),
-        told("No-shows", format!("{} %", habits::NO_SHOW_PERMILLE / 10), "assumed"),
-        told(
+        assumption("No-shows", format!("{} %", habits::NO_SHOW_PERMILLE / 10), "assumed"),
+        assumption(
             "Wards",
             "report their beds accurately and immediately; closed wards admit no one".into(),
             "assumed: the simulation compares exchange modes, not reporting quality",
         ),
-        told(
+        assumption(
             "Timely and nearby",
             format!(
                 "booked within the triage target (orange 10, yellow 30, green 120 minutes; a \
                  visit within 28 days), and at most {} hours away by the router's estimate",
-                super::tally::REACH_SECONDS / 3_600
+                super::tally::NEARBY_SECONDS / 3_600
             ),
             "IMSS triage times; two hours assumed",
         ),
-        told(
+        assumption(
             "Emergencies",
             "red and orange go to the nearest suitable place in every exchange mode".into(),
             "LGS art. 55",
         ),
-        told(
+        assumption(
             "Consent",
             "patients who consent do so in advance and for all purposes; the others are not \
              asked at booking time"

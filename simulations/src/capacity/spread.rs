@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 /// The number of occurrences of each integer value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Spread(BTreeMap<u32, u64>);
+pub struct Histogram(BTreeMap<u32, u64>);
 
-impl Spread {
+impl Histogram {
     /// Records a value.
     pub fn add(&mut self, number: u32) {
         *self.0.entry(number).or_default() += 1;
@@ -28,11 +28,11 @@ impl Spread {
     /// Returns the nearest-rank quantile, given in thousandths, or `None` if empty.
     #[must_use]
     pub fn quantile(&self, permille: u64) -> Option<u32> {
-        let wanted = (self.count() * permille).div_ceil(1_000).max(1);
+        let rank = (self.count() * permille).div_ceil(1_000).max(1);
         let mut seen = 0;
         self.0.iter().find_map(|(number, count)| {
             seen += count;
-            (seen >= wanted).then_some(*number)
+            (seen >= rank).then_some(*number)
         })
     }
 
@@ -44,7 +44,7 @@ impl Spread {
     }
 
     /// Returns the values in order, each with its cumulative count.
-    pub fn cumulated(&self) -> impl Iterator<Item = (u32, u64)> + '_ {
+    pub fn cumulative(&self) -> impl Iterator<Item = (u32, u64)> + '_ {
         self.0.iter().scan(0, |seen, (number, count)| {
             *seen += count;
             Some((*number, *seen))
@@ -58,19 +58,19 @@ mod tests {
 
     #[test]
     fn quantiles_match_a_sorted_list() {
-        let mut spread = Spread::default();
-        assert_eq!((spread.quantile(500), spread.mean()), (None, None));
+        let mut histogram = Histogram::default();
+        assert_eq!((histogram.quantile(500), histogram.mean()), (None, None));
         for number in [9, 1, 5, 5, 7, 3, 100, 2, 8, 4] {
-            spread.add(number);
+            histogram.add(number);
         }
         // 1 2 3 4 5 5 7 8 9 100
         for (permille, expected) in [(0, 1), (100, 1), (500, 5), (600, 5), (601, 7), (900, 9)] {
-            assert_eq!(spread.quantile(permille), Some(expected), "{permille}");
+            assert_eq!(histogram.quantile(permille), Some(expected), "{permille}");
         }
-        assert_eq!((spread.quantile(1_000), spread.mean()), (Some(100), Some(14)));
-        let mut double = spread.clone();
-        double.merge(&spread);
+        assert_eq!((histogram.quantile(1_000), histogram.mean()), (Some(100), Some(14)));
+        let mut double = histogram.clone();
+        double.merge(&histogram);
         assert_eq!((double.count(), double.quantile(900)), (20, Some(9)));
-        assert_eq!(double.cumulated().last(), Some((100, 20)));
+        assert_eq!(double.cumulative().last(), Some((100, 20)));
     }
 }

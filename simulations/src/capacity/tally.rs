@@ -1,25 +1,25 @@
 //! Counts patient outcomes, using only the journal's events and the catalogue.
 
 use super::balance::Balance;
-use super::patient::{Lane, VISIT_LATEST_SECONDS};
+use super::patient::{Category, VISIT_LATEST_SECONDS};
 use super::scenario::Scenario;
-use super::spread::Spread;
+use super::spread::Histogram;
 use ledger::model::{
     CommitmentId, Decision, InstitutionCode, Moment, NeedKind, PersonId, ReferralId, ReferralTimes,
     ServiceId, Triage,
 };
-use ledger::{Event, Happening, Referred, View};
+use ledger::{Event, EventKind, ReferralEvent, View};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Maximum travel time to a place that counts as nearby, in seconds.
-pub const REACH_SECONDS: u32 = 2 * 3_600;
+pub const NEARBY_SECONDS: u32 = 2 * 3_600;
 
 /// The key by which patients are grouped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Group {
     /// The patient category.
-    pub lane: Lane,
+    pub category: Category,
     /// The institution that covers the patients.
     pub home: InstitutionCode,
     /// The INEGI number of the state where the place was requested.
@@ -31,7 +31,7 @@ pub struct Group {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Number of requests.
-    pub asked: u64,
+    pub requests: u64,
     /// Patients who got a nearby place within the triage target.
     pub near: u64,
     /// Patients who got a distant place within the triage target.
@@ -43,18 +43,18 @@ pub struct Counts {
     /// Patients who got a place at another institution.
     pub crossed: u64,
     /// Minutes until a place was booked.
-    pub minutes: Spread,
+    pub minutes: Histogram,
     /// Hours until arrival, or until the visit started.
-    pub hours: Spread,
+    pub hours: Histogram,
     /// Straight-line distance to the place, in kilometres.
-    pub kilometres: Spread,
+    pub kilometres: Histogram,
 }
 
 impl Counts {
     /// Adds the counts of another group.
     pub fn merge(&mut self, other: &Self) {
-        let Self { asked, near, far, late, none, crossed, minutes, hours, kilometres } = other;
-        self.asked += asked;
+        let Self { requests, near, far, late, none, crossed, minutes, hours, kilometres } = other;
+        self.requests += requests;
         self.near += near;
         self.far += far;
         self.late += late;
@@ -67,14 +67,14 @@ impl Counts {
 
     /// Returns the number of patients without a timely, nearby place.
     #[must_use]
-    pub const fn wanting(&self) -> u64 {
-        self.asked - self.near
+    pub const fn unmet(&self) -> u64 {
+        self.requests - self.near
     }
 }
 
 /// The outcomes of all patients.
 #[derive(Debug, Default)]
-pub struct Tally {
+pub struct Counters {
     start: Moment,
     counted_from: Moment,
     days: u32,
@@ -82,34 +82,34 @@ pub struct Tally {
     open: BTreeMap<ReferralId, Case>,
     booked: BTreeMap<CommitmentId, ReferralId>,
     groups: BTreeMap<Group, Counts>,
-    daily: BTreeMap<(Lane, u32), [u64; 2]>,
+    daily: BTreeMap<(Category, u32), [u64; 2]>,
     balance: Balance,
 }
 
 /// A patient whose referral is still open.
 #[derive(Clone, Debug)]
 struct Case {
-    asked: Moment,
+    requested_at: Moment,
     kind: NeedKind,
     state: Option<u8>,
     home: Option<InstitutionCode>,
     triage: Option<Triage>,
     decision: Option<Arc<Decision>>,
-    place: Option<Found>,
+    place: Option<Placement>,
 }
 
 /// The place that a patient was given.
 #[derive(Clone, Copy, Debug)]
-struct Found {
+struct Placement {
     service: ServiceId,
     at: Moment,
     metres: u32,
-    way_seconds: u32,
+    travel_seconds: u32,
     wait_seconds: u32,
     crossing: bool,
 }
 
-impl Tally {
+impl Counters {
     /// Creates empty counters for a scenario.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
@@ -123,49 +123,49 @@ impl Tally {
     }
 
     /// Processes an event. `view` is the state after it.
-    pub fn hear(&mut self, event: &Event, view: &View) {
-        match &event.happening {
-            Happening::AffiliationChanged { person, affiliation } => {
+    pub fn on_event(&mut self, event: &Event, view: &View) {
+        match &event.kind {
+            EventKind::AffiliationChanged { person, affiliation } => {
                 self.homes.insert(*person, affiliation.institution);
             }
-            Happening::Referral { referral, person, step } => {
-                self.hear_of_referral(event.moment, *referral, *person, step, view);
+            EventKind::Referral { referral, person, event: referral_event } => {
+                self.on_referral_event(event.moment, *referral, *person, referral_event, view);
             }
-            Happening::Arrived { commitment, .. } => self.arrived(*commitment, view),
-            Happening::Ended { commitment, .. } => drop(self.booked.remove(commitment)),
+            EventKind::Arrived { commitment, .. } => self.on_arrival(*commitment, view),
+            EventKind::Ended { commitment, .. } => drop(self.booked.remove(commitment)),
             _ => {}
         }
     }
 
-    fn hear_of_referral(
+    fn on_referral_event(
         &mut self,
         moment: Moment,
         id: ReferralId,
         person: Option<PersonId>,
-        step: &Referred,
+        referral_event: &ReferralEvent,
         view: &View,
     ) {
-        if let Referred::Requested { origin, need } = step {
+        if let ReferralEvent::Requested { origin, need } = referral_event {
             let home = person.and_then(|person| self.homes.remove(&person));
             let from = origin.and_then(|origin| view.facility(origin));
             let state = from.and_then(|from| state_of(from.profile.municipality));
             let (kind, triage, decision, place) = (need.kind, None, None, None);
-            let case = Case { asked: moment, kind, state, home, triage, decision, place };
+            let case = Case { requested_at: moment, kind, state, home, triage, decision, place };
             self.open.insert(id, case);
             return;
         }
         let Some(case) = self.open.get_mut(&id) else { return };
-        match step {
-            Referred::Triaged { triage, .. } => case.triage = *triage,
-            Referred::Decided { decision, .. } => case.decision = Some(decision.clone()),
-            Referred::Accepted { service, commitment, .. } => {
-                case.place = case.found(moment, *service);
+        match referral_event {
+            ReferralEvent::Triaged { triage, .. } => case.triage = *triage,
+            ReferralEvent::Decided { decision, .. } => case.decision = Some(decision.clone()),
+            ReferralEvent::Accepted { service, commitment, .. } => {
+                case.place = case.placement(moment, *service);
                 self.booked.insert(*commitment, id);
             }
-            Referred::Reopened { .. } if matches!(case.kind, NeedKind::Bed { .. }) => {
+            ReferralEvent::Reopened { .. } if matches!(case.kind, NeedKind::Bed { .. }) => {
                 case.place = None;
             }
-            Referred::Closed { .. } => {
+            ReferralEvent::Closed { .. } => {
                 let case = self.open.remove(&id);
                 case.into_iter().for_each(|case| self.count(&case));
             }
@@ -174,11 +174,11 @@ impl Tally {
     }
 
     /// Adds an arrival to the exchange balance.
-    fn arrived(&mut self, commitment: CommitmentId, view: &View) {
+    fn on_arrival(&mut self, commitment: CommitmentId, view: &View) {
         let case = self.booked.get(&commitment).and_then(|id| self.open.get(id));
-        let Some(case) = case.filter(|case| case.asked >= self.counted_from) else { return };
-        let (Some(home), Some(found)) = (case.home, case.place) else { return };
-        let service = view.service(found.service);
+        let Some(case) = case.filter(|case| case.requested_at >= self.counted_from) else { return };
+        let (Some(home), Some(placement)) = (case.home, case.place) else { return };
+        let service = view.service(placement.service);
         let facility = service.and_then(|service| view.facility(service.facility));
         if let Some(profile) = facility.map(|facility| &facility.profile)
             && let Some(state) = state_of(profile.municipality)
@@ -191,17 +191,18 @@ impl Tally {
         let (Some(home), Some(state), Some(triage)) = (case.home, case.state, case.triage) else {
             return;
         };
-        let day = u32::try_from(case.asked.seconds_since(self.start) / 86_400).unwrap_or(u32::MAX);
-        if case.asked < self.counted_from || day >= self.days {
+        let day =
+            u32::try_from(case.requested_at.seconds_since(self.start) / 86_400).unwrap_or(u32::MAX);
+        if case.requested_at < self.counted_from || day >= self.days {
             return;
         }
-        let lane = Lane::of(case.kind, triage);
-        let counts = self.groups.entry(Group { lane, home, state }).or_default();
-        counts.asked += 1;
-        let near = case.sort(triage, counts);
-        let [asked, wanting] = self.daily.entry((lane, day)).or_default();
-        *asked += 1;
-        *wanting += u64::from(!near);
+        let category = Category::of(case.kind, triage);
+        let counts = self.groups.entry(Group { category, home, state }).or_default();
+        counts.requests += 1;
+        let near = case.classify(triage, counts);
+        let [requests, unmet] = self.daily.entry((category, day)).or_default();
+        *requests += 1;
+        *unmet += u64::from(!near);
     }
 
     /// Counts all referrals that are still open, in their current state.
@@ -221,11 +222,12 @@ impl Tally {
         &self.groups
     }
 
-    /// Returns the summed outcomes of a category's groups that match `fits`.
+    /// Returns the summed outcomes of a category's groups that match `filter`.
     #[must_use]
-    pub fn sum(&self, lane: Lane, fits: impl Fn(&Group) -> bool) -> Counts {
+    pub fn sum(&self, category: Category, filter: impl Fn(&Group) -> bool) -> Counts {
         let mut sum = Counts::default();
-        let chosen = self.groups.iter().filter(|(group, _)| group.lane == lane && fits(group));
+        let chosen =
+            self.groups.iter().filter(|(group, _)| group.category == category && filter(group));
         chosen.for_each(|(_, counts)| sum.merge(counts));
         sum
     }
@@ -233,8 +235,8 @@ impl Tally {
     /// Returns a category's number of requests on a day, and of those without a timely, nearby
     /// place.
     #[must_use]
-    pub fn day(&self, lane: Lane, day: u32) -> [u64; 2] {
-        self.daily.get(&(lane, day)).copied().unwrap_or_default()
+    pub fn day(&self, category: Category, day: u32) -> [u64; 2] {
+        self.daily.get(&(category, day)).copied().unwrap_or_default()
     }
 
     /// Returns the exchange balance.
@@ -246,52 +248,53 @@ impl Tally {
 
 impl Case {
     /// Returns the accepted place, with the distance and times from the routing decision.
-    fn found(&self, at: Moment, service: ServiceId) -> Option<Found> {
+    fn placement(&self, at: Moment, service: ServiceId) -> Option<Placement> {
         let decision = self.decision.as_ref()?;
         let row = decision.rows.iter().find(|row| row.service == service)?;
-        Some(Found {
+        Some(Placement {
             service,
             at,
             metres: row.metres,
-            way_seconds: row.way_seconds,
+            travel_seconds: row.travel_seconds,
             wait_seconds: row.wait_seconds,
             crossing: row.crossing,
         })
     }
 
     /// Adds the case's outcome to `counts`. Returns whether the place was timely and nearby.
-    fn sort(&self, triage: Triage, counts: &mut Counts) -> bool {
-        let Some(found) = self.place else {
+    fn classify(&self, triage: Triage, counts: &mut Counts) -> bool {
+        let Some(placement) = self.place else {
             counts.none += 1;
             return false;
         };
-        let seconds = found.at.seconds_since(self.asked);
-        let (in_time, near) = (seconds <= within(self.kind, triage), found.is_near());
+        let seconds = placement.at.seconds_since(self.requested_at);
+        let (in_time, near) = (seconds <= target_seconds(self.kind, triage), placement.is_near());
         match (in_time, near) {
             (false, _) => counts.late += 1,
             (true, false) => counts.far += 1,
             (true, true) => counts.near += 1,
         }
-        counts.crossed += u64::from(found.crossing);
-        let there = seconds + u64::from(found.way_seconds.max(found.wait_seconds));
-        counts.minutes.add(narrow(seconds / 60));
-        counts.hours.add(narrow(there / 3_600));
-        counts.kilometres.add(found.metres / 1_000);
+        counts.crossed += u64::from(placement.crossing);
+        let until_arrival =
+            seconds + u64::from(placement.travel_seconds.max(placement.wait_seconds));
+        counts.minutes.add(saturating_u32(seconds / 60));
+        counts.hours.add(saturating_u32(until_arrival / 3_600));
+        counts.kilometres.add(placement.metres / 1_000);
         in_time && near
     }
 }
 
-impl Found {
+impl Placement {
     const fn is_near(&self) -> bool {
-        self.way_seconds <= REACH_SECONDS
+        self.travel_seconds <= NEARBY_SECONDS
     }
 }
 
 /// Returns the target time for booking a place, in seconds: the IMSS triage times for beds. Visits
 /// are not urgent and have the whole agenda horizon.
-fn within(kind: NeedKind, triage: Triage) -> u64 {
+fn target_seconds(kind: NeedKind, triage: Triage) -> u64 {
     match kind {
-        NeedKind::Bed { .. } => ReferralTimes::usual().within.of(triage).max(60),
+        NeedKind::Bed { .. } => ReferralTimes::standard().within.of(triage).max(60),
         NeedKind::Slot { .. } => VISIT_LATEST_SECONDS,
     }
 }
@@ -300,6 +303,6 @@ fn state_of(municipality: u16) -> Option<u8> {
     u8::try_from(municipality / 1_000).ok()
 }
 
-fn narrow(number: u64) -> u32 {
+fn saturating_u32(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }

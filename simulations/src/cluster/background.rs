@@ -1,26 +1,30 @@
 //! Runs the product's background workers on a simulated node.
 
-use super::tally::{Fate, Tally};
+use super::tally::{CallResult, Counters};
 use super::trace::Trace;
 use replica::Replica;
 use std::sync::Arc;
 use tokio::sync::watch;
-use workers::{Executor, Map, Node, Observer};
+use workers::{Executor, Node, Observer, SearchIndex};
 
 /// Runs the workers until the node is killed, and records what they propose.
-pub async fn run_workers(replica: Replica, trace: Trace, counters: Tally) {
+pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters) {
     let id = replica.status().node.0;
     let observer: Observer = Box::new(move |commands, result| {
         trace.line(format_args!("worker of node {id} proposed {}: {result:?}", commands.len()));
         for (index, command) in commands.iter().enumerate() {
             let outcome = result.as_ref().map(|applied| &applied[index].outcome);
-            counters.wrote(&command.act, outcome.map_or(Fate::Unknown, Fate::of));
+            counters.count_write(
+                &command.operation,
+                outcome.map_or(CallResult::Unknown, CallResult::of),
+            );
         }
     });
     // A simulated node is aborted, never closed, but the workers stop if the sender is dropped.
     let (_sender, closing) = watch::channel(false);
     let executor = Executor::Inline;
-    let search_index = Arc::new(Map::new(Arc::default(), replica.failures().clone(), executor));
+    let search_index =
+        Arc::new(SearchIndex::new(Arc::default(), replica.failures().clone(), executor));
     let (clock, observer) = (replica.clock(), Some(observer));
     workers::run(Node { replica, clock, search_index, executor, closing, observer }).await;
 }

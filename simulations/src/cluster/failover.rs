@@ -2,28 +2,28 @@
 
 use super::clock::START_SECONDS;
 use super::mesh::Mesh;
-use super::nation::{founding, places};
+use super::nation::{bootstrap_commands, places};
 use super::seed::Seed;
 use super::trace::Trace;
 use super::world::World;
 use ledger::model::{Author, Place, RequestId, Role};
-use ledger::operations::{Cancel, Hold, Leg, Terms};
-use ledger::{Act, Command, Done, Outcome};
+use ledger::operations::{Cancel, Hold, HoldItem, Terms};
+use ledger::{Command, Done, Operation, Outcome};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
-use replica::{Election, Instant};
+use replica::{ElectionTiming, Instant};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::runtime::{Builder, RngSeed};
 
 /// Parameters of a failover run.
 #[derive(Clone, Copy, Debug)]
-pub struct Loss {
+pub struct FailoverConfig {
     /// The RNG seed.
     pub seed: u64,
     /// The election timeouts.
-    pub election: Election,
+    pub election: ElectionTiming,
     /// Number of syncs per thousand that stall, on every disk.
     pub stalls: u32,
     /// Duration of a stall.
@@ -32,12 +32,12 @@ pub struct Loss {
 
 /// Results of a failover run.
 #[derive(Clone, Copy, Debug)]
-pub struct Lost {
+pub struct FailoverResult {
     /// Time from the power cut to the first acknowledged booking sent after it. `None` if there was
-    /// none within [`PATIENCE`].
+    /// none within [`FAILOVER_TIMEOUT`].
     pub gap: Option<Duration>,
     /// Number of elections before the power cut, while all nodes were up.
-    pub needless: u64,
+    pub spurious_elections: u64,
     /// Duration of the run before the power cut.
     pub quiet: Duration,
 }
@@ -45,37 +45,37 @@ pub struct Lost {
 /// Number of desks that book and cancel.
 const DESKS: u32 = 8;
 /// Maximum time to wait for the next booking.
-pub const PATIENCE: Duration = Duration::from_secs(20);
+pub const FAILOVER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Timeout of one attempt, the same as in the CLI.
-const TRY: Duration = Duration::from_secs(5);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Tracks the first acknowledged booking that was sent after a given time.
 #[derive(Clone, Default)]
-struct Told(Arc<Mutex<Option<Since>>>);
+struct GapTracker(Arc<Mutex<Option<Window>>>);
 
 #[derive(Clone, Copy)]
-struct Since {
+struct Window {
     begin: Instant,
     first: Option<Instant>,
 }
 
-impl Told {
+impl GapTracker {
     /// Starts tracking now.
     fn begin(&self) {
-        let since = Since { begin: Instant::now(), first: None };
+        let since = Window { begin: Instant::now(), first: None };
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(since);
     }
 
-    fn booked(&self, asked: Instant) {
-        let mut told = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(since) = told.as_mut().filter(|since| asked >= since.begin) {
+    fn booked(&self, sent_at: Instant) {
+        let mut tracker = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(since) = tracker.as_mut().filter(|since| sent_at >= since.begin) {
             since.first.get_or_insert_with(Instant::now);
         }
     }
 
     fn gap(&self) -> Option<Duration> {
-        let told = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        told.and_then(|since| Some(since.first? - since.begin))
+        let tracker = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        tracker.and_then(|since| Some(since.first? - since.begin))
     }
 }
 
@@ -84,30 +84,30 @@ impl Told {
 /// # Panics
 /// Panics if the runtime cannot be created.
 #[must_use]
-pub fn lose_a_leader(loss: Loss) -> Lost {
-    let seed = Seed(loss.seed);
+pub fn run_failover(config: FailoverConfig) -> FailoverResult {
+    let seed = Seed(config.seed);
     let runtime = Builder::new_current_thread()
         .enable_time()
         .start_paused(true)
         .rng_seed(RngSeed::from_bytes(&seed.number("runtime").to_be_bytes()))
         .build()
         .expect("a runtime without I/O can always be built");
-    runtime.block_on(live(loss, seed))
+    runtime.block_on(simulate(config, seed))
 }
 
-async fn live(loss: Loss, seed: Seed) -> Lost {
+async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
     let mut world = World::new(seed, 3, Trace::new(false), None);
     for machine in world.machines.values_mut() {
-        machine.election = loss.election;
+        machine.election = config.election;
     }
-    world.found().await;
-    found_nation(&world).await;
-    let micros = u64::try_from(loss.stall.as_micros()).unwrap_or(u64::MAX);
-    world.machines.values().for_each(|machine| machine.pace().set_stalls(loss.stalls, micros));
-    let told = Told::default();
+    world.bootstrap().await;
+    load_country(&world).await;
+    let micros = u64::try_from(config.stall.as_micros()).unwrap_or(u64::MAX);
+    world.machines.values().for_each(|machine| machine.latency().set_stalls(config.stalls, micros));
+    let tracker = GapTracker::default();
     for number in 0..DESKS {
-        let (mesh, told) = (world.mesh.clone(), told.clone());
-        tokio::spawn(work(number, mesh, told, seed.stream(&format!("desk {number}"))));
+        let (mesh, tracker) = (world.mesh.clone(), tracker.clone());
+        tokio::spawn(run_desk(number, mesh, tracker, seed.stream(&format!("desk {number}"))));
     }
     let term = newest_term(&world);
     let quiet = Duration::from_millis(seed.stream("loss").random_range(4_000..=6_000));
@@ -115,24 +115,24 @@ async fn live(loss: Loss, seed: Seed) -> Lost {
     while world.leader().is_none() {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    let needless = newest_term(&world) - term;
+    let spurious_elections = newest_term(&world) - term;
     let (leader, mesh) = (world.leader().unwrap_or(1), world.mesh.clone());
-    told.begin();
+    tracker.begin();
     world.machine(leader).power_cut(&mesh);
-    let until = Instant::now() + PATIENCE;
-    while told.gap().is_none() && Instant::now() < until {
+    let until = Instant::now() + FAILOVER_TIMEOUT;
+    while tracker.gap().is_none() && Instant::now() < until {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    world.end();
-    Lost { gap: told.gap(), needless, quiet }
+    world.shut_down();
+    FailoverResult { gap: tracker.gap(), spurious_elections, quiet }
 }
 
-async fn found_nation(world: &World) {
+async fn load_country(world: &World) {
     loop {
         tokio::time::sleep(Duration::from_millis(200)).await;
-        let soon = Instant::now() + Duration::from_secs(2);
+        let deadline = Instant::now() + Duration::from_secs(2);
         if let Some(replica) = world.replicas().first()
-            && replica.propose(founding(), soon).await.is_ok()
+            && replica.propose(bootstrap_commands(), deadline).await.is_ok()
         {
             return;
         }
@@ -144,43 +144,44 @@ fn newest_term(world: &World) -> u64 {
 }
 
 /// Repeatedly books and cancels a slot, at any running node.
-async fn work(number: u32, mesh: Arc<Mesh>, told: Told, mut chance: ChaCha8Rng) {
+async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: GapTracker, mut rng: ChaCha8Rng) {
     let slots: Vec<_> = places().into_iter().filter(|p| matches!(p, Place::Slot(_))).collect();
-    let begun = Instant::now();
-    let mut asked = 0_u128;
+    let started = Instant::now();
+    let mut request_count = 0_u128;
     let mut granted = None;
     loop {
-        let act = match granted.take() {
-            Some(commitment) => Act::Cancel(Cancel { commitment }),
-            None => Act::Hold(Hold {
-                legs: vec![Leg {
-                    candidates: slots.choose_multiple(&mut chance, 4).copied().collect(),
+        let operation = match granted.take() {
+            Some(commitment) => Operation::Cancel(Cancel { commitment }),
+            None => Operation::Hold(Hold {
+                items: vec![HoldItem {
+                    candidates: slots.choose_multiple(&mut rng, 4).copied().collect(),
                 }],
                 terms: Terms::Book,
                 arrival_seconds: 0,
                 person: None,
                 triage: None,
-                asks: false,
-                another: ledger::model::Added(None),
+                request_consent: false,
+                allow_conflict: ledger::model::Since(None),
                 overcapacity: None,
             }),
         };
-        asked += 1;
-        let millis = u128::from(START_SECONDS * 1_000) + begun.elapsed().as_millis();
-        let own = u128::from(number) << 32 | asked;
-        let request = RequestId::Unique(millis << 80 | 0x7 << 76 | 0b10 << 62 | own);
+        request_count += 1;
+        let millis = u128::from(START_SECONDS * 1_000) + started.elapsed().as_millis();
+        let unique = u128::from(number) << 32 | request_count;
+        let request = RequestId::Unique(millis << 80 | 0x7 << 76 | 0b10 << 62 | unique);
         let author = Some(Author { principal: u64::from(number) + 1, role: Role::Desk });
-        let command = Command { request, author, ..Command::natural(act) };
-        let pause = chance.random_range(1..=40);
+        let command = Command { request, author, ..Command::unkeyed(operation) };
+        let pause = rng.random_range(1..=40);
         tokio::time::sleep(Duration::from_millis(pause)).await;
         let since = Instant::now();
-        let Some((_, replica)) = mesh.somebody(&mut chance) else { continue };
-        match replica.propose(vec![command], Instant::now() + TRY).await {
+        let Some((_, replica)) = mesh.random_node(&mut rng) else { continue };
+        match replica.propose(vec![command], Instant::now() + ATTEMPT_TIMEOUT).await {
             Ok(applied) => {
-                if let Some(Outcome::Done(Done::Granted(got))) = applied.first().map(|a| &a.outcome)
+                if let Some(Outcome::Done(Done::Granted(grant))) =
+                    applied.first().map(|a| &a.outcome)
                 {
-                    granted = Some(got.first);
-                    told.booked(since);
+                    granted = Some(grant.first);
+                    tracker.booked(since);
                 }
             }
             Err(_) => tokio::time::sleep(Duration::from_millis(20)).await,

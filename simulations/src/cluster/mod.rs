@@ -29,9 +29,9 @@ mod trace;
 mod trial;
 mod world;
 
-pub use checkers::{Judge, Violation};
-pub use failover::{Loss, Lost, PATIENCE, lose_a_leader};
+pub use checkers::{Checker, Violation};
+pub use failover::{FAILOVER_TIMEOUT, FailoverConfig, FailoverResult, run_failover};
 pub use mutant::Mutant;
-pub use nemesis::{Fault, Struck};
-pub use run::{Plan, Verdict, run};
-pub use tally::{Deed, Fate};
+pub use nemesis::{Fault, FaultCounts};
+pub use run::{RunConfig, RunResult, run};
+pub use tally::{Activity, CallResult};

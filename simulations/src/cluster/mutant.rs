@@ -1,6 +1,6 @@
 //! Bugs that can be switched on, to test that the checkers detect them.
 
-use super::checkers::Judge;
+use super::checkers::Checker;
 use super::clock::START_SECONDS;
 use bytes::Bytes;
 use ledger::model::FeatureLevel;
@@ -36,35 +36,35 @@ pub enum Mutant {
 
 /// The time range, in microseconds, in which appends are discarded. Some are accepted before it, so
 /// that followers can be elected.
-const UNREAD: Range<u64> = 3_000_000..12_000_000;
+const DISCARD_WINDOW: Range<u64> = 3_000_000..12_000_000;
 
 impl Mutant {
     /// All mutants, each with the number of seeds within which it must be caught and the checkers
     /// that must catch it. Violations found by other checkers do not count.
-    pub const ALL: [(Self, u64, &[Judge]); 11] = [
-        (Self::SyncsLie, 40, &[Judge::Acknowledged, Judge::Order]),
-        (Self::AppendsAcknowledgedUnread, 40, &[Judge::Acknowledged, Judge::Order]),
-        (Self::ReadsUnconfirmed, 20, &[Judge::Order]),
-        (Self::RetriesUnderAnotherId, 20, &[Judge::Acknowledged]),
-        (Self::LostAnswersAreRefusals, 20, &[Judge::Acknowledged]),
-        (Self::DiskLossHidden, 40, &[Judge::Soundness]),
-        (Self::WardsOverlookCommitments, 20, &[Judge::Capacity]),
-        (Self::WatchersSkip, 20, &[Judge::Watchers]),
-        (Self::WatchersRepeat, 20, &[Judge::Watchers]),
-        (Self::AnswersInvented, 10, &[Judge::Acknowledged, Judge::Order]),
-        (Self::LevelsLie, 20, &[Judge::Soundness]),
+    pub const ALL: [(Self, u64, &[Checker]); 11] = [
+        (Self::SyncsLie, 40, &[Checker::Acknowledged, Checker::Order]),
+        (Self::AppendsAcknowledgedUnread, 40, &[Checker::Acknowledged, Checker::Order]),
+        (Self::ReadsUnconfirmed, 20, &[Checker::Order]),
+        (Self::RetriesUnderAnotherId, 20, &[Checker::Acknowledged]),
+        (Self::LostAnswersAreRefusals, 20, &[Checker::Acknowledged]),
+        (Self::DiskLossHidden, 40, &[Checker::Soundness]),
+        (Self::WardsOverlookCommitments, 20, &[Checker::Capacity]),
+        (Self::WatchersSkip, 20, &[Checker::Watchers]),
+        (Self::WatchersRepeat, 20, &[Checker::Watchers]),
+        (Self::AnswersInvented, 10, &[Checker::Acknowledged, Checker::Order]),
+        (Self::LevelsLie, 20, &[Checker::Soundness]),
     ];
 
     /// Returns a node's response as this mutant modifies it.
-    pub fn garbled(self, call: PeerCall, answer: Bytes) -> Bytes {
+    pub fn tamper(self, call: PeerCall, response: Bytes) -> Bytes {
         match (self, call) {
-            // Append the level field of a `HelloWord` again: in protobuf, the last value of a field
+            // Append the level field of a `HandshakeMessage` again: in protobuf, the last value of a field
             // wins.
-            (Self::LevelsLie, PeerCall::Hello) => {
+            (Self::LevelsLie, PeerCall::Handshake) => {
                 let level = FeatureLevel::NEWEST.0.to_le_bytes()[0];
-                [&answer[..], &[7 << 3, level]].concat().into()
+                [&response[..], &[7 << 3, level]].concat().into()
             }
-            _ => answer,
+            _ => response,
         }
     }
 
@@ -72,18 +72,20 @@ impl Mutant {
     /// microseconds into the run.
     pub fn forged(self, call: PeerCall, micros: u64) -> Option<Bytes> {
         match (self, call) {
-            // An `AppendedWord` with kind 1 (all entries accepted) and a roughly correct clock.
-            (Self::AppendsAcknowledgedUnread, PeerCall::Append) if UNREAD.contains(&micros) => {
-                let mut word = vec![0x08, 0x01, 0x20];
+            // An `AppendResponseMessage` with kind 1 (all entries accepted) and a roughly correct clock.
+            (Self::AppendsAcknowledgedUnread, PeerCall::Append)
+                if DISCARD_WINDOW.contains(&micros) =>
+            {
+                let mut message = vec![0x08, 0x01, 0x20];
                 let mut clock = START_SECONDS * 1_000_000 + micros;
                 while clock >= 0x80 {
-                    word.push(clock.to_le_bytes()[0] | 0x80);
+                    message.push(clock.to_le_bytes()[0] | 0x80);
                     clock >>= 7;
                 }
-                word.push(clock.to_le_bytes()[0]);
-                Some(Bytes::from(word))
+                message.push(clock.to_le_bytes()[0]);
+                Some(Bytes::from(message))
             }
-            // A confirmed `IndexWord` with index 0.
+            // A confirmed `ReadIndexMessage` with index 0.
             (Self::ReadsUnconfirmed, PeerCall::ReadIndex) => Some(Bytes::from_static(&[0x08, 1])),
             _ => None,
         }

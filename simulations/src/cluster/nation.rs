@@ -7,7 +7,7 @@ use ledger::model::{
     InstitutionCode, Moment, Place, Role, ServiceId, ServiceKind, SlotId, Specialty, Text,
 };
 use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService};
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 
 /// Number of facilities.
 pub const FACILITIES: u32 = 3;
@@ -22,16 +22,17 @@ pub const SLOT_CAPACITY: u8 = 2;
 pub const REMOTE: ServiceId = ServiceId(2 * FACILITIES);
 
 /// Returns the commands that create the initial data.
-pub fn founding() -> Vec<Command> {
-    let mut acts = Vec::new();
+pub fn bootstrap_commands() -> Vec<Command> {
+    let mut operations = Vec::new();
     for (number, name) in (0..).zip(["IMSS-Bienestar", "IMSS"]) {
         let (code, institution) = (institution(number), Institution::named(text(name)));
-        acts.push(Act::PutInstitution(PutInstitution { code, institution }));
+        operations.push(Operation::PutInstitution(PutInstitution { code, institution }));
     }
-    acts.extend((0..FACILITIES).map(|number| facility(number, institution(number))));
-    acts.extend((0..FACILITIES).map(agenda));
-    let by_operator = |act| Command { author: Some(operator()), ..Command::natural(act) };
-    acts.into_iter().map(by_operator).chain(people::founding()).collect()
+    operations.extend((0..FACILITIES).map(|number| facility(number, institution(number))));
+    operations.extend((0..FACILITIES).map(agenda));
+    let by_operator =
+        |operation| Command { author: Some(operator()), ..Command::unkeyed(operation) };
+    operations.into_iter().map(by_operator).chain(people::bootstrap_commands()).collect()
 }
 
 /// Returns the operator who creates the initial data and confirms beds.
@@ -66,8 +67,8 @@ pub fn institution_of(place: Place) -> InstitutionCode {
     })
 }
 
-fn facility(number: u32, institution: InstitutionCode) -> Act {
-    let beds = ServiceKind::Bed(BedType::usual(BedArea::General));
+fn facility(number: u32, institution: InstitutionCode) -> Operation {
+    let beds = ServiceKind::Bed(BedType::standard(BedArea::General));
     let ward = PutService::new("general-adult", beds).with_beds(BEDS);
     let agenda = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
     let mut put = PutFacility::example(clues(number).as_str(), vec![ward, agenda]);
@@ -75,7 +76,7 @@ fn facility(number: u32, institution: InstitutionCode) -> Act {
     if number == FACILITIES - 1 {
         put.services.push(PutService::new("remote", ServiceKind::Teleconsultation(Specialty(1))));
     }
-    Act::PutFacility(put)
+    Operation::PutFacility(put)
 }
 
 /// Returns a facility's CLUES.
@@ -83,7 +84,7 @@ pub fn clues(facility: u32) -> Clues {
     Clues::parse(&format!("OCIMB{facility:06}")).expect("five letters, six digits")
 }
 
-fn agenda(facility: u32) -> Act {
+fn agenda(facility: u32) -> Operation {
     let shape = AgendaShape {
         start: Moment::from_seconds(START_SECONDS + 36_000),
         step_seconds: 1_200,
@@ -93,7 +94,7 @@ fn agenda(facility: u32) -> Act {
         rows: 1,
         capacity: SLOT_CAPACITY,
     };
-    Act::PublishAgenda(PublishAgenda { service: ServiceId(2 * facility + 1), shape })
+    Operation::PublishAgenda(PublishAgenda { service: ServiceId(2 * facility + 1), shape })
 }
 
 fn text<const BYTES: usize>(text: &str) -> Text<BYTES> {

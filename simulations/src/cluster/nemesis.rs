@@ -1,10 +1,10 @@
 //! The nemesis: injects one seeded random fault after another.
 
-use super::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_SECONDS};
+use super::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_AHEAD_SECONDS};
 use super::machine::HEALTHY_SYNC;
-use super::mesh::{FAIR, Weather};
+use super::mesh::{HEALTHY_NETWORK, NetworkConditions};
 use super::mutant::Mutant;
-use super::tally::{Deed, Fate};
+use super::tally::{Activity, CallResult};
 use super::world::World;
 use ledger::model::{Author, FeatureLevel};
 use rand::Rng;
@@ -13,7 +13,7 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Instant, RaiseError, Replica, Role};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use store::disk::Refusals;
+use store::disk::FaultCounters;
 
 /// The kinds of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,9 +25,9 @@ pub enum Fault {
     /// All nodes lose power at once.
     Blackout,
     /// A machine is lost with its disk, and replaced by a new one.
-    Loss,
+    MachineLoss,
     /// A disk is rolled back to an older copy, while all other nodes are up to detect it.
-    OldDisk,
+    DiskRollback,
     /// A process is killed.
     Kill,
     /// A node loses power while it installs a checkpoint from a peer.
@@ -36,12 +36,12 @@ pub enum Fault {
     Stop,
     /// A node stops gracefully and restarts with different settings, and possibly the other binary
     /// version.
-    Retune,
+    Reconfigure,
     /// A rolling upgrade: each node restarts with the newer binary and different settings, and then
     /// the feature level is raised.
-    Roll,
+    RollingUpgrade,
     /// An operator requests a higher feature level.
-    Raise,
+    RaiseLevel,
     /// The leader transfers leadership.
     StepDown,
     /// A node is isolated.
@@ -51,13 +51,13 @@ pub enum Fault {
     /// A node can only send, or only receive.
     OneWay,
     /// Random directed links are cut.
-    Tear,
+    CutRandomLinks,
     /// All links are healed.
-    Mend,
+    HealLinks,
     /// Messages are lost, delayed, reordered and duplicated.
-    Storm,
+    UnreliableNetwork,
     /// Network conditions return to normal.
-    Fair,
+    HealthyNetwork,
     /// A clock jumps forwards or backwards by seconds, an hour or a year.
     ClockJump,
     /// A clock runs too fast or too slowly.
@@ -69,25 +69,25 @@ pub enum Fault {
     /// A disk is nearly full.
     FullDisk,
     /// The disk has free space again and is writable.
-    Room,
+    RestoreDisk,
     /// A sync fails.
     SyncFails,
     /// A disk becomes read-only.
     ReadOnly,
     /// A stored bit flips.
-    Rot,
+    BitFlip,
     /// A checkpoint is taken.
     Checkpoint,
 }
 
 /// Counts of one kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Struck {
+pub struct FaultCounts {
     /// Number of times it was injected.
     pub planned: u64,
     /// Number of times it had an effect, such as blocking a message, failing a sync or stopping a
     /// running node.
-    pub met: u64,
+    pub effective: u64,
 }
 
 /// The faults and their weights.
@@ -95,69 +95,69 @@ const WEIGHTS: [(Fault, u32); 29] = [
     (Fault::PowerCut, 8),
     (Fault::LeaderPowerCut, 6),
     (Fault::Blackout, 2),
-    (Fault::Loss, 1),
-    (Fault::OldDisk, 2),
+    (Fault::MachineLoss, 1),
+    (Fault::DiskRollback, 2),
     (Fault::Kill, 6),
     (Fault::InstallPowerCut, 4),
     (Fault::Stop, 3),
-    (Fault::Retune, 3),
-    (Fault::Roll, 1),
-    (Fault::Raise, 2),
+    (Fault::Reconfigure, 3),
+    (Fault::RollingUpgrade, 1),
+    (Fault::RaiseLevel, 2),
     (Fault::StepDown, 3),
     (Fault::Isolate, 5),
     (Fault::IsolateLeader, 5),
     (Fault::OneWay, 5),
-    (Fault::Tear, 4),
-    (Fault::Mend, 14),
-    (Fault::Storm, 4),
-    (Fault::Fair, 6),
+    (Fault::CutRandomLinks, 4),
+    (Fault::HealLinks, 14),
+    (Fault::UnreliableNetwork, 4),
+    (Fault::HealthyNetwork, 6),
     (Fault::ClockJump, 5),
     (Fault::ClockDrift, 3),
     (Fault::SlowDisk, 4),
     (Fault::FastDisk, 6),
     (Fault::FullDisk, 2),
-    (Fault::Room, 4),
+    (Fault::RestoreDisk, 4),
     (Fault::SyncFails, 2),
     (Fault::ReadOnly, 1),
-    (Fault::Rot, 1),
+    (Fault::BitFlip, 1),
     (Fault::Checkpoint, 6),
 ];
 
 /// The fault injector.
 pub struct Nemesis {
-    chance: ChaCha8Rng,
+    rng: ChaCha8Rng,
     /// The counts of each fault.
-    pub counts: BTreeMap<Fault, Struck>,
+    pub counts: BTreeMap<Fault, FaultCounts>,
     /// Faults whose effect is known only at the end of the run.
-    open: Vec<(Fault, Meets)>,
+    pending: Vec<(Fault, Effect)>,
 }
 
 /// Whether a fault had an effect.
-enum Meets {
+enum Effect {
     /// It had an effect.
-    Something,
+    Hit,
     /// It had no effect.
-    Nothing,
+    Missed,
     /// It had an effect if the cut or trap with this ID was triggered.
     Cut(u64),
     /// It had an effect if this machine's disk has failed more operations than these.
-    Disk(u64, Refusals),
+    Disk(u64, FaultCounters),
 }
 
 /// The operator who raises the feature level.
 const OPERATOR: Author = Author { principal: 1, role: ledger::model::Role::Operator };
 /// Timeout for raising the feature level.
-const RAISE: Duration = Duration::from_secs(3);
+const RAISE_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time for all healthy nodes to learn the leader and each other's progress.
-const ACQUAINTED: Duration = Duration::from_millis(1_500);
+const GOSSIP_SETTLE_TIME: Duration = Duration::from_millis(1_500);
 /// Time for a node with a rolled-back disk to be detected and replaced.
-const NOTICED: Duration = Duration::from_secs(5);
+const DETECTION_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a graceful stop may take before the node is killed.
-const STOP: Duration = Duration::from_secs(2);
+const STOP_TIMEOUT: Duration = Duration::from_secs(2);
 
-impl From<bool> for Meets {
-    fn from(something: bool) -> Self {
-        if something { Self::Something } else { Self::Nothing }
+impl From<bool> for Effect {
+    fn from(hit: bool) -> Self {
+        if hit { Self::Hit } else { Self::Missed }
     }
 }
 
@@ -170,44 +170,44 @@ impl Fault {
 
 impl Nemesis {
     /// Creates a nemesis that has injected nothing yet.
-    pub const fn new(chance: ChaCha8Rng) -> Self {
-        Self { chance, counts: BTreeMap::new(), open: Vec::new() }
+    pub const fn new(rng: ChaCha8Rng) -> Self {
+        Self { rng, counts: BTreeMap::new(), pending: Vec::new() }
     }
 
     /// Injects faults until `until`.
-    pub async fn work(&mut self, world: &mut World, until: Instant) {
-        if world.raised || world.mutant == Some(Mutant::LevelsLie) {
+    pub async fn run(&mut self, world: &mut World, until: Instant) {
+        if world.level_raised || world.mutant == Some(Mutant::LevelsLie) {
             // Raise the level first, because all nodes are rarely reachable once faults begin.
-            self.raise(world).await;
+            self.raise_level(world).await;
         }
         while Instant::now() < until {
-            let pause = Duration::from_millis(self.chance.random_range(100..=1_200));
+            let pause = Duration::from_millis(self.rng.random_range(100..=1_200));
             wait(world, pause).await;
-            let chosen = WEIGHTS.choose_weighted(&mut self.chance, |(_, weight)| *weight);
+            let chosen = WEIGHTS.choose_weighted(&mut self.rng, |(_, weight)| *weight);
             let (fault, _) = *chosen.expect("weights are above zero");
             self.counts.entry(fault).or_default().planned += 1;
-            match self.strike(fault, world).await {
-                Meets::Something => self.counts.entry(fault).or_default().met += 1,
-                Meets::Nothing => {}
-                later => self.open.push((fault, later)),
+            match self.inject(fault, world).await {
+                Effect::Hit => self.counts.entry(fault).or_default().effective += 1,
+                Effect::Missed => {}
+                later => self.pending.push((fault, later)),
             }
         }
-        for (fault, meets) in std::mem::take(&mut self.open) {
-            let met = match meets {
-                Meets::Cut(number) => world.mesh.was_met(number),
-                Meets::Disk(id, before) => {
-                    world.machines.get(&id).is_some_and(|m| m.disk.refusals() != before)
+        for (fault, effect) in std::mem::take(&mut self.pending) {
+            let effective = match effect {
+                Effect::Cut(number) => world.mesh.was_triggered(number),
+                Effect::Disk(id, before) => {
+                    world.machines.get(&id).is_some_and(|m| m.disk.fault_counters() != before)
                 }
-                Meets::Something => true,
-                Meets::Nothing => false,
+                Effect::Hit => true,
+                Effect::Missed => false,
             };
-            self.counts.entry(fault).or_default().met += u64::from(met);
+            self.counts.entry(fault).or_default().effective += u64::from(effective);
         }
     }
 
-    async fn strike(&mut self, fault: Fault, world: &mut World) -> Meets {
+    async fn inject(&mut self, fault: Fault, world: &mut World) -> Effect {
         let ids = world.ids();
-        let any = *ids.choose(&mut self.chance).expect("there are nodes");
+        let any = *ids.choose(&mut self.rng).expect("there are nodes");
         let leader = world.leader().unwrap_or(any);
         world.trace.line(format_args!("nemesis {fault:?} {any} leader {leader}"));
         match fault {
@@ -217,97 +217,99 @@ impl Nemesis {
                 self.power_cut(world, id).into()
             }
             Fault::Blackout => {
-                let lived = ids.iter().filter(|id| self.power_cut(world, **id)).count();
-                (lived > 0).into()
+                let was_running = ids.iter().filter(|id| self.power_cut(world, **id)).count();
+                (was_running > 0).into()
             }
-            Fault::InstallPowerCut => self.lie_in_ambush(world),
-            Fault::Loss => world.lose(any).into(),
-            Fault::OldDisk => self.put_back(world, any).await.into(),
-            Fault::Rot => {
-                let chance = self.chance.random();
-                world.rot(any, chance).into()
+            Fault::InstallPowerCut => self.set_install_trap(world),
+            Fault::MachineLoss => world.lose(any).into(),
+            Fault::DiskRollback => self.roll_back_disk(world, any).await.into(),
+            Fault::BitFlip => {
+                let seed = self.rng.random();
+                world.corrupt(any, seed).into()
             }
             Fault::Kill => {
                 let mesh = world.mesh.clone();
-                let lived = world.machine(any).kill(&mesh);
-                self.switch_on(world, any);
-                lived.into()
+                let was_running = world.machine(any).kill(&mesh);
+                self.schedule_restart(world, any);
+                was_running.into()
             }
             Fault::Stop => self.stop(world, any).await.into(),
-            Fault::Retune => {
-                world.machine(any).retune(&mut self.chance);
-                world.install(any, &mut self.chance);
+            Fault::Reconfigure => {
+                world.machine(any).randomize_settings(&mut self.rng);
+                world.install_binary(any, &mut self.rng);
                 self.stop(world, any).await.into()
             }
-            Fault::Roll => self.roll(world, &ids).await.into(),
-            Fault::Raise => self.raise(world).await.into(),
+            Fault::RollingUpgrade => self.rolling_upgrade(world, &ids).await.into(),
+            Fault::RaiseLevel => self.raise_level(world).await.into(),
             Fault::StepDown => self.step_down(world, leader).await.into(),
             Fault::Isolate => self.isolate(world, any),
             Fault::IsolateLeader => self.isolate(world, leader),
             Fault::OneWay => {
-                let hears = self.chance.random_ratio(1, 2);
+                let block_outbound = self.rng.random_ratio(1, 2);
                 let others = ids.into_iter().filter(|id| *id != any);
-                let ways = others.map(|other| if hears { (any, other) } else { (other, any) });
-                Meets::Cut(world.mesh.cut(ways))
+                let directions =
+                    others.map(|other| if block_outbound { (any, other) } else { (other, any) });
+                Effect::Cut(world.mesh.cut(directions))
             }
-            Fault::Tear => {
-                let mut torn = pairs(&ids);
-                torn.retain(|_| self.chance.random_ratio(1, 3));
-                Meets::Cut(world.mesh.cut(torn))
+            Fault::CutRandomLinks => {
+                let mut links = pairs(&ids);
+                links.retain(|_| self.rng.random_ratio(1, 3));
+                Effect::Cut(world.mesh.cut(links))
             }
-            Fault::Mend => world.mesh.mend().into(),
-            Fault::Storm => world.mesh.set_weather(self.storm()).into(),
-            Fault::Fair => world.mesh.set_weather(FAIR).into(),
-            Fault::Checkpoint => ask_for_checkpoint(world, any).await.into(),
-            _ => self.wear(fault, world, any),
+            Fault::HealLinks => world.mesh.heal().into(),
+            Fault::UnreliableNetwork => {
+                world.mesh.set_conditions(self.unreliable_conditions()).into()
+            }
+            Fault::HealthyNetwork => world.mesh.set_conditions(HEALTHY_NETWORK).into(),
+            Fault::Checkpoint => request_checkpoint(world, any).await.into(),
+            _ => self.inject_hardware_fault(fault, world, any),
         }
     }
 
     /// Injects a clock or disk fault.
-    fn wear(&mut self, fault: Fault, world: &mut World, id: u64) -> Meets {
+    fn inject_hardware_fault(&mut self, fault: Fault, world: &mut World, id: u64) -> Effect {
         let machine = world.machine(id);
-        let refused = Meets::Disk(id, machine.disk.refusals());
+        let disk_effect = Effect::Disk(id, machine.disk.fault_counters());
         match fault {
             Fault::ClockJump => {
-                let far = [0, FAR_SECONDS.cast_signed(), 3_600, 31_536_000]
-                    .choose(&mut self.chance)
+                let far = [0, FAR_AHEAD_SECONDS.cast_signed(), 3_600, 31_536_000]
+                    .choose(&mut self.rng)
                     .copied();
-                let seconds =
-                    far.unwrap_or(0) * if self.chance.random_ratio(1, 2) { 1 } else { -1 };
+                let seconds = far.unwrap_or(0) * if self.rng.random_ratio(1, 2) { 1 } else { -1 };
                 machine.clock.jump(seconds * 1_000_000).into()
             }
             Fault::ClockDrift => {
-                let most = DRIFT_MAX_PARTS_PER_MILLION.cast_signed();
-                machine.clock.drift(self.chance.random_range(-most..=most)).into()
+                let max_drift = DRIFT_MAX_PARTS_PER_MILLION.cast_signed();
+                machine.clock.drift(self.rng.random_range(-max_drift..=max_drift)).into()
             }
-            Fault::SlowDisk => machine.pace().set_sync((1_000, 400_000)).into(),
-            Fault::FastDisk => machine.pace().set_sync(HEALTHY_SYNC).into(),
+            Fault::SlowDisk => machine.latency().set_sync((1_000, 400_000)).into(),
+            Fault::FastDisk => machine.latency().set_sync(HEALTHY_SYNC).into(),
             Fault::FullDisk => {
-                let left = self.chance.random_range(0..=40_000);
+                let left = self.rng.random_range(0..=40_000);
                 machine.disk.set_capacity(Some(machine.disk.used_bytes() + left));
-                machine.choked = true;
-                refused
+                machine.disk_restricted = true;
+                disk_effect
             }
-            Fault::Room => {
+            Fault::RestoreDisk => {
                 machine.disk.set_capacity(None);
                 machine.disk.set_read_only(false);
-                std::mem::take(&mut machine.choked).into()
+                std::mem::take(&mut machine.disk_restricted).into()
             }
             Fault::ReadOnly => {
                 machine.disk.set_read_only(true);
-                machine.choked = true;
-                refused
+                machine.disk_restricted = true;
+                disk_effect
             }
             _ => {
-                machine.disk.fail_sync_after(self.chance.random_range(0..=20));
-                refused
+                machine.disk.fail_sync_after(self.rng.random_range(0..=20));
+                disk_effect
             }
         }
     }
 
     /// Times half of the power cuts to occur during a sync, when they do the most harm.
     async fn wait_for_a_sync(&mut self, world: &mut World, id: u64) {
-        if self.chance.random_ratio(1, 2) {
+        if self.rng.random_ratio(1, 2) {
             for _ in 0..100 {
                 if world.machine(id).disk.is_syncing() {
                     return;
@@ -318,52 +320,52 @@ impl Nemesis {
     }
 
     /// Makes the next node that installs a checkpoint lose power during the installation.
-    fn lie_in_ambush(&mut self, world: &World) -> Meets {
-        let late = Duration::from_millis(self.chance.random_range(0..=4));
+    fn set_install_trap(&mut self, world: &World) -> Effect {
+        let delay = Duration::from_millis(self.rng.random_range(0..=4));
         let disks = world.machines.iter().map(|(id, machine)| (*id, machine.disk.clone()));
-        Meets::Cut(world.mesh.lie_in_ambush(late, disks.collect()))
+        Effect::Cut(world.mesh.set_install_trap(delay, disks.collect()))
     }
 
     /// Cuts a node's power and schedules its restart. Returns whether it was running.
     fn power_cut(&mut self, world: &mut World, id: u64) -> bool {
         let mesh = world.mesh.clone();
         let lost = world.mutant == Some(Mutant::DiskLossHidden);
-        let lived = match lost {
+        let was_running = match lost {
             true => world.machine(id).lose_disk(&mesh),
             false => world.machine(id).power_cut(&mesh),
         };
-        self.switch_on(world, id);
-        lived
+        self.schedule_restart(world, id);
+        was_running
     }
 
     /// Schedules a restart. Half of the restarts come before an election starts.
-    fn switch_on(&mut self, world: &mut World, id: u64) {
-        let millis = match self.chance.random_ratio(1, 2) {
-            true => self.chance.random_range(20..=400),
-            false => self.chance.random_range(400..=3_000),
+    fn schedule_restart(&mut self, world: &mut World, id: u64) {
+        let millis = match self.rng.random_ratio(1, 2) {
+            true => self.rng.random_range(20..=400),
+            false => self.rng.random_range(400..=3_000),
         };
-        world.switch_on_in(id, Duration::from_millis(millis));
+        world.schedule_start(id, Duration::from_millis(millis));
     }
 
     /// Copies a machine's disk and later rolls it back to that copy. Returns whether the rollback
     /// was detected and the node replaced.
-    async fn put_back(&mut self, world: &mut World, id: u64) -> bool {
-        world.mesh.mend();
-        world.mesh.set_weather(FAIR);
-        wait(world, ACQUAINTED).await;
-        let chance = self.chance.random();
+    async fn roll_back_disk(&mut self, world: &mut World, id: u64) -> bool {
+        world.mesh.heal();
+        world.mesh.set_conditions(HEALTHY_NETWORK);
+        wait(world, GOSSIP_SETTLE_TIME).await;
+        let seed = self.rng.random();
         let Some(machine) = world.machines.get(&id) else { return false };
-        let copy = machine.copy_disk(chance);
-        wait(world, Duration::from_millis(self.chance.random_range(300..=2_000))).await;
-        if !world.put_back(id, copy) {
+        let copy = machine.copy_disk(seed);
+        wait(world, Duration::from_millis(self.rng.random_range(300..=2_000))).await;
+        if !world.roll_back_disk(id, copy) {
             return false;
         }
-        let until = Instant::now() + NOTICED;
-        while world.old == Some(id) && Instant::now() < until {
+        let until = Instant::now() + DETECTION_TIMEOUT;
+        while world.rolled_back == Some(id) && Instant::now() < until {
             wait(world, Duration::from_millis(100)).await;
         }
         // A node that cannot start yet is detected later.
-        world.old != Some(id)
+        world.rolled_back != Some(id)
     }
 
     /// Asks the leader to transfer leadership. Returns whether it was running and still the leader.
@@ -372,43 +374,43 @@ impl Nemesis {
         if replica.status().role != Role::Leader {
             return false;
         }
-        let gone = replica.step_down().await;
-        let fate = if gone { Fate::Done } else { Fate::Refused };
-        world.mesh.tally.count(Deed::HandOver(fate));
+        let transferred = replica.step_down().await;
+        let result = if transferred { CallResult::Done } else { CallResult::Rejected };
+        world.mesh.counters.count(Activity::LeadershipTransfer(result));
         true
     }
 
     /// Stops a node gracefully and schedules its restart. Returns whether it was running.
     async fn stop(&mut self, world: &mut World, id: u64) -> bool {
         let Some(replica) = world.machine(id).replica().cloned() else { return false };
-        end(world, id, &replica).await;
-        self.switch_on(world, id);
+        stop_gracefully(world, id, &replica).await;
+        self.schedule_restart(world, id);
         true
     }
 
     /// Performs a rolling upgrade. Returns whether any node was running.
-    async fn roll(&mut self, world: &mut World, ids: &[u64]) -> bool {
+    async fn rolling_upgrade(&mut self, world: &mut World, ids: &[u64]) -> bool {
         let mut rolled = 0;
         for id in ids {
             let Some(machine) = world.machines.get_mut(id) else { continue };
-            machine.retune(&mut self.chance);
+            machine.randomize_settings(&mut self.rng);
             machine.level = FeatureLevel::NEWEST;
             if let Some(replica) = machine.replica().cloned() {
-                end(world, *id, &replica).await;
+                stop_gracefully(world, *id, &replica).await;
                 rolled += 1;
             }
             world.start(*id).await;
-            wait(world, Duration::from_millis(self.chance.random_range(200..=800))).await;
+            wait(world, Duration::from_millis(self.rng.random_range(200..=800))).await;
         }
-        self.raise(world).await;
+        self.raise_level(world).await;
         rolled > 0
     }
 
     /// Requests a higher feature level. Returns whether any node was running.
-    async fn raise(&mut self, world: &mut World) -> bool {
-        let Some((_, replica)) = world.mesh.somebody(&mut self.chance) else { return false };
-        let before = std::mem::replace(&mut world.raised, true);
-        let until = Instant::now() + RAISE;
+    async fn raise_level(&mut self, world: &mut World) -> bool {
+        let Some((_, replica)) = world.mesh.random_node(&mut self.rng) else { return false };
+        let before = std::mem::replace(&mut world.level_raised, true);
+        let until = Instant::now() + RAISE_TIMEOUT;
         let raising = tokio::spawn(async move {
             let raised = replica.raise_level(Some(OPERATOR), until);
             tokio::time::timeout_at(until, raised).await
@@ -416,27 +418,31 @@ impl Nemesis {
         while !raising.is_finished() {
             wait(world, Duration::from_millis(50)).await;
         }
-        let fate = match raising.await {
-            Ok(Ok(Ok(_))) => Fate::Done,
+        let result = match raising.await {
+            Ok(Ok(Ok(_))) => CallResult::Done,
             Ok(Ok(Err(RaiseError::Behind { .. }))) => {
-                world.raised = before;
-                Fate::Refused
+                world.level_raised = before;
+                CallResult::Rejected
             }
-            _ => Fate::Unknown,
+            _ => CallResult::Unknown,
         };
-        world.mesh.tally.count(Deed::Raised(fate));
+        world.mesh.counters.count(Activity::LevelRaise(result));
         true
     }
 
-    fn isolate(&self, world: &World, id: u64) -> Meets {
+    fn isolate(&self, world: &World, id: u64) -> Effect {
         let others = world.ids().into_iter().filter(|other| *other != id);
-        Meets::Cut(world.mesh.cut(others.flat_map(|other| [(id, other), (other, id)])))
+        Effect::Cut(world.mesh.cut(others.flat_map(|other| [(id, other), (other, id)])))
     }
 
-    fn storm(&mut self) -> Weather {
-        let longest = self.chance.random_range(5_000..=120_000);
-        let lost = self.chance.random_range(0..=150);
-        Weather { micros: (200, longest), lost, twice: self.chance.random_range(0..=100) }
+    fn unreliable_conditions(&mut self) -> NetworkConditions {
+        let longest = self.rng.random_range(5_000..=120_000);
+        let lost = self.rng.random_range(0..=150);
+        NetworkConditions {
+            micros: (200, longest),
+            lost,
+            duplicated: self.rng.random_range(0..=100),
+        }
     }
 }
 
@@ -451,17 +457,17 @@ async fn wait(world: &mut World, pause: Duration) {
 }
 
 /// Stops a node gracefully, and kills it if that takes too long.
-async fn end(world: &mut World, id: u64, replica: &Replica) {
-    drop(tokio::time::timeout(STOP, replica.stop()).await);
+async fn stop_gracefully(world: &mut World, id: u64, replica: &Replica) {
+    drop(tokio::time::timeout(STOP_TIMEOUT, replica.stop()).await);
     let mesh = world.mesh.clone();
     world.machine(id).kill(&mesh);
 }
 
 /// Requests a checkpoint. Returns whether the node was running.
-async fn ask_for_checkpoint(world: &mut World, id: u64) -> bool {
+async fn request_checkpoint(world: &mut World, id: u64) -> bool {
     let machine = world.machine(id);
     let Some(replica) = machine.replica().cloned() else { return false };
-    machine.asked_for_checkpoint = true;
+    machine.checkpoint_requested = true;
     let within = Duration::from_millis(500);
     drop(tokio::time::timeout(within, replica.checkpoint_now()).await);
     true

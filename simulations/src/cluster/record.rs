@@ -1,33 +1,33 @@
 //! The history of client requests and responses: everything that is visible from outside.
 
-use ledger::{Act, Applied, Digest};
+use ledger::{Applied, Digest, Operation};
 use replica::Consistency;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// One client request, however many times it was sent.
 #[derive(Clone, Debug)]
-pub struct Asked {
+pub struct RecordedRequest {
     /// The client's number.
     pub client: u32,
     /// The author's principal. Each request for a place has its own.
     pub principal: u64,
     /// The requested operation.
-    pub act: Act,
+    pub operation: Operation,
     /// When it was first sent, in microseconds.
-    pub begun: u64,
+    pub started: u64,
     /// The time of the response, and the response. `None` while the outcome is unknown.
-    pub answer: Option<(u64, Applied)>,
+    pub response: Option<(u64, Applied)>,
     /// Whether the request definitely failed without effect and was not retried.
-    pub denied: bool,
+    pub failed: bool,
 }
 
 /// One read.
 #[derive(Clone, Debug)]
-pub struct Seen {
+pub struct RecordedRead {
     /// When it was sent, in microseconds.
-    pub begun: u64,
+    pub started: u64,
     /// The requested consistency.
-    pub want: Consistency,
+    pub consistency: Consistency,
     /// The returned revision.
     pub revision: u64,
     /// The state digest at that revision.
@@ -38,39 +38,52 @@ pub struct Seen {
 
 /// A handle to the client history. Clones share it.
 #[derive(Clone, Default)]
-pub struct Record(Arc<Mutex<Notes>>);
+pub struct Recorder(Arc<Mutex<ClientHistory>>);
 
 /// The recorded writes and reads.
 #[derive(Default)]
-pub struct Notes {
+pub struct ClientHistory {
     /// Writes, in the order they were sent.
-    pub asked: Vec<Asked>,
+    pub requests: Vec<RecordedRequest>,
     /// Reads, in the order they returned.
-    pub seen: Vec<Seen>,
+    pub reads: Vec<RecordedRead>,
     /// Requests that got two different responses.
     pub contradicted: Vec<String>,
 }
 
-impl Record {
+impl Recorder {
     /// Locks and returns the history.
-    pub fn notes(&self) -> MutexGuard<'_, Notes> {
+    pub fn history(&self) -> MutexGuard<'_, ClientHistory> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Records a request that is about to be sent. Returns its index, for recording the response.
-    pub fn ask(&self, client: u32, principal: u64, act: Act, begun: u64) -> usize {
-        let mut notes = self.notes();
-        notes.asked.push(Asked { client, principal, act, begun, answer: None, denied: false });
-        notes.asked.len() - 1
+    pub fn record_request(
+        &self,
+        client: u32,
+        principal: u64,
+        operation: Operation,
+        started: u64,
+    ) -> usize {
+        let mut history = self.history();
+        history.requests.push(RecordedRequest {
+            client,
+            principal,
+            operation,
+            started,
+            response: None,
+            failed: false,
+        });
+        history.requests.len() - 1
     }
 
     /// Records a response.
-    pub fn told(&self, number: usize, at: u64, applied: Applied) {
-        self.notes().asked[number].answer = Some((at, applied));
+    pub fn record_response(&self, index: usize, at: u64, applied: Applied) {
+        self.history().requests[index].response = Some((at, applied));
     }
 
     /// Records that a request definitely failed without effect.
-    pub fn denied(&self, number: usize) {
-        self.notes().asked[number].denied = true;
+    pub fn record_failure(&self, index: usize) {
+        self.history().requests[index].failed = true;
     }
 }

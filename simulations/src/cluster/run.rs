@@ -1,30 +1,30 @@
 //! One simulation run, fully determined by its seed.
 
-use super::checkers::{Evidence, Judge, Violation, judge};
+use super::checkers::{Checker, Evidence, Violation, check};
 use super::clients::citizens::CITIZENS;
 use super::clients::clinic::CLINIC;
-use super::clients::desk::{Counter, Desk};
+use super::clients::desk::{ClientContext, Desk};
 use super::clients::referrals::REFERRERS;
-use super::clients::registry::{make_room, register};
-use super::clients::visitor::visit;
+use super::clients::registry::{add_capacity, vary_capacity};
+use super::clients::visitor::run_visitors;
 use super::clients::ward::Ward;
-use super::clients::watcher::{Diary, watch};
-use super::clock::right;
+use super::clients::watcher::{WatchLog, watch};
+use super::clock::true_time;
 use super::mutant::Mutant;
-use super::nation::{FACILITIES, founding, operator};
-use super::nemesis::{Fault, Nemesis, Struck};
+use super::nation::{FACILITIES, bootstrap_commands, operator};
+use super::nemesis::{Fault, FaultCounts, Nemesis};
 use super::panics;
-use super::record::Record;
+use super::record::Recorder;
 use super::seed::Seed;
-use super::tally::Deed;
+use super::tally::Activity;
 use super::trace::Trace;
-use super::trial::try_everything;
+use super::trial::check_liveness;
 use super::world::World;
 use ledger::model::{Moment, ReferralId, Revision, Stage};
 use ledger::{Event, View};
 use rand::Rng;
-use replica::{CheckpointPolicy, Consistency, Instant, LogStatus, Replica, Soundness};
-use router::Atlas;
+use replica::{CheckpointPolicy, Consistency, Instant, IntegrityReport, LogStatus, Replica};
+use router::ServiceIndex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,7 +32,7 @@ use tokio::runtime::{Builder, RngSeed};
 
 /// The parameters of a run.
 #[derive(Clone, Copy, Debug)]
-pub struct Plan {
+pub struct RunConfig {
     /// The RNG seed.
     pub seed: u64,
     /// Number of machines.
@@ -42,24 +42,24 @@ pub struct Plan {
     /// The injected bug, if any.
     pub mutant: Option<Mutant>,
     /// Whether the trace is printed.
-    pub show: bool,
+    pub show_trace: bool,
 }
 
 /// The results of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Verdict {
+pub struct RunResult {
     /// The hash of the trace.
     pub hash: String,
     /// Number of client requests.
-    pub asked: usize,
+    pub requests: usize,
     /// Number of committed commands.
     pub revisions: u64,
     /// Simulated time, in seconds.
     pub seconds: u64,
     /// How often each fault was injected and had an effect.
-    pub faults: BTreeMap<Fault, Struck>,
+    pub faults: BTreeMap<Fault, FaultCounts>,
     /// How often each kind of activity occurred.
-    pub deeds: BTreeMap<Deed, u64>,
+    pub activity: BTreeMap<Activity, u64>,
     /// The violations found.
     pub violations: Vec<Violation>,
 }
@@ -72,17 +72,17 @@ const DESKS: u32 = 5;
 /// Number of watchers.
 const WATCHERS: u32 = 2;
 /// Time limit after healing for all requests to finish and all nodes to converge.
-const HEALING: Duration = Duration::from_secs(40);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// Duration of the final idle phase: longer than any desk's hold.
-const REST: Duration = Duration::from_secs(15);
+const IDLE_DURATION: Duration = Duration::from_secs(15);
 /// Time for a new leader to plan every searching referral.
-const SEEN: Duration = Duration::from_millis(500);
+const PLANNING_TIME: Duration = Duration::from_millis(500);
 /// Time for a healthy cluster to offer a free place to a searching referral. The dispatcher replans
 /// each one every five seconds.
-const FOUND: Duration = Duration::from_secs(7);
+const OFFER_TIMEOUT: Duration = Duration::from_secs(7);
 /// Time limit for a checkpoint and the following purge in an idle cluster.
-const PURGE: Duration = Duration::from_secs(1);
+const PURGE_TIMEOUT: Duration = Duration::from_secs(1);
 /// How late a timer may fire, in microseconds. A follower learns of it after its leader.
 const LATE_MICROS: u64 = 2_000_000;
 
@@ -91,8 +91,8 @@ const LATE_MICROS: u64 = 2_000_000;
 /// # Panics
 /// Panics if the runtime cannot be created.
 #[must_use]
-pub fn run(plan: Plan) -> Verdict {
-    let seed = Seed(plan.seed);
+pub fn run(config: RunConfig) -> RunResult {
+    let seed = Seed(config.seed);
     panics::begin();
     let runtime = Builder::new_current_thread()
         .enable_time()
@@ -100,108 +100,108 @@ pub fn run(plan: Plan) -> Verdict {
         .rng_seed(RngSeed::from_bytes(&seed.number("runtime").to_be_bytes()))
         .build()
         .expect("a runtime without I/O can always be built");
-    let mut verdict = runtime.block_on(live(plan, seed));
+    let mut result = runtime.block_on(simulate(config, seed));
     let panicked = panics::count();
     if panicked > 0 {
-        verdict.violations.push(Judge::Panics.finds(format!("{panicked} panics occurred")));
+        result.violations.push(Checker::Panics.violation(format!("{panicked} panics occurred")));
     }
-    verdict
+    result
 }
 
-async fn live(plan: Plan, seed: Seed) -> Verdict {
-    let trace = Trace::new(plan.show);
-    let mut world = World::new(seed, plan.nodes, trace.clone(), plan.mutant);
-    world.found().await;
-    let mut verdict = Verdict::default();
-    if !lay_the_ground(&world, seed).await {
-        let what = String::from("the initial data could not be loaded");
-        verdict.violations.push(Judge::Founding.finds(what));
-        verdict.hash = trace.hash();
-        world.end();
-        return verdict;
+async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
+    let trace = Trace::new(config.show_trace);
+    let mut world = World::new(seed, config.nodes, trace.clone(), config.mutant);
+    world.bootstrap().await;
+    let mut result = RunResult::default();
+    if !load_initial_data(&world, seed).await {
+        let message = String::from("the initial data could not be loaded");
+        result.violations.push(Checker::Founding.violation(message));
+        result.hash = trace.hash();
+        world.shut_down();
+        return result;
     }
-    let record = Record::default();
-    let (mesh, mutant) = (world.mesh.clone(), plan.mutant);
-    let counter = Counter { mesh, record: record.clone(), trace: trace.clone(), mutant };
-    let until = Instant::now() + Duration::from_secs(plan.seconds);
-    let (desks, wards) = serve(&counter, seed, until);
-    let diaries: Vec<_> = (0..WATCHERS).map(|_| Diary::default()).collect();
-    for (number, diary) in diaries.iter().enumerate() {
-        let chance = seed.stream(&format!("watcher {number}"));
-        tokio::spawn(watch(counter.clone(), chance, diary.clone()));
+    let record = Recorder::default();
+    let (mesh, mutant) = (world.mesh.clone(), config.mutant);
+    let context = ClientContext { mesh, record: record.clone(), trace: trace.clone(), mutant };
+    let until = Instant::now() + Duration::from_secs(config.seconds);
+    let (desks, wards) = spawn_clients(&context, seed, until);
+    let watch_logs: Vec<_> = (0..WATCHERS).map(|_| WatchLog::default()).collect();
+    for (number, watch_log) in watch_logs.iter().enumerate() {
+        let rng = seed.stream(&format!("watcher {number}"));
+        tokio::spawn(watch(context.clone(), rng, watch_log.clone()));
     }
     let mut nemesis = Nemesis::new(seed.stream("nemesis"));
-    nemesis.work(&mut world, until).await;
+    nemesis.run(&mut world, until).await;
 
     trace.line(format_args!("healing"));
     world.heal();
-    let mut healed = heal(&mut world, &desks).await;
-    if healed.is_none() {
+    let mut recovery_error = wait_for_recovery(&mut world, &desks).await;
+    if recovery_error.is_none() {
         wards.iter().for_each(tokio::task::JoinHandle::abort);
-        if !world.rots() {
-            let chance = seed.stream("trial");
-            let found = try_everything(&mut world, counter.clone(), chance).await;
-            verdict.violations.extend(found);
+        if !world.has_corruption() {
+            let rng = seed.stream("trial");
+            let violations = check_liveness(&mut world, context.clone(), rng).await;
+            result.violations.extend(violations);
         }
-        healed = rest(&mut world, &trace).await;
+        recovery_error = run_idle_phase(&mut world, &trace).await;
     }
-    let mut rested = BTreeMap::new();
-    if healed.is_none() {
-        rested = cover(&mut world).await;
+    let mut idle_logs = BTreeMap::new();
+    if recovery_error.is_none() {
+        idle_logs = checkpoint_all(&mut world).await;
         // The checkpoints may have revealed corruption, so wait for recovery again.
-        healed = heal(&mut world, &desks).await;
+        recovery_error = wait_for_recovery(&mut world, &desks).await;
     }
     let histories = histories(&world).await;
-    world.machines.values().for_each(|machine| machine.search(&world.mesh));
+    world.machines.values().for_each(|machine| machine.scan_for_leaks(&world.mesh));
     let evidence = Evidence {
         histories,
         leaks: world.mesh.leaks(),
-        diaries: diaries.iter().map(Diary::read).collect(),
+        watch_logs: watch_logs.iter().map(WatchLog::read).collect(),
         machines: world.ids(),
-        rested,
-        healed: healed.is_none(),
-        misled: world.misled,
+        idle_logs,
+        healed: recovery_error.is_none(),
+        clocks_skewed: world.clocks_skewed,
     };
-    verdict.violations.append(&mut world.complaints);
-    verdict.violations.extend(healed.map(|what| Judge::Healing.finds(what)));
-    verdict.violations.extend(judge(&evidence, &record.notes()));
-    verdict.hash = trace.hash();
-    verdict.asked = record.notes().asked.len();
-    verdict.revisions = evidence.histories.first().map_or(0, |history| history.revision);
-    verdict.seconds = trace.micros() / 1_000_000;
-    verdict.faults = nemesis.counts;
+    result.violations.append(&mut world.violations);
+    result.violations.extend(recovery_error.map(|message| Checker::Healing.violation(message)));
+    result.violations.extend(check(&evidence, &record.history()));
+    result.hash = trace.hash();
+    result.requests = record.history().requests.len();
+    result.revisions = evidence.histories.first().map_or(0, |history| history.revision);
+    result.seconds = trace.micros() / 1_000_000;
+    result.faults = nemesis.counts;
     if let Some(history) = evidence.histories.first() {
-        counter.mesh.tally.rested(&history.events);
+        context.mesh.counters.count_events(&history.events);
     }
-    verdict.deeds = counter.mesh.tally.counts();
-    world.end();
-    verdict
+    result.activity = context.mesh.counters.counts();
+    world.shut_down();
+    result
 }
 
 /// Spawns the clients. Returns the tasks of the desks, which are awaited, and of the wards.
-fn serve(counter: &Counter, seed: Seed, until: Instant) -> (Tasks, Tasks) {
+fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks, Tasks) {
     let mut desks = Tasks::new();
     for number in 0..DESKS {
-        let desk = Desk::new(number, counter.clone(), seed.stream(&format!("desk {number}")));
-        desks.push(tokio::spawn(desk.work(until)));
+        let desk = Desk::new(number, context.clone(), seed.stream(&format!("desk {number}")));
+        desks.push(tokio::spawn(desk.run(until)));
     }
-    desks.push(tokio::spawn(visit(counter.clone(), seed.stream("visitors"), until)));
-    tokio::spawn(CITIZENS.call(counter.clone(), seed.stream("citizens"), until));
-    tokio::spawn(register(counter.clone(), seed.stream("registry"), until));
-    tokio::spawn(CLINIC.call(counter.clone(), seed.stream("clinic"), until));
-    tokio::spawn(REFERRERS.call(counter.clone(), seed.stream("referrals"), until));
+    desks.push(tokio::spawn(run_visitors(context.clone(), seed.stream("visitors"), until)));
+    tokio::spawn(CITIZENS.run(context.clone(), seed.stream("citizens"), until));
+    tokio::spawn(vary_capacity(context.clone(), seed.stream("registry"), until));
+    tokio::spawn(CLINIC.run(context.clone(), seed.stream("clinic"), until));
+    tokio::spawn(REFERRERS.run(context.clone(), seed.stream("referrals"), until));
     let mut wards = Tasks::new();
     for facility in 0..FACILITIES {
-        let chance = seed.stream(&format!("ward {facility}"));
-        wards.push(tokio::spawn(Ward::new(facility, counter.clone(), chance).work()));
+        let rng = seed.stream(&format!("ward {facility}"));
+        wards.push(tokio::spawn(Ward::new(facility, context.clone(), rng).run()));
     }
     (desks, wards)
 }
 
 /// Loads the initial data, and returns whether that succeeded. Most clusters that run only the
 /// newest binary start at its feature level, as with `cupo cluster init`.
-async fn lay_the_ground(world: &World, seed: Seed) -> bool {
-    let is_newest = world.raised && seed.stream("first level").random_ratio(3, 4);
+async fn load_initial_data(world: &World, seed: Seed) -> bool {
+    let is_newest = world.level_raised && seed.stream("first level").random_ratio(3, 4);
     for _ in 0..50 {
         tokio::time::sleep(Duration::from_millis(200)).await;
         let Some(replica) = world.replicas().first().cloned() else {
@@ -211,7 +211,7 @@ async fn lay_the_ground(world: &World, seed: Seed) -> bool {
         if is_newest && replica.raise_level(Some(operator()), until).await.is_err() {
             continue;
         }
-        if replica.propose(founding(), until).await.is_ok() {
+        if replica.propose(bootstrap_commands(), until).await.is_ok() {
             return true;
         }
     }
@@ -220,46 +220,52 @@ async fn lay_the_ground(world: &World, seed: Seed) -> bool {
 
 /// Waits until every desk has finished and all nodes have converged. Returns a description if that
 /// times out.
-async fn heal(world: &mut World, desks: &[tokio::task::JoinHandle<()>]) -> Option<String> {
-    let until = Instant::now() + HEALING;
+async fn wait_for_recovery(
+    world: &mut World,
+    desks: &[tokio::task::JoinHandle<()>],
+) -> Option<String> {
+    let until = Instant::now() + RECOVERY_TIMEOUT;
     while Instant::now() < until {
         tokio::time::sleep(Duration::from_millis(100)).await;
         world.supervise().await;
-        if desks.iter().all(tokio::task::JoinHandle::is_finished) && converged(world).await {
+        if desks.iter().all(tokio::task::JoinHandle::is_finished) && has_converged(world).await {
             return None;
         }
     }
     let open = desks.iter().filter(|desk| !desk.is_finished()).count();
     let statuses: Vec<_> = world.replicas().iter().map(Replica::status).collect();
     let nodes: Vec<_> = statuses.iter().map(|s| (s.node.0, s.role, s.revision.0)).collect();
-    Some(format!("{HEALING:?} after healing, {open} desks are still waiting; nodes {nodes:?}"))
+    Some(format!(
+        "{RECOVERY_TIMEOUT:?} after healing, {open} desks are still waiting; nodes {nodes:?}"
+    ))
 }
 
 /// Runs the idle phase, in which timers must fire without client requests. Returns a description if
 /// one did not.
-async fn rest(world: &mut World, trace: &Trace) -> Option<String> {
+async fn run_idle_phase(world: &mut World, trace: &Trace) -> Option<String> {
     // Let the current leader see that there is no capacity before adding some.
-    tokio::time::sleep(SEEN).await;
+    tokio::time::sleep(PLANNING_TIME).await;
     if let Some(replica) = world.replicas().first() {
-        make_room(replica).await;
+        add_capacity(replica).await;
     }
-    let (until, mut waited) = (Instant::now() + REST, None);
+    let (until, mut waited) = (Instant::now() + IDLE_DURATION, None);
     while Instant::now() < until {
         tokio::time::sleep(Duration::from_millis(100)).await;
         world.supervise().await;
-        if waited.is_none() && until - Instant::now() < FOUND {
-            let wait = still_wait(world);
+        if waited.is_none() && until - Instant::now() < OFFER_TIMEOUT {
+            let wait = starved_referrals(world);
             trace.line(format_args!("{wait:?} are waiting for a place"));
             waited = Some(wait);
         }
     }
     let waited = waited.unwrap_or_default();
-    let wait: Vec<_> = still_wait(world).intersection(&waited).copied().collect();
+    let wait: Vec<_> = starved_referrals(world).intersection(&waited).copied().collect();
     if !wait.is_empty() {
-        let what = format!("{wait:?} got no offer within {FOUND:?} although a place is free");
-        world.complaints.push(Judge::Referral.finds(what));
+        let message =
+            format!("{wait:?} got no offer within {OFFER_TIMEOUT:?} although a place is free");
+        world.violations.push(Checker::Referral.violation(message));
     }
-    let late = right(trace.micros()).micros().saturating_sub(LATE_MICROS);
+    let late = true_time(trace.micros()).micros().saturating_sub(LATE_MICROS);
     for replica in world.replicas() {
         let view = replica.view();
         if let Some(due) = view.next_due().filter(|due| due.micros() < late) {
@@ -271,33 +277,34 @@ async fn rest(world: &mut World, trace: &Trace) -> Option<String> {
 }
 
 /// Returns the referrals that are still searching although a place is free, with their rounds.
-fn still_wait(world: &World) -> BTreeSet<(ReferralId, u32)> {
+fn starved_referrals(world: &World) -> BTreeSet<(ReferralId, u32)> {
     let replicas = world.replicas();
     let Some(view) = replicas.first().map(Replica::view) else { return BTreeSet::new() };
-    let (atlas, now) = (Atlas::draw(&view), view.moment());
-    let found = |id| {
-        router::plan(&atlas, &view, id, now).filter(|made| !made.offering.candidates.is_empty())
+    let (atlas, now) = (ServiceIndex::build(&view), view.moment());
+    let proposal_for = |id| {
+        router::plan(&atlas, &view, id, now)
+            .filter(|proposal| !proposal.offering.candidates.is_empty())
     };
-    let waiting = view.referrals_at(Stage::Searching).filter(|(id, _)| found(*id).is_some());
+    let waiting = view.referrals_at(Stage::Searching).filter(|(id, _)| proposal_for(*id).is_some());
     waiting.map(|(id, referral)| (id, referral.round)).collect()
 }
 
 /// Requests a checkpoint from every node and waits for the purge. Returns each log's status before
 /// that.
-async fn cover(world: &mut World) -> BTreeMap<u64, LogStatus> {
-    let mut rested = BTreeMap::new();
+async fn checkpoint_all(world: &mut World) -> BTreeMap<u64, LogStatus> {
+    let mut idle_logs = BTreeMap::new();
     for replica in world.replicas() {
         let status = replica.status();
-        rested.insert(status.node.0, status.log);
-        drop(tokio::time::timeout(PURGE, replica.checkpoint_now()).await);
+        idle_logs.insert(status.node.0, status.log);
+        drop(tokio::time::timeout(PURGE_TIMEOUT, replica.checkpoint_now()).await);
     }
-    tokio::time::sleep(PURGE).await;
+    tokio::time::sleep(PURGE_TIMEOUT).await;
     world.supervise().await;
-    rested
+    idle_logs
 }
 
 /// Returns whether all nodes are up and have reached the revision of a linearizable read.
-async fn converged(world: &World) -> bool {
+async fn has_converged(world: &World) -> bool {
     let replicas = world.replicas();
     if replicas.len() < world.machines.len() || world.operator.is_busy() {
         return false;
@@ -305,13 +312,13 @@ async fn converged(world: &World) -> bool {
     let Some(first) = replicas.first() else {
         return false;
     };
-    let soon = Instant::now() + Duration::from_secs(2);
-    let Ok(view) = first.read(Consistency::Linearizable, soon).await else {
+    let deadline = Instant::now() + Duration::from_secs(2);
+    let Ok(view) = first.read(Consistency::Linearizable, deadline).await else {
         return false;
     };
     for replica in &replicas {
-        let want = Consistency::AtLeast(view.revision());
-        if replica.read(want, soon).await.is_err() {
+        let consistency = Consistency::AtLeast(view.revision());
+        if replica.read(consistency, deadline).await.is_err() {
             return false;
         }
     }
@@ -343,7 +350,7 @@ pub struct History {
     /// The ledger invariant that the state violates, if any.
     pub violation: Option<String>,
     /// Integrity errors found on a disk without injected corruption.
-    pub unsound: Option<Soundness>,
+    pub corruption: Option<IntegrityReport>,
 }
 
 /// Reads every running node's journal up to its current revision.
@@ -352,9 +359,9 @@ async fn histories(world: &World) -> Vec<History> {
     for machine in world.machines.values() {
         let Some(replica) = machine.replica() else { continue };
         let (view, status) = (replica.view(), replica.status());
-        let voters = status.members.iter().filter(|member| member.votes);
-        let found = replica.look_through();
-        let unsound = !found.is_sound() && !world.is_rotten(status.node.0);
+        let voters = status.members.iter().filter(|member| member.is_voter);
+        let integrity = replica.check_integrity();
+        let corruption = !integrity.is_intact() && !world.is_corrupted(status.node.0);
         let mut history = History {
             node: status.node.0,
             voters: voters.map(|voter| voter.member.id.0).collect(),
@@ -365,16 +372,16 @@ async fn histories(world: &World) -> Vec<History> {
             digest: view.digest(),
             log: status.log,
             checkpoint: machine.checkpoint,
-            checkpoints: machine.checkpoints_kept(),
+            checkpoints: machine.checkpoint_count(),
             violation: view.violation().map(|violation| format!("{violation:?}")),
-            unsound: unsound.then_some(found),
+            corruption: corruption.then_some(integrity),
         };
         if let Ok(mut watch) = replica.watch(Revision(0)) {
             while history.revision < view.revision().0 {
                 match tokio::time::timeout(Duration::from_secs(2), watch.next()).await {
-                    Ok(Ok(happenings)) => {
-                        history.events.extend_from_slice(&happenings.events);
-                        history.revision = happenings.through.0;
+                    Ok(Ok(batch)) => {
+                        history.events.extend_from_slice(&batch.events);
+                        history.revision = batch.through.0;
                     }
                     _ => break,
                 }

@@ -2,7 +2,7 @@
 //! counted.
 
 use ledger::model::BasisKind;
-use ledger::{Act, Event, Happening, Outcome};
+use ledger::{Event, EventKind, Operation, Outcome};
 use replica::{Consistency, PeerCall};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -10,56 +10,56 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 /// A kind of activity in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Deed {
+pub enum Activity {
     /// A client read.
-    Read(Freshness, Fate),
+    Read(Freshness, CallResult),
     /// A client write.
-    Write(Kind, Fate),
+    Write(WriteKind, CallResult),
     /// A call between nodes.
-    Call(PeerCall, Fate),
+    Call(PeerCall, CallResult),
     /// A message was blocked by a cut link.
     Cut,
     /// One request was sent to two nodes at once.
-    AskedTwice,
+    SentTwice,
     /// A node was first seen to lead in a term.
     LeaderElected,
     /// A leadership transfer was requested.
-    HandOver(Fate),
+    LeadershipTransfer(CallResult),
     /// A higher feature level was requested.
-    Raised(Fate),
+    LevelRaise(CallResult),
     /// The set of voters changed.
     MembersChanged,
     /// A node took a checkpoint on its own.
     CheckpointTaken,
     /// A node took a checkpoint on request.
-    CheckpointAsked,
+    CheckpointRequested,
     /// A node installed a checkpoint from a peer.
     CheckpointInstalled,
     /// A log was purged.
     LogPurged,
     /// Care crossed institutions on this kind of legal basis.
-    Rested(BasisKind),
+    Crossing(BasisKind),
     /// A booking awaited the patient's decision.
     Undecided,
     /// A request was denied for lack of a legal basis.
     Denied,
     /// An emergency patient was sent to a full ward.
-    Crowded,
+    Overcapacity,
     /// A weekly agenda gained or lost weeks.
     WeeksChanged,
 }
 
 /// The result of a request or message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fate {
+pub enum CallResult {
     /// It succeeded.
     Done,
     /// It was rejected.
-    Refused,
+    Rejected,
     /// The outcome is unknown, or no response arrived.
     Unknown,
     /// It was duplicated.
-    Twice,
+    Duplicated,
 }
 
 /// The consistency level of a read.
@@ -75,7 +75,7 @@ pub enum Freshness {
 
 /// The kinds of client write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum WriteKind {
     /// Hold or book a place.
     Hold,
     /// Confirm a hold.
@@ -93,11 +93,11 @@ pub enum Kind {
     /// Confirm a ward's number of beds.
     Capacity,
     /// Grant a consent.
-    Permit,
+    GrantConsent,
     /// Revoke a consent.
-    Withdraw,
+    RevokeConsent,
     /// Answer a consent request.
-    Answer,
+    AnswerConsent,
     /// Decide whether to keep or release a booking.
     Decide,
     /// Enter a judicial order.
@@ -131,15 +131,15 @@ pub enum Kind {
     /// Set a ward's intake rules.
     Intake,
     /// Publish a schedule.
-    Hours,
+    PutSchedule,
     /// Open more weeks of a schedule.
-    Roll,
+    RollSchedule,
     /// Book a series of visits.
     Series,
     /// Join a waiting list.
-    Wait,
+    JoinWaiting,
     /// Leave a waiting list.
-    Leave,
+    LeaveWaiting,
     /// Hold a slot for a waiting patient.
     OfferSlot,
     /// Confirm attendance.
@@ -154,8 +154,8 @@ impl Freshness {
     const ALL: [Self; 3] = [Self::Linearizable, Self::AtLeast, Self::Stale];
 
     /// Returns the level of a read.
-    pub const fn of(want: Consistency) -> Self {
-        match want {
+    pub const fn of(consistency: Consistency) -> Self {
+        match consistency {
             Consistency::Linearizable => Self::Linearizable,
             Consistency::AtLeast(_) => Self::AtLeast,
             Consistency::Stale { .. } => Self::Stale,
@@ -163,12 +163,12 @@ impl Freshness {
     }
 }
 
-impl Kind {
+impl WriteKind {
     /// Writes by citizens, courts and authorities, which are never retried.
-    const SAID: [Self; 10] = [
-        Self::Permit,
-        Self::Withdraw,
-        Self::Answer,
+    const LEGAL: [Self; 10] = [
+        Self::GrantConsent,
+        Self::RevokeConsent,
+        Self::AnswerConsent,
         Self::Decide,
         Self::Order,
         Self::Countersign,
@@ -179,7 +179,7 @@ impl Kind {
     ];
 
     /// Referral writes, which are mostly sent once.
-    const REFERRED: [Self; 8] = [
+    const REFERRAL: [Self; 8] = [
         Self::Refer,
         Self::Triage,
         Self::Offer,
@@ -191,12 +191,12 @@ impl Kind {
     ];
 
     /// The clinic's writes.
-    const SCHEDULED: [Self; 9] = [
-        Self::Hours,
-        Self::Roll,
+    const SCHEDULING: [Self; 9] = [
+        Self::PutSchedule,
+        Self::RollSchedule,
         Self::Series,
-        Self::Wait,
-        Self::Leave,
+        Self::JoinWaiting,
+        Self::LeaveWaiting,
         Self::OfferSlot,
         Self::Attend,
         Self::Modality,
@@ -215,156 +215,159 @@ impl Kind {
     ];
 
     /// Returns the kind of an operation, or `None` if no simulated client sends it.
-    pub const fn of(act: &Act) -> Option<Self> {
-        Some(match act {
-            Act::Hold(_) => Self::Hold,
-            Act::Confirm(_) => Self::Confirm,
-            Act::Release(_) => Self::Release,
-            Act::Cancel(_) => Self::Cancel,
-            Act::Arrive(_) => Self::Arrive,
-            Act::Discharge(_) => Self::Discharge,
-            Act::Report(_) => Self::Report,
-            Act::ConfirmCapacity(_) => Self::Capacity,
-            Act::GrantConsent(_) => Self::Permit,
-            Act::RevokeConsent(_) => Self::Withdraw,
-            Act::AnswerConsentRequest(_) => Self::Answer,
-            Act::DecideBooking(_) => Self::Decide,
-            Act::EnterOrder(_) => Self::Order,
-            Act::CountersignOrder(_) => Self::Countersign,
-            Act::EndOrder(_) => Self::EndOrder,
-            Act::Justify(_) => Self::Justify,
-            Act::PutPolicy(_) => Self::Policy,
-            Act::FeedAffiliations(_) => Self::Affiliate,
-            Act::AttachEnvelope(_) => Self::Attach,
-            Act::RequestReferral(_) => Self::Refer,
-            Act::TriageReferral(_) => Self::Triage,
-            Act::MakeOffers(_) => Self::Offer,
-            Act::AnswerOffer(_) => Self::AnswerOffer,
-            Act::AdvanceReferral(_) => Self::Advance,
-            Act::CloseReferral(_) => Self::Close,
-            Act::ReturnReferral(_) => Self::Return,
-            Act::SetIntake(_) => Self::Intake,
-            Act::PutSchedule(_) => Self::Hours,
-            Act::RollSchedule(_) => Self::Roll,
-            Act::BookSeries(_) => Self::Series,
-            Act::JoinWaiting(_) => Self::Wait,
-            Act::LeaveWaiting(_) => Self::Leave,
-            Act::OfferPlace(_) => Self::OfferSlot,
-            Act::Attend(_) => Self::Attend,
-            Act::SetModality(_) => Self::Modality,
-            Act::Exchange(_) => Self::Exchange,
+    pub const fn of(operation: &Operation) -> Option<Self> {
+        Some(match operation {
+            Operation::Hold(_) => Self::Hold,
+            Operation::Confirm(_) => Self::Confirm,
+            Operation::Release(_) => Self::Release,
+            Operation::Cancel(_) => Self::Cancel,
+            Operation::Arrive(_) => Self::Arrive,
+            Operation::Discharge(_) => Self::Discharge,
+            Operation::Report(_) => Self::Report,
+            Operation::ConfirmCapacity(_) => Self::Capacity,
+            Operation::GrantConsent(_) => Self::GrantConsent,
+            Operation::RevokeConsent(_) => Self::RevokeConsent,
+            Operation::AnswerConsentRequest(_) => Self::AnswerConsent,
+            Operation::DecideBooking(_) => Self::Decide,
+            Operation::EnterOrder(_) => Self::Order,
+            Operation::CountersignOrder(_) => Self::Countersign,
+            Operation::EndOrder(_) => Self::EndOrder,
+            Operation::Justify(_) => Self::Justify,
+            Operation::PutPolicy(_) => Self::Policy,
+            Operation::FeedAffiliations(_) => Self::Affiliate,
+            Operation::AttachEnvelope(_) => Self::Attach,
+            Operation::RequestReferral(_) => Self::Refer,
+            Operation::TriageReferral(_) => Self::Triage,
+            Operation::MakeOffers(_) => Self::Offer,
+            Operation::AnswerOffer(_) => Self::AnswerOffer,
+            Operation::AdvanceReferral(_) => Self::Advance,
+            Operation::CloseReferral(_) => Self::Close,
+            Operation::ReturnReferral(_) => Self::Return,
+            Operation::SetIntake(_) => Self::Intake,
+            Operation::PutSchedule(_) => Self::PutSchedule,
+            Operation::RollSchedule(_) => Self::RollSchedule,
+            Operation::BookSeries(_) => Self::Series,
+            Operation::JoinWaiting(_) => Self::JoinWaiting,
+            Operation::LeaveWaiting(_) => Self::LeaveWaiting,
+            Operation::OfferPlace(_) => Self::OfferSlot,
+            Operation::Attend(_) => Self::Attend,
+            Operation::SetModality(_) => Self::Modality,
+            Operation::Exchange(_) => Self::Exchange,
             _ => return None,
         })
     }
 }
 
-impl Fate {
+impl CallResult {
     /// Returns the result for a command's outcome.
     pub const fn of(outcome: &Outcome) -> Self {
         match outcome {
             Outcome::Done(_) => Self::Done,
-            Outcome::Refused(_) => Self::Refused,
+            Outcome::Rejected(_) => Self::Rejected,
         }
     }
 }
 
-impl Deed {
+impl Activity {
     /// Returns the activities that a hundred runs must cover. It omits rejected bed confirmations,
     /// which no client causes, and network faults on rare calls (membership changes and checkpoint
     /// transfers).
     pub fn expected() -> Vec<Self> {
         let mut expected = vec![
             Self::Cut,
-            Self::AskedTwice,
+            Self::SentTwice,
             Self::LeaderElected,
-            Self::HandOver(Fate::Done),
-            Self::Raised(Fate::Done),
-            Self::Raised(Fate::Refused),
+            Self::LeadershipTransfer(CallResult::Done),
+            Self::LevelRaise(CallResult::Done),
+            Self::LevelRaise(CallResult::Rejected),
             Self::MembersChanged,
             Self::CheckpointTaken,
-            Self::CheckpointAsked,
+            Self::CheckpointRequested,
             Self::CheckpointInstalled,
             Self::LogPurged,
-            Self::Write(Kind::Capacity, Fate::Done),
-            Self::Write(Kind::Capacity, Fate::Unknown),
+            Self::Write(WriteKind::Capacity, CallResult::Done),
+            Self::Write(WriteKind::Capacity, CallResult::Unknown),
             Self::Undecided,
             Self::Denied,
-            Self::Crowded,
+            Self::Overcapacity,
             Self::WeeksChanged,
-            Self::Rested(BasisKind::Consent),
-            Self::Rested(BasisKind::JudicialOrder),
-            Self::Rested(BasisKind::Emergency),
-            Self::Rested(BasisKind::ConsentRequest),
-            Self::Rested(BasisKind::Kept),
-            Self::Write(Kind::Attach, Fate::Done),
-            Self::Write(Kind::Attach, Fate::Refused),
-            Self::Write(Kind::Withdraw, Fate::Refused),
-            Self::Write(Kind::Answer, Fate::Refused),
-            Self::Write(Kind::Countersign, Fate::Refused),
-            Self::Write(Kind::Policy, Fate::Refused),
+            Self::Crossing(BasisKind::Consent),
+            Self::Crossing(BasisKind::JudicialOrder),
+            Self::Crossing(BasisKind::Emergency),
+            Self::Crossing(BasisKind::ConsentRequest),
+            Self::Crossing(BasisKind::Kept),
+            Self::Write(WriteKind::Attach, CallResult::Done),
+            Self::Write(WriteKind::Attach, CallResult::Rejected),
+            Self::Write(WriteKind::RevokeConsent, CallResult::Rejected),
+            Self::Write(WriteKind::AnswerConsent, CallResult::Rejected),
+            Self::Write(WriteKind::Countersign, CallResult::Rejected),
+            Self::Write(WriteKind::Policy, CallResult::Rejected),
         ];
-        expected.extend(Kind::SAID.map(|kind| Self::Write(kind, Fate::Done)));
-        expected.extend(Kind::REFERRED.map(|kind| Self::Write(kind, Fate::Done)));
-        expected.extend(Kind::SCHEDULED.map(|kind| Self::Write(kind, Fate::Done)));
-        let refused = [Kind::Offer, Kind::AnswerOffer];
-        expected.extend(refused.map(|kind| Self::Write(kind, Fate::Refused)));
-        expected.push(Self::Write(Kind::Offer, Fate::Unknown));
+        expected.extend(WriteKind::LEGAL.map(|kind| Self::Write(kind, CallResult::Done)));
+        expected.extend(WriteKind::REFERRAL.map(|kind| Self::Write(kind, CallResult::Done)));
+        expected.extend(WriteKind::SCHEDULING.map(|kind| Self::Write(kind, CallResult::Done)));
+        let rejected = [WriteKind::Offer, WriteKind::AnswerOffer];
+        expected.extend(rejected.map(|kind| Self::Write(kind, CallResult::Rejected)));
+        expected.push(Self::Write(WriteKind::Offer, CallResult::Unknown));
         for freshness in Freshness::ALL {
-            let fates = [Fate::Done, Fate::Refused];
-            expected.extend(fates.map(|fate| Self::Read(freshness, fate)));
+            let results = [CallResult::Done, CallResult::Rejected];
+            expected.extend(results.map(|result| Self::Read(freshness, result)));
         }
-        for kind in Kind::ALL.into_iter().filter(|kind| *kind != Kind::Capacity) {
-            let fates = [Fate::Done, Fate::Refused, Fate::Unknown];
-            expected.extend(fates.map(|fate| Self::Write(kind, fate)));
+        for kind in WriteKind::ALL.into_iter().filter(|kind| *kind != WriteKind::Capacity) {
+            let results = [CallResult::Done, CallResult::Rejected, CallResult::Unknown];
+            expected.extend(results.map(|result| Self::Write(kind, result)));
         }
         for call in PeerCall::ALL {
-            expected.push(Self::Call(call, Fate::Done));
+            expected.push(Self::Call(call, CallResult::Done));
             if matches!(
                 call,
                 PeerCall::Vote
                     | PeerCall::Append
                     | PeerCall::Forward
                     | PeerCall::ReadIndex
-                    | PeerCall::Pulse
+                    | PeerCall::Gossip
             ) {
-                expected.extend([Fate::Unknown, Fate::Twice].map(|fate| Self::Call(call, fate)));
+                expected.extend(
+                    [CallResult::Unknown, CallResult::Duplicated]
+                        .map(|result| Self::Call(call, result)),
+                );
             }
         }
         expected
     }
 }
 
-impl fmt::Display for Fate {
+impl fmt::Display for CallResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Done => "done",
-            Self::Refused => "refused",
+            Self::Rejected => "refused",
             Self::Unknown => "unknown",
-            Self::Twice => "twice",
+            Self::Duplicated => "twice",
         })
     }
 }
 
-impl fmt::Display for Deed {
+impl fmt::Display for Activity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = match self {
-            Self::Read(freshness, fate) => format!("read {freshness:?} {fate}"),
-            Self::Write(kind, fate) => format!("write {kind:?} {fate}"),
-            Self::Call(call, fate) => format!("call {call:?} {fate}"),
+            Self::Read(freshness, result) => format!("read {freshness:?} {result}"),
+            Self::Write(kind, result) => format!("write {kind:?} {result}"),
+            Self::Call(call, result) => format!("call {call:?} {result}"),
             Self::Cut => String::from("message blocked by a cut link"),
-            Self::AskedTwice => String::from("request sent to two nodes"),
+            Self::SentTwice => String::from("request sent to two nodes"),
             Self::LeaderElected => String::from("leader elected"),
-            Self::HandOver(fate) => format!("leadership transfer {fate}"),
-            Self::Raised(fate) => format!("feature level raised {fate}"),
+            Self::LeadershipTransfer(result) => format!("leadership transfer {result}"),
+            Self::LevelRaise(result) => format!("feature level raised {result}"),
             Self::MembersChanged => String::from("members changed"),
             Self::CheckpointTaken => String::from("automatic checkpoint"),
-            Self::CheckpointAsked => String::from("requested checkpoint"),
+            Self::CheckpointRequested => String::from("requested checkpoint"),
             Self::CheckpointInstalled => String::from("checkpoint installed"),
             Self::LogPurged => String::from("log purged"),
-            Self::Rested(kind) => format!("crossing by {kind:?}"),
+            Self::Crossing(kind) => format!("crossing by {kind:?}"),
             Self::Undecided => String::from("booking undecided"),
             Self::Denied => String::from("denied: no legal basis"),
-            Self::Crowded => String::from("sent to a full ward"),
+            Self::Overcapacity => String::from("sent to a full ward"),
             Self::WeeksChanged => String::from("weeks of an agenda changed"),
         };
         f.pad(&text.to_lowercase())
@@ -373,39 +376,39 @@ impl fmt::Display for Deed {
 
 /// Activity counters. Clones share the counts.
 #[derive(Clone, Default)]
-pub struct Tally(Arc<Mutex<BTreeMap<Deed, u64>>>);
+pub struct Counters(Arc<Mutex<BTreeMap<Activity, u64>>>);
 
-impl Tally {
+impl Counters {
     /// Increments an activity's count.
-    pub fn count(&self, deed: Deed) {
+    pub fn count(&self, activity: Activity) {
         let mut counts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        *counts.entry(deed).or_default() += 1;
+        *counts.entry(activity).or_default() += 1;
     }
 
     /// Counts the result of a write, if it is of a kind that clients send.
-    pub fn wrote(&self, act: &Act, fate: Fate) {
-        if let Some(kind) = Kind::of(act) {
-            self.count(Deed::Write(kind, fate));
+    pub fn count_write(&self, operation: &Operation, result: CallResult) {
+        if let Some(kind) = WriteKind::of(operation) {
+            self.count(Activity::Write(kind, result));
         }
     }
 
     /// Counts journal events: the legal bases of crossings, undecided bookings, denials,
     /// overcapacity grants and republished agendas.
-    pub fn rested(&self, events: &[Event]) {
+    pub fn count_events(&self, events: &[Event]) {
         let mut agendas = BTreeSet::new();
         for event in events {
-            if let Happening::Granted { overcapacity: true, .. } = event.happening {
-                self.count(Deed::Crowded);
+            if let EventKind::Granted { overcapacity: true, .. } = event.kind {
+                self.count(Activity::Overcapacity);
             }
-            match event.happening {
-                Happening::Granted { basis: Some(basis), .. }
-                | Happening::BasisChanged { basis: Some(basis), .. } => {
-                    self.count(Deed::Rested(basis.kind));
+            match event.kind {
+                EventKind::Granted { basis: Some(basis), .. }
+                | EventKind::BasisChanged { basis: Some(basis), .. } => {
+                    self.count(Activity::Crossing(basis.kind));
                 }
-                Happening::Undecided { .. } => self.count(Deed::Undecided),
-                Happening::Denied { .. } => self.count(Deed::Denied),
-                Happening::AgendaPublished { agenda, .. } if !agendas.insert(agenda) => {
-                    self.count(Deed::WeeksChanged);
+                EventKind::Undecided { .. } => self.count(Activity::Undecided),
+                EventKind::Denied { .. } => self.count(Activity::Denied),
+                EventKind::AgendaPublished { agenda, .. } if !agendas.insert(agenda) => {
+                    self.count(Activity::WeeksChanged);
                 }
                 _ => {}
             }
@@ -413,7 +416,7 @@ impl Tally {
     }
 
     /// Returns all counts.
-    pub fn counts(&self) -> BTreeMap<Deed, u64> {
+    pub fn counts(&self) -> BTreeMap<Activity, u64> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }

@@ -1,13 +1,13 @@
 //! Limits of a run: a number of seeds, or as many as fit in a duration.
 
-use super::{say, seeds};
+use super::{outln, parse_seed_count};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
 /// A time limit, and the minimum amount of work to finish within it.
 #[derive(Clone, Copy, Debug, Default, clap::Args)]
-pub struct Bounds {
+pub struct Limits {
     /// Start no more work after this time, such as 90s or 5m
     #[arg(long = "for", value_name = "TIME", value_parser = duration)]
     lasting: Option<Duration>,
@@ -20,46 +20,46 @@ pub struct Bounds {
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct Seeds {
     /// Number of seeds
-    #[arg(long, default_value_t = 100, value_parser = seeds, conflicts_with = "lasting")]
+    #[arg(long, default_value_t = 100, value_parser = parse_seed_count, conflicts_with = "lasting")]
     seeds: u64,
     #[command(flatten)]
-    bounds: Bounds,
+    bounds: Limits,
 }
 
-impl Bounds {
+impl Limits {
     /// Returns whether there is time to start more work.
-    pub fn leave_time(&self, since: Instant) -> bool {
+    pub fn has_time_left(&self, since: Instant) -> bool {
         self.lasting.is_none_or(|lasting| since.elapsed() < lasting)
     }
 
     /// Returns whether the minimum was reached, and prints a message if not.
-    pub fn are_met(&self, done: u64, what: &str) -> bool {
+    pub fn are_met(&self, done: u64, unit: &str) -> bool {
         let Self { lasting, least } = self;
         let met = lasting.is_none() || done >= *least;
         if !met {
             let lasting = lasting.unwrap_or_default();
-            say!("only {done} {what} in {lasting:?}: expected at least {least}");
+            outln!("only {done} {unit} in {lasting:?}: expected at least {least}");
         }
         met
     }
 }
 
 impl Seeds {
-    /// Calls `go_on` for each seed starting at `from`, on all processors, until it returns false or
+    /// Calls `run_seed` for each seed starting at `from`, on all processors, until it returns false or
     /// a limit is reached. Returns the number of seeds run and whether that is enough.
-    pub fn each(&self, from: u64, go_on: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
+    pub fn each(&self, from: u64, run_seed: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
         let Self { seeds, bounds } = self;
-        let (began, next, ended) = (Instant::now(), AtomicU64::new(0), AtomicBool::new(false));
+        let (started, next, stopped) = (Instant::now(), AtomicU64::new(0), AtomicBool::new(false));
         let count = if bounds.lasting.is_some() { u64::MAX } else { *seeds };
         let done = AtomicU64::new(0);
         let work = || {
-            while !ended.load(Ordering::Relaxed) && bounds.leave_time(began) {
+            while !stopped.load(Ordering::Relaxed) && bounds.has_time_left(started) {
                 let nth = next.fetch_add(1, Ordering::Relaxed);
                 if nth >= count {
                     break;
                 }
-                if !go_on(from + nth) {
-                    ended.store(true, Ordering::Relaxed);
+                if !run_seed(from + nth) {
+                    stopped.store(true, Ordering::Relaxed);
                 }
                 done.fetch_add(1, Ordering::Relaxed);
             }
@@ -70,7 +70,7 @@ impl Seeds {
             }
         });
         let done = done.into_inner();
-        (done, ended.into_inner() || bounds.are_met(done, "seeds"))
+        (done, stopped.into_inner() || bounds.are_met(done, "seeds"))
     }
 }
 
@@ -96,7 +96,7 @@ fn duration(text: &str) -> Result<Duration, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Bounds, Seeds, duration};
+    use super::{Limits, Seeds, duration};
     use std::collections::BTreeSet;
     use std::sync::Mutex;
     use std::time::Duration;
@@ -115,7 +115,7 @@ mod tests {
     fn each_seed_runs_once_until_stopped() {
         let seen = Mutex::new(BTreeSet::new());
         let note = |seed| seen.lock().unwrap().insert(seed);
-        let some = Seeds { seeds: 50, bounds: Bounds::default() };
+        let some = Seeds { seeds: 50, bounds: Limits::default() };
         assert_eq!(some.each(7, note), (50, true));
         assert_eq!(*seen.lock().unwrap(), (7..57).collect());
         let (done, enough) = some.each(7, |seed| seed != 7);
@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn too_few_seeds_within_the_time_limit_fail() {
         let within = |least| {
-            let bounds = Bounds { lasting: Some(Duration::from_millis(20)), least };
+            let bounds = Limits { lasting: Some(Duration::from_millis(20)), least };
             Seeds { seeds: 1, bounds }.each(0, |_| true)
         };
         let ((done, enough), (_, impossible)) = (within(2), within(u64::MAX));

@@ -1,6 +1,6 @@
 //! `simulations drill`: a capacity simulation of the synthetic country under every exchange mode.
 
-use super::{compared, seed};
+use super::{compare_and_report, parse_seed};
 use crate::capacity::Surge;
 use crate::capacity::model::{Options, scenario, state_of_letters};
 use std::path::PathBuf;
@@ -20,7 +20,7 @@ pub struct Arguments {
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     scale: u32,
     /// The seed
-    #[arg(long, default_value_t = 1, value_parser = seed)]
+    #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     seed: u64,
     /// A surge of patients in a state: STATE:TIMES:FIRST-LAST, e.g. OC:2.5:3-5 for days 3 to 5 in
     /// Oaxaca
@@ -45,24 +45,24 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         surges: surge.clone(),
         closures: close.clone(),
     };
-    compared(scenario(&options), to)
+    compare_and_report(scenario(&options), to)
 }
 
 /// Parses the number of facilities: at least one per town, and at most as many as CLUES can number.
 fn facilities(text: &str) -> Result<u32, String> {
-    let within =
+    let valid =
         text.parse().ok().filter(|facilities| (200..=ESTABLISHMENTS_MAX).contains(facilities));
-    within.ok_or_else(|| format!("expected a number from 200 to {ESTABLISHMENTS_MAX}"))
+    valid.ok_or_else(|| format!("expected a number from 200 to {ESTABLISHMENTS_MAX}"))
 }
 
 /// Parses a surge.
 fn surge(text: &str) -> Result<Surge, String> {
-    let how = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at most \
+    let usage = "expected STATE:TIMES:FIRST-LAST, with the state's two letters, a factor of at most \
          20, and days from 1, e.g. OC:2.5:3-5";
     let parts: Vec<&str> = text.split(':').collect();
-    let [letters, times, days] = parts[..] else { return Err(how.into()) };
+    let [letters, times, days] = parts[..] else { return Err(usage.into()) };
     let state =
-        state_of_letters(letters).ok_or_else(|| format!("unknown state {letters}: {how}"))?;
+        state_of_letters(letters).ok_or_else(|| format!("unknown state {letters}: {usage}"))?;
     let permille = permille(times).filter(|permille| *permille <= 20_000);
     let (first, last) = days.split_once('-').unwrap_or((days, days));
     let day = |text: &str| text.parse::<u32>().ok().and_then(|day| day.checked_sub(1));
@@ -70,7 +70,7 @@ fn surge(text: &str) -> Result<Surge, String> {
         (Some(permille), Some(first), Some(last)) if first <= last => {
             Ok(Surge { state, permille, first, last })
         }
-        _ => Err(how.into()),
+        _ => Err(usage.into()),
     }
 }
 
@@ -84,9 +84,9 @@ fn permille(text: &str) -> Option<u32> {
 
 /// Parses a closure.
 fn closure(text: &str) -> Result<(String, u32), String> {
-    let how = "expected CLUES:DAY, with days from 1, e.g. MCIMB000123:3";
-    let (clues, day) = text.split_once(':').ok_or(how)?;
-    let day = day.parse::<u32>().ok().and_then(|day| day.checked_sub(1)).ok_or(how)?;
+    let usage = "expected CLUES:DAY, with days from 1, e.g. MCIMB000123:3";
+    let (clues, day) = text.split_once(':').ok_or(usage)?;
+    let day = day.parse::<u32>().ok().and_then(|day| day.checked_sub(1)).ok_or(usage)?;
     Ok((clues.to_ascii_uppercase(), day))
 }
 

@@ -1,8 +1,8 @@
 //! `simulations failover`: measures the time without bookings after the leader loses power.
 
-use super::{exit, say, seed, seeds};
-use crate::cluster::{Loss, lose_a_leader};
-use replica::Election;
+use super::{exit_code, outln, parse_seed, parse_seed_count};
+use crate::cluster::{FailoverConfig, run_failover};
+use replica::ElectionTiming;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -10,10 +10,10 @@ use std::time::Duration;
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// Number of failovers for each row of the table
-    #[arg(long, default_value_t = 1_000, value_parser = seeds)]
+    #[arg(long, default_value_t = 1_000, value_parser = parse_seed_count)]
     losses: u64,
     /// The first seed
-    #[arg(long, default_value_t = 1, value_parser = seed)]
+    #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     from: u64,
     /// Heartbeat interval, and minimum and maximum election timeout, in milliseconds; the maximum
     /// is also the lease
@@ -30,7 +30,7 @@ pub struct Arguments {
 
 /// The default settings to compare: heartbeat, and minimum and maximum election timeout, in
 /// milliseconds.
-const CURVE: [[u64; 3]; 7] = [
+const DEFAULT_TIMEOUTS: [[u64; 3]; 7] = [
     [30, 100, 150],
     [50, 150, 250],
     [50, 200, 400],
@@ -42,8 +42,8 @@ const CURVE: [[u64; 3]; 7] = [
 
 /// Prints the table. Exits with 1 if a cluster did not recover.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let asked = arguments.election.as_ref().map(|times| vec![[times[0], times[1], times[2]]]);
-    let rows = asked.unwrap_or_else(|| CURVE.to_vec());
+    let requested = arguments.election.as_ref().map(|times| vec![[times[0], times[1], times[2]]]);
+    let rows = requested.unwrap_or_else(|| DEFAULT_TIMEOUTS.to_vec());
     if rows
         .iter()
         .any(|[heartbeat, shortest, longest]| heartbeat >= shortest || shortest >= longest)
@@ -54,47 +54,47 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         );
         return ExitCode::from(2);
     }
-    say!(
+    outln!(
         "heartbeat   election    stalls |    p50     p90     p99     max ms | spurious \
          elections/h"
     );
-    let mut healed = true;
+    let mut recovered = true;
     for [heartbeat, shortest, longest] in rows {
-        let election = Election {
+        let election = ElectionTiming {
             heartbeat: Duration::from_millis(heartbeat),
             wait_min: Duration::from_millis(shortest),
             wait_max: Duration::from_millis(longest),
         };
         for stalls in [0, arguments.stalls] {
             let heading = format!("{heartbeat:6} ms {shortest:5}..{longest:<5} {stalls:6} ‰ |");
-            healed &= row(&heading, arguments, election, stalls);
+            recovered &= row(&heading, arguments, election, stalls);
         }
     }
-    exit(healed)
+    exit_code(recovered)
 }
 
-fn row(heading: &str, arguments: &Arguments, election: Election, stalls: u32) -> bool {
+fn row(heading: &str, arguments: &Arguments, election: ElectionTiming, stalls: u32) -> bool {
     let stall = Duration::from_millis(arguments.stall);
     let mut gaps = Vec::new();
-    let (mut needless, mut quiet) = (0, Duration::ZERO);
+    let (mut spurious, mut quiet) = (0, Duration::ZERO);
     for seed in arguments.from..arguments.from + arguments.losses {
-        let lost = lose_a_leader(Loss { seed, election, stalls, stall });
-        gaps.push(lost.gap);
-        needless += lost.needless;
-        quiet += lost.quiet;
+        let result = run_failover(FailoverConfig { seed, election, stalls, stall });
+        gaps.push(result.gap);
+        spurious += result.spurious_elections;
+        quiet += result.quiet;
     }
-    let unhealed = gaps.iter().filter(|gap| gap.is_none()).count();
+    let unrecovered = gaps.iter().filter(|gap| gap.is_none()).count();
     let mut gaps: Vec<_> = gaps.into_iter().flatten().map(|gap| gap.as_millis()).collect();
     gaps.sort_unstable();
-    let at = |percent: usize| match gaps.len() {
+    let percentile = |percent: usize| match gaps.len() {
         0 => String::from("-"),
         count => gaps[(count * percent / 100).min(count - 1)].to_string(),
     };
-    let hourly = needless as f64 * 3_600.0 / quiet.as_secs_f64();
-    let (p50, p90, p99, max) = (at(50), at(90), at(99), at(100));
-    say!("{heading} {p50:>6}  {p90:>6}  {p99:>6}  {max:>6}    | {hourly:.1}");
-    if unhealed > 0 {
-        say!("  {unhealed} did not recover within {:?}", crate::cluster::PATIENCE);
+    let hourly = spurious as f64 * 3_600.0 / quiet.as_secs_f64();
+    let (p50, p90, p99, max) = (percentile(50), percentile(90), percentile(99), percentile(100));
+    outln!("{heading} {p50:>6}  {p90:>6}  {p99:>6}  {max:>6}    | {hourly:.1}");
+    if unrecovered > 0 {
+        outln!("  {unrecovered} did not recover within {:?}", crate::cluster::FAILOVER_TIMEOUT);
     }
-    unhealed == 0
+    unrecovered == 0
 }

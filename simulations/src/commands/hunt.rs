@@ -1,9 +1,9 @@
 //! `simulations hunt`: runs seeds until a mutant built into this binary is detected.
 
-use super::mutants::planted::{Tier, planted};
-use super::run::nodes_of;
-use super::{exit, say};
-use crate::cluster::{Judge, Plan, run as live};
+use super::mutants::planted::{Tier, load_mutants};
+use super::run::node_count;
+use super::{exit_code, outln};
+use crate::cluster::{Checker, RunConfig, run as live};
 use crate::model_test;
 use std::process::ExitCode;
 use std::sync::mpsc;
@@ -19,53 +19,61 @@ pub struct Arguments {
 }
 
 /// Timeout of one run: a hundred times its duration on an idle machine.
-const PATIENCE: Duration = Duration::from_secs(30);
+const RUN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Number of commands in each model test scenario.
 const COMMANDS: u64 = 1_500;
 
 /// Prints the number of seeds needed and the violation. Prints `nothing` and exits with 1 if the
 /// mutant survived.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let bugs = match planted() {
-        Ok(bugs) => bugs,
+    let mutants = match load_mutants() {
+        Ok(mutants) => mutants,
         Err(error) => {
             eprintln!("{error}");
-            return exit(false);
+            return exit_code(false);
         }
     };
-    let names: Vec<_> = bugs.iter().map(|bug| bug.name.clone()).collect();
-    let Some(bug) = bugs.into_iter().find(|bug| bug.name == arguments.name) else {
+    let names: Vec<_> = mutants.iter().map(|mutant| mutant.name.clone()).collect();
+    let Some(mutant) = mutants.into_iter().find(|mutant| mutant.name == arguments.name) else {
         let Arguments { name } = arguments;
         eprintln!("unknown source mutant {name}; the mutants are:\n  {}", names.join("\n  "));
-        return exit(false);
+        return exit_code(false);
     };
-    let mut seeds = bug.from..bug.from + bug.within;
-    let seen = match &bug.tier {
-        Tier::Model => seeds.find_map(|seed| Some((seed, told(seed - 1)?))),
-        Tier::Cluster(judges) => seeds.find_map(|seed| Some((seed, lived(seed, judges)?))),
-    };
-    match &seen {
-        Some((seed, seen)) => {
-            say!("{} {}", seed - bug.from + 1, seen.replace('\n', " "));
+    let mut seeds = mutant.from..mutant.from + mutant.within;
+    let violation = match &mutant.tier {
+        Tier::Model => seeds.find_map(|seed| Some((seed, run_model_seed(seed - 1)?))),
+        Tier::Cluster(checkers) => {
+            seeds.find_map(|seed| Some((seed, run_cluster_seed(seed, checkers)?)))
         }
-        None => say!("nothing"),
+    };
+    match &violation {
+        Some((seed, violation)) => {
+            outln!("{} {}", seed - mutant.from + 1, violation.replace('\n', " "));
+        }
+        None => outln!("nothing"),
     }
-    exit(seen.is_some())
+    exit_code(violation.is_some())
 }
 
 /// Runs the model test for this seed and returns the mismatch, if any.
-fn told(seed: u64) -> Option<String> {
+fn run_model_seed(seed: u64) -> Option<String> {
     let failure = model_test::run(seed, COMMANDS, None).failure?;
     Some(format!("model: {}", failure.mismatch))
 }
 
-/// Runs the cluster simulation for this seed and returns a violation found by one of `judges`. A
+/// Runs the cluster simulation for this seed and returns a violation found by one of `checkers`. A
 /// mutant can make a run hang; it is then abandoned and the next seed is tried.
-fn lived(seed: u64, judges: &[Judge]) -> Option<String> {
-    let plan = Plan { seed, nodes: nodes_of(seed, 0), seconds: 20, mutant: None, show: false };
-    let (verdicts, verdict) = mpsc::channel();
-    thread::spawn(move || drop(verdicts.send(live(plan))));
-    let violations = verdict.recv_timeout(PATIENCE).ok()?.violations;
-    let seen = violations.into_iter().find(|seen| judges.contains(&seen.judge));
-    seen.map(|seen| seen.to_string())
+fn run_cluster_seed(seed: u64, checkers: &[Checker]) -> Option<String> {
+    let config = RunConfig {
+        seed,
+        nodes: node_count(seed, 0),
+        seconds: 20,
+        mutant: None,
+        show_trace: false,
+    };
+    let (sender, receiver) = mpsc::channel();
+    thread::spawn(move || drop(sender.send(live(config))));
+    let violations = receiver.recv_timeout(RUN_TIMEOUT).ok()?.violations;
+    let violation = violations.into_iter().find(|violation| checkers.contains(&violation.checker));
+    violation.map(|violation| violation.to_string())
 }

@@ -1,18 +1,18 @@
 //! `simulations meta`: checks determinism by running each seed twice.
 
-use super::run::nodes_of;
-use super::{exit, say, seed, seeds};
-use crate::cluster::{Plan, run as live};
+use super::run::node_count;
+use super::{exit_code, outln, parse_seed, parse_seed_count};
+use crate::cluster::{RunConfig, run as live};
 use std::process::ExitCode;
 
 /// The seeds to check.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// Number of seeds
-    #[arg(long, default_value_t = 10, value_parser = seeds)]
+    #[arg(long, default_value_t = 10, value_parser = parse_seed_count)]
     seeds: u64,
     /// The first seed
-    #[arg(long, default_value_t = 1, value_parser = seed)]
+    #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     from: u64,
 }
 
@@ -20,11 +20,12 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> ExitCode {
     let mut same = true;
     for seed in arguments.from..arguments.from + arguments.seeds {
-        let nodes = nodes_of(seed, 0);
-        let once = || live(Plan { seed, nodes, seconds: 20, mutant: None, show: false }).hash;
-        let (one, other) = (once(), once());
-        same &= one == other;
-        say!("seed {seed}: {one} {}", if one == other { "twice" } else { other.as_str() });
+        let nodes = node_count(seed, 0);
+        let once =
+            || live(RunConfig { seed, nodes, seconds: 20, mutant: None, show_trace: false }).hash;
+        let (first, second) = (once(), once());
+        same &= first == second;
+        outln!("seed {seed}: {first} {}", if first == second { "twice" } else { second.as_str() });
     }
-    exit(same)
+    exit_code(same)
 }

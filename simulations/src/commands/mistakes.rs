@@ -1,8 +1,8 @@
 //! `simulations mistakes`: tests the model test. Runs each deliberately wrong model and prints the
 //! seed that detects it.
 
-use super::{say, seeds};
-use crate::model::Mistake;
+use super::{outln, parse_seed_count};
+use crate::model::ModelMutant;
 use crate::model_test;
 use std::process::ExitCode;
 
@@ -10,7 +10,7 @@ use std::process::ExitCode;
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// Number of seeds within which each must be detected
-    #[arg(long, default_value_t = 12, value_parser = seeds)]
+    #[arg(long, default_value_t = 12, value_parser = parse_seed_count)]
     seeds: u64,
     /// Number of commands in each seed's scenario
     #[arg(long, default_value_t = 3_000)]
@@ -20,14 +20,14 @@ pub struct Arguments {
 /// Prints a line for each model mutant. Exits with 1 if one is not detected.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let mut all_found = true;
-    for mistake in Mistake::ALL {
+    for mistake in ModelMutant::ALL {
         let failure = (0..arguments.seeds)
             .find_map(|seed| model_test::run(seed, arguments.commands, Some(mistake)).failure);
         let name = format!("{mistake:?}");
         all_found &= failure.is_some();
         match failure {
-            Some(failure) => say!("{name:<24} seed {}, {}", failure.seed, failure.mismatch),
-            None => say!("{name:<24} not found within {} seeds", arguments.seeds),
+            Some(failure) => outln!("{name:<24} seed {}, {}", failure.seed, failure.mismatch),
+            None => outln!("{name:<24} not found within {} seeds", arguments.seeds),
         }
     }
     if all_found { ExitCode::SUCCESS } else { ExitCode::FAILURE }

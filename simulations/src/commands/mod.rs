@@ -22,53 +22,53 @@ use std::process::ExitCode;
 const SEEDS_MAX: u64 = 1 << 62;
 
 /// Parses a seed.
-fn seed(text: &str) -> Result<u64, String> {
-    let within = text.parse().ok().filter(|seed| *seed <= SEEDS_MAX);
-    within.ok_or_else(|| format!("expected a number of at most {SEEDS_MAX}"))
+fn parse_seed(text: &str) -> Result<u64, String> {
+    let valid = text.parse().ok().filter(|value| *value <= SEEDS_MAX);
+    valid.ok_or_else(|| format!("expected a number of at most {SEEDS_MAX}"))
 }
 
 /// Parses a number of seeds.
-fn seeds(text: &str) -> Result<u64, String> {
-    seed(text)
+fn parse_seed_count(text: &str) -> Result<u64, String> {
+    parse_seed(text)
         .ok()
-        .filter(|seeds| *seeds > 0)
+        .filter(|count| *count > 0)
         .ok_or_else(|| format!("expected a number from 1 to {SEEDS_MAX}"))
 }
 
 /// Prints a line, and exits if stdout is closed, as after `head`.
-fn tell(line: fmt::Arguments<'_>) {
+fn print_line(line: fmt::Arguments<'_>) {
     if writeln!(io::stdout(), "{line}").is_err() {
         std::process::exit(1);
     }
 }
 
 /// Like `println`, but exits quietly if stdout is closed.
-macro_rules! say {
-    ($($line:tt)*) => { $crate::commands::tell(format_args!($($line)*)) };
+macro_rules! outln {
+    ($($line:tt)*) => { $crate::commands::print_line(format_args!($($line)*)) };
 }
-use say;
+use outln;
 
 /// Returns the exit code for success or failure.
-const fn exit(good: bool) -> ExitCode {
-    if good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+const fn exit_code(success: bool) -> ExitCode {
+    if success { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// Simulates a scenario under every exchange mode, writes the report, and prints its headline.
-fn compared(scenario: Result<Scenario, String>, to: &Path) -> ExitCode {
+fn compare_and_report(scenario: Result<Scenario, String>, to: &Path) -> ExitCode {
     let written = scenario.and_then(|scenario| {
         eprintln!("{}: simulating five exchange modes, two at a time", scenario.title);
-        let lived = compare(&scenario, |one| {
-            eprintln!("{}: {} commands", one.exchange, one.ended.commands);
+        let results = compare(&scenario, |result| {
+            eprintln!("{}: {} commands", result.exchange, result.final_state.commands);
         });
-        report::write(to, &scenario, &lived)?;
-        Ok(report::headline(&lived))
+        report::write(to, &scenario, &results)?;
+        Ok(report::headline(&results))
     });
     match written {
-        Ok(headline) => say!("{headline}\n\nFull report: {}", to.join("report.md").display()),
-        Err(why) => {
-            eprintln!("{why}");
-            return exit(false);
+        Ok(headline) => outln!("{headline}\n\nFull report: {}", to.join("report.md").display()),
+        Err(error) => {
+            eprintln!("{error}");
+            return exit_code(false);
         }
     }
-    exit(true)
+    exit_code(true)
 }

@@ -1,9 +1,9 @@
 //! `simulations model`: compares the ledger with the model.
 
 use super::bounds::Seeds;
-use super::{exit, say, seed};
-use crate::model_test::{self, Coverage, Failure, retell, shrink, telling};
-use ledger::{Act, Command};
+use super::{exit_code, outln, parse_seed};
+use crate::model_test::{self, Coverage, Failure, replay, shrink, significant_commands};
+use ledger::{Command, Operation};
 use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
@@ -19,7 +19,7 @@ pub struct Arguments {
     #[command(flatten)]
     seeds: Seeds,
     /// The first seed
-    #[arg(long, default_value_t = 0, value_parser = seed)]
+    #[arg(long, default_value_t = 0, value_parser = parse_seed)]
     from: u64,
     /// Minimum number of commands in each seed's scenario
     #[arg(long, default_value_t = 4_000)]
@@ -32,52 +32,52 @@ pub struct Arguments {
 /// Runs the scenarios. Exits with 1 if the ledger and the model differ, or if an outcome was never
 /// reached.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let begun = Instant::now();
-    let told = Mutex::new((0, Coverage::default(), None));
+    let started = Instant::now();
+    let totals = Mutex::new((0, Coverage::default(), None));
     let (seeds, enough) = arguments.seeds.each(arguments.from, |seed| {
         let report = model_test::run(seed, arguments.commands, None);
-        let mut told = told.lock().unwrap_or_else(PoisonError::into_inner);
-        let (commands, coverage, failure) = &mut *told;
+        let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
+        let (commands, coverage, failure) = &mut *totals;
         *commands += report.commands;
         coverage.add(&report.coverage);
         *failure = failure.take().or(report.failure);
         failure.is_none()
     });
-    let (commands, coverage, failure) = told.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let (commands, coverage, failure) = totals.into_inner().unwrap_or_else(PoisonError::into_inner);
     if let Some(failure) = failure {
         explain(&failure);
-        return exit(false);
+        return exit_code(false);
     }
-    say!("{}", coverage.to_string().trim_end());
-    let seconds = begun.elapsed().as_secs_f64();
+    outln!("{}", coverage.to_string().trim_end());
+    let seconds = started.elapsed().as_secs_f64();
     let (possible, reached) = coverage.summary();
-    say!(
+    outln!(
         "{seeds} seeds, {commands} commands in {seconds:.1} s ({:.2} million a minute), \
          {reached} of {possible} outcomes reached, no difference",
         commands as f64 * 60.0 / seconds / 1e6,
     );
-    exit(is_covered(&coverage, arguments.partial) && enough)
+    exit_code(is_covered(&coverage, arguments.partial) && enough)
 }
 
 /// Returns whether all expected outcomes and no others were reached, and prints the exceptions.
 fn is_covered(coverage: &Coverage, partial: bool) -> bool {
-    let (missing, unforeseen) = (coverage.missing(), coverage.unforeseen());
-    for (act, outcome) in &unforeseen {
-        eprintln!("reached an unexpected outcome: {act} {outcome}");
+    let (missing, unexpected) = (coverage.missing(), coverage.unexpected());
+    for (operation, outcome) in &unexpected {
+        eprintln!("reached an unexpected outcome: {operation} {outcome}");
     }
     if !partial {
-        for (act, outcome) in &missing {
-            eprintln!("never reached: {act} {outcome}");
+        for (operation, outcome) in &missing {
+            eprintln!("never reached: {operation} {outcome}");
         }
     }
-    unforeseen.is_empty() && (partial || missing.is_empty())
+    unexpected.is_empty() && (partial || missing.is_empty())
 }
 
 /// Prints the mismatch, the commands before it, how to reproduce it, and a shrunk scenario.
 fn explain(failure: &Failure) {
-    let Failure { seed, commands, mismatch, story } = failure;
+    let Failure { seed, commands, mismatch, scenario } = failure;
     eprintln!("seed {seed}, {mismatch}");
-    show("last commands of the scenario", story);
+    show("last commands of the scenario", scenario);
     eprintln!(
         "to reproduce: cargo run -p simulations -- model --partial --seeds 1 --from {seed} \
          --commands {commands}"
@@ -85,19 +85,19 @@ fn explain(failure: &Failure) {
     eprintln!("shrinking …");
     // Each shrunk scenario may panic again, and one message is enough.
     std::panic::set_hook(Box::new(|_| {}));
-    let shorter = shrink(story, None);
-    if let Some(mismatch) = retell(&shorter, None) {
-        eprintln!("shrunk to {} commands; {mismatch}", telling(&shorter));
+    let shorter = shrink(scenario, None);
+    if let Some(mismatch) = replay(&shorter, None) {
+        eprintln!("shrunk to {} commands; {mismatch}", significant_commands(&shorter));
     }
     show("last commands of the shrunk scenario", &shorter);
 }
 
-fn show(title: &str, story: &[crate::generate::Entry]) {
+fn show(title: &str, scenario: &[crate::generate::Entry]) {
     eprintln!("{title}:");
-    let commands: Vec<_> = story
+    let commands: Vec<_> = scenario
         .iter()
         .flat_map(|entry| entry.commands.iter().map(|command| (entry.moment, command)))
-        .filter(|(_, command)| **command != Command::natural(Act::Tick))
+        .filter(|(_, command)| **command != Command::unkeyed(Operation::Tick))
         .collect();
     for (moment, command) in commands.iter().skip(commands.len().saturating_sub(SHOWN_MAX)) {
         let line: String = format!("{command:?}").chars().take(COLUMNS_MAX).collect();

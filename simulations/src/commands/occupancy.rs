@@ -1,7 +1,7 @@
 //! `simulations occupancy`: replays the occupancy that hospitals reported in 2020 and 2021 under
 //! every exchange mode.
 
-use super::{compared, seed};
+use super::{compare_and_report, parse_seed};
 use crate::capacity::occupancy::{Beds, Options, scenario};
 use calendar::LocalDate;
 use std::path::PathBuf;
@@ -27,7 +27,7 @@ pub struct Arguments {
     #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u16).range(0..=1_000))]
     emergencies: u16,
     /// The seed for positions, lengths of stay and answers to offers
-    #[arg(long, default_value_t = 1, value_parser = seed)]
+    #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     seed: u64,
     /// Directory for the report
     #[arg(long)]
@@ -45,7 +45,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         emergencies_permille: *emergencies,
         seed: *seed,
     };
-    compared(scenario(&options), to)
+    compare_and_report(scenario(&options), to)
 }
 
 fn date(text: &str) -> Result<LocalDate, String> {

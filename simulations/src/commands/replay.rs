@@ -1,8 +1,8 @@
 //! `simulations replay`: reruns one seed.
 
-use super::run::{nodes, nodes_of};
-use super::{exit, say};
-use crate::cluster::{Mutant, Plan, run as live};
+use super::run::{node_count, nodes};
+use super::{exit_code, outln};
+use crate::cluster::{Mutant, RunConfig, run as live};
 use std::process::ExitCode;
 
 /// The seed to rerun, and its parameters.
@@ -27,10 +27,10 @@ pub struct Arguments {
 
 /// Runs the seed. Exits with 1 if there is a violation.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let Arguments { seed, seconds, mutant, trace: show, .. } = *arguments;
-    let nodes = nodes_of(seed, arguments.nodes);
-    let verdict = live(Plan { seed, nodes, seconds, mutant, show });
-    say!("seed {seed}: trace {}, {} requests", verdict.hash, verdict.asked);
-    verdict.violations.iter().for_each(|violation| say!("  {violation}"));
-    exit(verdict.violations.is_empty())
+    let Arguments { seed, seconds, mutant, trace: show_trace, .. } = *arguments;
+    let nodes = node_count(seed, arguments.nodes);
+    let result = live(RunConfig { seed, nodes, seconds, mutant, show_trace });
+    outln!("seed {seed}: trace {}, {} requests", result.hash, result.requests);
+    result.violations.iter().for_each(|violation| outln!("  {violation}"));
+    exit_code(result.violations.is_empty())
 }

@@ -1,8 +1,8 @@
 //! `simulations run`: runs cluster simulations for a range of seeds.
 
 use super::bounds::Seeds;
-use super::{exit, say, seed};
-use crate::cluster::{Deed, Fault, Plan, Struck, Verdict, run as live};
+use super::{exit_code, outln, parse_seed};
+use crate::cluster::{Activity, Fault, FaultCounts, RunConfig, RunResult, run as live};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError};
@@ -12,7 +12,7 @@ use std::time::Instant;
 const SHOWN_MAX: usize = 5;
 /// From this many seeds on, every expected activity must have occurred, because one that never
 /// occurs is never checked.
-const EVERYTHING: u64 = 100;
+const FULL_COVERAGE_SEEDS: u64 = 100;
 
 /// The seeds to run, and their parameters.
 #[derive(Debug, clap::Args)]
@@ -20,7 +20,7 @@ pub struct Arguments {
     #[command(flatten)]
     seeds: Seeds,
     /// The first seed
-    #[arg(long, default_value_t = 1, value_parser = seed)]
+    #[arg(long, default_value_t = 1, value_parser = parse_seed)]
     from: u64,
     /// Number of nodes; 0 uses three, and five for every fourth seed
     #[arg(long, default_value_t = 0, value_parser = nodes)]
@@ -32,13 +32,13 @@ pub struct Arguments {
 
 /// Totals over all seeds.
 #[derive(Default)]
-struct Sum {
-    asked: usize,
+struct Totals {
+    requests: usize,
     revisions: u64,
     seconds: u64,
-    broken: u64,
-    faults: BTreeMap<Fault, Struck>,
-    deeds: BTreeMap<Deed, u64>,
+    failed: u64,
+    faults: BTreeMap<Fault, FaultCounts>,
+    activities: BTreeMap<Activity, u64>,
 }
 
 /// Parses `--nodes`. A cluster needs at least three to survive the loss of a machine.
@@ -49,91 +49,95 @@ pub fn nodes(text: &str) -> Result<u64, String> {
     }
 }
 
-/// Returns the number of nodes for a seed: `asked`, or the default if it is 0.
-pub const fn nodes_of(seed: u64, asked: u64) -> u64 {
-    match (asked, seed % 4) {
+/// Returns the number of nodes for a seed: `requested`, or the default if it is 0.
+pub const fn node_count(seed: u64, requested: u64) -> u64 {
+    match (requested, seed % 4) {
         (0, 0) => 5,
         (0, _) => 3,
-        _ => asked,
+        _ => requested,
     }
 }
 
 /// Runs the seeds. Exits with 1 on a violation, or if an expected activity never occurred in many
 /// seeds.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let began = Instant::now();
-    let sum = Mutex::new(Sum::default());
+    let started = Instant::now();
+    let totals = Mutex::new(Totals::default());
     let (done, enough) = arguments.seeds.each(arguments.from, |seed| {
-        let nodes = nodes_of(seed, arguments.nodes);
-        let plan = Plan { seed, nodes, seconds: arguments.seconds, mutant: None, show: false };
-        let verdict = live(plan);
-        let mut sum = sum.lock().unwrap_or_else(PoisonError::into_inner);
-        sum.add(&verdict);
-        explain(&plan, &verdict);
+        let nodes = node_count(seed, arguments.nodes);
+        let config =
+            RunConfig { seed, nodes, seconds: arguments.seconds, mutant: None, show_trace: false };
+        let result = live(config);
+        let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
+        totals.add(&result);
+        explain(&config, &result);
         true
     });
-    let sum = sum.into_inner().unwrap_or_else(PoisonError::into_inner);
-    let took = began.elapsed().as_secs_f64();
-    let pace = 60.0 * done as f64 / took;
-    let Sum { asked, revisions, seconds, broken, .. } = sum;
-    say!(
-        "{done} seeds, {broken} failed; {asked} requests, {revisions} committed, {seconds} \
-         simulated s in {took:.1} s: {pace:.0} seeds per minute"
+    let totals = totals.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let took = started.elapsed().as_secs_f64();
+    let rate = 60.0 * done as f64 / took;
+    let Totals { requests, revisions, seconds, failed, .. } = totals;
+    outln!(
+        "{done} seeds, {failed} failed; {requests} requests, {revisions} committed, {seconds} \
+         simulated s in {took:.1} s: {rate:.0} seeds per minute"
     );
-    sum.show();
-    let missing = if done < EVERYTHING { Vec::new() } else { sum.missing() };
-    missing.iter().for_each(|what| say!("never happened: {what}"));
-    exit(broken == 0 && missing.is_empty() && enough)
+    totals.show();
+    let missing = if done < FULL_COVERAGE_SEEDS { Vec::new() } else { totals.missing() };
+    missing.iter().for_each(|name| outln!("never happened: {name}"));
+    exit_code(failed == 0 && missing.is_empty() && enough)
 }
 
 /// Prints a run's violations and the command that reproduces them.
-fn explain(plan: &Plan, verdict: &Verdict) {
-    let Plan { seed, nodes, seconds, .. } = plan;
-    if verdict.violations.is_empty() {
+fn explain(config: &RunConfig, result: &RunResult) {
+    let RunConfig { seed, nodes, seconds, .. } = config;
+    if result.violations.is_empty() {
         return;
     }
-    say!("seed {seed} ({}):", verdict.hash);
-    verdict.violations.iter().take(SHOWN_MAX).for_each(|violation| say!("  {violation}"));
-    say!(
+    outln!("seed {seed} ({}):", result.hash);
+    result.violations.iter().take(SHOWN_MAX).for_each(|violation| outln!("  {violation}"));
+    outln!(
         "  {} in total; to reproduce: cargo run -p simulations -- replay --seed {seed} \
          --nodes {nodes} --seconds {seconds}",
-        verdict.violations.len()
+        result.violations.len()
     );
 }
 
-impl Sum {
-    fn add(&mut self, verdict: &Verdict) {
-        self.asked += verdict.asked;
-        self.revisions += verdict.revisions;
-        self.seconds += verdict.seconds;
-        self.broken += u64::from(!verdict.violations.is_empty());
-        for (fault, struck) in &verdict.faults {
-            let sum = self.faults.entry(*fault).or_default();
-            sum.planned += struck.planned;
-            sum.met += struck.met;
+impl Totals {
+    fn add(&mut self, result: &RunResult) {
+        self.requests += result.requests;
+        self.revisions += result.revisions;
+        self.seconds += result.seconds;
+        self.failed += u64::from(!result.violations.is_empty());
+        for (fault, counts) in &result.faults {
+            let totals = self.faults.entry(*fault).or_default();
+            totals.planned += counts.planned;
+            totals.effective += counts.effective;
         }
-        for (deed, count) in &verdict.deeds {
-            *self.deeds.entry(*deed).or_default() += count;
+        for (activity, count) in &result.activity {
+            *self.activities.entry(*activity).or_default() += count;
         }
     }
 
     /// Prints the counts of activities and faults.
     fn show(&self) {
-        for (deed, count) in &self.deeds {
-            say!("{deed:<32} {count:>9}");
+        for (activity, count) in &self.activities {
+            outln!("{activity:<32} {count:>9}");
         }
-        say!("{:<32} {:>9} {:>9}", "fault", "planned", "met");
-        for (fault, Struck { planned, met }) in &self.faults {
-            say!("{:<32} {planned:>9} {met:>9}", format!("{fault:?}").to_lowercase());
+        outln!("{:<32} {:>9} {:>9}", "fault", "planned", "met");
+        for (fault, FaultCounts { planned, effective }) in &self.faults {
+            outln!("{:<32} {planned:>9} {effective:>9}", format!("{fault:?}").to_lowercase());
         }
     }
 
     /// Returns the expected activities and faults that never occurred.
     fn missing(&self) -> Vec<String> {
-        let deeds = Deed::expected().into_iter().filter(|deed| !self.deeds.contains_key(deed));
-        let met = |fault: &Fault| self.faults.get(fault).is_some_and(|struck| struck.met > 0);
-        let faults = Fault::all().filter(|fault| !met(fault));
+        let activities = Activity::expected()
+            .into_iter()
+            .filter(|activity| !self.activities.contains_key(activity));
+        let effective =
+            |fault: &Fault| self.faults.get(fault).is_some_and(|counts| counts.effective > 0);
+        let faults = Fault::all().filter(|fault| !effective(fault));
         let faults = faults.map(|fault| format!("a fault with an effect: {fault:?}"));
-        deeds.map(|deed| deed.to_string()).chain(faults).collect()
+        activities.map(|activity| activity.to_string()).chain(faults).collect()
     }
 }

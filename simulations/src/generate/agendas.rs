@@ -2,7 +2,7 @@
 
 use super::draft::Draft;
 use crate::model::Agenda;
-use ledger::Act;
+use ledger::Operation;
 use ledger::limits::{
     AGENDA_AHEAD_SECONDS_MAX, ARRIVAL_EARLY_SECONDS_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
 };
@@ -11,54 +11,54 @@ use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
 
 impl Agenda {
     /// Returns the start time of the last slot.
-    pub(super) fn begins_last(&self) -> Moment {
-        self.begins(u16::try_from(self.slots() - 1).unwrap_or(u16::MAX))
+    pub(super) fn last_start(&self) -> Moment {
+        self.slot_start(u16::try_from(self.slots() - 1).unwrap_or(u16::MAX))
     }
 }
 
 impl Draft<'_> {
-    pub fn publish_agenda(&mut self) -> Act {
+    pub fn publish_agenda(&mut self) -> Operation {
         let service = self.service(|service| !service.profile.kind.is_bed());
         let mut shape = self.shape();
-        match self.chance.below(10) {
-            0 | 1 => self.spoil_shape(&mut shape),
-            2 => self.begin_before(&mut shape),
+        match self.rng.below(10) {
+            0 | 1 => self.invalidate_shape(&mut shape),
+            2 => self.start_in_past(&mut shape),
             // Start far enough ahead that an arrival is rejected as too early.
             3 => shape.start = shape.start.plus_seconds(ARRIVAL_EARLY_SECONDS_MAX),
             _ => {}
         }
-        Act::PublishAgenda(PublishAgenda { service, shape })
+        Operation::PublishAgenda(PublishAgenda { service, shape })
     }
 
     /// Generates a few slots within the next hours.
     pub fn shape(&mut self) -> AgendaShape {
-        let step_seconds = self.chance.one_of([60, 300, 1_200]);
-        let length_seconds = self.chance.one_of([step_seconds, step_seconds / 2, 5]);
-        let columns = self.chance.between(1, 4) as u16;
+        let step_seconds = self.rng.one_of([60, 300, 1_200]);
+        let length_seconds = self.rng.one_of([step_seconds, step_seconds / 2, 5]);
+        let columns = self.rng.between(1, 4) as u16;
         let row = u32::from(columns) * step_seconds;
-        let rows = if self.chance.once_in(3) { self.chance.between(2, 3) } else { 1 } as u16;
+        let rows = if self.rng.once_in(3) { self.rng.between(2, 3) } else { 1 } as u16;
         let row_seconds = match rows {
             // With a single row, any row length is valid.
-            1 => self.chance.one_of([0, 1, step_seconds, row, 86_400]),
-            _ => self.chance.one_of([row, row + step_seconds / 2, row + 3_600]),
+            1 => self.rng.one_of([0, 1, step_seconds, row, 86_400]),
+            _ => self.rng.one_of([row, row + step_seconds / 2, row + 3_600]),
         };
         let quarter = self.now.seconds() / 300 * 300;
-        let start = Moment::from_seconds(quarter + u64::from(self.chance.below(24)) * 300);
-        let capacity = self.chance.between(1, 3) as u8;
+        let start = Moment::from_seconds(quarter + u64::from(self.rng.below(24)) * 300);
+        let capacity = self.rng.between(1, 3) as u8;
         AgendaShape { start, step_seconds, length_seconds, columns, row_seconds, rows, capacity }
     }
 
     /// Changes the shape to daily rows that start in the past. One of them may be in progress.
-    fn begin_before(&mut self, shape: &mut AgendaShape) {
-        let days = self.chance.between(1, 3);
+    fn start_in_past(&mut self, shape: &mut AgendaShape) {
+        let days = self.rng.between(1, 3);
         shape.rows = days as u16 + 1;
         shape.row_seconds = 86_400;
         let ago = u64::from(days) * 86_400;
         shape.start = Moment::from_seconds(shape.start.seconds() - ago);
     }
 
-    fn spoil_shape(&mut self, shape: &mut AgendaShape) {
-        match self.chance.below(10) {
+    fn invalidate_shape(&mut self, shape: &mut AgendaShape) {
+        match self.rng.below(10) {
             0 => shape.columns = 0,
             1 => (shape.columns, shape.rows) = (1, SLOTS_PER_AGENDA_MAX as u16 + 1),
             2 => shape.length_seconds = 0,
@@ -67,7 +67,7 @@ impl Draft<'_> {
                 shape.rows = 2;
                 shape.row_seconds = u32::from(shape.columns) * shape.step_seconds - 1;
             }
-            5 => shape.capacity = self.chance.one_of([0, SLOT_CAPACITY_MAX + 1]),
+            5 => shape.capacity = self.rng.one_of([0, SLOT_CAPACITY_MAX + 1]),
             6 => shape.start = Moment::from_seconds(self.now.seconds() - 90_000),
             7 => shape.start = self.now.plus_seconds(AGENDA_AHEAD_SECONDS_MAX),
             8 => shape.start = Moment::MAX,
@@ -76,28 +76,28 @@ impl Draft<'_> {
     }
 
     fn agenda(&mut self) -> AgendaId {
-        let known: Vec<_> = self.model.agendas.keys().copied().collect();
-        let strange = self.chance.once_in(12);
+        let existing: Vec<_> = self.model.agendas.keys().copied().collect();
+        let use_unknown = self.rng.once_in(12);
         let next = AgendaId(self.model.next_agenda);
-        self.chance.pick(&known).filter(|_| !strange).unwrap_or(next)
+        self.rng.pick(&existing).filter(|_| !use_unknown).unwrap_or(next)
     }
 
-    pub fn block_slots(&mut self) -> Act {
+    pub fn block_slots(&mut self) -> Operation {
         let agenda = self.agenda();
         let slots = self.model.agendas.get(&agenda).map_or(1, |agenda| agenda.slots() as u32);
-        let first = self.chance.below(slots) as u16;
-        let left = slots - u32::from(first);
-        let count = match self.chance.below(8) {
+        let first = self.rng.below(slots) as u16;
+        let remaining = slots - u32::from(first);
+        let count = match self.rng.below(8) {
             0 => 0,
-            1 => left + 1,
+            1 => remaining + 1,
             2 => u32::from(u16::MAX),
-            _ => self.chance.between(1, left),
+            _ => self.rng.between(1, remaining),
         };
-        let blocked = self.chance.once_in(2);
-        Act::BlockSlots(BlockSlots { agenda, first, count: count as u16, blocked })
+        let blocked = self.rng.once_in(2);
+        Operation::BlockSlots(BlockSlots { agenda, first, count: count as u16, blocked })
     }
 
-    pub fn withdraw_agenda(&mut self) -> Act {
-        Act::WithdrawAgenda(WithdrawAgenda { agenda: self.agenda() })
+    pub fn withdraw_agenda(&mut self) -> Operation {
+        Operation::WithdrawAgenda(WithdrawAgenda { agenda: self.agenda() })
     }
 }

@@ -2,54 +2,55 @@
 
 use super::draft::{Draft, has_arrived, is_booked, is_held};
 use crate::model::Commitment;
-use ledger::Act;
+use ledger::Operation;
 use ledger::limits::{
-    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, LEGS_MAX,
+    ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, ITEMS_MAX,
 };
 use ledger::model::{
-    Added, CommitmentId, Ending, Feature, PersonId, Place, Revision, Status, Triage,
+    CommitmentId, Ending, Feature, PersonId, Place, Revision, Since, Status, Triage,
 };
 use ledger::operations::{
-    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, Leg,
+    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, HoldItem,
     NoShow, RaiseLevel, RecordDeath, Release, Terms, Transfer,
 };
 
 impl Draft<'_> {
-    pub fn hold(&mut self) -> Act {
-        let legs = match self.chance.below(50) {
+    pub fn hold(&mut self) -> Operation {
+        let items = match self.rng.below(50) {
             0 => 0,
-            1 => LEGS_MAX + 1,
+            1 => ITEMS_MAX + 1,
             2..8 => 2,
             8 => 3,
             _ => 1,
         };
-        let mut legs: Vec<_> = (0..legs).map(|_| Leg { candidates: self.candidates() }).collect();
-        if legs.len() > 1 && self.chance.once_in(3) {
-            legs[1] = legs[0].clone();
+        let mut items: Vec<_> =
+            (0..items).map(|_| HoldItem { candidates: self.candidates() }).collect();
+        if items.len() > 1 && self.rng.once_in(3) {
+            items[1] = items[0].clone();
         }
-        let beyond = self.chance.once_in(25);
-        Act::Hold(Hold {
-            legs,
+        let over_capacity = self.rng.once_in(25);
+        Operation::Hold(Hold {
+            items,
             terms: self.terms(),
             arrival_seconds: self.arrival_seconds(),
             person: self.person(),
-            overcapacity: beyond.then(|| self.reason()),
+            overcapacity: over_capacity.then(|| self.reason()),
             triage: self.triage(),
-            asks: self.chance.once_in(4),
-            another: Added((self.model.level.0 > 3 && self.chance.once_in(2)).then_some(true)),
+            request_consent: self.rng.once_in(4),
+            allow_conflict: Since((self.model.level.0 > 3 && self.rng.once_in(2)).then_some(true)),
         })
     }
 
     /// Generates an optional triage level. It has no effect unless the policy has an emergency
     /// rule.
     fn triage(&mut self) -> Option<Triage> {
-        let level = self.chance.below(12);
+        let level = self.rng.below(12);
         u8::try_from(level).ok().and_then(Triage::from_number)
     }
 
     /// Generates candidate places, usually one or two.
     fn candidates(&mut self) -> Vec<Place> {
-        let count = match self.chance.below(60) {
+        let count = match self.rng.below(60) {
             0 => 0,
             1 => return vec![self.place(); CANDIDATES_MAX + 1],
             2..20 => 2,
@@ -60,123 +61,126 @@ impl Draft<'_> {
     }
 
     fn terms(&mut self) -> Terms {
-        if self.chance.once_in(3) {
+        if self.rng.once_in(3) {
             return Terms::Book;
         }
-        let usual = self.chance.once_in(6);
+        let usual = self.rng.once_in(6);
         Terms::Hold { seconds: if usual { 0 } else { self.hold_seconds() } }
     }
 
     fn hold_seconds(&mut self) -> u32 {
-        match self.chance.below(40) {
+        match self.rng.below(40) {
             0 => HOLD_SECONDS_MIN - 1,
             1 => HOLD_SECONDS_MAX + 1,
             2 => HOLD_SECONDS_MAX,
             3..8 => HOLD_SECONDS_MIN,
-            _ => self.chance.one_of([10, 60, 300]),
+            _ => self.rng.one_of([10, 60, 300]),
         }
     }
 
     fn arrival_seconds(&mut self) -> u32 {
-        self.chance.one_of([0, 0, 1, 60, 600, 3_600, 3_600, ARRIVAL_SECONDS_MAX])
-            + u32::from(self.chance.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1)
+        self.rng.one_of([0, 0, 1, 60, 600, 3_600, 3_600, ARRIVAL_SECONDS_MAX])
+            + u32::from(self.rng.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1)
     }
 
     pub fn person(&mut self) -> Option<PersonId> {
-        (!self.chance.once_in(5)).then(|| self.somebody())
+        (!self.rng.once_in(5)).then(|| self.random_person())
     }
 
     /// Returns a commitment's fencing token, or occasionally a wrong one.
     fn fencing(&mut self, commitment: CommitmentId) -> Revision {
-        let known = self.model.commitments.get(&commitment).map_or(0, |c| c.fencing.0);
-        Revision(if self.chance.once_in(10) { known + 1 } else { known })
+        let current = self.model.commitments.get(&commitment).map_or(0, |c| c.fencing.0);
+        Revision(if self.rng.once_in(10) { current + 1 } else { current })
     }
 
-    pub fn confirm(&mut self) -> Act {
+    pub fn confirm(&mut self) -> Operation {
         let commitment = self.commitment(is_held);
-        Act::Confirm(Confirm { commitment, fencing: self.fencing(commitment) })
+        Operation::Confirm(Confirm { commitment, fencing: self.fencing(commitment) })
     }
 
-    pub fn release(&mut self) -> Act {
+    pub fn release(&mut self) -> Operation {
         let commitment = self.commitment(is_held);
-        Act::Release(Release { commitment, fencing: self.fencing(commitment) })
+        Operation::Release(Release { commitment, fencing: self.fencing(commitment) })
     }
 
-    pub fn extend(&mut self) -> Act {
+    pub fn extend(&mut self) -> Operation {
         let commitment = self.commitment(is_held);
         let (fencing, seconds) = (self.fencing(commitment), self.hold_seconds());
-        Act::Extend(Extend { commitment, fencing, seconds })
+        Operation::Extend(Extend { commitment, fencing, seconds })
     }
 
-    pub fn cancel(&mut self) -> Act {
-        Act::Cancel(Cancel { commitment: self.commitment(is_booked) })
+    pub fn cancel(&mut self) -> Operation {
+        Operation::Cancel(Cancel { commitment: self.commitment(is_booked) })
     }
 
-    pub fn arrive(&mut self) -> Act {
-        Act::Arrive(Arrive { commitment: self.commitment(is_booked) })
+    pub fn arrive(&mut self) -> Operation {
+        Operation::Arrive(Arrive { commitment: self.commitment(is_booked) })
     }
 
-    pub fn discharge(&mut self) -> Act {
+    pub fn discharge(&mut self) -> Operation {
         let in_bed = |place| matches!(place, Place::Bed(_));
         let commitment = self.commitment(|c| has_arrived(c) && in_bed(c.place));
-        Act::Discharge(Discharge { commitment })
+        Operation::Discharge(Discharge { commitment })
     }
 
-    pub fn fulfil(&mut self) -> Act {
+    pub fn fulfil(&mut self) -> Operation {
         let in_slot = |place| matches!(place, Place::Slot(_));
         let commitment = self.commitment(|c| has_arrived(c) && in_slot(c.place));
-        Act::Fulfil(Fulfil { commitment })
+        Operation::Fulfil(Fulfil { commitment })
     }
 
-    pub fn no_show(&mut self) -> Act {
-        Act::NoShow(NoShow { commitment: self.commitment(is_booked) })
+    pub fn no_show(&mut self) -> Operation {
+        Operation::NoShow(NoShow { commitment: self.commitment(is_booked) })
     }
 
-    pub fn transfer(&mut self) -> Act {
+    pub fn transfer(&mut self) -> Operation {
         let commitment = self.commitment(|c| is_booked(c) || has_arrived(c));
         let mut candidates = self.candidates();
         let from = self.model.commitments.get(&commitment).map(|c| c.place);
-        if let (Some(from), true) = (from, self.chance.once_in(4)) {
+        if let (Some(from), true) = (from, self.rng.once_in(4)) {
             candidates = vec![from];
         }
         let arrival_seconds = self.arrival_seconds();
-        Act::Transfer(Transfer { commitment, candidates, arrival_seconds })
+        Operation::Transfer(Transfer { commitment, candidates, arrival_seconds })
     }
 
     /// Generates a correction that usually matches the booking's status. May raise the feature
     /// level first.
-    pub fn correct(&mut self) -> Act {
-        if !self.model.level.supports(Feature::Corrections) && self.chance.once_in(4) {
-            return Act::RaiseLevel(RaiseLevel { to: Feature::Corrections.level() });
+    pub fn correct(&mut self) -> Operation {
+        if !self.model.level.supports(Feature::Corrections) && self.rng.once_in(4) {
+            return Operation::RaiseLevel(RaiseLevel { to: Feature::Corrections.level() });
         }
         let endings = [None, Some(Ending::Fulfilled), Some(Ending::NoShow)];
         let can_undo = self.model.level.supports(Feature::CancellationUndo);
-        let undoes = self.chance.once_in(if can_undo { 3 } else { 40 });
-        let ended = if undoes { Some(Ending::Cancelled) } else { self.chance.one_of(endings) };
-        let stands = ended.map_or(Status::Arrived, Status::Ended);
-        let commitment = self.commitment(|c| c.status == stands);
-        Act::Correct(Correct { commitment, ended, reason: self.reason() })
+        let undoes = self.rng.once_in(if can_undo { 3 } else { 40 });
+        let ended = if undoes { Some(Ending::Cancelled) } else { self.rng.one_of(endings) };
+        let status = ended.map_or(Status::Arrived, Status::Ended);
+        let commitment = self.commitment(|c| c.status == status);
+        Operation::Correct(Correct { commitment, ended, reason: self.reason() })
     }
 
     /// Generates an exchange, usually of two patients in beds.
-    pub fn exchange(&mut self) -> Act {
-        let lies = |c: &Commitment| has_arrived(c) && matches!(c.place, Place::Bed(_));
-        Act::Exchange(Exchange { one: self.commitment(lies), other: self.commitment(lies) })
+    pub fn exchange(&mut self) -> Operation {
+        let is_in_bed = |c: &Commitment| has_arrived(c) && matches!(c.place, Place::Bed(_));
+        Operation::Exchange(Exchange {
+            one: self.commitment(is_in_bed),
+            other: self.commitment(is_in_bed),
+        })
     }
 
     /// Generates a death record. Most retract a death as a mistake, so that the scenario keeps its
     /// people.
-    pub fn record_death(&mut self) -> Act {
+    pub fn record_death(&mut self) -> Operation {
         let dead = self.model.people.iter().filter(|(_, person)| person.dead);
         let dead: Vec<PersonId> = dead.map(|(id, _)| *id).collect();
-        let person = self.chance.pick(&dead).filter(|_| !self.chance.once_in(8));
-        let mistake = person.is_some() || self.chance.once_in(3);
-        let person = person.unwrap_or_else(|| self.somebody());
-        Act::RecordDeath(RecordDeath { person, mistake: mistake.then(|| self.reason()) })
+        let person = self.rng.pick(&dead).filter(|_| !self.rng.once_in(8));
+        let mistake = person.is_some() || self.rng.once_in(3);
+        let person = person.unwrap_or_else(|| self.random_person());
+        Operation::RecordDeath(RecordDeath { person, mistake: mistake.then(|| self.reason()) })
     }
 
-    pub fn dispute(&mut self) -> Act {
+    pub fn dispute(&mut self) -> Operation {
         let commitment = self.commitment(|c| is_booked(c) || has_arrived(c));
-        Act::Dispute(Dispute { commitment, reason: self.reason() })
+        Operation::Dispute(Dispute { commitment, reason: self.reason() })
     }
 }

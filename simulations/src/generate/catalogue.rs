@@ -10,12 +10,12 @@ use ledger::operations::{
     CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PublishAgenda, PutFacility,
     PutInstitution, PutService, ReopenFacility, ReopenService, Report,
 };
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 
 const BED: ServiceKind = ServiceKind::Bed(BedType {
     ventilator: true,
     censable: false,
-    ..BedType::usual(BedArea::Intensive)
+    ..BedType::standard(BedArea::Intensive)
 });
 
 /// The services that a facility may have, with their kinds.
@@ -30,29 +30,29 @@ const SERVICES: [(&str, ServiceKind); 5] = [
 impl Draft<'_> {
     /// Generates the initial data: the catalogue in the first entry, and reports and agendas in the
     /// second.
-    pub fn founding(&mut self, first: bool) -> Vec<Command> {
+    pub fn bootstrap_commands(&mut self, first: bool) -> Vec<Command> {
         if first {
-            let mut acts: Vec<Act> = ["IMB", "IMS"].map(put_institution).into();
-            acts.extend((0..4).map(|number| Act::PutFacility(self.hospital(number))));
-            return acts.into_iter().map(Command::natural).collect();
+            let mut operations: Vec<Operation> = ["IMB", "IMS"].map(put_institution).into();
+            operations.extend((0..4).map(|number| Operation::PutFacility(self.hospital(number))));
+            return operations.into_iter().map(Command::unkeyed).collect();
         }
         let services: Vec<_> =
             self.model.services.iter().map(|(id, s)| (*id, s.profile.kind)).collect();
-        let acts = services.into_iter().map(|(service, kind)| {
+        let operations = services.into_iter().map(|(service, kind)| {
             if kind.is_bed() {
-                Act::Report(Report { service, ..self.truthful_report(service) })
+                Operation::Report(Report { service, ..self.truthful_report(service) })
             } else {
                 let shape = self.shape();
-                Act::PublishAgenda(PublishAgenda { service, shape })
+                Operation::PublishAgenda(PublishAgenda { service, shape })
             }
         });
-        acts.map(Command::natural).collect()
+        operations.map(Command::unkeyed).collect()
     }
 
     fn hospital(&mut self, number: u32) -> PutFacility {
         let services = SERVICES.iter().take(4).filter(|(_, kind)| kind.is_bed() || number < 2);
         let services = services.map(|(code, kind)| PutService {
-            beds: kind.is_bed().then(|| self.chance.between(1, 6)),
+            beds: kind.is_bed().then(|| self.rng.between(1, 6)),
             confirmed: number > 0,
             ..PutService::new(code, *kind)
         });
@@ -61,111 +61,116 @@ impl Draft<'_> {
         put
     }
 
-    pub fn put_institution(&mut self) -> Act {
-        put_institution(self.chance.one_of(["IMB", "IMS", "IST", "SSA"]))
+    pub fn put_institution(&mut self) -> Operation {
+        put_institution(self.rng.one_of(["IMB", "IMS", "IST", "SSA"]))
     }
 
-    pub fn put_facility(&mut self) -> Act {
-        let mut act = PutFacility::example(self.clues().as_str(), self.services());
-        act.profile.institution = self.owner(act.clues);
-        match self.chance.below(16) {
-            0..3 => act.aliases.push(self.alias()),
-            3 | 4 => act.aliases = (0..self.chance.between(4, 12)).map(|_| self.alias()).collect(),
+    pub fn put_facility(&mut self) -> Operation {
+        let mut operation = PutFacility::example(self.clues().as_str(), self.services());
+        operation.profile.institution = self.owner(operation.clues);
+        match self.rng.below(16) {
+            0..3 => operation.aliases.push(self.alias()),
+            3 | 4 => {
+                operation.aliases = (0..self.rng.between(4, 12)).map(|_| self.alias()).collect()
+            }
             _ => {}
         }
-        match self.chance.below(40) {
-            0 => act.profile.position.latitude_e6 = 90_000_001,
-            1 => act.profile.position.longitude_e6 = -180_000_001,
-            2 => act.profile.municipality = self.chance.one_of([0, 1_000, 33_000]),
-            3 => act.aliases = vec![self.alias(); ALIASES_PER_FACILITY_MAX + 1],
-            4 => act.services = vec![PutService::new("icu", BED); SERVICES_PER_FACILITY_MAX + 1],
-            5 | 6 => act.profile.institution = institution_code("ZZZ"),
-            7 => act.profile.municipality = self.chance.one_of([1_001, 32_999]),
+        match self.rng.below(40) {
+            0 => operation.profile.position.latitude_e6 = 90_000_001,
+            1 => operation.profile.position.longitude_e6 = -180_000_001,
+            2 => operation.profile.municipality = self.rng.one_of([0, 1_000, 33_000]),
+            3 => operation.aliases = vec![self.alias(); ALIASES_PER_FACILITY_MAX + 1],
+            4 => {
+                operation.services =
+                    vec![PutService::new("icu", BED); SERVICES_PER_FACILITY_MAX + 1]
+            }
+            5 | 6 => operation.profile.institution = institution_code("ZZZ"),
+            7 => operation.profile.municipality = self.rng.one_of([1_001, 32_999]),
             _ => {}
         }
-        Act::PutFacility(act)
+        Operation::PutFacility(operation)
     }
 
     /// Returns a facility's current institution, or occasionally a different one.
     fn owner(&mut self, clues: Clues) -> InstitutionCode {
-        let known = self.model.directory.get(&clues);
-        let known = known.map(|id| self.model.facilities[id].profile.institution);
-        let another = self.chance.one_of(["IMB", "IMS"]);
-        let changes = self.chance.once_in(8);
-        known.filter(|_| !changes).unwrap_or_else(|| institution_code(another))
+        let existing = self.model.directory.get(&clues);
+        let existing = existing.map(|id| self.model.facilities[id].profile.institution);
+        let another = self.rng.one_of(["IMB", "IMS"]);
+        let changes = self.rng.once_in(8);
+        existing.filter(|_| !changes).unwrap_or_else(|| institution_code(another))
     }
 
     fn services(&mut self) -> Vec<PutService> {
-        (0..self.chance.below(4)).map(|_| self.put_service()).collect()
+        (0..self.rng.below(4)).map(|_| self.put_service()).collect()
     }
 
     fn put_service(&mut self) -> PutService {
-        let (code, kind) = self.chance.one_of(SERVICES);
+        let (code, kind) = self.rng.one_of(SERVICES);
         let other = ServiceKind::Outpatient(Specialty(9));
-        let kind = if self.chance.once_in(20) { other } else { kind };
-        let beds = match self.chance.below(24) {
+        let kind = if self.rng.once_in(20) { other } else { kind };
+        let beds = match self.rng.below(24) {
             0 => Some(0),
             1 => Some(BEDS_PER_SERVICE_MAX + 1),
             2 => Some(1),
-            _ => (kind.is_bed() && !self.chance.once_in(3)).then(|| self.chance.between(1, 6)),
+            _ => (kind.is_bed() && !self.rng.once_in(3)).then(|| self.rng.between(1, 6)),
         };
-        PutService { beds, confirmed: self.chance.once_in(2), ..PutService::new(code, kind) }
+        PutService { beds, confirmed: self.rng.once_in(2), ..PutService::new(code, kind) }
     }
 
     /// Generates a CLUES that may or may not be registered.
     fn clues(&mut self) -> Clues {
-        let known = self.model.directory.len() as u32;
-        clues(self.chance.below(known + known / 2 + 3))
+        let existing = self.model.directory.len() as u32;
+        clues(self.rng.below(existing + existing / 2 + 3))
     }
 
     fn alias(&mut self) -> Alias {
         // Codes far from the others are usually not registered yet.
-        let number = self.chance.below(40_000);
-        let clues = if self.chance.once_in(12) { self.clues() } else { clues(1_000 + number) };
+        let number = self.rng.below(40_000);
+        let clues = if self.rng.once_in(12) { self.clues() } else { clues(1_000 + number) };
         Alias { clues, since: self.now }
     }
 
-    pub fn close_facility(&mut self) -> Act {
-        Act::CloseFacility(CloseFacility { facility: self.facility() })
+    pub fn close_facility(&mut self) -> Operation {
+        Operation::CloseFacility(CloseFacility { facility: self.facility() })
     }
 
-    pub fn merge_facility(&mut self) -> Act {
+    pub fn merge_facility(&mut self) -> Operation {
         let (duplicate, into) = (self.facility(), self.facility());
-        Act::MergeFacility(MergeFacility { duplicate, into })
+        Operation::MergeFacility(MergeFacility { duplicate, into })
     }
 
-    pub fn close_service(&mut self) -> Act {
-        Act::CloseService(CloseService { service: self.service(|_| true) })
+    pub fn close_service(&mut self) -> Operation {
+        Operation::CloseService(CloseService { service: self.service(|_| true) })
     }
 
-    pub fn reopen_facility(&mut self) -> Act {
-        Act::ReopenFacility(ReopenFacility { facility: self.facility() })
+    pub fn reopen_facility(&mut self) -> Operation {
+        Operation::ReopenFacility(ReopenFacility { facility: self.facility() })
     }
 
     /// Generates a reopening, usually of a closed service.
-    pub fn reopen_service(&mut self) -> Act {
+    pub fn reopen_service(&mut self) -> Operation {
         let services = self.model.services.iter().filter(|(_, service)| !service.open);
         let closed: Vec<_> = services.map(|(id, _)| *id).collect();
         let any = self.service(|_| true);
-        let service = self.chance.pick(&closed).filter(|_| !self.chance.once_in(3)).unwrap_or(any);
-        Act::ReopenService(ReopenService { service })
+        let service = self.rng.pick(&closed).filter(|_| !self.rng.once_in(3)).unwrap_or(any);
+        Operation::ReopenService(ReopenService { service })
     }
 
-    pub fn confirm_capacity(&mut self) -> Act {
-        let beds = match self.chance.below(12) {
+    pub fn confirm_capacity(&mut self) -> Operation {
+        let beds = match self.rng.below(12) {
             0 => 0,
             1 => BEDS_PER_SERVICE_MAX + 1,
-            _ => self.chance.between(1, 6),
+            _ => self.rng.between(1, 6),
         };
         let service = self.service(|service| service.profile.kind.is_bed());
-        Act::ConfirmCapacity(ConfirmCapacity { service, beds })
+        Operation::ConfirmCapacity(ConfirmCapacity { service, beds })
     }
 }
 
 /// Builds the operation that registers an institution named after its code.
-pub(super) fn put_institution(code: &str) -> Act {
+pub(super) fn put_institution(code: &str) -> Operation {
     let institution = Institution::named(Text::new(code).unwrap_or_default());
-    Act::PutInstitution(PutInstitution { code: institution_code(code), institution })
+    Operation::PutInstitution(PutInstitution { code: institution_code(code), institution })
 }
 
 /// Parses an institution code.

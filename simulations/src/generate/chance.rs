@@ -6,9 +6,9 @@ use rand_chacha::rand_core::{RngCore, SeedableRng};
 /// A deterministic random stream. `ChaCha8` is fully specified and the sampling methods are
 /// implemented here, so a seed gives the same commands on every machine and library version.
 #[derive(Clone, Debug)]
-pub struct Chance(ChaCha8Rng);
+pub struct SeededRng(ChaCha8Rng);
 
-impl Chance {
+impl SeededRng {
     /// Creates the stream for a seed.
     #[must_use]
     pub fn new(seed: u64) -> Self {
@@ -23,9 +23,9 @@ impl Chance {
         u32::try_from(scaled >> 32).unwrap_or(0)
     }
 
-    /// Returns a number from `least` to `most`, inclusive.
-    pub fn between(&mut self, least: u32, most: u32) -> u32 {
-        least + self.below(most.saturating_sub(least).saturating_add(1))
+    /// Returns a number from `min` to `max`, inclusive.
+    pub fn between(&mut self, min: u32, max: u32) -> u32 {
+        min + self.below(max.saturating_sub(min).saturating_add(1))
     }
 
     /// Returns true with a probability of one in `times`.
@@ -34,25 +34,25 @@ impl Chance {
     }
 
     /// Picks an element uniformly, or returns `None` if the slice is empty.
-    pub fn pick<T: Copy>(&mut self, from: &[T]) -> Option<T> {
-        let index = self.below(u32::try_from(from.len()).unwrap_or(u32::MAX));
-        from.get(index as usize).copied()
+    pub fn pick<T: Copy>(&mut self, items: &[T]) -> Option<T> {
+        let index = self.below(u32::try_from(items.len()).unwrap_or(u32::MAX));
+        items.get(index as usize).copied()
     }
 
     /// Picks an element of a non-empty array uniformly.
-    pub fn one_of<T: Copy, const N: usize>(&mut self, from: [T; N]) -> T {
+    pub fn one_of<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
         const { assert!(N > 0) };
-        from[self.below(N as u32) as usize]
+        items[self.below(N as u32) as usize]
     }
 
     /// Picks an index with probability proportional to its weight.
     pub fn weighted(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
-        let mut left = self.below(weights.clone().sum());
+        let mut remaining = self.below(weights.clone().sum());
         for (index, weight) in weights.enumerate() {
-            if left < weight {
+            if remaining < weight {
                 return index;
             }
-            left -= weight;
+            remaining -= weight;
         }
         0
     }

@@ -2,25 +2,25 @@
 //! requests, orders, links, merges, and commitments per legal basis.
 
 use super::catalogue::put_institution;
-use super::people::{link, number};
-use super::policies::{asking, rule};
+use super::people::{link, person_number};
+use super::policies::{consent_request_rule, rule};
 use super::{Entry, draft::Draft};
 use ledger::limits::{
     COMMITMENTS_PER_BASIS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX,
     LINKS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,
 };
 use ledger::model::{
-    Added, Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId, ConsentRequestId,
-    Coverage, Day, Disposal, InstitutionCode, JournalDays, Moment, PersonId, Place, Policy,
+    Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId, ConsentRequestId, Coverage,
+    Day, Disposition, InstitutionCode, JournalDays, Moment, PersonId, PersonStatus, Place, Policy,
     PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles, Routing, Scope, ServiceId,
-    ServiceKind, Standing, Text, Triage,
+    ServiceKind, Since, Text, Triage,
 };
 use ledger::operations::{
-    AffiliationLine, Answer, AnswerConsentRequest, EnterOrder, FeedAffiliations, GrantConsent,
-    Hold, Leg, LinkPerson, MergePersons, PutFacility, PutPolicy, PutService, RegisterPerson,
-    Report, RevokeConsent, Terms,
+    AffiliationLine, AnswerConsentRequest, ConsentAnswer, EnterOrder, FeedAffiliations,
+    GrantConsent, Hold, HoldItem, LinkPerson, MergePersons, PutFacility, PutPolicy, PutService,
+    RegisterPerson, Report, RevokeConsent, Terms,
 };
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 
 /// The first person number used by this sequence.
 const FIRST_PERSON: u64 = 1_000_000;
@@ -34,15 +34,15 @@ const INSTITUTIONS: (usize, usize) = (9, 8);
 impl Draft<'_> {
     /// Returns the whole sequence as one entry, under a policy that allows consents, orders and
     /// consent requests.
-    pub fn crowd_of_people(&self) -> Vec<Entry> {
+    pub fn stress_people(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
-        let mut commands = vec![by(Role::Operator, self.permissive())];
-        commands.extend(self.ward(bed).map(Command::natural));
+        let mut commands = vec![command_as(Role::Operator, self.permissive_policy())];
+        commands.extend(self.ward(bed).map(Command::unkeyed));
         commands.extend(self.kinds_of_beds(bed));
         let all = [
-            self.many_permissions(bed),
-            self.many_on_one(bed),
-            Self::many_questions(bed),
+            self.many_consents(bed),
+            self.many_commitments_on_one_consent(bed),
+            Self::many_consent_requests(bed),
             self.many_orders(),
             many_links(),
             many_merges(),
@@ -52,33 +52,37 @@ impl Draft<'_> {
         vec![Entry { moment: self.now, commands }]
     }
 
-    pub fn permissive(&self) -> Act {
+    pub fn permissive_policy(&self) -> Operation {
         let current = u32::try_from(self.model.policies.len()).unwrap_or(u32::MAX);
         let policy = Policy {
             journal_days: JournalDays(0),
-            overdue_seconds: Added(None),
-            evidence: Added(None),
-            feeders: Added(None),
-            routing: Routing::usual(),
-            referral: ReferralTimes::usual().into(),
+            overdue_seconds: Since(None),
+            evidence: Since(None),
+            feeders: Since(None),
+            routing: Routing::standard(),
+            referral: ReferralTimes::standard().into(),
             source: Text::new("Acuerdo").unwrap_or_default(),
-            rules: vec![rule(BasisKind::Consent), rule(BasisKind::JudicialOrder), asking()],
+            rules: vec![
+                rule(BasisKind::Consent),
+                rule(BasisKind::JudicialOrder),
+                consent_request_rule(),
+            ],
             unaffiliated: None,
             person_required: Moment::MAX,
             emergency: Triage::Red,
             answer_seconds: 120,
             decide_seconds: 60,
-            undecided: Disposal::Release,
+            default_disposition: Disposition::Release,
             justify_seconds: 60,
             order_roles: Roles(1 << Role::Operator as u8),
             credential_days: 10,
             cohorts: Vec::new(),
         };
         let replaces = (current > 0).then_some(PolicyVersion(current));
-        Act::PutPolicy(PutPolicy { replaces, policy })
+        Operation::PutPolicy(PutPolicy { replaces, policy })
     }
 
-    pub fn ward(&self, service: ServiceId) -> [Act; 2] {
+    pub fn ward(&self, service: ServiceId) -> [Operation; 2] {
         let beds = BedCount { free: BEDS, open: BEDS, ..BedCount::default() };
         let put = self.big_ward(BEDS);
         let report = Report {
@@ -89,9 +93,9 @@ impl Draft<'_> {
             available: BEDS,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Added(None),
+            counted: Since(None),
         };
-        [Act::PutFacility(put), Act::Report(report)]
+        [Operation::PutFacility(put), Operation::Report(report)]
     }
 
     fn usual_scope(&self, purposes: Purposes) -> Scope {
@@ -99,35 +103,35 @@ impl Draft<'_> {
         Scope { purposes, institutions: Vec::new(), from: self.now, until }
     }
 
-    fn permission(&self, person: PersonId, purposes: Purposes) -> Command {
+    fn consent_command(&self, person: PersonId, purposes: Purposes) -> Command {
         let (scope, channel, witness) = (self.usual_scope(purposes), Channel::App, None);
-        by(
+        command_as(
             Role::Citizen,
-            Act::GrantConsent(GrantConsent {
+            Operation::GrantConsent(GrantConsent {
                 person,
                 scope,
                 channel,
                 witness,
-                evidence: Added(None),
+                evidence: Since(None),
             }),
         )
     }
 
     /// Grants more consents than a person may have, and then one more by answering a request.
-    fn many_permissions(&self, bed: ServiceId) -> Vec<Command> {
-        let person = number(FIRST_PERSON);
-        let mut commands = vec![register(0, Standing::Registered)];
+    fn many_consents(&self, bed: ServiceId) -> Vec<Command> {
+        let person = person_number(FIRST_PERSON);
+        let mut commands = vec![register(0, PersonStatus::Registered)];
         let many = 0..=CONSENTS_PER_PERSON_MAX;
-        commands.extend(many.map(|_| self.permission(person, Purpose::Availability.into())));
+        commands.extend(many.map(|_| self.consent_command(person, Purpose::Availability.into())));
         commands.push(hold(person, bed));
-        commands.push(by(
+        commands.push(command_as(
             Role::Citizen,
-            Act::AnswerConsentRequest(AnswerConsentRequest {
+            Operation::AnswerConsentRequest(AnswerConsentRequest {
                 request: ConsentRequestId(self.model.next_consent_request),
-                answer: Answer::Yes { until: self.now.plus_seconds(86_400) },
+                answer: ConsentAnswer::Yes { until: self.now.plus_seconds(86_400) },
                 channel: Channel::App,
                 witness: None,
-                evidence: Added(None),
+                evidence: Since(None),
             }),
         ));
         commands
@@ -135,88 +139,90 @@ impl Draft<'_> {
 
     /// Books more commitments on one consent than allowed, and merges its person into one who has
     /// the maximum number of consents.
-    fn many_on_one(&self, bed: ServiceId) -> Vec<Command> {
-        let person = number(FIRST_PERSON + 1);
-        let mut commands = vec![register(1, Standing::Registered)];
-        commands.push(self.permission(person, Purposes::ALL));
-        commands.extend(vec![take(person, bed, Terms::Book); COMMITMENTS_PER_BASIS_MAX + 1]);
+    fn many_commitments_on_one_consent(&self, bed: ServiceId) -> Vec<Command> {
+        let person = person_number(FIRST_PERSON + 1);
+        let mut commands = vec![register(1, PersonStatus::Registered)];
+        commands.push(self.consent_command(person, Purposes::ALL));
+        commands.extend(vec![request_bed(person, bed, Terms::Book); COMMITMENTS_PER_BASIS_MAX + 1]);
         commands.push(merge(1, 0));
         // The other person's consents were granted before this one.
         let consent = ConsentId(self.model.next_consent + CONSENTS_PER_PERSON_MAX as u64);
-        let (bookings, channel, witness) = (Some(Disposal::Release), Channel::App, None);
+        let (bookings, channel, witness) = (Some(Disposition::Release), Channel::App, None);
         let revoke = RevokeConsent { consent, bookings, channel, witness };
-        commands.push(by(Role::Citizen, Act::RevokeConsent(revoke)));
+        commands.push(command_as(Role::Citizen, Operation::RevokeConsent(revoke)));
         commands
     }
 
     /// Adds a one-bed service of each area next to a ward: one more than a person may have open
     /// consent requests for.
     fn kinds_of_beds(&self, ward: ServiceId) -> Vec<Command> {
-        let areas = BedArea::ALL.into_iter().zip(questions(ward));
+        let areas = BedArea::ALL.into_iter().zip(extra_bed_services(ward));
         let services = areas.map(|(area, service)| {
-            let kind = ServiceKind::Bed(BedType::usual(area));
+            let kind = ServiceKind::Bed(BedType::standard(area));
             PutService::new(&format!("q{service}"), kind).with_beds(1)
         });
         let put = PutFacility { services: services.collect(), ..self.big_ward(BEDS) };
-        let reports = questions(ward).map(|service| {
+        let reports = extra_bed_services(ward).map(|service| {
             let [_, report] = self.ward(service);
-            Command::natural(report)
+            Command::unkeyed(report)
         });
-        [Command::natural(Act::PutFacility(put))].into_iter().chain(reports).collect()
+        [Command::unkeyed(Operation::PutFacility(put))].into_iter().chain(reports).collect()
     }
 
     /// Creates a consent request for one person for each of those beds.
-    fn many_questions(ward: ServiceId) -> Vec<Command> {
-        let ask = |bed| hold(number(FIRST_PERSON + 2), bed);
-        let registered = [register(2, Standing::Registered)];
-        registered.into_iter().chain(questions(ward).map(ask)).collect()
+    fn many_consent_requests(ward: ServiceId) -> Vec<Command> {
+        let ask = |bed| hold(person_number(FIRST_PERSON + 2), bed);
+        let registered = [register(2, PersonStatus::Registered)];
+        registered.into_iter().chain(extra_bed_services(ward).map(ask)).collect()
     }
 
     fn many_orders(&self) -> Vec<Command> {
         let order = EnterOrder {
-            person: number(FIRST_PERSON + 3),
+            person: person_number(FIRST_PERSON + 3),
             scope: self.usual_scope(Purposes::ALL),
             issuer: Text::new("Juzgado 3").unwrap_or_default(),
             case: Text::new("118/2027").unwrap_or_default(),
         };
-        let mut commands = vec![register(3, Standing::Registered)];
-        let order = by(Role::Operator, Act::EnterOrder(order));
+        let mut commands = vec![register(3, PersonStatus::Registered)];
+        let order = command_as(Role::Operator, Operation::EnterOrder(order));
         commands.extend(vec![order; ORDERS_PER_PERSON_MAX + 1]);
         commands
     }
 }
 
 /// Returns the services of [`Draft::kinds_of_beds`], whose IDs follow the ward's.
-fn questions(ward: ServiceId) -> impl Iterator<Item = ServiceId> {
+fn extra_bed_services(ward: ServiceId) -> impl Iterator<Item = ServiceId> {
     (1..=CONSENT_REQUESTS_PER_PERSON_MAX as u32 + 1).map(move |more| ServiceId(ward.0 + more))
 }
 
 fn many_links() -> Vec<Command> {
-    let mut commands = [4, 5].map(|at| register(at, Standing::Registered)).to_vec();
-    let lead = |at: u64, which: u64| {
-        let (person, link) = (number(FIRST_PERSON + at), link(FIRST_LINK + which));
-        Command::natural(Act::LinkPerson(LinkPerson { person, link }))
+    let mut commands = [4, 5].map(|index| register(index, PersonStatus::Registered)).to_vec();
+    let link_command = |index: u64, which: u64| {
+        let (person, link) = (person_number(FIRST_PERSON + index), link(FIRST_LINK + which));
+        Command::unkeyed(Operation::LinkPerson(LinkPerson { person, link }))
     };
-    commands.extend((0..=LINKS_PER_PERSON_MAX as u64).map(|which| lead(4, which)));
-    commands.extend([lead(5, 1_000), merge(5, 4)]);
+    commands.extend((0..=LINKS_PER_PERSON_MAX as u64).map(|which| link_command(4, which)));
+    commands.extend([link_command(5, 1_000), merge(5, 4)]);
     commands
 }
 
 fn many_merges() -> Vec<Command> {
-    let mut commands = vec![register(6, Standing::Registered)];
+    let mut commands = vec![register(6, PersonStatus::Registered)];
     let newborns = 100..=100 + MERGED_PER_PERSON_MAX as u64;
-    commands.extend(newborns.flat_map(|at| [register(at, Standing::Newborn), merge(at, 6)]));
+    commands.extend(
+        newborns.flat_map(|index| [register(index, PersonStatus::Newborn), merge(index, 6)]),
+    );
     commands
 }
 
 /// Merges two people who together have more affiliations than one person may have.
 fn many_institutions() -> Vec<Command> {
-    let mut commands = [7, 8].map(|at| register(at, Standing::Registered)).to_vec();
+    let mut commands = [7, 8].map(|index| register(index, PersonStatus::Registered)).to_vec();
     for count in 0..INSTITUTIONS.0 + INSTITUTIONS.1 {
         let code = format!("Y{}A", char::from(b'A' + count as u8));
-        let whose = if count < INSTITUTIONS.0 { 7 } else { 8 };
+        let owner = if count < INSTITUTIONS.0 { 7 } else { 8 };
         let line = AffiliationLine {
-            person: number(FIRST_PERSON + whose),
+            person: person_number(FIRST_PERSON + owner),
             link: None,
             coverage: Coverage::Active,
             from: Day(0),
@@ -224,42 +230,42 @@ fn many_institutions() -> Vec<Command> {
         };
         let institution = InstitutionCode::parse(&code).expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
-        commands.push(Command::natural(put_institution(&code)));
-        commands.push(Command::natural(Act::FeedAffiliations(feed)));
+        commands.push(Command::unkeyed(put_institution(&code)));
+        commands.push(Command::unkeyed(Operation::FeedAffiliations(feed)));
     }
     commands.push(merge(7, 8));
     commands
 }
 
-fn by(role: Role, act: Act) -> Command {
-    Command { author: Some(Author { principal: 1, role }), ..Command::natural(act) }
+fn command_as(role: Role, operation: Operation) -> Command {
+    Command { author: Some(Author { principal: 1, role }), ..Command::unkeyed(operation) }
 }
 
-fn register(at: u64, standing: Standing) -> Command {
-    let person = number(FIRST_PERSON + at);
-    Command::natural(Act::RegisterPerson(RegisterPerson { person, standing, link: None }))
+fn register(index: u64, status: PersonStatus) -> Command {
+    let person = person_number(FIRST_PERSON + index);
+    Command::unkeyed(Operation::RegisterPerson(RegisterPerson { person, status, link: None }))
 }
 
 fn merge(duplicate: u64, into: u64) -> Command {
-    let [duplicate, into] = [duplicate, into].map(|at| number(FIRST_PERSON + at));
-    Command::natural(Act::MergePersons(MergePersons { duplicate, into }))
+    let [duplicate, into] = [duplicate, into].map(|index| person_number(FIRST_PERSON + index));
+    Command::unkeyed(Operation::MergePersons(MergePersons { duplicate, into }))
 }
 
 /// Builds a hold that requests consent if there is no legal basis.
 fn hold(person: PersonId, bed: ServiceId) -> Command {
-    take(person, bed, Terms::Hold { seconds: 60 })
+    request_bed(person, bed, Terms::Hold { seconds: 60 })
 }
 
-fn take(person: PersonId, bed: ServiceId, terms: Terms) -> Command {
+fn request_bed(person: PersonId, bed: ServiceId, terms: Terms) -> Command {
     let hold = Hold {
-        legs: vec![Leg { candidates: vec![Place::Bed(bed)] }],
+        items: vec![HoldItem { candidates: vec![Place::Bed(bed)] }],
         terms,
         arrival_seconds: 0,
         person: Some(person),
         triage: None,
-        asks: true,
-        another: Added(None),
+        request_consent: true,
+        allow_conflict: Since(None),
         overcapacity: None,
     };
-    by(Role::Desk, Act::Hold(hold))
+    command_as(Role::Desk, Operation::Hold(hold))
 }

@@ -5,69 +5,76 @@ use super::referrals::decision;
 use super::{Entry, draft::Draft};
 use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
 use ledger::model::{
-    Added, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind, PersonId,
-    Place, ReferralId, Role, Sealed, ServiceId, Sex, Standing, Triage,
+    AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind, PersonId,
+    PersonStatus, Place, ReferralId, Role, Sealed, ServiceId, Sex, Since, Triage,
 };
 use ledger::operations::{
-    Advice, AnswerOffer, Arrive, AttachEnvelope, CloseFacility, CloseService, Discharge,
-    ErasePerson, MakeOffers, OfferMode, OfferReply, Offering, RegisterPerson, ReleaseEnvelope,
+    AnswerOffer, Arrive, AttachEnvelope, CloseFacility, CloseService, Discharge, ErasePerson,
+    InitialOffering, MakeOffers, OfferMode, OfferReply, Offering, RegisterPerson, ReleaseEnvelope,
     RequestReferral, Return, ReturnReferral,
 };
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use std::sync::Arc;
 
 /// The number of a person who is erased.
 const ERASED: u64 = 2_000_000;
 /// The number of a person who is referred repeatedly.
-const OFTEN: u64 = 2_000_001;
+const FREQUENT_PATIENT: u64 = 2_000_001;
 
 impl Draft<'_> {
     /// Returns the whole sequence, which installs a policy partway through.
-    pub fn crowd_of_referrals(&self) -> Vec<Entry> {
+    pub fn stress_referrals(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
         let origin = FacilityId(self.model.facilities.len() as u32);
         let place = Place::Bed(bed);
         let first = self.model.next_referral;
-        let [invited, searched, back, booked, closed] =
+        let [invited, searched, returning, booked, closed] =
             [0, 1, 2, 3, 4].map(|n| ReferralId(first + n));
         let [visit, enveloped, last] =
             [0, 1, 2].map(|n| CommitmentId(self.model.next_commitment + n));
-        let person = super::people::number(ERASED);
-        let standing = Standing::Registered;
-        let mut commands: Vec<_> = self.ward(bed).map(|act| by(Role::Operator, act)).into();
-        commands.push(by(
+        let person = super::people::person_number(ERASED);
+        let status = PersonStatus::Registered;
+        let mut commands: Vec<_> =
+            self.ward(bed).map(|operation| command_as(Role::Operator, operation)).into();
+        commands.push(command_as(
             Role::Desk,
-            Act::RegisterPerson(RegisterPerson { person, standing, link: None }),
+            Operation::RegisterPerson(RegisterPerson { person, status, link: None }),
         ));
-        commands.push(by(Role::Desk, Act::ErasePerson(ErasePerson { person })));
+        commands.push(command_as(Role::Desk, Operation::ErasePerson(ErasePerson { person })));
         commands.extend((0..4).map(|_| self.refer(Some(person), origin)));
         commands.push(self.refer(None, origin));
         commands.push(offer(invited, OfferMode::Invited, place));
-        commands.push(offer(back, OfferMode::Notified, place));
+        commands.push(offer(returning, OfferMode::Notified, place));
         commands.extend(stay(visit));
         commands.push(offer(booked, OfferMode::Notified, place));
         let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
         let attach =
-            AttachEnvelope { commitment: enveloped, hash: [7; 32], sealed, sealed_to: Added(None) };
-        commands.push(by(Role::Desk, Act::AttachEnvelope(attach)));
+            AttachEnvelope { commitment: enveloped, hash: [7; 32], sealed, sealed_to: Since(None) };
+        commands.push(command_as(Role::Desk, Operation::AttachEnvelope(attach)));
         commands.push(offer(closed, OfferMode::Notified, place));
         commands.extend(stay(last));
-        let often = super::people::number(OFTEN);
+        let frequent = super::people::person_number(FREQUENT_PATIENT);
         let many = 0..=URGENT_REFERRALS_PER_PERSON_MAX;
-        commands.extend(many.map(|_| self.refer(Some(often), origin)));
+        commands.extend(many.map(|_| self.refer(Some(frequent), origin)));
 
-        commands.push(by(Role::Operator, self.permissive()));
+        commands.push(command_as(Role::Operator, self.permissive_policy()));
         let accept = AnswerOffer { referral: invited, offer: 1, answer: OfferReply::Accept };
-        commands.push(home(back, place));
+        commands.push(counter_refer(returning, place));
         let release = ReleaseEnvelope { commitment: enveloped };
-        commands.push(by(Role::Facility, Act::ReleaseEnvelope(release)));
+        commands.push(command_as(Role::Facility, Operation::ReleaseEnvelope(release)));
         commands.extend(stay(enveloped));
-        commands.push(by(Role::Facility, Act::AnswerOffer(accept)));
+        commands.push(command_as(Role::Facility, Operation::AnswerOffer(accept)));
         commands.push(offer(searched, OfferMode::Held, place));
-        commands.push(by(Role::Operator, Act::CloseService(CloseService { service: bed })));
-        commands.push(home(closed, place));
-        commands.push(by(Role::Operator, Act::CloseFacility(CloseFacility { facility: origin })));
-        commands.push(home(closed, place));
+        commands.push(command_as(
+            Role::Operator,
+            Operation::CloseService(CloseService { service: bed }),
+        ));
+        commands.push(counter_refer(closed, place));
+        commands.push(command_as(
+            Role::Operator,
+            Operation::CloseFacility(CloseFacility { facility: origin }),
+        ));
+        commands.push(counter_refer(closed, place));
         vec![Entry { moment: self.now, commands }]
     }
 
@@ -85,10 +92,10 @@ impl Draft<'_> {
             },
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         };
-        by(Role::Desk, Act::RequestReferral(request))
+        command_as(Role::Desk, Operation::RequestReferral(request))
     }
 }
 
@@ -106,21 +113,22 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
             decision: Arc::new(decision(1)),
         },
     };
-    by(Role::Operator, Act::MakeOffers(offers))
+    command_as(Role::Operator, Operation::MakeOffers(offers))
 }
 
 /// Builds the commands for a patient's arrival and discharge.
 fn stay(commitment: CommitmentId) -> [Command; 2] {
-    let acts = [Act::Arrive(Arrive { commitment }), Act::Discharge(Discharge { commitment })];
-    acts.map(|act| by(Role::Facility, act))
+    let operations =
+        [Operation::Arrive(Arrive { commitment }), Operation::Discharge(Discharge { commitment })];
+    operations.map(|operation| command_as(Role::Facility, operation))
 }
 
 /// Builds a counter-referral with a visit at the origin.
-fn home(referral: ReferralId, place: Place) -> Command {
-    let how = Return::Visit { candidates: vec![place] };
-    by(Role::Desk, Act::ReturnReferral(ReturnReferral { referral, how }))
+fn counter_refer(referral: ReferralId, place: Place) -> Command {
+    let method = Return::Visit { candidates: vec![place] };
+    command_as(Role::Desk, Operation::ReturnReferral(ReturnReferral { referral, method }))
 }
 
-fn by(role: Role, act: Act) -> Command {
-    Command { author: Some(Author { principal: 1, role }), ..Command::natural(act) }
+fn command_as(role: Role, operation: Operation) -> Command {
+    Command { author: Some(Author { principal: 1, role }), ..Command::unkeyed(operation) }
 }

@@ -3,104 +3,104 @@
 //! separate facility.
 
 use super::catalogue::{clues, facility_profile, put_institution};
-use super::people::number;
+use super::people::person_number;
 use super::{Entry, draft::Draft};
 use ledger::limits::{
     AGENDAS_PER_SERVICE_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_SECONDS_MAX,
-    INSTITUTIONS_MAX, LEGS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
+    INSTITUTIONS_MAX, ITEMS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
 };
 use ledger::model::{
-    Added, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage, Day,
-    InstitutionCode, Moment, Place, RequestId, Revision, Role, Sealed, ServiceId, ServiceKind,
-    SlotId, Specialty, Standing, Text,
+    AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage, Day,
+    InstitutionCode, Moment, PersonStatus, Place, RequestId, Revision, Role, Sealed, ServiceId,
+    ServiceKind, Since, SlotId, Specialty, Text,
 };
 use ledger::operations::{
-    AffiliationLine, AttachEnvelope, Cancel, Confirm, Extend, FeedAffiliations, Hold, Leg,
+    AffiliationLine, AttachEnvelope, Cancel, Confirm, Extend, FeedAffiliations, Hold, HoldItem,
     PublishAgenda, PutFacility, PutService, RegisterPerson, Report, Terms, WithdrawAgenda,
 };
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 
 /// Number of kinds of stress sequence. Consecutive seeds cycle through them.
-pub const KINDS: u64 = 10;
+pub const STRESS_KINDS: u64 = 10;
 /// The kind of sequence that runs before there is a policy.
-const LAWLESS: u64 = 9;
+const BEFORE_POLICY: u64 = 9;
 
 pub(super) const TELE: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
-const BED: ServiceKind = ServiceKind::Bed(BedType::usual(BedArea::General));
+const BED: ServiceKind = ServiceKind::Bed(BedType::standard(BedArea::General));
 /// The facility number used by stress sequences.
 const FIRST_CODE: u32 = 900_000;
 /// The code of an institution with a single patient. `PATIENT` is that patient's number.
-pub(super) const OWN: &str = "ZZA";
+pub(super) const OWN_INSTITUTION: &str = "ZZA";
 pub(super) const PATIENT: u64 = 2_000_000;
 
 /// Returns the entry number at which a seed's stress sequence starts.
-pub(super) const fn crowd_at(seed: u64) -> u64 {
-    if seed % KINDS == LAWLESS { 3 } else { 40 }
+pub(super) const fn stress_start(seed: u64) -> u64 {
+    if seed % STRESS_KINDS == BEFORE_POLICY { 3 } else { 40 }
 }
 
 impl Draft<'_> {
     /// Returns the entries of a seed's stress sequence.
-    pub fn crowd(&mut self, seed: u64) -> Vec<Entry> {
-        match seed % KINDS {
-            1 => vec![self.at_once(self.crowd_of_institutions())],
-            2 => vec![self.at_once(self.crowd_of_services())],
-            3 => vec![self.at_once(self.crowd_of_agendas())],
-            4 => vec![self.at_once(self.crowd_of_streams())],
-            5 => self.rush(),
-            6 => vec![self.at_once(self.beyond())],
-            7 => self.holder(),
-            8 => self.crowd_of_people(),
-            LAWLESS => self.crowd_of_referrals(),
-            _ if (seed / KINDS).is_multiple_of(2) => self.left_behind(),
-            _ => self.lapsed((seed / KINDS / 2).is_multiple_of(2)),
+    pub fn stress_sequence(&mut self, seed: u64) -> Vec<Entry> {
+        match seed % STRESS_KINDS {
+            1 => vec![self.single_entry(self.too_many_institutions())],
+            2 => vec![self.single_entry(self.too_many_services())],
+            3 => vec![self.single_entry(self.too_many_agendas())],
+            4 => vec![self.single_entry(self.too_many_streams())],
+            5 => self.mass_expiry(),
+            6 => vec![self.single_entry(self.overbook_slot())],
+            7 => self.extend_to_limit(),
+            8 => self.stress_people(),
+            BEFORE_POLICY => self.stress_referrals(),
+            _ if (seed / STRESS_KINDS).is_multiple_of(2) => self.orphaned_envelope(),
+            _ => self.coverage_lapse((seed / STRESS_KINDS / 2).is_multiple_of(2)),
         }
     }
 
-    pub(super) fn at_once(&self, commands: Vec<Command>) -> Entry {
+    pub(super) fn single_entry(&self, commands: Vec<Command>) -> Entry {
         Entry { moment: self.now, commands }
     }
 
     /// Exceeds the limit on institutions.
-    fn crowd_of_institutions(&self) -> Vec<Command> {
+    fn too_many_institutions(&self) -> Vec<Command> {
         let letter = |number: usize| char::from(b'A' + (number % 26) as u8);
         let codes = (0..INSTITUTIONS_MAX + 1).map(|n| format!("X{}{}", letter(n / 26), letter(n)));
-        codes.map(|code| Command::natural(put_institution(&code))).collect()
+        codes.map(|code| Command::unkeyed(put_institution(&code))).collect()
     }
 
     /// Exceeds the limit on services per facility.
-    fn crowd_of_services(&self) -> Vec<Command> {
+    fn too_many_services(&self) -> Vec<Command> {
         let codes = 0..SERVICES_PER_FACILITY_MAX;
         let services =
             codes.map(|number| PutService::new(&format!("tele-{number}"), TELE)).collect();
         let one_more = vec![PutService::new("one-more", TELE)];
-        [services, one_more].map(|services| Command::natural(self.facility_with(services))).into()
+        [services, one_more].map(|services| Command::unkeyed(self.facility_with(services))).into()
     }
 
     /// Exceeds the limit on agendas per service.
-    fn crowd_of_agendas(&self) -> Vec<Command> {
+    fn too_many_agendas(&self) -> Vec<Command> {
         let tele = self.next_service();
         let mut commands =
-            vec![Command::natural(self.facility_with(vec![PutService::new("tele", TELE)]))];
+            vec![Command::unkeyed(self.facility_with(vec![PutService::new("tele", TELE)]))];
         let slots = 0..=AGENDAS_PER_SERVICE_MAX as u64;
         commands.extend(slots.map(|number| {
             let shape = one_slot(self.now.plus_seconds(60 + 60 * number));
-            Command::natural(Act::PublishAgenda(PublishAgenda { service: tele, shape }))
+            Command::unkeyed(Operation::PublishAgenda(PublishAgenda { service: tele, shape }))
         }));
         commands
     }
 
     /// Exceeds the limit on remembered bulk streams.
-    fn crowd_of_streams(&self) -> Vec<Command> {
+    fn too_many_streams(&self) -> Vec<Command> {
         let millis = u128::from(self.now.micros() / 1_000);
         let streams = 0..=STREAMS_MAX as u128;
         let ids = streams.map(|number| millis << 80 | 7 << 76 | 0b10 << 62 | number);
         let requests = ids.map(|stream| RequestId::Stream { stream, sequence: 1 });
-        requests.map(|request| Command { request, ..Command::natural(Act::Tick) }).collect()
+        requests.map(|request| Command { request, ..Command::unkeyed(Operation::Tick) }).collect()
     }
 
     /// Makes more holds expire at once than one entry processes. The rest must behave as expired.
     /// Each hold has two beds, which end together.
-    fn rush(&self) -> Vec<Entry> {
+    fn mass_expiry(&self) -> Vec<Entry> {
         let icu = self.next_service();
         let holds = EXPIRIES_PER_ENTRY_MAX + 40;
         let available = 2 * holds as u32;
@@ -113,73 +113,77 @@ impl Draft<'_> {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Added(None),
+            counted: Since(None),
         };
         let mut commands = vec![
-            Command::natural(Act::PutFacility(self.big_ward(available))),
-            Command::natural(Act::Report(report)),
+            Command::unkeyed(Operation::PutFacility(self.big_ward(available))),
+            Command::unkeyed(Operation::Report(report)),
         ];
-        let hold = holding(&[Place::Bed(icu); 2], Terms::Hold { seconds: 60 });
-        commands.extend((0..holds).map(|_| Command::natural(Act::Hold(hold.clone()))));
+        let hold = hold_of(&[Place::Bed(icu); 2], Terms::Hold { seconds: 60 });
+        commands.extend((0..holds).map(|_| Command::unkeyed(Operation::Hold(hold.clone()))));
         let (first, revision) = (self.model.next_commitment, self.model.revision.0 + 3);
         let confirms = (0..holds as u64).step_by(7).map(|number| {
             let commitment = CommitmentId(first + 2 * number);
-            Command::natural(Act::Confirm(Confirm {
+            Command::unkeyed(Operation::Confirm(Confirm {
                 commitment,
                 fencing: Revision(revision + number),
             }))
         });
         let due = self.now.plus_seconds(60);
-        vec![self.at_once(commands), Entry { moment: due, commands: confirms.collect() }]
+        vec![self.single_entry(commands), Entry { moment: due, commands: confirms.collect() }]
     }
 
     /// Overbooks a slot, with a reason, until its counter would overflow.
-    fn beyond(&self) -> Vec<Command> {
+    fn overbook_slot(&self) -> Vec<Command> {
         let tele = self.next_service();
         let mut commands =
-            vec![Command::natural(self.facility_with(vec![PutService::new("tele", TELE)]))];
+            vec![Command::unkeyed(self.facility_with(vec![PutService::new("tele", TELE)]))];
         let shape = one_slot(self.now.plus_seconds(7_000));
-        commands.push(Command::natural(Act::PublishAgenda(PublishAgenda { service: tele, shape })));
+        commands.push(Command::unkeyed(Operation::PublishAgenda(PublishAgenda {
+            service: tele,
+            shape,
+        })));
         let slot = SlotId { agenda: AgendaId(self.model.next_agenda), index: 0 };
-        let mut hold = holding(&[Place::Slot(slot); LEGS_MAX], Terms::Book);
+        let mut hold = hold_of(&[Place::Slot(slot); ITEMS_MAX], Terms::Book);
         hold.overcapacity = Text::new("epidemia").ok();
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let booking = Command { author, ..Command::natural(Act::Hold(hold)) };
-        commands.extend(vec![booking; usize::from(u8::MAX) / LEGS_MAX + 1]);
+        let booking = Command { author, ..Command::unkeyed(Operation::Hold(hold)) };
+        commands.extend(vec![booking; usize::from(u8::MAX) / ITEMS_MAX + 1]);
         commands
     }
 
     /// Holds two slots together, extends the hold to its maximum, and lets both expire.
-    fn holder(&self) -> Vec<Entry> {
+    fn extend_to_limit(&self) -> Vec<Entry> {
         let tele = self.next_service();
         let mut commands =
-            vec![Command::natural(self.facility_with(vec![PutService::new("tele", TELE)]))];
+            vec![Command::unkeyed(self.facility_with(vec![PutService::new("tele", TELE)]))];
         commands.extend([1, 6].map(|days| {
             let shape = one_slot(self.now.plus_seconds(days * 86_400));
-            Command::natural(Act::PublishAgenda(PublishAgenda { service: tele, shape }))
+            Command::unkeyed(Operation::PublishAgenda(PublishAgenda { service: tele, shape }))
         }));
         let agendas = [0, 1].map(|more| AgendaId(self.model.next_agenda + more));
         let places = agendas.map(|agenda| Place::Slot(SlotId { agenda, index: 0 }));
         let terms = Terms::Hold { seconds: HOLD_SECONDS_MAX / 2 };
-        commands.push(Command::natural(Act::Hold(holding(&places, terms))));
+        commands.push(Command::unkeyed(Operation::Hold(hold_of(&places, terms))));
         let commitment = CommitmentId(self.model.next_commitment);
-        let mut entries = vec![self.at_once(commands)];
+        let mut entries = vec![self.single_entry(commands)];
         for (number, more) in [(0, 0), (1, 1), (2, 0)] {
-            let kept = HOLD_SECONDS_MAX / 4 * (number + 1);
+            let elapsed = HOLD_SECONDS_MAX / 4 * (number + 1);
             let fencing = Revision(self.model.revision.0 + 4 + u64::from(number.min(1)));
-            let seconds = HOLD_SECONDS_MAX - kept + more;
-            let extend = Act::Extend(Extend { commitment, fencing, seconds });
-            let moment = self.now.plus_seconds(u64::from(kept));
-            entries.push(Entry { moment, commands: vec![Command::natural(extend)] });
+            let seconds = HOLD_SECONDS_MAX - elapsed + more;
+            let extend = Operation::Extend(Extend { commitment, fencing, seconds });
+            let moment = self.now.plus_seconds(u64::from(elapsed));
+            entries.push(Entry { moment, commands: vec![Command::unkeyed(extend)] });
         }
         let last = self.now.plus_seconds(u64::from(HOLD_SECONDS_MAX));
-        entries.push(Entry { moment: last, commands: vec![Command::natural(Act::Tick)] });
+        entries.push(Entry { moment: last, commands: vec![Command::unkeyed(Operation::Tick)] });
         entries
     }
 
     /// Cancels a booking with an envelope and withdraws its agenda before the envelope is evicted.
-    fn left_behind(&self) -> Vec<Entry> {
-        let (person, institution) = (number(PATIENT), InstitutionCode::parse(OWN));
+    fn orphaned_envelope(&self) -> Vec<Entry> {
+        let (person, institution) =
+            (person_number(PATIENT), InstitutionCode::parse(OWN_INSTITUTION));
         let line = AffiliationLine {
             person,
             link: None,
@@ -190,38 +194,39 @@ impl Draft<'_> {
         let institution = institution.expect("the code has three letters");
         let feed = FeedAffiliations { institution, sequence: 1, lines: vec![line] };
         let put = facility(vec![PutService::new("tele", TELE)]);
-        let put = PutFacility { profile: facility_profile(OWN), ..put };
+        let put = PutFacility { profile: facility_profile(OWN_INSTITUTION), ..put };
         let shape = one_slot(self.now.plus_seconds(7_000));
         let agenda = AgendaId(self.model.next_agenda);
-        let book = holding(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
+        let book = hold_of(&[Place::Slot(SlotId { agenda, index: 0 })], Terms::Book);
         let commitment = CommitmentId(self.model.next_commitment);
         let sealed = Sealed::new(&[1]).expect("the envelope's size is within limits");
-        let acts = [
-            put_institution(OWN),
-            Act::PutFacility(put),
-            Act::RegisterPerson(RegisterPerson {
+        let operations = [
+            put_institution(OWN_INSTITUTION),
+            Operation::PutFacility(put),
+            Operation::RegisterPerson(RegisterPerson {
                 person,
-                standing: Standing::Registered,
+                status: PersonStatus::Registered,
                 link: None,
             }),
-            Act::FeedAffiliations(feed),
-            Act::PublishAgenda(PublishAgenda { service: self.next_service(), shape }),
-            Act::Hold(Hold { person: Some(person), ..book }),
-            Act::AttachEnvelope(AttachEnvelope {
+            Operation::FeedAffiliations(feed),
+            Operation::PublishAgenda(PublishAgenda { service: self.next_service(), shape }),
+            Operation::Hold(Hold { person: Some(person), ..book }),
+            Operation::AttachEnvelope(AttachEnvelope {
                 commitment,
                 hash: [1; 32],
                 sealed,
-                sealed_to: Added(None),
+                sealed_to: Since(None),
             }),
-            Act::Cancel(Cancel { commitment }),
-            Act::WithdrawAgenda(WithdrawAgenda { agenda }),
+            Operation::Cancel(Cancel { commitment }),
+            Operation::WithdrawAgenda(WithdrawAgenda { agenda }),
         ];
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let commands = acts.map(|act| Command { author, ..Command::natural(act) }).into();
+        let commands =
+            operations.map(|operation| Command { author, ..Command::unkeyed(operation) }).into();
         let later = self.now.plus_seconds(ENDED_SECONDS + 1);
         vec![
-            self.at_once(commands),
-            Entry { moment: later, commands: vec![Command::natural(Act::Tick)] },
+            self.single_entry(commands),
+            Entry { moment: later, commands: vec![Command::unkeyed(Operation::Tick)] },
         ]
     }
 
@@ -230,8 +235,8 @@ impl Draft<'_> {
         facility(vec![PutService::new("icu", BED).with_beds(beds)])
     }
 
-    fn facility_with(&self, services: Vec<PutService>) -> Act {
-        Act::PutFacility(facility(services))
+    fn facility_with(&self, services: Vec<PutService>) -> Operation {
+        Operation::PutFacility(facility(services))
     }
 
     pub(super) fn next_service(&self) -> ServiceId {
@@ -243,15 +248,15 @@ pub(super) fn facility(services: Vec<PutService>) -> PutFacility {
     PutFacility::example(clues(FIRST_CODE).as_str(), services)
 }
 
-pub(super) fn holding(places: &[Place], terms: Terms) -> Hold {
+pub(super) fn hold_of(places: &[Place], terms: Terms) -> Hold {
     Hold {
-        legs: places.iter().map(|place| Leg { candidates: vec![*place] }).collect(),
+        items: places.iter().map(|place| HoldItem { candidates: vec![*place] }).collect(),
         terms,
         arrival_seconds: 0,
         person: None,
         triage: None,
-        asks: false,
-        another: Added(None),
+        request_consent: false,
+        allow_conflict: Since(None),
         overcapacity: None,
     }
 }

@@ -2,20 +2,26 @@
 
 use super::catalogue::clues;
 use super::draft::{Draft, is_booked};
-use ledger::Act;
-use ledger::model::{Added, CommitmentId, Fingerprint, Purpose, Sealed};
+use ledger::Operation;
+use ledger::model::{CommitmentId, Fingerprint, Purpose, Sealed, Since};
 use ledger::operations::{
     AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope,
 };
 
 impl Draft<'_> {
-    pub fn attach_envelope(&mut self) -> Act {
-        let spare = self.chance.once_in(6);
-        let commitment = self.commitment(|c| is_booked(c) && (spare || c.person.is_some()));
-        let bytes = vec![self.chance.below(256) as u8; self.chance.between(1, 40) as usize];
+    pub fn attach_envelope(&mut self) -> Operation {
+        let allow_anonymous = self.rng.once_in(6);
+        let commitment =
+            self.commitment(|c| is_booked(c) && (allow_anonymous || c.person.is_some()));
+        let bytes = vec![self.rng.below(256) as u8; self.rng.between(1, 40) as usize];
         let sealed = Sealed::new(&bytes).expect("the envelope's size is within limits");
-        let sealed_to = Added((!self.chance.once_in(4)).then(|| self.key_at(commitment)));
-        Act::AttachEnvelope(AttachEnvelope { commitment, hash: [bytes[0]; 32], sealed, sealed_to })
+        let sealed_to = Since((!self.rng.once_in(4)).then(|| self.key_at(commitment)));
+        Operation::AttachEnvelope(AttachEnvelope {
+            commitment,
+            hash: [bytes[0]; 32],
+            sealed,
+            sealed_to,
+        })
     }
 
     /// Picks a key fingerprint, usually one of the booking's facility.
@@ -25,45 +31,45 @@ impl Draft<'_> {
         let service = service.and_then(|id| self.model.services.get(&id));
         let facility = service.and_then(|service| self.model.facilities.get(&service.facility));
         let keys = facility.map_or(&[][..], |facility| &facility.envelope_keys);
-        let theirs = self.chance.pick(keys).map(|key| key.fingerprint);
-        let any = self.chance.once_in(8);
-        theirs.filter(|_| !any).unwrap_or_else(|| self.fingerprint())
+        let published = self.rng.pick(keys).map(|key| key.fingerprint);
+        let any = self.rng.once_in(8);
+        published.filter(|_| !any).unwrap_or_else(|| self.fingerprint())
     }
 
     /// Picks a fingerprint from slightly more values than a facility can have at once.
     fn fingerprint(&mut self) -> Fingerprint {
-        Fingerprint([self.chance.below(10) as u8; 8])
+        Fingerprint([self.rng.below(10) as u8; 8])
     }
 
-    pub fn publish_envelope_key(&mut self) -> Act {
+    pub fn publish_envelope_key(&mut self) -> Operation {
         let (facility, fingerprint) = (self.facility(), self.fingerprint());
         let (clues, public) = (clues(facility.0), [fingerprint.0[0]; 32]);
-        Act::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint })
+        Operation::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint })
     }
 
     /// Picks a booking, often one with an envelope.
-    fn enveloped(&mut self) -> CommitmentId {
+    fn booking_with_envelope(&mut self) -> CommitmentId {
         let live = |id: &CommitmentId| {
             self.model.commitments.get(id).is_some_and(|booking| booking.status.is_live())
         };
         let enveloped: Vec<_> =
             self.model.envelopes.keys().filter(|id| live(id)).copied().collect();
-        let any = self.chance.once_in(2);
-        let enveloped = self.chance.pick(&enveloped).filter(|_| !any);
+        let any = self.rng.once_in(2);
+        let enveloped = self.rng.pick(&enveloped).filter(|_| !any);
         enveloped.unwrap_or_else(|| self.commitment(is_booked))
     }
 
-    pub fn release_envelope(&mut self) -> Act {
-        Act::ReleaseEnvelope(ReleaseEnvelope { commitment: self.enveloped() })
+    pub fn release_envelope(&mut self) -> Operation {
+        Operation::ReleaseEnvelope(ReleaseEnvelope { commitment: self.booking_with_envelope() })
     }
 
-    pub fn shred_envelope(&mut self) -> Act {
-        Act::ShredEnvelope(ShredEnvelope { commitment: self.enveloped() })
+    pub fn shred_envelope(&mut self) -> Operation {
+        Operation::ShredEnvelope(ShredEnvelope { commitment: self.booking_with_envelope() })
     }
 
-    pub fn disclose(&mut self) -> Act {
-        let institution = (!self.chance.once_in(6)).then(|| self.institution());
-        let purpose = self.chance.one_of(Purpose::ALL);
-        Act::Disclose(Disclose { person: self.somebody(), institution, purpose })
+    pub fn disclose(&mut self) -> Operation {
+        let institution = (!self.rng.once_in(6)).then(|| self.institution());
+        let purpose = self.rng.one_of(Purpose::ALL);
+        Operation::Disclose(Disclose { person: self.random_person(), institution, purpose })
     }
 }

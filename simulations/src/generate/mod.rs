@@ -24,19 +24,19 @@ mod scenes;
 mod schedules;
 mod wards;
 
-pub use chance::Chance;
-pub use crowds::KINDS;
+pub use chance::SeededRng;
+pub use crowds::STRESS_KINDS;
 
 use crate::model::Model;
 use draft::Draft;
 use ledger::limits::SILENT_AFTER_SECONDS;
 use ledger::model::{Feature, Moment};
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use requests::Sender;
 use std::collections::VecDeque;
 
 /// The start time of every scenario, in seconds since 1970.
-pub const BEGINNING_SECONDS: u64 = 1_800_000_000;
+pub const START_SECONDS: u64 = 1_800_000_000;
 /// The cluster's incarnation in every scenario.
 pub const INCARNATION: u64 = 7;
 /// Mean number of entries between two scripted scenes.
@@ -59,21 +59,21 @@ pub struct Entry {
 /// Generates log entries from a seed.
 #[derive(Clone, Debug)]
 pub struct Generator {
-    chance: Chance,
+    rng: SeededRng,
     seed: u64,
     entries: u64,
     sender: Sender,
     queue: VecDeque<Entry>,
-    crowded: bool,
-    crowd_commands: u64,
+    stress_done: bool,
+    stress_commands: u64,
 }
 
 /// A function that generates an operation.
-type Draw = fn(&mut Draft<'_>) -> Act;
+type GenerateFn = fn(&mut Draft<'_>) -> Operation;
 
 /// Each operation's weight and generator.
-const ACTS: [(u32, Draw); 82] = [
-    (12, |_| Act::Tick),
+const OPERATIONS: [(u32, GenerateFn); 82] = [
+    (12, |_| Operation::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
     (8, |draft| draft.close_facility()),
@@ -97,10 +97,10 @@ const ACTS: [(u32, Draw); 82] = [
     (24, |draft| draft.scheduling(Draft::offer_place)),
     (24, |draft| draft.scheduling(Draft::book_series)),
     (16, |draft| draft.scheduling(Draft::set_modality)),
-    (16, |draft| draft.scheduling(Draft::exchange_hours)),
+    (16, |draft| draft.scheduling(Draft::exchange_appointments)),
     (24, |draft| draft.scheduling(Draft::book_in_session)),
-    (24, |draft| draft.scheduling(Draft::book_sides)),
-    (24, |draft| draft.scheduling(Draft::move_sides)),
+    (24, |draft| draft.scheduling(Draft::book_teleconsultation)),
+    (24, |draft| draft.scheduling(Draft::transfer_group)),
     (10, |draft| draft.scheduling(Draft::cancel_series)),
     (16, |draft| draft.scheduling(Draft::transfer_series)),
     (240, |draft| draft.hold()),
@@ -162,21 +162,21 @@ impl Generator {
     #[must_use]
     pub fn new(seed: u64) -> Self {
         Self {
-            chance: Chance::new(seed),
+            rng: SeededRng::new(seed),
             seed,
             entries: 0,
             sender: Sender::default(),
             queue: VecDeque::new(),
-            crowded: false,
-            crowd_commands: 0,
+            stress_done: false,
+            stress_commands: 0,
         }
     }
 
     /// Returns the number of commands in the scenario's stress sequence, in addition to those
     /// generated one by one.
     #[must_use]
-    pub const fn crowd_commands(&self) -> u64 {
-        self.crowd_commands
+    pub const fn stress_commands(&self) -> u64 {
+        self.stress_commands
     }
 
     /// Generates the next entry from the model's current state.
@@ -185,109 +185,112 @@ impl Generator {
         if let Some(entry) = self.queue.pop_front() {
             return entry;
         }
-        let moment = self.moment(model);
-        let mut draft = Draft { chance: &mut self.chance, model, now: moment };
+        let moment = self.next_moment(model);
+        let mut draft = Draft { rng: &mut self.rng, model, now: moment };
         if self.entries <= 2 {
-            return Entry { moment, commands: draft.founding(self.entries == 1) };
+            return Entry { moment, commands: draft.bootstrap_commands(self.entries == 1) };
         }
-        if self.entries >= crowds::crowd_at(self.seed) && !self.crowded {
-            self.crowded = true;
-            self.queue = draft.crowd(self.seed).into();
+        if self.entries >= crowds::stress_start(self.seed) && !self.stress_done {
+            self.stress_done = true;
+            self.queue = draft.stress_sequence(self.seed).into();
             let commands = self.queue.iter().map(|entry| entry.commands.len() as u64);
-            self.crowd_commands = commands.sum();
+            self.stress_commands = commands.sum();
             if let Some(entry) = self.queue.pop_front() {
                 return entry;
             }
         }
-        let mut draft = Draft { chance: &mut self.chance, model, now: moment };
+        let mut draft = Draft { rng: &mut self.rng, model, now: moment };
         // Scenes are more frequent while there is no policy, so that one is soon installed.
-        let soon = model.policies.is_empty();
-        if draft.chance.once_in(if soon { SCENE_EVERY / 4 } else { SCENE_EVERY }) {
+        let no_policy = model.policies.is_empty();
+        if draft.rng.once_in(if no_policy { SCENE_EVERY / 4 } else { SCENE_EVERY }) {
             self.queue = draft.scene().into();
             if let Some(entry) = self.queue.pop_front() {
                 return entry;
             }
         }
-        let mut draft = Draft { chance: &mut self.chance, model, now: moment };
-        if model.level.supports(Feature::PractitionerResources)
-            && draft.chance.once_in(PRACTICE_EVERY)
+        let mut draft = Draft { rng: &mut self.rng, model, now: moment };
+        if model.level.supports(Feature::PractitionerResources) && draft.rng.once_in(PRACTICE_EVERY)
         {
             return draft.practice();
         }
-        if draft.chance.once_in(STEP_EVERY) {
-            return draft.referred();
+        if draft.rng.once_in(STEP_EVERY) {
+            return draft.referral_step();
         }
-        let together = if self.chance.once_in(8) { self.chance.between(2, 6) } else { 1 };
-        let commands = (0..together).map(|_| self.command(model, moment)).collect();
+        let batch_size = if self.rng.once_in(8) { self.rng.between(2, 6) } else { 1 };
+        let commands = (0..batch_size).map(|_| self.command(model, moment)).collect();
         Entry { moment, commands }
     }
 
     fn command(&mut self, model: &Model, now: Moment) -> Command {
-        let mut draft = Draft { chance: &mut self.chance, model, now };
-        if let Some(again) = self.sender.again(&mut draft) {
-            return again;
+        let mut draft = Draft { rng: &mut self.rng, model, now };
+        if let Some(retry) = self.sender.retry(&mut draft) {
+            return retry;
         }
-        let (_, act) = ACTS[draft.chance.weighted(ACTS.iter().map(|(weight, _)| *weight))];
-        let act = act(&mut draft);
-        let author = draft.author(&act);
+        let (_, operation) =
+            OPERATIONS[draft.rng.weighted(OPERATIONS.iter().map(|(weight, _)| *weight))];
+        let operation = operation(&mut draft);
+        let author = draft.author(&operation);
         let not_after = draft.not_after();
         let policy = None;
         let request = self.sender.request(&mut draft);
-        let presence = draft.presence(&act);
-        let command = Command { request, not_after, author, presence, policy, act };
-        self.sender.sent(&command);
+        let caller = draft.caller_context(&operation);
+        let command = Command { request, not_after, author, caller, policy, operation };
+        self.sender.remember(&command);
         command
     }
 
     /// Generates the next timestamp: unchanged, slightly or much later, and often at or near a
     /// deadline.
-    fn moment(&mut self, model: &Model) -> Moment {
-        let now = model.moment.max(Moment::from_seconds(BEGINNING_SECONDS));
-        let chance = &mut self.chance;
-        match chance.below(100) {
+    fn next_moment(&mut self, model: &Model) -> Moment {
+        let now = model.moment.max(Moment::from_seconds(START_SECONDS));
+        let rng = &mut self.rng;
+        match rng.below(100) {
             0..45 => now,
-            45..72 => now.plus_seconds(u64::from(chance.between(1, 5))),
-            72..76 => now.plus_seconds(u64::from(chance.between(6, 120))),
-            76..80 => Moment::from_micros(now.micros() + u64::from(chance.below(2_000_000))),
-            80..97 => self.meeting(model, now),
-            97 => now.plus_seconds(chance.one_of([60, 299, 300, 600, 601])),
-            98 if chance.once_in(2) => now.plus_seconds(chance.one_of([1_200, 3_600, 7_201])),
-            98 => self.silence(model, now),
-            _ if chance.once_in(6) => {
-                now.plus_seconds(chance.one_of([86_399, 86_400, 86_401, 3 * 86_400]))
+            45..72 => now.plus_seconds(u64::from(rng.between(1, 5))),
+            72..76 => now.plus_seconds(u64::from(rng.between(6, 120))),
+            76..80 => Moment::from_micros(now.micros() + u64::from(rng.below(2_000_000))),
+            80..97 => self.near_deadline(model, now),
+            97 => now.plus_seconds(rng.one_of([60, 299, 300, 600, 601])),
+            98 if rng.once_in(2) => now.plus_seconds(rng.one_of([1_200, 3_600, 7_201])),
+            98 => self.near_report_expiry(model, now),
+            _ if rng.once_in(6) => {
+                now.plus_seconds(rng.one_of([86_399, 86_400, 86_401, 3 * 86_400]))
             }
             _ => now,
         }
     }
 
     /// Picks the time at which a ward's last report becomes too old, plus or minus a second.
-    fn silence(&mut self, model: &Model, now: Moment) -> Moment {
+    fn near_report_expiry(&mut self, model: &Model, now: Moment) -> Moment {
         let wards = model.services.values().filter_map(|service| service.ward.as_ref());
-        let heard: Vec<_> = wards.map(|ward| ward.heard).filter(|at| *at > Moment::ZERO).collect();
-        let seconds = SILENT_AFTER_SECONDS - 1 + u64::from(self.chance.below(3));
-        self.chance.pick(&heard).map_or(now, |heard| heard.plus_seconds(seconds).max(now))
+        let reported_at: Vec<_> =
+            wards.map(|ward| ward.reported_at).filter(|at| *at > Moment::ZERO).collect();
+        let seconds = SILENT_AFTER_SECONDS - 1 + u64::from(self.rng.below(3));
+        self.rng
+            .pick(&reported_at)
+            .map_or(now, |reported_at| reported_at.plus_seconds(seconds).max(now))
     }
 
     /// Picks a time just before, at or just after an upcoming deadline.
-    fn meeting(&mut self, model: &Model, now: Moment) -> Moment {
-        let soon = now.plus_seconds(self.chance.one_of([60, 120, 600, 7_200]));
+    fn near_deadline(&mut self, model: &Model, now: Moment) -> Moment {
+        let horizon = now.plus_seconds(self.rng.one_of([60, 120, 600, 7_200]));
         let deadlines = model.commitments.values().map(|c| c.deadline);
         let begins = model.agendas.values().map(|agenda| agenda.shape.start);
         let wards = model.services.values().filter_map(|service| service.ward.as_ref());
-        let silent = wards.map(|ward| ward.heard.plus_seconds(SILENT_AFTER_SECONDS));
-        let silent: Vec<_> = silent.filter(|_| self.chance.once_in(6)).collect();
+        let silent = wards.map(|ward| ward.reported_at.plus_seconds(SILENT_AFTER_SECONDS));
+        let silent: Vec<_> = silent.filter(|_| self.rng.once_in(6)).collect();
         let consents = model.consents.values().map(|consent| consent.scope.until);
-        let ends: Vec<_> = consents.filter(|_| self.chance.once_in(4)).collect();
+        let ends: Vec<_> = consents.filter(|_| self.rng.once_in(4)).collect();
         let rules = model.policies.last().into_iter().flat_map(|policy| &policy.rules);
         let rules = rules.map(|rule| rule.from);
         let due = deadlines.chain(begins).chain(silent).chain(model.next_due());
         let referrals = model.referrals.values().map(|referral| referral.deadline);
         let due = due.chain(ends).chain(rules).chain(referrals);
         let due = due.filter(|at| *at > now);
-        let mut due: Vec<_> = due.filter(|at| *at < soon).collect();
+        let mut due: Vec<_> = due.filter(|at| *at < horizon).collect();
         due.sort_unstable();
         due.truncate(4);
-        let at = self.chance.pick(&due).unwrap_or(now).micros();
-        Moment::from_micros(self.chance.one_of([at - 1, at, at, at, at + 1])).max(now)
+        let at = self.rng.pick(&due).unwrap_or(now).micros();
+        Moment::from_micros(self.rng.one_of([at - 1, at, at, at, at + 1])).max(now)
     }
 }

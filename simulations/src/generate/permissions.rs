@@ -1,34 +1,34 @@
 //! Generates consents, judicial orders and the operations on them.
 
 use super::draft::{Draft, is_booked};
-use ledger::Act;
+use ledger::Operation;
 use ledger::limits::SCOPE_INSTITUTIONS_MAX;
 use ledger::model::{
-    Added, BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposal, Evidence, Feature,
-    JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Text,
+    BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposition, Evidence, Feature,
+    JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Since, Text,
 };
 use ledger::operations::{
-    Answer, AnswerConsentRequest, CloseConsentDispute, CountersignConsent, CountersignOrder,
+    AnswerConsentRequest, CloseConsentDispute, ConsentAnswer, CountersignConsent, CountersignOrder,
     DecideBooking, DisputeConsent, EndOrder, EnterOrder, GrantConsent, Justify, ReviewBooking,
     RevokeConsent,
 };
 
 impl Draft<'_> {
     fn scope(&mut self) -> Scope {
-        let purposes = match self.chance.below(40) {
+        let purposes = match self.rng.below(40) {
             0 => Purposes(0),
             1 => Purposes(Purposes::ALL.0 + 1),
             2..10 => Purposes(Purpose::Booking as u8 | Purpose::Teleconsultation as u8),
-            10..14 => self.chance.one_of(Purpose::ALL).into(),
+            10..14 => self.rng.one_of(Purpose::ALL).into(),
             _ => Purposes::ALL,
         };
-        let institutions = match self.chance.below(30) {
+        let institutions = match self.rng.below(30) {
             0 => vec![self.institution(); SCOPE_INSTITUTIONS_MAX + 1],
             1..14 => vec![self.institution()],
             14..18 => vec![self.institution(), self.institution()],
             _ => Vec::new(),
         };
-        let from = match self.chance.below(12) {
+        let from = match self.rng.below(12) {
             0 => self.now.plus_seconds(60),
             1 => self.now.plus_seconds(1),
             _ => self.now,
@@ -40,57 +40,57 @@ impl Draft<'_> {
     fn until(&mut self) -> Moment {
         let ahead = self.model.agendas.values().map(|agenda| agenda.shape.start);
         let ahead: Vec<_> = ahead.filter(|start| *start > self.now).collect();
-        match self.chance.below(16) {
+        match self.rng.below(16) {
             0 => self.now,
-            1..4 => self.now.plus_seconds(self.chance.between(1, 30).into()),
-            4..7 => self.now.plus_seconds(self.chance.one_of([60, 120, 300])),
-            7..10 => self.chance.pick(&ahead).unwrap_or(self.now.plus_seconds(600)),
-            _ => self.now.plus_seconds(self.chance.one_of([7_200, 86_400, 90 * 86_400])),
+            1..4 => self.now.plus_seconds(self.rng.between(1, 30).into()),
+            4..7 => self.now.plus_seconds(self.rng.one_of([60, 120, 300])),
+            7..10 => self.rng.pick(&ahead).unwrap_or(self.now.plus_seconds(600)),
+            _ => self.now.plus_seconds(self.rng.one_of([7_200, 86_400, 90 * 86_400])),
         }
     }
 
     fn channel(&mut self) -> (Channel, Option<u64>) {
         let all = [1, 1, 1, 2, 3, 4, 5];
-        let channel = Channel::from_number(self.chance.one_of(all)).unwrap_or(Channel::App);
-        let witness = (!self.chance.once_in(10)).then(|| u64::from(self.chance.below(5)));
+        let channel = Channel::from_number(self.rng.one_of(all)).unwrap_or(Channel::App);
+        let witness = (!self.rng.once_in(10)).then(|| u64::from(self.rng.below(5)));
         (channel, witness)
     }
 
     /// Generates consent evidence, usually a staff statement, if the feature level supports it.
-    fn evidence(&mut self) -> Added<Evidence> {
+    fn evidence(&mut self) -> Since<Evidence> {
         let one_in = if self.model.level.supports(Feature::ConsentEvidence) { 1 } else { 40 };
-        let evidence = Evidence::from_number(self.chance.one_of([0, 1, 2, 3, 3, 3]));
-        Added(evidence.filter(|_| self.chance.once_in(one_in)))
+        let evidence = Evidence::from_number(self.rng.one_of([0, 1, 2, 3, 3, 3]));
+        Since(evidence.filter(|_| self.rng.once_in(one_in)))
     }
 
-    /// Picks a consent that usually matches `fits`, and otherwise any or one that does not exist.
-    fn consent(&mut self, fits: fn(&Consent) -> bool) -> ConsentId {
-        let any = self.chance.once_in(4);
-        let all = self.model.consents.iter().filter(|(_, consent)| any || fits(consent));
+    /// Picks a consent that usually matches `filter`, and otherwise any or one that does not exist.
+    fn consent(&mut self, filter: fn(&Consent) -> bool) -> ConsentId {
+        let any = self.rng.once_in(4);
+        let all = self.model.consents.iter().filter(|(_, consent)| any || filter(consent));
         let all: Vec<_> = all.map(|(id, _)| *id).collect();
-        self.chance.pick(&all).unwrap_or(ConsentId(self.model.next_consent))
+        self.rng.pick(&all).unwrap_or(ConsentId(self.model.next_consent))
     }
 
-    pub fn countersign_consent(&mut self) -> Act {
+    pub fn countersign_consent(&mut self) -> Operation {
         let consent = self.consent(Consent::is_lone_statement);
-        Act::CountersignConsent(CountersignConsent { consent })
+        Operation::CountersignConsent(CountersignConsent { consent })
     }
 
-    pub fn dispute_consent(&mut self) -> Act {
+    pub fn dispute_consent(&mut self) -> Operation {
         let consent = self.consent(Consent::is_lone_statement);
-        let bookings = self.chance.one_of([None, Some(Disposal::Keep), Some(Disposal::Release)]);
-        Act::DisputeConsent(DisputeConsent { consent, bookings })
+        let bookings = self.rng.one_of([None, Some(Disposition::Keep), Some(Disposition::Release)]);
+        Operation::DisputeConsent(DisputeConsent { consent, bookings })
     }
 
-    pub fn close_consent_dispute(&mut self) -> Act {
+    pub fn close_consent_dispute(&mut self) -> Operation {
         let consent = self.consent(Consent::has_open_dispute);
-        Act::CloseConsentDispute(CloseConsentDispute { consent })
+        Operation::CloseConsentDispute(CloseConsentDispute { consent })
     }
 
-    pub fn grant_consent(&mut self) -> Act {
+    pub fn grant_consent(&mut self) -> Operation {
         let (channel, witness) = self.channel();
-        let (person, scope) = (self.somebody(), self.scope());
-        Act::GrantConsent(GrantConsent {
+        let (person, scope) = (self.random_person(), self.scope());
+        Operation::GrantConsent(GrantConsent {
             person,
             scope,
             channel,
@@ -99,46 +99,47 @@ impl Draft<'_> {
         })
     }
 
-    /// Picks the ID of a legal basis: one that a commitment depends on, any from `known`, or an
+    /// Picks the ID of a legal basis: one that a commitment depends on, any from `existing`, or an
     /// unused one.
-    fn reference(&mut self, kind: BasisKind, known: &[u64], next: u64) -> u64 {
+    fn reference(&mut self, kind: BasisKind, existing: &[u64], next: u64) -> u64 {
         let live = self.model.commitments.values().filter(|c| c.status.is_live());
-        let rests = live.filter_map(|c| c.rare.basis.filter(|basis| basis.kind == kind));
-        let resting: Vec<_> = rests.map(|basis| basis.reference).collect();
-        let from = match self.chance.below(20) {
+        let bases = live.filter_map(|c| c.extras.basis.filter(|basis| basis.kind == kind));
+        let in_use: Vec<_> = bases.map(|basis| basis.reference).collect();
+        let from = match self.rng.below(20) {
             0 => return next,
-            1..10 => &resting,
-            _ => known,
+            1..10 => &in_use,
+            _ => existing,
         };
-        self.chance.pick(from).or_else(|| self.chance.pick(known)).unwrap_or(next)
+        self.rng.pick(from).or_else(|| self.rng.pick(existing)).unwrap_or(next)
     }
 
-    pub fn revoke_consent(&mut self) -> Act {
+    pub fn revoke_consent(&mut self) -> Operation {
         let consents = self.model.consents.iter();
-        let spare = self.chance.once_in(8);
-        let standing = consents.filter(|(_, c)| spare || c.revoked == Moment::ZERO);
-        let standing: Vec<_> = standing.map(|(id, _)| id.0).collect();
-        let consent = self.reference(BasisKind::Consent, &standing, self.model.next_consent);
+        let pick_any = self.rng.once_in(8);
+        let active = consents.filter(|(_, c)| pick_any || c.revoked == Moment::ZERO);
+        let active: Vec<_> = active.map(|(id, _)| id.0).collect();
+        let consent = self.reference(BasisKind::Consent, &active, self.model.next_consent);
         let (channel, witness) = self.channel();
         let consent = ConsentId(consent);
         let bookings =
-            self.chance.one_of([None, None, Some(Disposal::Keep), Some(Disposal::Release)]);
-        Act::RevokeConsent(RevokeConsent { consent, bookings, channel, witness })
+            self.rng.one_of([None, None, Some(Disposition::Keep), Some(Disposition::Release)]);
+        Operation::RevokeConsent(RevokeConsent { consent, bookings, channel, witness })
     }
 
-    pub fn answer_request(&mut self) -> Act {
-        let asked: Vec<_> = self.model.asked.keys().map(|id| id.0).collect();
+    pub fn answer_request(&mut self) -> Operation {
+        let pending: Vec<_> = self.model.consent_requests.keys().map(|id| id.0).collect();
         let next = self.model.next_consent_request;
-        let request = ConsentRequestId(self.reference(BasisKind::ConsentRequest, &asked, next));
-        let through = self.model.asked.get(&request).map_or(self.now, |asked| asked.through);
-        let answer = match self.chance.below(8) {
-            0 | 1 => Answer::No,
-            2 => Answer::Yes { until: through },
-            3 => Answer::Yes { until: Moment::from_micros(through.micros() + 1) },
-            _ => Answer::Yes { until: through.plus_seconds(self.chance.one_of([60, 7_200])) },
+        let request = ConsentRequestId(self.reference(BasisKind::ConsentRequest, &pending, next));
+        let through =
+            self.model.consent_requests.get(&request).map_or(self.now, |pending| pending.through);
+        let answer = match self.rng.below(8) {
+            0 | 1 => ConsentAnswer::No,
+            2 => ConsentAnswer::Yes { until: through },
+            3 => ConsentAnswer::Yes { until: Moment::from_micros(through.micros() + 1) },
+            _ => ConsentAnswer::Yes { until: through.plus_seconds(self.rng.one_of([60, 7_200])) },
         };
         let (channel, witness) = self.channel();
-        Act::AnswerConsentRequest(AnswerConsentRequest {
+        Operation::AnswerConsentRequest(AnswerConsentRequest {
             request,
             answer,
             channel,
@@ -147,61 +148,61 @@ impl Draft<'_> {
         })
     }
 
-    pub fn decide_booking(&mut self) -> Act {
-        let commitment = self.commitment(|booking| booking.rare.undecided.is_some());
-        let disposal = self.chance.one_of([Disposal::Keep, Disposal::Release]);
+    pub fn decide_booking(&mut self) -> Operation {
+        let commitment = self.commitment(|booking| booking.extras.decision_deadline.is_some());
+        let disposition = self.rng.one_of([Disposition::Keep, Disposition::Release]);
         let (channel, witness) = self.channel();
-        Act::DecideBooking(DecideBooking { commitment, disposal, channel, witness })
+        Operation::DecideBooking(DecideBooking { commitment, disposition, channel, witness })
     }
 
-    pub fn review_booking(&mut self) -> Act {
-        Act::ReviewBooking(ReviewBooking { commitment: self.commitment(is_booked) })
+    pub fn review_booking(&mut self) -> Operation {
+        Operation::ReviewBooking(ReviewBooking { commitment: self.commitment(is_booked) })
     }
 
-    pub fn enter_order(&mut self) -> Act {
+    pub fn enter_order(&mut self) -> Operation {
         let mut texts = ["Juzgado 3", "118/2027"];
-        if self.chance.once_in(12) {
-            texts[self.chance.below(2) as usize] = "";
+        if self.rng.once_in(12) {
+            texts[self.rng.below(2) as usize] = "";
         }
         let [issuer, case] = texts.map(|text| Text::new(text).unwrap_or_default());
-        let (person, scope) = (self.somebody(), self.scope());
-        Act::EnterOrder(EnterOrder { person, scope, issuer, case })
+        let (person, scope) = (self.random_person(), self.scope());
+        Operation::EnterOrder(EnterOrder { person, scope, issuer, case })
     }
 
-    fn order(&mut self, fits: impl Fn(&ledger::model::Order) -> bool) -> OrderId {
+    fn order(&mut self, filter: impl Fn(&ledger::model::Order) -> bool) -> OrderId {
         let all = self.model.orders.iter();
-        let spare = self.chance.once_in(4);
+        let pick_any = self.rng.once_in(4);
         let now = self.now;
         let in_force = all.filter(|(_, order)| {
-            spare || fits(order) && order.ended == Moment::ZERO && now < order.scope.until
+            pick_any || filter(order) && order.ended == Moment::ZERO && now < order.scope.until
         });
         let in_force: Vec<_> = in_force.map(|(id, _)| id.0).collect();
         let next = self.model.next_order;
-        if self.chance.once_in(20) {
+        if self.rng.once_in(20) {
             return OrderId(next);
         }
-        OrderId(self.chance.pick(&in_force).unwrap_or(next))
+        OrderId(self.rng.pick(&in_force).unwrap_or(next))
     }
 
-    pub fn countersign_order(&mut self) -> Act {
-        let order = self.order(|order| order.countersigned.is_none());
-        Act::CountersignOrder(CountersignOrder { order })
+    pub fn countersign_order(&mut self) -> Operation {
+        let order = self.order(|order| order.countersigned_by.is_none());
+        Operation::CountersignOrder(CountersignOrder { order })
     }
 
-    pub fn end_order(&mut self) -> Act {
-        Act::EndOrder(EndOrder { order: self.order(|_| true) })
+    pub fn end_order(&mut self) -> Operation {
+        Operation::EndOrder(EndOrder { order: self.order(|_| true) })
     }
 
-    pub fn justify(&mut self) -> Act {
-        let owed: Vec<_> = self.model.owed.keys().copied().collect();
+    pub fn justify(&mut self) -> Operation {
+        let pending: Vec<_> = self.model.justifications.keys().copied().collect();
         let none = JustificationId(self.model.next_justification);
-        let justification = self.chance.pick(&owed).filter(|_| !self.chance.once_in(8));
+        let justification = self.rng.pick(&pending).filter(|_| !self.rng.once_in(8));
         let justification = justification.unwrap_or(none);
         // Every other emergency is declared an error.
         let reason = match justification.0 % 2 {
             0 => JustificationReason::LifeInDanger,
             _ => JustificationReason::DeclaredInError,
         };
-        Act::Justify(Justify { justification, reason })
+        Operation::Justify(Justify { justification, reason })
     }
 }

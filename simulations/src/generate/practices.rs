@@ -4,110 +4,115 @@
 use super::Entry;
 use super::draft::Draft;
 use ledger::model::{
-    Added, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset, PersonId,
-    Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId, Status, Timetable,
+    AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset, PersonId, Place,
+    Practitioners, Revision, Role, ServiceId, Session, Sessions, Since, SlotId, Status, Timetable,
 };
 use ledger::operations::{
-    BookSeries, Cancel, CancelSeries, Confirm, Correct, Hold, JoinWaiting, Leg, PutSchedule, Terms,
-    Transfer, TransferSeries,
+    BookSeries, Cancel, CancelSeries, Confirm, Correct, Hold, HoldItem, JoinWaiting, PutSchedule,
+    Terms, Transfer, TransferSeries,
 };
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl Draft<'_> {
     /// Generates one operator command at a clinic.
     pub fn practice(&mut self) -> Entry {
-        let staffed = self.staffed();
-        let service = self.chance.pick(&staffed).filter(|_| !self.chance.once_in(4));
+        let staffed = self.staffed_services();
+        let service = self.rng.pick(&staffed).filter(|_| !self.rng.once_in(4));
         let service = service.unwrap_or_else(|| self.clinic());
-        let act = match self.chance.below(24) {
-            _ if staffed.len() < 2 && self.chance.once_in(3) => self.staffed_hours(),
-            0 | 1 => self.staffed_hours(),
+        let operation = match self.rng.below(24) {
+            _ if staffed.len() < 2 && self.rng.once_in(3) => self.staffed_schedule(),
+            0 | 1 => self.staffed_schedule(),
             2..6 => self.visit(service, 1),
             19..23 => self.same_day_visit(),
             6 => self.visit(service, 2),
             7 => self.regular_series(service),
             8 => self.cancel_series(),
             9 => self.transfer_series(),
-            10 => self.move_sides(),
+            10 => self.transfer_group(),
             11 => {
                 let commitment = self.appointment(Status::Booked);
-                let candidates = self.ahead(service, 1);
-                Act::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
+                let candidates = self.upcoming_slots(service, 1);
+                Operation::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
             }
-            12 => Act::Cancel(Cancel { commitment: self.appointment(Status::Booked) }),
+            12 => Operation::Cancel(Cancel { commitment: self.appointment(Status::Booked) }),
             13 => {
                 let commitment = self.appointment(Status::Ended(Ending::Cancelled));
                 let (ended, reason) = (Some(Ending::Cancelled), self.reason());
-                Act::Correct(Correct { commitment, ended, reason })
+                Operation::Correct(Correct { commitment, ended, reason })
             }
             14 | 15 => {
-                let (person, earliest, latest) = (self.regular(service), self.now, Moment::MAX);
-                Act::JoinWaiting(JoinWaiting { service, person, earliest, latest })
+                let (person, earliest, latest) =
+                    (self.regular_patient(service), self.now, Moment::MAX);
+                Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest })
             }
             16..19 => self.offer_place(),
             _ => {
                 let commitment = self.appointment(Status::Held);
-                let known = self.model.commitments.get(&commitment);
-                let fencing = known.map_or(Revision::ZERO, |hold| hold.fencing);
-                Act::Confirm(Confirm { commitment, fencing })
+                let existing = self.model.commitments.get(&commitment);
+                let fencing = existing.map_or(Revision::ZERO, |hold| hold.fencing);
+                Operation::Confirm(Confirm { commitment, fencing })
             }
         };
         let author = Some(Author { principal: 0, role: Role::Operator });
-        Entry { moment: self.now, commands: vec![Command { author, ..Command::natural(act) }] }
+        Entry {
+            moment: self.now,
+            commands: vec![Command { author, ..Command::unkeyed(operation) }],
+        }
     }
 
-    pub fn cancel_series(&mut self) -> Act {
-        Act::CancelSeries(CancelSeries { commitment: self.series_visit() })
+    pub fn cancel_series(&mut self) -> Operation {
+        Operation::CancelSeries(CancelSeries { commitment: self.series_visit() })
     }
 
-    pub fn transfer_series(&mut self) -> Act {
+    pub fn transfer_series(&mut self) -> Operation {
         let commitment = self.series_visit();
         let own = self.model.commitments.get(&commitment).map(|visit| visit.place);
         let service = own.and_then(|place| self.model.service_of(place));
         let service = service.unwrap_or_else(|| self.clinic());
-        let place = self.ahead(service, 1)[0];
-        Act::TransferSeries(TransferSeries { commitment, place })
+        let place = self.upcoming_slots(service, 1)[0];
+        Operation::TransferSeries(TransferSeries { commitment, place })
     }
 
     /// Usually assigns the shapes and their sessions to practitioners, sometimes to two in
     /// parallel.
-    pub(super) fn staff(
+    pub(super) fn assign_practitioners(
         &mut self,
         shapes: &mut Vec<AgendaShape>,
-        sessions: &mut Added<Sessions>,
-    ) -> Added<Practitioners> {
+        sessions: &mut Since<Sessions>,
+    ) -> Since<Practitioners> {
         let is_enabled = self.model.level.supports(Feature::PractitionerResources);
-        if self.chance.once_in(4) || !(is_enabled || self.chance.once_in(30)) {
-            return Added(None);
+        if self.rng.once_in(4) || !(is_enabled || self.rng.once_in(30)) {
+            return Since(None);
         }
-        let lanes = self.chance.one_of([&[1_u32][..], &[1], &[2], &[0, 2], &[1, 2]]);
-        let numbers = lanes.iter().flat_map(|number| shapes.iter().map(|_| *number)).collect();
-        *shapes = shapes.repeat(lanes.len());
+        let assignments = self.rng.one_of([&[1_u32][..], &[1], &[2], &[0, 2], &[1, 2]]);
+        let numbers =
+            assignments.iter().flat_map(|number| shapes.iter().map(|_| *number)).collect();
+        *shapes = shapes.repeat(assignments.len());
         if let Some(Sessions { list, .. }) = &mut sessions.0 {
             let of = |number: &u32| {
-                let practitioner = Added(Some(*number).filter(|number| *number > 0));
+                let practitioner = Since(Some(*number).filter(|number| *number > 0));
                 list.iter().map(move |session| Session { practitioner, ..*session })
             };
-            *list = lanes.iter().flat_map(of).collect();
+            *list = assignments.iter().flat_map(of).collect();
         }
-        Added(Some(Practitioners { numbers }))
+        Since(Some(Practitioners { numbers }))
     }
 
     /// Generates three slots on each of the next three days, at the same times in every service.
     /// Sometimes the UTC offset changes in between.
-    fn staffed_hours(&mut self) -> Act {
+    fn staffed_schedule(&mut self) -> Operation {
         // Often the second service of a facility that has practitioners.
-        let staffed = self.staffed();
-        let facility = self.chance.pick(&staffed).map(|id| self.model.services[&id].facility);
-        let facility = facility.filter(|_| !self.chance.once_in(3));
-        let service =
-            self.service(|one| one.ward.is_none() && facility.is_none_or(|id| id == one.facility));
-        let known = self.model.services.get(&service).and_then(|one| one.timetable.as_ref());
-        let version = known.map_or(Revision::ZERO, |known| known.version);
+        let staffed = self.staffed_services();
+        let facility = self.rng.pick(&staffed).map(|id| self.model.services[&id].facility);
+        let facility = facility.filter(|_| !self.rng.once_in(3));
+        let service = self
+            .service(|item| item.ward.is_none() && facility.is_none_or(|id| id == item.facility));
+        let existing = self.model.services.get(&service).and_then(|item| item.timetable.as_ref());
+        let version = existing.map_or(Revision::ZERO, |existing| existing.version);
         let day = |ahead: u64| Moment::from_seconds((self.now.seconds() / 86_400 + ahead) * 86_400);
-        let length_seconds = self.chance.one_of([3_600, 3_600, 1_800]);
+        let length_seconds = self.rng.one_of([3_600, 3_600, 1_800]);
         let row = |ahead| AgendaShape {
             start: day(ahead).plus_seconds(9 * 3_600),
             step_seconds: 3_600,
@@ -118,25 +123,25 @@ impl Draft<'_> {
             capacity: 1,
         };
         let mut shapes: Vec<_> = (1..4).map(row).collect();
-        let offsets = [(day(0), 0), (day(3), self.chance.one_of([0, 0, 3_600]))];
+        let offsets = [(day(0), 0), (day(3), self.rng.one_of([0, 0, 3_600]))];
         let offsets = offsets.map(|(from, seconds)| Offset { from, seconds }).into();
         let horizon = Horizon { until: Moment::MAX, next: self.now, offsets };
         let timetable = Arc::new(Timetable { horizon, version, ..Timetable::default() });
-        let mut sessions = Added(None);
-        let practitioners = self.staff(&mut shapes, &mut sessions);
-        let strands = !self.chance.once_in(3);
-        Act::PutSchedule(PutSchedule {
+        let mut sessions = Since(None);
+        let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
+        let allow_stranding = !self.rng.once_in(3);
+        Operation::PutSchedule(PutSchedule {
             service,
             timetable,
             shapes,
             sessions,
             practitioners,
-            strands,
+            allow_stranding,
         })
     }
 
     /// Picks `count` adjacent open slots of a service, or random places if it has none.
-    fn ahead(&mut self, service: ServiceId, count: usize) -> Vec<Place> {
+    fn upcoming_slots(&mut self, service: ServiceId, count: usize) -> Vec<Place> {
         let mut slots = self.model.slots_of(service);
         slots.retain(|(slot, time)| {
             time.start > self.now && !self.model.agendas[&slot.agenda].blocked.contains(&slot.index)
@@ -144,73 +149,77 @@ impl Draft<'_> {
         let places: Vec<_> = slots.iter().map(|(slot, _)| Place::Slot(*slot)).collect();
         let mut runs: Vec<_> = places.windows(count).collect();
         let is_busy = |run: &&[Place]| self.model.is_busy(run[0], &[]);
-        if self.chance.once_in(3) && runs.iter().any(is_busy) {
+        if self.rng.once_in(3) && runs.iter().any(is_busy) {
             runs.retain(is_busy);
         }
-        self.chance
-            .pick(&runs)
-            .map_or_else(|| (0..count).map(|_| self.place()).collect(), Vec::from)
+        self.rng.pick(&runs).map_or_else(|| (0..count).map(|_| self.place()).collect(), Vec::from)
     }
 
     /// Picks a patient, usually one who is already booked or waiting at the service.
-    fn regular(&mut self, service: ServiceId) -> PersonId {
-        let booked = self.model.commitments.values().filter(|one| {
-            one.status == Status::Booked && self.model.service_of(one.place) == Some(service)
+    fn regular_patient(&mut self, service: ServiceId) -> PersonId {
+        let booked = self.model.commitments.values().filter(|item| {
+            item.status == Status::Booked && self.model.service_of(item.place) == Some(service)
         });
-        let waiting = self.model.services.get(&service).into_iter().flat_map(|one| &one.waiters);
-        let known: Vec<_> =
-            booked.filter_map(|one| one.person).chain(waiting.map(|one| one.person)).collect();
-        let one = self.chance.pick(&known).filter(|_| !self.chance.once_in(4));
-        one.unwrap_or_else(|| self.somebody())
+        let waiting =
+            self.model.services.get(&service).into_iter().flat_map(|item| &item.waiting_list);
+        let existing: Vec<_> =
+            booked.filter_map(|item| item.person).chain(waiting.map(|item| item.person)).collect();
+        let item = self.rng.pick(&existing).filter(|_| !self.rng.once_in(4));
+        item.unwrap_or_else(|| self.random_person())
     }
 
-    fn visit(&mut self, service: ServiceId, slots: usize) -> Act {
-        let legs =
-            self.ahead(service, slots).into_iter().map(|place| Leg { candidates: vec![place] });
-        let person = (!self.chance.once_in(4)).then(|| self.regular(service));
-        Act::Hold(Hold { legs: legs.collect(), ..Hold::plain(Vec::new(), Terms::Book, person) })
+    fn visit(&mut self, service: ServiceId, slots: usize) -> Operation {
+        let legs = self
+            .upcoming_slots(service, slots)
+            .into_iter()
+            .map(|place| HoldItem { candidates: vec![place] });
+        let person = (!self.rng.once_in(4)).then(|| self.regular_patient(service));
+        Operation::Hold(Hold {
+            items: legs.collect(),
+            ..Hold::plain(Vec::new(), Terms::Book, person)
+        })
     }
 
     /// Generates another visit for a booked patient, in a slot near their existing one.
-    fn same_day_visit(&mut self) -> Act {
-        let booked = self.model.commitments.values().filter_map(|one| match one.place {
-            Place::Slot(slot) if one.status == Status::Booked => Some((slot, one.person?)),
+    fn same_day_visit(&mut self) -> Operation {
+        let booked = self.model.commitments.values().filter_map(|item| match item.place {
+            Place::Slot(slot) if item.status == Status::Booked => Some((slot, item.person?)),
             _ => None,
         });
         let booked: Vec<_> = booked.collect();
         let newest = &booked[booked.len().saturating_sub(2)..];
-        let Some((slot, person)) = self.chance.pick(newest) else { return self.book_in_session() };
+        let Some((slot, person)) = self.rng.pick(newest) else { return self.book_in_session() };
         let near = slot.index.saturating_sub(2)..slot.index + 3;
         let candidates = near.map(|index| Place::Slot(SlotId { index, ..slot })).collect();
-        Act::Hold(Hold::plain(candidates, Terms::Book, Some(person)))
+        Operation::Hold(Hold::plain(candidates, Terms::Book, Some(person)))
     }
 
     /// Returns the services that have upcoming slots with a practitioner.
-    fn staffed(&self) -> Vec<ServiceId> {
+    fn staffed_services(&self) -> Vec<ServiceId> {
         let agendas = self.model.agendas.values();
         let staffed =
-            agendas.filter(|one| !one.practitioners.is_empty() && one.begins_last() > self.now);
+            agendas.filter(|item| !item.practitioners.is_empty() && item.last_start() > self.now);
         staffed.map(|agenda| agenda.service).collect::<BTreeSet<_>>().into_iter().collect()
     }
 
     /// Generates a series at the same time on two consecutive days.
-    fn regular_series(&mut self, service: ServiceId) -> Act {
-        let first = self.chance.pick(&self.model.slots_of(service));
+    fn regular_series(&mut self, service: ServiceId) -> Operation {
+        let first = self.rng.pick(&self.model.slots_of(service));
         let first = first.map_or(self.now, |(_, time)| time.start);
-        Act::BookSeries(BookSeries {
+        Operation::BookSeries(BookSeries {
             service,
-            person: self.chance.once_in(2).then(|| self.regular(service)),
+            person: self.rng.once_in(2).then(|| self.regular_patient(service)),
             starts: vec![first, first.plus_seconds(86_400)],
             best_effort: true,
-            practitioner: Added(None),
+            practitioner: Since(None),
         })
     }
 
     fn appointment(&mut self, status: Status) -> CommitmentId {
-        self.commitment(|one| one.status == status && matches!(one.place, Place::Slot(_)))
+        self.commitment(|item| item.status == status && matches!(item.place, Place::Slot(_)))
     }
 
     fn series_visit(&mut self) -> CommitmentId {
-        self.commitment(|one| one.status == Status::Booked && one.rare.series.0.is_some())
+        self.commitment(|item| item.status == Status::Booked && item.extras.series.0.is_some())
     }
 }

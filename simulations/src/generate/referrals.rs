@@ -8,63 +8,63 @@ use ledger::limits::{
     OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
-    Acceptance, Added, AgeGroup, Author, Decision, FacilityId, Intake, Level, Moment, Need,
-    NeedKind, Place, Position, Referral, ReferralId, RefusalReason, ReturnReason, Revision, Role,
-    Row, ServiceId, ServiceKind, Sex, Stage, Suggestion, Triage,
+    Acceptance, AgeGroup, Author, Decision, DeclineReason, FacilityId, Intake, Level, Moment, Need,
+    NeedKind, Place, Position, RankedCandidate, Referral, ReferralId, ReturnReason, Revision, Role,
+    ServiceId, ServiceKind, Sex, Since, Stage, Suggestion, Triage,
 };
 use ledger::operations::{
-    AdvanceReferral, Advice, AnswerOffer, Arrive, CloseReferral, Discharge, Exit, Fulfil,
-    Heartbeat, MakeOffers, OfferMode, OfferReply, Offering, Progress, RequestReferral, Return,
-    ReturnReferral, SetIntake, TriageReferral,
+    AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason, Fulfil,
+    Heartbeat, InitialOffering, MakeOffers, OfferMode, OfferReply, Offering, Progress,
+    RequestReferral, Return, ReturnReferral, SetIntake, TriageReferral,
 };
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use std::sync::Arc;
 
 impl Draft<'_> {
-    pub fn set_intake(&mut self) -> Act {
+    pub fn set_intake(&mut self) -> Operation {
         let beds = BEDS_PER_SERVICE_MAX as u16;
         let service = self.service(|service| service.profile.kind.is_bed());
         let intake = Intake {
-            sex: self.chance.one_of([Sex::Any, Sex::Any, Sex::Any, Sex::Female]),
-            reserved: self.chance.one_of([0, 0, 0, 1, 2, beds, beds + 1]),
-            accepts: self.chance.one_of([Acceptance::Asked, Acceptance::Asked, AUTOMATIC]),
+            sex: self.rng.one_of([Sex::Any, Sex::Any, Sex::Any, Sex::Female]),
+            reserved: self.rng.one_of([0, 0, 0, 1, 2, beds, beds + 1]),
+            accepts: self.rng.one_of([Acceptance::Manual, Acceptance::Manual, AUTOMATIC]),
         };
-        Act::SetIntake(SetIntake { service, intake })
+        Operation::SetIntake(SetIntake { service, intake })
     }
 
-    /// Picks a referral that usually matches `fits`, and occasionally another, an evicted one or
+    /// Picks a referral that usually matches `filter`, and occasionally another, an evicted one or
     /// one that does not exist.
-    fn referral(&mut self, fits: impl Fn(&Referral) -> bool) -> ReferralId {
+    fn referral(&mut self, filter: impl Fn(&Referral) -> bool) -> ReferralId {
         let next = self.model.next_referral;
-        let known = self.model.referrals.iter();
-        let from: Vec<_> = match self.chance.below(30) {
+        let existing = self.model.referrals.iter();
+        let from: Vec<_> = match self.rng.below(30) {
             0 => return ReferralId(next),
-            1 | 2 => known.filter(|(_, r)| !r.stage.is_open()).map(|(id, _)| *id).collect(),
+            1 | 2 => existing.filter(|(_, r)| !r.stage.is_open()).map(|(id, _)| *id).collect(),
             3 => Vec::new(),
-            4 | 5 => known.map(|(id, _)| *id).collect(),
-            _ => known.filter(|(_, r)| fits(r)).map(|(id, _)| *id).collect(),
+            4 | 5 => existing.map(|(id, _)| *id).collect(),
+            _ => existing.filter(|(_, r)| filter(r)).map(|(id, _)| *id).collect(),
         };
-        let any = self.chance.below(u32::try_from(next).unwrap_or(u32::MAX));
-        self.chance.pick(&from).unwrap_or_else(|| ReferralId(any.into()))
+        let any = self.rng.below(u32::try_from(next).unwrap_or(u32::MAX));
+        self.rng.pick(&from).unwrap_or_else(|| ReferralId(any.into()))
     }
 
     fn level(&mut self) -> Triage {
         let levels = [Triage::Red, Triage::Orange, Triage::Yellow, Triage::Green, Triage::Blue];
-        self.chance.one_of(levels)
+        self.rng.one_of(levels)
     }
 
     fn suggestion(&mut self) -> Option<Suggestion> {
         let triage = self.level();
-        self.chance.once_in(3).then_some(Suggestion { triage, rules: 3, reasons: 5 })
+        self.rng.once_in(3).then_some(Suggestion { triage, rules: 3, reasons: 5 })
     }
 
     fn need(&mut self) -> Need {
         let kinds: Vec<_> =
             self.model.services.values().map(|service| service.profile.kind).collect();
-        let kind = self.chance.pick(&kinds);
-        let later = self.chance.one_of([0, 60, 600, 7_200, 86_400]);
+        let kind = self.rng.pick(&kinds);
+        let later = self.rng.one_of([0, 60, 600, 7_200, 86_400]);
         let latest = self.now.plus_seconds(later);
-        let earliest = if self.chance.once_in(30) { latest } else { Moment::ZERO };
+        let earliest = if self.rng.once_in(30) { latest } else { Moment::ZERO };
         let slot = |specialty, remote| NeedKind::Slot { specialty, remote, earliest, latest };
         let kind = match kind {
             Some(ServiceKind::Outpatient(specialty)) => slot(specialty, false),
@@ -76,150 +76,159 @@ impl Draft<'_> {
             None => slot(ledger::model::Specialty(1), false),
         };
         let near: Position = facility_profile("IMB").position;
-        let near = (!self.chance.once_in(30)).then_some(near);
+        let near = (!self.rng.once_in(30)).then_some(near);
         Need { kind, near, level: Level::NotApplicable, sex: Sex::Female }
     }
 
-    pub fn request_referral(&mut self) -> Act {
-        let triage = (!self.chance.once_in(3)).then(|| self.level());
+    pub fn request_referral(&mut self) -> Operation {
+        let triage = (!self.rng.once_in(3)).then(|| self.level());
         let urgent = triage.is_some_and(|triage| triage <= Triage::Orange);
-        Act::RequestReferral(RequestReferral {
-            origin: (!self.chance.once_in(3)).then(|| self.facility()),
-            person: (!self.chance.once_in(8)).then(|| self.somebody()),
+        Operation::RequestReferral(RequestReferral {
+            origin: (!self.rng.once_in(3)).then(|| self.facility()),
+            person: (!self.rng.once_in(8)).then(|| self.random_person()),
             need: self.need(),
             triage,
             suggested: self.suggestion(),
-            known_at: Added(self.chance.once_in(4).then(|| self.facility())),
-            advice: Advice(self.chance.once_in(2).then(|| self.offering(urgent, &[]))),
+            known_at: Since(self.rng.once_in(4).then(|| self.facility())),
+            initial_offering: InitialOffering(
+                self.rng.once_in(2).then(|| self.offering(urgent, &[])),
+            ),
         })
     }
 
-    pub fn triage_referral(&mut self) -> Act {
+    pub fn triage_referral(&mut self) -> Operation {
         let early = |r: &Referral| matches!(r.stage, Stage::Requested | Stage::Searching);
         let referral = self.referral(early);
-        let triage = (!self.chance.once_in(4)).then(|| self.level());
-        Act::TriageReferral(self.triage_of(referral, triage))
+        let triage = (!self.rng.once_in(4)).then(|| self.level());
+        Operation::TriageReferral(self.triage_of(referral, triage))
     }
 
     /// Generates a triage, sometimes with advice on nearer places for an emergency.
     fn triage_of(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
-        let (suggested, advised) = (self.suggestion(), self.chance.once_in(3));
-        let advice = Advice(advised.then(|| self.offering(true, &[])));
-        TriageReferral { referral, triage, suggested, advice }
+        let (suggested, advised) = (self.suggestion(), self.rng.once_in(3));
+        let initial_offering = InitialOffering(advised.then(|| self.offering(true, &[])));
+        TriageReferral { referral, triage, suggested, initial_offering }
     }
 
-    pub fn make_offers(&mut self) -> Act {
+    pub fn make_offers(&mut self) -> Operation {
         let referral = self.referral(|referral| referral.stage == Stage::Searching);
         self.offers_for(referral)
     }
 
-    fn offers_for(&mut self, id: ReferralId) -> Act {
-        let known = self.model.referrals.get(&id);
-        let round = known.map_or(0, |referral| referral.round);
-        let round = if self.chance.once_in(12) { round.wrapping_sub(1) } else { round };
-        let again = known.map_or_else(Vec::new, |referral| referral.passed.clone());
-        let urgent = known.and_then(|r| r.triage).is_some_and(|triage| triage <= Triage::Orange);
-        let offering = self.offering(urgent, &again);
-        Act::MakeOffers(MakeOffers { referral: id, round, offering })
+    fn offers_for(&mut self, id: ReferralId) -> Operation {
+        let existing = self.model.referrals.get(&id);
+        let round = existing.map_or(0, |referral| referral.round);
+        let round = if self.rng.once_in(12) { round.wrapping_sub(1) } else { round };
+        let declined = existing.map_or_else(Vec::new, |referral| referral.skipped_services.clone());
+        let urgent = existing.and_then(|r| r.triage).is_some_and(|triage| triage <= Triage::Orange);
+        let offering = self.offering(urgent, &declined);
+        Operation::MakeOffers(MakeOffers { referral: id, round, offering })
     }
 
-    /// Generates a search result. It sometimes includes a ward from `again` that has already
+    /// Generates a search result. It sometimes includes a ward from `declined` that has already
     /// declined.
-    fn offering(&mut self, urgent: bool, again: &[ServiceId]) -> Offering {
+    fn offering(&mut self, urgent: bool, declined: &[ServiceId]) -> Offering {
         let mode = [OfferMode::Held, OfferMode::Held, OfferMode::Invited, OfferMode::Invited];
-        let notify = self.chance.once_in(if urgent { 2 } else { 20 });
-        let mode = if notify { OfferMode::Notified } else { self.chance.one_of(mode) };
-        let count = match self.chance.below(40) {
+        let notify = self.rng.once_in(if urgent { 2 } else { 20 });
+        let mode = if notify { OfferMode::Notified } else { self.rng.one_of(mode) };
+        let count = match self.rng.below(40) {
             0 => OFFER_CANDIDATES_MAX as u32 + 1,
             1 => 4,
             2 | 3 => 0,
-            _ => self.chance.between(1, 3),
+            _ => self.rng.between(1, 3),
         };
         let mut candidates: Vec<_> = (0..count).map(|_| self.place()).collect();
-        if let (Some(again), true) = (self.chance.pick(again), self.chance.once_in(6)) {
-            candidates.insert(0, Place::Bed(again));
+        if let (Some(declined), true) = (self.rng.pick(declined), self.rng.once_in(6)) {
+            candidates.insert(0, Place::Bed(declined));
         }
-        let seconds = self.chance.one_of([0, 0, 0, 1, 10, 60, HOLD_SECONDS_MAX]);
-        let beyond = u32::from(self.chance.once_in(30)) * (HOLD_SECONDS_MAX + 1);
-        let waits = self.chance.one_of([0, 0, 60, 3_600]);
-        let too_long = u32::from(self.chance.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1);
-        let rows = if self.chance.once_in(30) { DECISION_ROWS_MAX + 1 } else { candidates.len() };
+        let seconds = self.rng.one_of([0, 0, 0, 1, 10, 60, HOLD_SECONDS_MAX]);
+        let beyond = u32::from(self.rng.once_in(30)) * (HOLD_SECONDS_MAX + 1);
+        let waits = self.rng.one_of([0, 0, 60, 3_600]);
+        let too_long = u32::from(self.rng.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1);
+        let rows = if self.rng.once_in(30) { DECISION_ROWS_MAX + 1 } else { candidates.len() };
         Offering {
             mode,
             candidates,
             seconds: seconds + beyond,
             arrival_seconds: waits + too_long,
-            widened: self.chance.once_in(6),
-            overcapacity: self.chance.once_in(3).then(|| self.reason()),
+            widened: self.rng.once_in(6),
+            overcapacity: self.rng.once_in(3).then(|| self.reason()),
             decision: Arc::new(decision(rows.min(DECISION_ROWS_MAX + 1))),
         }
     }
 
-    pub fn answer_offer(&mut self) -> Act {
+    pub fn answer_offer(&mut self) -> Operation {
         let referral = self.referral(|referral| referral.stage == Stage::Offered);
         self.answer_to(referral)
     }
 
-    fn answer_to(&mut self, id: ReferralId) -> Act {
-        let known = self.model.referrals.get(&id);
-        let last = known.map_or(0, |referral| referral.last_offer);
-        let open = known.map(|known| known.offers.iter().filter(|offer| offer.answer.is_open()));
+    fn answer_to(&mut self, id: ReferralId) -> Operation {
+        let existing = self.model.referrals.get(&id);
+        let last = existing.map_or(0, |referral| referral.last_offer);
+        let open =
+            existing.map(|existing| existing.offers.iter().filter(|offer| offer.answer.is_open()));
         let open: Vec<u32> = open.into_iter().flatten().map(|offer| offer.number).collect();
-        let any = self.chance.below(last.saturating_add(2));
-        let offer = self.chance.pick(&open).filter(|_| !self.chance.once_in(8)).unwrap_or(any);
-        let no = [RefusalReason::NoBed, RefusalReason::NoStaff, RefusalReason::NeedsHigherLevel];
-        let answer = match self.chance.below(5) {
-            0 | 1 => OfferReply::Refuse(self.chance.one_of(no)),
+        let any = self.rng.below(last.saturating_add(2));
+        let offer = self.rng.pick(&open).filter(|_| !self.rng.once_in(8)).unwrap_or(any);
+        let reasons =
+            [DeclineReason::NoBed, DeclineReason::NoStaff, DeclineReason::NeedsHigherLevel];
+        let answer = match self.rng.below(5) {
+            0 | 1 => OfferReply::Decline(self.rng.one_of(reasons)),
             2 => OfferReply::Overcapacity(self.reason()),
             _ => OfferReply::Accept,
         };
-        Act::AnswerOffer(AnswerOffer { referral: id, offer, answer })
+        Operation::AnswerOffer(AnswerOffer { referral: id, offer, answer })
     }
 
-    pub fn advance_referral(&mut self) -> Act {
-        let leads = |r: &Referral| r.stage >= Stage::Accepted && r.stage <= Stage::Arrived;
-        let referral = self.referral(leads);
+    pub fn advance_referral(&mut self) -> Operation {
+        let in_progress = |r: &Referral| r.stage >= Stage::Accepted && r.stage <= Stage::Arrived;
+        let referral = self.referral(in_progress);
         self.advance(referral)
     }
 
-    fn advance(&mut self, referral: ReferralId) -> Act {
-        let stage = self.model.referrals.get(&referral).map(|known| known.stage);
+    fn advance(&mut self, referral: ReferralId) -> Operation {
+        let stage = self.model.referrals.get(&referral).map(|existing| existing.stage);
         let ahead = [0, 1, 60, 3_600, ARRIVAL_SECONDS_MAX, ARRIVAL_SECONDS_MAX + 1];
-        let expected = self.now.plus_seconds(self.chance.one_of(ahead).into());
+        let expected = self.now.plus_seconds(self.rng.one_of(ahead).into());
         let before = Moment::from_micros(self.now.micros() - 1);
-        let expected = if self.chance.once_in(12) { before } else { expected };
-        let progress = match self.chance.below(6) {
-            _ if stage == Some(Stage::Arrived) && !self.chance.once_in(8) => Progress::Admitted,
+        let expected = if self.rng.once_in(12) { before } else { expected };
+        let progress = match self.rng.below(6) {
+            _ if stage == Some(Stage::Arrived) && !self.rng.once_in(8) => Progress::Admitted,
             0 => Progress::Admitted,
             1 | 2 => Progress::TransportArranged { expected },
             _ => Progress::Departed { expected },
         };
-        Act::AdvanceReferral(AdvanceReferral { referral, progress })
+        Operation::AdvanceReferral(AdvanceReferral { referral, progress })
     }
 
-    pub fn close_referral(&mut self) -> Act {
+    pub fn close_referral(&mut self) -> Operation {
         let referral = self.referral(|referral| referral.stage.is_open());
-        let exits = [Exit::Withdrawn, Exit::Died, Exit::Improved, Exit::TakenElsewhere];
-        Act::CloseReferral(CloseReferral { referral, exit: self.chance.one_of(exits) })
+        let exits = [
+            EarlyCloseReason::Withdrawn,
+            EarlyCloseReason::Died,
+            EarlyCloseReason::Improved,
+            EarlyCloseReason::TakenElsewhere,
+        ];
+        Operation::CloseReferral(CloseReferral { referral, exit: self.rng.one_of(exits) })
     }
 
-    pub fn return_referral(&mut self) -> Act {
+    pub fn return_referral(&mut self) -> Operation {
         let referral = self.referral(|referral| referral.stage == Stage::ReturnOwed);
         self.return_of(referral)
     }
 
-    fn return_of(&mut self, referral: ReferralId) -> Act {
-        let known = self.model.referrals.get(&referral);
-        let origin = known.and_then(|known| known.origin);
+    fn return_of(&mut self, referral: ReferralId) -> Operation {
+        let existing = self.model.referrals.get(&referral);
+        let origin = existing.and_then(|existing| existing.origin);
         let reasons = [ReturnReason::NotNeeded, ReturnReason::Died, ReturnReason::Other];
-        let how = match self.chance.below(12) {
-            0 | 1 => Return::Stated(self.chance.one_of(reasons)),
+        let method = match self.rng.below(12) {
+            0 | 1 => Return::Waived(self.rng.one_of(reasons)),
             2 => Return::Visit { candidates: vec![self.place(); OFFER_CANDIDATES_MAX + 1] },
             3 => Return::Visit { candidates: Vec::new() },
             4 => Return::Visit { candidates: vec![self.place()] },
             _ => Return::Visit { candidates: self.places_at(origin) },
         };
-        Act::ReturnReferral(ReturnReferral { referral, how })
+        Operation::ReturnReferral(ReturnReferral { referral, method })
     }
 
     /// Picks one or two places at a facility, if it has any, and occasionally a blocked slot.
@@ -227,18 +236,18 @@ impl Draft<'_> {
         let model = self.model;
         let here = |id: ServiceId| model.services.get(&id).map(|service| service.facility);
         let all: Vec<_> = (0..20).map(|_| self.place()).collect();
-        let fits = |place: &Place| model.service_of(*place).and_then(here) == facility;
+        let filter = |place: &Place| model.service_of(*place).and_then(here) == facility;
         let blocked = |place: &Place| match place {
             Place::Slot(slot) => {
                 model.agendas.get(&slot.agenda).is_some_and(|a| a.blocked.contains(&slot.index))
             }
             Place::Bed(_) => false,
         };
-        let out_of_use = all.iter().copied().find(|place| fits(place) && blocked(place));
-        if let Some(place) = out_of_use.filter(|_| self.chance.below(3) == 0) {
+        let out_of_use = all.iter().copied().find(|place| filter(place) && blocked(place));
+        if let Some(place) = out_of_use.filter(|_| self.rng.below(3) == 0) {
             return vec![place];
         }
-        let mut fitting: Vec<_> = all.iter().copied().filter(fits).take(2).collect();
+        let mut fitting: Vec<_> = all.iter().copied().filter(filter).take(2).collect();
         if fitting.is_empty() {
             fitting.push(all[0]);
         }
@@ -252,56 +261,60 @@ const AUTOMATIC: Acceptance = Acceptance::Automatic;
 impl Draft<'_> {
     /// Generates an entry with the natural next step of an open referral, or a new referral, by an
     /// authorised role. It is timestamped now or near the referral's deadline.
-    pub fn referred(&mut self) -> Entry {
+    pub fn referral_step(&mut self) -> Entry {
         let open = self.model.referrals.iter().filter(|(_, r)| r.stage.is_open());
         let open: Vec<_> = open.map(|(id, _)| *id).collect();
         let newest = &open[open.len().saturating_sub(6)..];
-        let picked = self.chance.pick(newest).filter(|_| !self.chance.once_in(5));
+        let picked = self.rng.pick(newest).filter(|_| !self.rng.once_in(5));
         let Some(id) = picked else {
-            let act = self.request_referral();
-            let offering = match &act {
-                Act::RequestReferral(asked) => asked.advice.0.as_ref(),
+            let operation = self.request_referral();
+            let offering = match &operation {
+                Operation::RequestReferral(request) => request.initial_offering.0.as_ref(),
                 _ => None,
             };
-            let heard = offering.map_or_else(Vec::new, |offering| self.heard(offering));
-            return self.told(Role::Desk, heard.into_iter().chain([act]).collect());
+            let heartbeats =
+                offering.map_or_else(Vec::new, |offering| self.heartbeats_for(offering));
+            return self.entry_as(Role::Desk, heartbeats.into_iter().chain([operation]).collect());
         };
         let referral = self.model.referrals[&id].clone();
-        let far = self.now.plus_seconds(if self.chance.once_in(30) { 100_000 } else { 600 });
-        if self.chance.once_in(5) && referral.deadline < far {
+        let far = self.now.plus_seconds(if self.rng.once_in(30) { 100_000 } else { 600 });
+        if self.rng.once_in(5) && referral.deadline < far {
             let at = referral.deadline.micros();
-            let at = self.chance.one_of([at - 1, at, at, at + 1]);
+            let at = self.rng.one_of([at - 1, at, at, at + 1]);
             self.now = Moment::from_micros(at).max(self.now);
         }
-        let (role, act) = self.onward(id, &referral);
-        let Act::MakeOffers(offers) = &act else { return self.told(role, vec![act]) };
-        let heard = self.heard(&offers.offering).into_iter();
-        self.told(role, heard.chain([act]).collect())
+        let (role, operation) = self.next_step(id, &referral);
+        let Operation::MakeOffers(offers) = &operation else {
+            return self.entry_as(role, vec![operation]);
+        };
+        let heartbeats = self.heartbeats_for(&offers.offering).into_iter();
+        self.entry_as(role, heartbeats.chain([operation]).collect())
     }
 
     /// Returns heartbeats for the facilities in an offering, so that their reports are fresh.
-    fn heard(&self, offering: &Offering) -> Vec<Act> {
+    fn heartbeats_for(&self, offering: &Offering) -> Vec<Operation> {
         let places = offering.candidates.iter();
         let services = places.filter_map(|place| self.model.service_of(*place));
         let facilities = services.filter_map(|id| Some(self.model.services.get(&id)?.facility));
         let incarnation = self.model.incarnation;
-        let heard = facilities.map(|facility| Act::Heartbeat(Heartbeat { facility, incarnation }));
-        heard.collect()
+        let heartbeats =
+            facilities.map(|facility| Operation::Heartbeat(Heartbeat { facility, incarnation }));
+        heartbeats.collect()
     }
 
-    fn onward(&mut self, id: ReferralId, referral: &Referral) -> (Role, Act) {
+    fn next_step(&mut self, id: ReferralId, referral: &Referral) -> (Role, Operation) {
         let commitment = referral.commitment.unwrap_or(ledger::model::CommitmentId(0));
         let place = self.model.commitments.get(&commitment).map(|booking| booking.place);
         let done = match place {
-            Some(Place::Slot(_)) => Act::Fulfil(Fulfil { commitment }),
-            _ => Act::Discharge(Discharge { commitment }),
+            Some(Place::Slot(_)) => Operation::Fulfil(Fulfil { commitment }),
+            _ => Operation::Discharge(Discharge { commitment }),
         };
-        match (referral.stage, self.chance.below(3)) {
-            _ if self.chance.once_in(40) => (Role::Operator, self.close_referral()),
+        match (referral.stage, self.rng.below(3)) {
+            _ if self.rng.once_in(40) => (Role::Operator, self.close_referral()),
             // Some patients are triaged again while an offer is open.
             (Stage::Requested, _) | (Stage::Offered, 0) => {
                 let level = self.level();
-                (Role::Desk, Act::TriageReferral(self.triage_of(id, Some(level))))
+                (Role::Desk, Operation::TriageReferral(self.triage_of(id, Some(level))))
             }
             (Stage::Searching, _) => (Role::Operator, self.offers_for(id)),
             (Stage::Offered, _) => (Role::Facility, self.answer_to(id)),
@@ -312,31 +325,32 @@ impl Draft<'_> {
             (Stage::Arrived | Stage::Admitted, _) => (Role::Facility, done),
             (Stage::ReturnOwed, _) => (Role::Desk, self.return_of(id)),
             (Stage::Returned, 0) => (Role::Facility, done),
-            _ => (Role::Facility, Act::Arrive(Arrive { commitment })),
+            _ => (Role::Facility, Operation::Arrive(Arrive { commitment })),
         }
     }
 
-    fn told(&self, role: Role, acts: Vec<Act>) -> Entry {
+    fn entry_as(&self, role: Role, operations: Vec<Operation>) -> Entry {
         let author = Some(Author { principal: 1, role });
-        let commands = acts.into_iter();
-        let commands = commands.map(|act| Command { author, ..Command::natural(act) }).collect();
+        let commands = operations.into_iter();
+        let commands =
+            commands.map(|operation| Command { author, ..Command::unkeyed(operation) }).collect();
         Entry { moment: self.now, commands }
     }
 }
 
 /// Builds a routing decision with `rows` rows.
 pub(super) fn decision(rows: usize) -> Decision {
-    let row = Row {
+    let row = RankedCandidate {
         service: ServiceId(0),
         metres: 1_000,
-        way_seconds: 600,
+        travel_seconds: 600,
         wait_seconds: 0,
         load_permille: 500,
-        heard_seconds: 60,
-        broken: 0,
+        report_age_seconds: 60,
+        unreliability: 0,
         divergence: 0,
         crossing: false,
-        known: false,
+        patient_known: false,
         cost: 600,
     };
     Decision {
@@ -346,6 +360,6 @@ pub(super) fn decision(rows: usize) -> Decision {
         emergency: false,
         rows: vec![row; rows],
         excluded: Vec::new(),
-        within_seconds: Added(None),
+        radius_seconds: Since(None),
     }
 }

@@ -2,93 +2,96 @@
 
 use super::{INCARNATION, draft::Draft};
 use crate::model::Ward;
-use ledger::Act;
+use ledger::Operation;
 use ledger::limits::{BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX};
-use ledger::model::{Added, BedCount, Moment, Registered, ServiceId};
+use ledger::model::{BedCount, Moment, Registered, ServiceId, Since};
 use ledger::operations::{Acknowledge, CountBeds, Heartbeat, Report};
 
 impl Draft<'_> {
-    pub fn heartbeat(&mut self) -> Act {
-        Act::Heartbeat(Heartbeat { facility: self.facility(), incarnation: self.incarnation() })
+    pub fn heartbeat(&mut self) -> Operation {
+        Operation::Heartbeat(Heartbeat {
+            facility: self.facility(),
+            incarnation: self.incarnation(),
+        })
     }
 
     /// Generates an acknowledgement, usually of an ended commitment that awaits one.
-    pub fn acknowledge(&mut self) -> Act {
+    pub fn acknowledge(&mut self) -> Operation {
         let waits = |ward: &Ward| !ward.awaiting_return().is_empty();
         let service = self.service(|service| service.ward.as_ref().is_some_and(waits));
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());
         let waiting: Vec<_> = ward.iter().flat_map(Ward::awaiting_return).collect();
         let last = ward.map_or(0, |ward| ward.last_number);
-        let any = u64::from(self.chance.below(u32::try_from(last + 2).unwrap_or(u32::MAX)));
-        let strange = self.chance.once_in(5);
-        let number = self.chance.pick(&waiting).filter(|_| !strange).unwrap_or(any);
-        Act::Acknowledge(Acknowledge { service, incarnation: self.incarnation(), number })
+        let any = u64::from(self.rng.below(u32::try_from(last + 2).unwrap_or(u32::MAX)));
+        let pick_any = self.rng.once_in(5);
+        let number = self.rng.pick(&waiting).filter(|_| !pick_any).unwrap_or(any);
+        Operation::Acknowledge(Acknowledge { service, incarnation: self.incarnation(), number })
     }
 
-    pub fn report(&mut self) -> Act {
+    pub fn report(&mut self) -> Operation {
         let service = self.service(|service| service.profile.kind.is_bed());
         let mut report = self.truthful_report(service);
         report.incarnation = self.incarnation();
         let ward = self.model.services.get(&service).and_then(|s| s.ward.clone());
-        let said = ward.and_then(|ward| ward.statement);
-        if let (Some(said), true) = (said, self.chance.once_in(3)) {
-            match self.chance.below(6) {
+        let previous = ward.and_then(|ward| ward.statement);
+        if let (Some(previous), true) = (previous, self.rng.once_in(3)) {
+            match self.rng.below(6) {
                 // Repeat the same counts with a new sequence number.
                 0..3 => {
-                    report.beds = said.beds;
-                    report.available = said.available;
-                    report.accounted_through = said.accounted_through;
-                    report.exceptions = said.exceptions.into_iter().collect();
+                    report.beds = previous.beds;
+                    report.available = previous.available;
+                    report.accounted_through = previous.accounted_through;
+                    report.exceptions = previous.exceptions.into_iter().collect();
                 }
-                3 => report.sequence = said.sequence,
-                4 => report.sequence = said.sequence.saturating_sub(1),
+                3 => report.sequence = previous.sequence,
+                4 => report.sequence = previous.sequence.saturating_sub(1),
                 _ => {
-                    report.accounted_through = said.accounted_through.saturating_sub(1);
+                    report.accounted_through = previous.accounted_through.saturating_sub(1);
                     report.exceptions.clear();
                 }
             }
         }
-        if self.chance.once_in(10) {
-            self.spoil(&mut report);
+        if self.rng.once_in(10) {
+            self.invalidate_report(&mut report);
         }
-        if self.chance.once_in(3) {
-            report.counted = Added(Some(self.counted(service)));
+        if self.rng.once_in(3) {
+            report.counted = Since(Some(self.census_time(service)));
         }
-        Act::Report(report)
+        Operation::Report(report)
     }
 
     /// Generates a census time: now, recently, or at the limit of the allowed skew.
-    fn counted(&mut self, service: ServiceId) -> Moment {
+    fn census_time(&mut self, service: ServiceId) -> Moment {
         let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
-        let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.heard));
+        let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.reported_at));
         let now = self.model.moment;
         let skew = COUNTED_SKEW_SECONDS;
         let earlier = |at: Moment, seconds: u64| {
             Moment::from_micros(at.micros().saturating_sub(seconds * 1_000_000))
         };
-        match self.chance.below(8) {
+        match self.rng.below(8) {
             0 => now.plus_seconds(skew),
             1 => now.plus_seconds(skew + 1),
             2 => earlier(last, skew),
             3 => earlier(last, skew + 1),
             4 => last,
-            5 => earlier(now, self.chance.between(1, 900).into()),
+            5 => earlier(now, self.rng.between(1, 900).into()),
             _ => now,
         }
     }
 
     /// Generates a manual bed count, or a confirmation that nothing has changed.
-    pub fn count_beds(&mut self) -> Act {
+    pub fn count_beds(&mut self) -> Operation {
         let service = self.service(|service| service.profile.kind.is_bed());
         let mut report = self.truthful_report(service);
-        if self.chance.once_in(10) {
-            self.spoil(&mut report);
+        if self.rng.once_in(10) {
+            self.invalidate_report(&mut report);
         }
-        let counted = self.chance.once_in(2).then(|| self.counted(service));
-        let as_before = self.chance.once_in(4);
+        let counted = self.rng.once_in(2).then(|| self.census_time(service));
+        let as_before = self.rng.once_in(4);
         let available = if as_before { 0 } else { report.available };
         let beds = (!as_before).then_some(report.beds);
-        Act::CountBeds(CountBeds { service, beds, available, counted })
+        Operation::CountBeds(CountBeds { service, beds, available, counted })
     }
 
     /// Generates a consistent report.
@@ -98,15 +101,15 @@ impl Draft<'_> {
         let ward = ward.unwrap_or(&blank);
         let mut total = match ward.registered {
             Registered::Confirmed(beds) | Registered::Proposed(beds) => beds,
-            Registered::Unknown => self.chance.between(0, 6),
+            Registered::Unknown => self.rng.between(0, 6),
         };
-        match self.chance.below(12) {
-            0 => total += self.chance.between(1, 2),
+        match self.rng.below(12) {
+            0 => total += self.rng.between(1, 2),
             1 => total = total.saturating_sub(1),
             _ => {}
         }
-        let free = self.chance.between(0, total).max(self.chance.between(0, total));
-        let closed = self.chance.between(0, total).min(self.chance.between(0, total)) / 2;
+        let free = self.rng.between(0, total).max(self.rng.between(0, total));
+        let closed = self.rng.between(0, total).min(self.rng.between(0, total)) / 2;
         let beds = BedCount {
             free,
             occupied: (total - free) / 2,
@@ -116,35 +119,35 @@ impl Draft<'_> {
             ..BedCount::default()
         };
         let most = free.min(beds.open);
-        let available = if self.chance.once_in(3) { self.chance.between(0, most) } else { most };
-        let before = ward.statement.as_ref().map_or(0, |said| said.accounted_through);
-        let behind = if self.chance.once_in(3) { self.chance.below(4) } else { 0 };
+        let available = if self.rng.once_in(3) { self.rng.between(0, most) } else { most };
+        let before = ward.statement.as_ref().map_or(0, |previous| previous.accounted_through);
+        let behind = if self.rng.once_in(3) { self.rng.below(4) } else { 0 };
         let accounted_through = ward.last_number.saturating_sub(behind.into()).max(before);
-        let sequence = ward.statement.as_ref().map_or(0, |said| said.sequence) + 1;
+        let sequence = ward.statement.as_ref().map_or(0, |previous| previous.sequence) + 1;
         let exceptions = self.exceptions(accounted_through);
         Report {
             service,
-            sequence: sequence + u64::from(self.chance.once_in(6)),
+            sequence: sequence + u64::from(self.rng.once_in(6)),
             incarnation: INCARNATION,
             beds,
             available,
             accounted_through,
             exceptions,
-            counted: Added(None),
+            counted: Since(None),
         }
     }
 
     /// Picks some of the newest commitments as not yet accounted for.
     fn exceptions(&mut self, accounted_through: u64) -> Vec<u64> {
-        if !self.chance.once_in(2) {
+        if !self.rng.once_in(2) {
             return Vec::new();
         }
         let newest = accounted_through.saturating_sub(5) + 1..=accounted_through;
-        newest.filter(|_| self.chance.once_in(3)).collect()
+        newest.filter(|_| self.rng.once_in(3)).collect()
     }
 
-    fn spoil(&mut self, report: &mut Report) {
-        match self.chance.below(9) {
+    fn invalidate_report(&mut self, report: &mut Report) {
+        match self.rng.below(9) {
             0 => report.beds.occupied += 1,
             1 => {
                 report.beds.occupied += BEDS_PER_SERVICE_MAX + 1;

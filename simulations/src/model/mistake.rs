@@ -3,41 +3,41 @@
 
 /// A deliberate error in the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mistake {
+pub enum ModelMutant {
     /// A hold is still live at its deadline.
     HoldOutlivesDeadline,
     /// A report's watermark accounts for one commitment too few.
     WatermarkOffByOne,
     /// A report also accounts for its exceptions.
-    ExceptionsOverlooked,
+    ExceptionsIgnored,
     /// An accounted commitment's bed becomes free when it ends, before the ward confirms that.
-    AccountedComesBack,
+    AccountedBedFreedEarly,
     /// A returned bed still counts after a newer report.
     ReturnOutlivesReport,
     /// A report with the last one's sequence number is applied again.
     ReportRepeated,
     /// A report with unchanged counts refreshes the ward's report time.
-    RepetitionIsNews,
+    UnchangedReportRefreshes,
     /// An old census counts as being as fresh as the report that carries it.
-    OldCountIsNews,
+    OldCensusRefreshes,
     /// A ward's report becomes stale a second too early.
-    SilentTooEarly,
+    StaleTooEarly,
     /// An extension keeps the fencing token.
     FencingStays,
     /// A command exactly at its deadline is rejected as too late.
-    TooLateTooEarly,
+    RejectedAtDeadline,
     /// A request ID reused with a different body gets the first response.
-    ReuseAnswered,
+    ReusedIdAccepted,
     /// A rejection is not cached under its request ID.
-    RefusalForgotten,
+    RejectionNotCached,
     /// A request exactly as old as the window is too old.
     WindowTooShort,
     /// Two items of one command can both take the last free place.
-    LegsOverlooked,
+    EarlierItemsIgnored,
     /// A blocked slot is granted.
-    BlockOverlooked,
+    BlockIgnored,
     /// A slot can be taken at the instant it starts.
-    BegunTooLate,
+    BookableAtStart,
     /// A bed becomes free when its patient is overdue.
     OverdueFreesBed,
     /// A booking that was overdue before the policy set a limit never ends.
@@ -47,7 +47,7 @@ pub enum Mistake {
     /// The codes of a merged facility are not redirected.
     MergedCodesStay,
     /// An ended commitment is evicted a second too late.
-    ForgottenTooLate,
+    EvictedTooLate,
     /// A transfer releases the old place before it looks for the new one.
     TransferFreesFirst,
     /// A revoked consent still authorises requests.
@@ -65,31 +65,31 @@ pub enum Mistake {
     /// A hold is confirmed while its consent request is unanswered.
     UnansweredConfirmed,
     /// A proposal for an earlier round of a referral is applied.
-    StaleProposalHeard,
+    StaleProposalApplied,
     /// The advice sent with a referral is ignored.
-    AdviceForgotten,
+    AdviceIgnored,
     /// The first acceptance leaves the other offers open.
     LostOffersStayOpen,
     /// A service that declined or did not answer gets another offer.
-    RefusalAskedAgain,
+    DeclinedOfferedAgain,
     /// A suggested triage level overrides a more urgent manual one.
     SuggestionLowers,
     /// A referral that becomes more urgent keeps waiting for its open offers.
     UrgentWaits,
     /// A patient's referrals get two places of the same kind.
-    HoardingAllowed,
+    CompetingPlaceAllowed,
     /// A patient is granted a second hold of the same kind.
     SecondHoldAllowed,
     /// A discharge does not require a counter-referral.
-    NothingOwed,
+    NoReturnOwed,
     /// A referral that loses its booking is closed instead of searching again.
     LostPlaceCloses,
     /// A service that ignores an offer despite free capacity keeps its reliability.
-    SilenceForgiven,
+    UnansweredNotPenalised,
     /// A closed referral keeps its booking.
     ClosedKeepsPlace,
     /// A ward's reserved beds are given to other institutions' patients.
-    ReserveOverlooked,
+    ReserveIgnored,
     /// A person's referrals are lost in a merge.
     MergeLosesReferrals,
     /// A search is escalated a second too late.
@@ -97,60 +97,60 @@ pub enum Mistake {
     /// A bed's deadline is not extended when the patient departs.
     DepartedOverdue,
     /// A service with automatic acceptance must still answer offers.
-    RuleOverlooked,
+    AutomaticAcceptanceIgnored,
     /// An arrival is accepted days before the appointment.
     ArrivedBeforeTheDay,
     /// A lower-priority request takes a place with a pending invitation.
     InvitedOvertaken,
     /// A facility whose acceptance failed counts as not having answered.
-    YesUnheard,
+    FailedAcceptanceIgnored,
     /// The search continues for a patient who has been admitted or has died.
-    SoughtForEver,
+    SearchNeverEnds,
     /// A patient gets two places in one slot.
     SlotTwiceAllowed,
     /// A correction is acknowledged but not applied.
-    CorrectionForgotten,
+    CorrectionIgnored,
     /// A place is granted for a patient who has died.
     DeadBooked,
     /// A patient is given a second bed, or two overlapping visits, without asking for it.
-    ClashAllowed,
+    ConflictAllowed,
     /// The next week of a shift gets a separate agenda.
     WeekNotContinued,
     /// A weekly agenda keeps unneeded rows at its end.
     WeeksNotCut,
     /// A weekly agenda is evicted entirely with its first week.
-    WeeksForgotten,
+    AllWeeksEvicted,
     /// A practitioner can have patients in two services at once.
-    PractitionerOverlooked,
+    PractitionerIgnored,
     /// A booking does not narrow its patient's waiting-list entry.
     EntryNotNarrowed,
 }
 
-impl Mistake {
+impl ModelMutant {
     /// All model mutants.
     pub const ALL: [Self; 60] = [
         Self::HoldOutlivesDeadline,
         Self::WatermarkOffByOne,
-        Self::ExceptionsOverlooked,
-        Self::AccountedComesBack,
+        Self::ExceptionsIgnored,
+        Self::AccountedBedFreedEarly,
         Self::ReturnOutlivesReport,
         Self::ReportRepeated,
-        Self::RepetitionIsNews,
-        Self::OldCountIsNews,
-        Self::SilentTooEarly,
+        Self::UnchangedReportRefreshes,
+        Self::OldCensusRefreshes,
+        Self::StaleTooEarly,
         Self::FencingStays,
-        Self::TooLateTooEarly,
-        Self::ReuseAnswered,
-        Self::RefusalForgotten,
+        Self::RejectedAtDeadline,
+        Self::ReusedIdAccepted,
+        Self::RejectionNotCached,
         Self::WindowTooShort,
-        Self::LegsOverlooked,
-        Self::BlockOverlooked,
-        Self::BegunTooLate,
+        Self::EarlierItemsIgnored,
+        Self::BlockIgnored,
+        Self::BookableAtStart,
         Self::OverdueFreesBed,
         Self::OverdueForEver,
         Self::CancelledAlone,
         Self::MergedCodesStay,
-        Self::ForgottenTooLate,
+        Self::EvictedTooLate,
         Self::TransferFreesFirst,
         Self::RevokedConsentCounts,
         Self::ExpiredCountsAtArrival,
@@ -159,35 +159,35 @@ impl Mistake {
         Self::UndecidedNeverDue,
         Self::MergeLosesConsents,
         Self::UnansweredConfirmed,
-        Self::StaleProposalHeard,
-        Self::AdviceForgotten,
+        Self::StaleProposalApplied,
+        Self::AdviceIgnored,
         Self::LostOffersStayOpen,
-        Self::RefusalAskedAgain,
+        Self::DeclinedOfferedAgain,
         Self::SuggestionLowers,
         Self::UrgentWaits,
-        Self::HoardingAllowed,
+        Self::CompetingPlaceAllowed,
         Self::SecondHoldAllowed,
-        Self::NothingOwed,
+        Self::NoReturnOwed,
         Self::LostPlaceCloses,
-        Self::SilenceForgiven,
+        Self::UnansweredNotPenalised,
         Self::ClosedKeepsPlace,
-        Self::ReserveOverlooked,
+        Self::ReserveIgnored,
         Self::MergeLosesReferrals,
         Self::EscalatedTooLate,
         Self::DepartedOverdue,
-        Self::RuleOverlooked,
+        Self::AutomaticAcceptanceIgnored,
         Self::ArrivedBeforeTheDay,
         Self::InvitedOvertaken,
-        Self::YesUnheard,
-        Self::SoughtForEver,
+        Self::FailedAcceptanceIgnored,
+        Self::SearchNeverEnds,
         Self::SlotTwiceAllowed,
-        Self::CorrectionForgotten,
+        Self::CorrectionIgnored,
         Self::DeadBooked,
-        Self::ClashAllowed,
+        Self::ConflictAllowed,
         Self::WeekNotContinued,
         Self::WeeksNotCut,
-        Self::WeeksForgotten,
-        Self::PractitionerOverlooked,
+        Self::AllWeeksEvicted,
+        Self::PractitionerIgnored,
         Self::EntryNotNarrowed,
     ];
 }

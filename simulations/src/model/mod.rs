@@ -17,22 +17,22 @@ mod time;
 mod wards;
 
 pub use ledger::Applied;
-pub use mistake::Mistake;
+pub use mistake::ModelMutant;
 pub use people::Person;
 pub use people::affiliations::Feed;
 pub use places::FreePlaces;
-pub use records::{Agenda, Commitment, Facility, Service, Statement, Ward};
-pub use requests::{Remembered, Requests, Stream};
+pub use records::{Agenda, Commitment, Facility, Service, Ward, WardReport};
+pub use requests::{CachedRequest, Requests, Stream};
 
-use ledger::limits::LOGIN_SECONDS;
+use ledger::limits::REVOCATION_SECONDS;
 use ledger::model::Institution;
 use ledger::model::{
-    AgendaId, Author, Calendar, CalendarOwner, Clues, CommitmentId, Consent, ConsentId,
-    ConsentRequest, ConsentRequestId, Day, Envelope, Extract, FacilityId, FeatureLevel,
-    InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, PersonId, Policy,
-    Presence, Referral, ReferralId, Representation, Revision, Role, ServiceId,
+    AgendaId, Author, Calendar, CalendarOwner, CallerContext, Clues, CommitmentId, Consent,
+    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, ExportKind, FacilityId,
+    FeatureLevel, InstitutionCode, Justification, JustificationId, Moment, Order, OrderId,
+    PersonId, Policy, Referral, ReferralId, Representation, Revision, Role, ServiceId,
 };
-use ledger::{Act, Command, Done, Outcome, Refusal};
+use ledger::{Command, Done, Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The whole state, as plain maps.
@@ -77,7 +77,7 @@ pub struct Model {
     /// The progress of each institution's affiliation feed.
     pub feeds: BTreeMap<InstitutionCode, Feed>,
     /// Revoked credentials, ordered by their original expiry day.
-    pub voided: BTreeSet<(Day, PersonId, u16)>,
+    pub revoked_credentials: BTreeSet<(Day, PersonId, u16)>,
     /// All policy versions, oldest first.
     pub policies: Vec<Policy>,
     /// Consents by ID.
@@ -89,11 +89,11 @@ pub struct Model {
     /// The next order ID.
     pub next_order: u64,
     /// Open consent requests by ID.
-    pub asked: BTreeMap<ConsentRequestId, ConsentRequest>,
+    pub consent_requests: BTreeMap<ConsentRequestId, ConsentRequest>,
     /// The next consent request ID.
     pub next_consent_request: u64,
     /// Pending justifications of emergencies, by ID.
-    pub owed: BTreeMap<JustificationId, Justification>,
+    pub justifications: BTreeMap<JustificationId, Justification>,
     /// The next justification ID.
     pub next_justification: u64,
     /// Envelopes by booking.
@@ -111,8 +111,8 @@ pub struct Model {
     /// The author of the command being applied.
     author: Option<Author>,
     /// The caller context of that command: the author's facility and the person they act for.
-    presence: Presence,
-    mistake: Option<Mistake>,
+    caller: CallerContext,
+    mutant: Option<ModelMutant>,
 }
 
 /// Builds the dispatch `match`: first the operations that go straight to a method, then the
@@ -120,7 +120,7 @@ pub struct Model {
 macro_rules! acts {
     ($model:ident, $act:ident, { $($name:ident $how:ident,)* } $($others:tt)*) => {
         match $act {
-            $(Act::$name(act) => $model.$how(act),)*
+            $(Operation::$name(execute) => $model.$how(execute),)*
             $($others)*
         }
     };
@@ -129,64 +129,64 @@ macro_rules! acts {
 impl Model {
     /// Creates a model of an empty ledger, optionally with one deliberate error.
     #[must_use]
-    pub fn new(incarnation: u64, mistake: Option<Mistake>) -> Self {
-        Self { incarnation, mistake, ..Self::default() }
+    pub fn new(incarnation: u64, mutant: Option<ModelMutant>) -> Self {
+        Self { incarnation, mutant, ..Self::default() }
     }
 
     /// Applies one entry: first the timers that are due, then each command in order.
     pub fn apply(&mut self, moment: Moment, commands: &[Command]) -> Vec<Applied> {
         self.moment = moment;
-        self.forget_requests(commands.len());
-        self.time_passes(commands.len());
+        self.evict_requests(commands.len());
+        self.fire_timers(commands.len());
         let finish = |command| {
-            let applied = self.carry_out(command);
+            let applied = self.apply_command(command);
             self.finished = self.revision;
             applied
         };
         commands.iter().map(finish).collect()
     }
 
-    fn carry_out(&mut self, command: &Command) -> Applied {
+    fn apply_command(&mut self, command: &Command) -> Applied {
         self.revision = self.revision.next();
         let revision = self.revision;
-        match self.answered(command) {
-            Ok(Some(answer)) => return answer,
+        match self.cached_response(command) {
+            Ok(Some(response)) => return response,
             Ok(None) => {}
-            Err(refusal) => return Applied { revision, outcome: refusal.into() },
+            Err(rejection) => return Applied { revision, outcome: rejection.into() },
         }
-        (self.author, self.presence) = (command.author, command.presence);
+        (self.author, self.caller) = (command.author, command.caller);
         let outcome = if self.is_late(command) {
-            Refusal::TooLate.into()
+            Rejection::TooLate.into()
         } else {
-            self.ask(&command.act).map_or_else(Outcome::from, Outcome::from)
+            self.authorise_and_execute(&command.operation).map_or_else(Outcome::from, Outcome::from)
         };
-        let answer = Applied { revision, outcome };
-        self.remember(command, answer.clone());
-        answer
+        let response = Applied { revision, outcome };
+        self.cache_response(command, response.clone());
+        response
     }
 
     fn is_late(&self, command: &Command) -> bool {
         let late = self.moment > command.not_after
-            || self.moment == command.not_after && self.errs(Mistake::TooLateTooEarly);
+            || self.moment == command.not_after && self.has_mutant(ModelMutant::RejectedAtDeadline);
         command.not_after != Moment::ZERO && late
     }
 
-    fn ask(&mut self, act: &Act) -> Result<Done, Refusal> {
-        let said = match self.presence {
-            said if said.representative.0.is_some() => 6,
-            said if !said.is_empty() => 3,
+    fn authorise_and_execute(&mut self, operation: &Operation) -> Result<Done, Rejection> {
+        let context_level = match self.caller {
+            context_level if context_level.representative.0.is_some() => 6,
+            context_level if !context_level.is_empty() => 3,
             _ => 1,
         };
-        let level = FeatureLevel(level_of(act).max(said));
-        if self.level < level && !matches!(act, Act::RaiseLevel(_)) {
-            return Err(Refusal::UpgradeUnfinished { level });
+        let level = FeatureLevel(required_level(operation).max(context_level));
+        if self.level < level && !matches!(operation, Operation::RaiseLevel(_)) {
+            return Err(Rejection::UpgradeUnfinished { level });
         }
-        self.may_represent(act)?;
-        self.act(act)
+        self.check_representative(operation)?;
+        self.execute(operation)
     }
 
-    fn act(&mut self, act: &Act) -> Result<Done, Refusal> {
-        acts!(self, act, {
+    fn execute(&mut self, operation: &Operation) -> Result<Done, Rejection> {
+        acts!(self, operation, {
             PutInstitution put_institution, PutFacility put_facility, CloseFacility close_facility,
             MergeFacility merge_facility, CloseService close_service,
             ReopenFacility reopen_facility, ReopenService reopen_service,
@@ -210,28 +210,28 @@ impl Model {
             SetIntake set_intake, PublishEnvelopeKey publish_envelope_key,
             RequestReferral request_referral, TriageReferral triage_referral,
             MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
-            CloseReferral leave, ReturnReferral return_referral,
+            CloseReferral close_referral_operation, ReturnReferral return_referral,
             PutSchedule put_schedule, RollSchedule roll_schedule,
             Attend attend, JoinWaiting join_waiting, LeaveWaiting leave_waiting,
             OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
             CancelSeries cancel_series, TransferSeries transfer_series,
         }
-            Act::Tick => Ok(Done::Plain),
-            Act::Exchange(act) => self.exchange(*act),
-            Act::EndLogins(act) => self.end_logins(act.author),
-            Act::PutCalendar(act) => self.put_calendar(act.owner, act.hash),
+            Operation::Tick => Ok(Done::Plain),
+            Operation::Exchange(operation) => self.exchange(*operation),
+            Operation::EndLogins(operation) => self.end_logins(operation.author),
+            Operation::PutCalendar(operation) => self.put_calendar(operation.owner, operation.hash),
             // Audit records of reads and exports change no state.
-            Act::Tell(act) => self.who(act.person).map(|_| Done::Plain),
-            Act::HandOut(act) => self.hand_out(act.extract),
-            Act::ReadList(_) => Ok(Done::Plain),
+            Operation::RecordRead(operation) => self.resolve_person(operation.person).map(|_| Done::Plain),
+            Operation::RecordExport(operation) => self.hand_out(operation.kind),
+            Operation::ReadList(_) => Ok(Done::Plain),
         )
     }
 
-    fn hand_out(&self, extract: Extract) -> Result<Done, Refusal> {
+    fn hand_out(&self, extract: ExportKind) -> Result<Done, Rejection> {
         match self.author.map(|author| author.role) {
             Some(Role::Operator | Role::Auditor) => Ok(Done::Plain),
-            None if matches!(extract, Extract::Copy | Extract::Watch) => Ok(Done::Plain),
-            _ => Err(Refusal::RoleMissing),
+            None if matches!(extract, ExportKind::Backup | ExportKind::Watch) => Ok(Done::Plain),
+            _ => Err(Rejection::RoleMissing),
         }
     }
 
@@ -239,18 +239,18 @@ impl Model {
         &mut self,
         mut owner: CalendarOwner,
         hash: Option<[u8; 32]>,
-    ) -> Result<Done, Refusal> {
+    ) -> Result<Done, Rejection> {
         let is_personal = matches!(owner, CalendarOwner::OfPerson { .. });
-        let may = |author: &Author| match author.role {
+        let is_allowed = |author: &Author| match author.role {
             Role::Operator => true,
             Role::Auditor => false,
             role => hash.is_none() || (role == Role::Citizen) == is_personal,
         };
-        let author = self.author.filter(may).ok_or(Refusal::RoleMissing)?;
+        let author = self.author.filter(is_allowed).ok_or(Rejection::RoleMissing)?;
         match &mut owner {
-            CalendarOwner::OfPerson { person } => *person = self.who(*person)?,
+            CalendarOwner::OfPerson { person } => *person = self.resolve_person(*person)?,
             CalendarOwner::AtService { service } if self.services.contains_key(service) => {}
-            CalendarOwner::AtService { .. } => return Err(Refusal::UnknownService),
+            CalendarOwner::AtService { .. } => return Err(Rejection::UnknownService),
         }
         self.calendars.remove(&owner);
         self.calendars.extend(hash.map(|hash| (owner, Calendar { hash, author })));
@@ -258,56 +258,62 @@ impl Model {
     }
 
     /// Revokes an author's tokens. Also evicts up to two expired revocations, oldest first.
-    fn end_logins(&mut self, of: Author) -> Result<Done, Refusal> {
-        if !self.author.is_some_and(|asks| asks == of || asks.role == Role::Operator) {
-            return Err(Refusal::RoleMissing);
+    fn end_logins(&mut self, target: Author) -> Result<Done, Rejection> {
+        if !self.author.is_some_and(|caller| caller == target || caller.role == Role::Operator) {
+            return Err(Rejection::RoleMissing);
         }
         for _ in 0..2 {
             let oldest = self.logins.iter().map(|(author, at)| (*at, *author)).min();
             let Some((at, author)) = oldest else { break };
-            if at.plus_seconds(LOGIN_SECONDS) <= self.moment {
+            if at.plus_seconds(REVOCATION_SECONDS) <= self.moment {
                 self.logins.remove(&author);
             }
         }
-        self.logins.insert(of, self.moment);
+        self.logins.insert(target, self.moment);
         Ok(Done::Plain)
     }
 
-    const fn errs(&self, mistake: Mistake) -> bool {
-        matches!(self.mistake, Some(made) if made as u8 == mistake as u8)
+    const fn has_mutant(&self, mutant: ModelMutant) -> bool {
+        matches!(self.mutant, Some(active) if active as u8 == mutant as u8)
     }
 }
 
 /// Returns the lowest feature level that supports an operation.
-const fn level_of(act: &Act) -> u16 {
-    match act {
-        Act::CancelSeries(_) | Act::TransferSeries(_) => 9,
-        Act::Correct(act) if matches!(act.ended, Some(ledger::model::Ending::Cancelled)) => 9,
-        Act::BookSeries(act) if act.practitioner.0.is_some() => 9,
-        Act::PutSchedule(act) if act.practitioners.0.is_some() => 9,
-        Act::RollSchedule(act) if act.practitioners.0.is_some() => 9,
-        Act::Report(act) if act.counted.0.is_some() => 3,
-        Act::Represent(_) | Act::EndRepresentation(_) => 6,
-        Act::CountBeds(_) => 3,
-        Act::CountersignConsent(_) | Act::DisputeConsent(_) | Act::CloseConsentDispute(_) => 9,
-        Act::GrantConsent(act) if act.evidence.0.is_some() => 9,
-        Act::AnswerConsentRequest(act) if act.evidence.0.is_some() => 9,
-        Act::PutPolicy(act) if act.policy.evidence.0.is_some() => 9,
-        Act::ReadList(_) | Act::PutCalendar(_) => 6,
-        Act::Hold(act) if act.another.0.is_some() => 4,
-        Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,
-        Act::PutInstitution(act) if act.institution.holidays.0.is_some() => 7,
-        Act::PutFacility(act) if act.profile.address.0.is_some() => 7,
-        Act::SetModality(_) => 6,
-        Act::PutSchedule(act) if act.sessions.0.is_some() => 6,
-        Act::RollSchedule(act) if act.sessions.0.is_some() => 6,
-        Act::PutSchedule(_)
-        | Act::RollSchedule(_)
-        | Act::Attend(_)
-        | Act::JoinWaiting(_)
-        | Act::LeaveWaiting(_)
-        | Act::OfferPlace(_)
-        | Act::BookSeries(_) => 5,
+const fn required_level(operation: &Operation) -> u16 {
+    match operation {
+        Operation::CancelSeries(_) | Operation::TransferSeries(_) => 9,
+        Operation::Correct(operation)
+            if matches!(operation.ended, Some(ledger::model::Ending::Cancelled)) =>
+        {
+            9
+        }
+        Operation::BookSeries(operation) if operation.practitioner.0.is_some() => 9,
+        Operation::PutSchedule(operation) if operation.practitioners.0.is_some() => 9,
+        Operation::RollSchedule(operation) if operation.practitioners.0.is_some() => 9,
+        Operation::Report(operation) if operation.counted.0.is_some() => 3,
+        Operation::Represent(_) | Operation::EndRepresentation(_) => 6,
+        Operation::CountBeds(_) => 3,
+        Operation::CountersignConsent(_)
+        | Operation::DisputeConsent(_)
+        | Operation::CloseConsentDispute(_) => 9,
+        Operation::GrantConsent(operation) if operation.evidence.0.is_some() => 9,
+        Operation::AnswerConsentRequest(operation) if operation.evidence.0.is_some() => 9,
+        Operation::PutPolicy(operation) if operation.policy.evidence.0.is_some() => 9,
+        Operation::ReadList(_) | Operation::PutCalendar(_) => 6,
+        Operation::Hold(operation) if operation.allow_conflict.0.is_some() => 4,
+        Operation::EndLogins(_) | Operation::Exchange(_) | Operation::RecordDeath(_) => 4,
+        Operation::PutInstitution(operation) if operation.institution.holidays.0.is_some() => 7,
+        Operation::PutFacility(operation) if operation.profile.address.0.is_some() => 7,
+        Operation::SetModality(_) => 6,
+        Operation::PutSchedule(operation) if operation.sessions.0.is_some() => 6,
+        Operation::RollSchedule(operation) if operation.sessions.0.is_some() => 6,
+        Operation::PutSchedule(_)
+        | Operation::RollSchedule(_)
+        | Operation::Attend(_)
+        | Operation::JoinWaiting(_)
+        | Operation::LeaveWaiting(_)
+        | Operation::OfferPlace(_)
+        | Operation::BookSeries(_) => 5,
         _ => 1,
     }
 }

@@ -1,7 +1,7 @@
 //! Free capacity, computed by full scans, and granting and ending commitments.
 
-use super::{Agenda, Commitment, Mistake, Model, Ward};
-use ledger::Refusal;
+use super::{Agenda, Commitment, Model, ModelMutant, Ward};
+use ledger::Rejection;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, LIVE_PER_WARD_MAX, SILENT_AFTER_SECONDS};
 use ledger::model::{
     AgendaId, Basis, Booker, CommitmentId, Ending, Moment, Place, Registered, ServiceId, SlotId,
@@ -52,21 +52,21 @@ impl Model {
         let Some(ward) = self.services.get(&service).and_then(|s| s.ward.as_ref()) else {
             return (0, 0);
         };
-        let offered = match (ward.counting(), ward.registered) {
-            (Some(said), Registered::Confirmed(beds)) => {
+        let offered = match (ward.current_report(), ward.registered) {
+            (Some(reported), Registered::Confirmed(beds)) => {
                 let mut returned = ward.given_back.len();
-                if self.errs(Mistake::AccountedComesBack) {
+                if self.has_mutant(ModelMutant::AccountedBedFreedEarly) {
                     returned = ward.ended_since.len();
                 }
-                let unconfirmed = said.beds.physical_total().saturating_sub(beds.into());
-                (u64::from(said.available) + returned as u64).saturating_sub(unconfirmed)
+                let unconfirmed = reported.beds.physical_total().saturating_sub(beds.into());
+                (u64::from(reported.available) + returned as u64).saturating_sub(unconfirmed)
             }
             _ => 0,
         };
         let live = self.commitments.values().filter(|c| {
             c.place == Place::Bed(service)
                 && c.status.is_live()
-                && !(c.overdue && self.errs(Mistake::OverdueFreesBed))
+                && !(c.overdue && self.has_mutant(ModelMutant::OverdueFreesBed))
         });
         let unaccounted = live.filter(|c| !self.accounted(ward, c.number)).count() as u64;
         let number = |count: u64| u32::try_from(count).unwrap_or(u32::MAX);
@@ -76,22 +76,23 @@ impl Model {
 
     fn accounted(&self, ward: &Ward, number: u64) -> bool {
         match &ward.statement {
-            Some(said) if self.errs(Mistake::WatermarkOffByOne) => {
-                number < said.accounted_through && !said.exceptions.contains(&number)
+            Some(reported) if self.has_mutant(ModelMutant::WatermarkOffByOne) => {
+                number < reported.accounted_through && !reported.exceptions.contains(&number)
             }
-            Some(said) if self.errs(Mistake::ExceptionsOverlooked) => {
-                number <= said.accounted_through
+            Some(reported) if self.has_mutant(ModelMutant::ExceptionsIgnored) => {
+                number <= reported.accounted_through
             }
             _ => ward.accounts_for(number),
         }
     }
 
     fn free_of(&self, agenda: &Agenda, index: u16, taken: u64) -> u8 {
-        let blocked = agenda.blocked.contains(&index) && !self.errs(Mistake::BlockOverlooked);
-        if blocked || !agenda.has(index) {
+        let blocked =
+            agenda.blocked.contains(&index) && !self.has_mutant(ModelMutant::BlockIgnored);
+        if blocked || !agenda.has_slot(index) {
             return 0;
         }
-        u8::try_from((agenda.room(index) as u64).saturating_sub(taken)).unwrap_or(u8::MAX)
+        u8::try_from((agenda.slot_capacity(index) as u64).saturating_sub(taken)).unwrap_or(u8::MAX)
     }
 
     /// Returns the number of live commitments at a place.
@@ -101,122 +102,134 @@ impl Model {
     }
 
     /// Checks that one more commitment may be granted at a place, in addition to those of the same
-    /// command. `beyond` skips the capacity check, but not the basic validity checks.
+    /// command. `overcapacity` skips the capacity check, but not the basic validity checks.
     ///
     /// # Errors
     /// Returns the rejection that a hold of this place alone would get.
-    pub fn room(&self, place: Place, together: &[Place], beyond: bool) -> Result<(), Refusal> {
-        self.room_for(Booker::default(), place, together, beyond)
+    pub fn check_capacity(
+        &self,
+        place: Place,
+        together: &[Place],
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
+        self.check_capacity_for(Booker::default(), place, together, overcapacity)
     }
 
-    pub(super) fn room_for(
+    pub(super) fn check_capacity_for(
         &self,
         booker: Booker,
         place: Place,
         together: &[Place],
-        beyond: bool,
-    ) -> Result<(), Refusal> {
-        let beside = together.iter().filter(|taken| **taken == place).count();
-        let beside = if self.errs(Mistake::LegsOverlooked) { 0 } else { beside };
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
+        let in_command = together.iter().filter(|taken| **taken == place).count();
+        let in_command =
+            if self.has_mutant(ModelMutant::EarlierItemsIgnored) { 0 } else { in_command };
         match place {
-            Place::Bed(service) => self.bed_room(service, beside, beyond),
-            Place::Slot(slot) => self.slot_room(booker, slot, beside, beyond),
+            Place::Bed(service) => self.check_bed_capacity(service, in_command, overcapacity),
+            Place::Slot(slot) => self.check_slot_capacity(booker, slot, in_command, overcapacity),
         }
     }
 
-    fn bed_room(&self, id: ServiceId, beside: usize, beyond: bool) -> Result<(), Refusal> {
+    fn check_bed_capacity(
+        &self,
+        id: ServiceId,
+        in_command: usize,
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
         let service = self.open_service(id)?;
-        let ward = service.ward.as_ref().ok_or(Refusal::WrongKind)?;
+        let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
         if !matches!(ward.registered, Registered::Confirmed(_)) {
-            return Err(Refusal::CapacityUnconfirmed);
+            return Err(Rejection::CapacityUnconfirmed);
         }
-        if ward.counting().is_none() {
-            return Err(Refusal::NeverReported);
+        if ward.current_report().is_none() {
+            return Err(Rejection::NeverReported);
         }
-        let silent = SILENT_AFTER_SECONDS - u64::from(self.errs(Mistake::SilentTooEarly));
-        if self.moment.seconds_since(ward.heard) > silent {
-            return Err(Refusal::StaleFacility);
+        let max_report_age =
+            SILENT_AFTER_SECONDS - u64::from(self.has_mutant(ModelMutant::StaleTooEarly));
+        if self.moment.seconds_since(ward.reported_at) > max_report_age {
+            return Err(Rejection::StaleFacility);
         }
-        let crowded = self.live_count_at(Place::Bed(id)) + beside >= LIVE_PER_WARD_MAX;
+        let at_limit = self.live_count_at(Place::Bed(id)) + in_command >= LIVE_PER_WARD_MAX;
         let (free, _) = self.beds_at(id);
-        let room = beyond || free as usize > beside;
-        if room && !crowded { Ok(()) } else { Err(Refusal::Taken) }
+        let has_capacity = overcapacity || free as usize > in_command;
+        if has_capacity && !at_limit { Ok(()) } else { Err(Rejection::Taken) }
     }
 
-    fn slot_room(
+    fn check_slot_capacity(
         &self,
         booker: Booker,
         slot: SlotId,
-        beside: usize,
-        beyond: bool,
-    ) -> Result<(), Refusal> {
-        let agenda = self.agendas.get(&slot.agenda).ok_or(Refusal::UnknownAgenda)?;
-        if !agenda.has(slot.index) {
-            return Err(Refusal::UnknownSlot);
+        in_command: usize,
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
+        let agenda = self.agendas.get(&slot.agenda).ok_or(Rejection::UnknownAgenda)?;
+        if !agenda.has_slot(slot.index) {
+            return Err(Rejection::UnknownSlot);
         }
-        let begins = agenda.begins(slot.index);
-        let begun =
-            begins < self.moment || begins == self.moment && !self.errs(Mistake::BegunTooLate);
+        let begins = agenda.slot_start(slot.index);
+        let begun = begins < self.moment
+            || begins == self.moment && !self.has_mutant(ModelMutant::BookableAtStart);
         if begun && !self.may_be_late(agenda, slot.index, booker) {
-            return Err(Refusal::SlotBegun);
+            return Err(Rejection::SlotBegun);
         }
-        if agenda.blocked.contains(&slot.index) && !self.errs(Mistake::BlockOverlooked) {
-            return Err(Refusal::Blocked);
+        if agenda.blocked.contains(&slot.index) && !self.has_mutant(ModelMutant::BlockIgnored) {
+            return Err(Rejection::Blocked);
         }
         let taken = self.live_count_at(Place::Slot(slot));
         let seen = agenda.served.iter().filter(|index| begun && **index == slot.index).count();
         let free = self.free_of(agenda, slot.index, (taken + seen) as u64);
-        let room = beyond || usize::from(free) > beside;
+        let has_capacity = overcapacity || usize::from(free) > in_command;
         // A slot's commitments are counted in a byte, even over capacity.
-        let countable = taken + beside < usize::from(u8::MAX);
-        if !room || !countable {
-            return Err(Refusal::Taken);
+        let countable = taken + in_command < usize::from(u8::MAX);
+        if !has_capacity || !countable {
+            return Err(Rejection::Taken);
         }
-        let admitted = beyond || self.quota_admits(agenda, slot.index, booker);
+        let admitted = overcapacity || self.quota_admits(agenda, slot.index, booker);
         if !admitted {
-            return Err(Refusal::OtherQuota);
+            return Err(Rejection::OtherQuota);
         }
-        let is_busy = !beyond && self.is_busy(Place::Slot(slot), &[]);
-        if is_busy { Err(Refusal::PractitionerBusy) } else { Ok(()) }
+        let is_busy = !overcapacity && self.is_busy(Place::Slot(slot), &[]);
+        if is_busy { Err(Rejection::PractitionerBusy) } else { Ok(()) }
     }
 
-    /// Returns the index and legal basis of the first candidate that passes `judge`. Otherwise
+    /// Returns the index and legal basis of the first candidate that passes `check`. Otherwise
     /// returns the rejection that is most useful to the caller.
-    pub(super) fn first_lawful(
+    pub(super) fn first_available(
         &self,
         candidates: &[Place],
-        judge: impl Fn(Place) -> Result<Option<Basis>, Refusal>,
-    ) -> Result<(u8, Option<Basis>), Refusal> {
-        let said: Vec<_> = candidates.iter().map(|place| judge(*place)).collect();
-        if let Some((at, Ok(basis))) = (0..).zip(&said).find(|(_, said)| said.is_ok()) {
+        check: impl Fn(Place) -> Result<Option<Basis>, Rejection>,
+    ) -> Result<(u8, Option<Basis>), Rejection> {
+        let results: Vec<_> = candidates.iter().map(|place| check(*place)).collect();
+        if let Some((at, Ok(basis))) = (0..).zip(&results).find(|(_, results)| results.is_ok()) {
             return Ok((at, *basis));
         }
-        let reasons: Vec<_> = said.into_iter().filter_map(Result::err).collect();
+        let reasons: Vec<_> = results.into_iter().filter_map(Result::err).collect();
         if let Some(unlawful) = reasons.iter().find(|reason| is_unlawful(reason)) {
             return Err(unlawful.clone());
         }
-        let second = |reason: &&Refusal| {
+        let duplicate = |reason: &&Rejection| {
             matches!(
                 reason,
-                Refusal::HoldsAnother { .. }
-                    | Refusal::SlotTwice { .. }
-                    | Refusal::HasAnother { .. }
-                    | Refusal::TooManyVisits { .. }
+                Rejection::HoldsAnother { .. }
+                    | Rejection::SlotTwice { .. }
+                    | Rejection::HasAnother { .. }
+                    | Rejection::TooManyVisits { .. }
             )
         };
-        if let Some(second) = reasons.iter().find(second) {
-            return Err(second.clone());
+        if let Some(duplicate) = reasons.iter().find(duplicate) {
+            return Err(duplicate.clone());
         }
         let full = [
-            &[Refusal::Taken, Refusal::Reserved, Refusal::PractitionerBusy][..],
-            &[Refusal::StaleFacility],
+            &[Rejection::Taken, Rejection::Reserved, Rejection::PractitionerBusy][..],
+            &[Rejection::StaleFacility],
         ];
-        for gravest in full.into_iter().chain([&[Refusal::Blocked][..]]) {
-            if let Some(reason) = reasons.iter().find(|reason| gravest.contains(reason)) {
+        for group in full.into_iter().chain([&[Rejection::Blocked][..]]) {
+            if let Some(reason) = reasons.iter().find(|reason| group.contains(reason)) {
                 return Err(reason.clone());
             }
         }
-        Err(reasons.into_iter().next().unwrap_or(Refusal::Taken))
+        Err(reasons.into_iter().next().unwrap_or(Rejection::Taken))
     }
 
     /// Returns a new booking's deadline. A bed waits for its patient for a limited time; a slot's
@@ -231,7 +244,7 @@ impl Model {
         }
     }
 
-    pub(super) fn take(&mut self, mut commitment: Commitment) -> CommitmentId {
+    pub(super) fn insert_commitment(&mut self, mut commitment: Commitment) -> CommitmentId {
         let id = CommitmentId(self.next_commitment);
         self.next_commitment += 1;
         if let Place::Bed(service) = commitment.place {
@@ -252,7 +265,7 @@ impl Model {
         let was = commitment.clone();
         commitment.status = Status::Ended(ending);
         commitment.deadline = now;
-        commitment.rare.undecided = None;
+        commitment.extras.decision_deadline = None;
         let (place, number) = (commitment.place, commitment.number);
         if let Place::Bed(service) = place {
             let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
@@ -267,19 +280,19 @@ impl Model {
         }
         self.ended.push(id);
         self.ended_count += 1;
-        self.use_statement(was.rare.basis, ending);
-        self.place_ended(id, &was, ending);
+        self.use_statement(was.extras.basis, ending);
+        self.on_commitment_ended(id, &was, ending);
     }
 }
 
 /// Returns whether a rejection is for lack of a legal basis.
-pub(super) const fn is_unlawful(refusal: &Refusal) -> bool {
+pub(super) const fn is_unlawful(rejection: &Rejection) -> bool {
     matches!(
-        refusal,
-        Refusal::NeedsPermission { .. }
-            | Refusal::PermissionTooShort { .. }
-            | Refusal::NotYetLawful { .. }
-            | Refusal::NotCountersigned { .. }
-            | Refusal::AwaitingAnswer { .. }
+        rejection,
+        Rejection::NeedsPermission { .. }
+            | Rejection::PermissionTooShort { .. }
+            | Rejection::NotYetLawful { .. }
+            | Rejection::NotCountersigned { .. }
+            | Rejection::AwaitingAnswer { .. }
     )
 }

@@ -1,10 +1,10 @@
 //! The model's records, as plain structs without precomputed counts.
 
 use ledger::model::{
-    AgendaShape, Alias, Attendance, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey,
-    FacilityId, FacilityProfile, FacilityStatus, Intake, Joint, Moment, PersonId, Place, Rare,
-    Registered, Revision, ServiceCode, ServiceId, ServiceProfile, Sessions, Status, Timetable,
-    Trust, Waiter,
+    AgendaShape, Alias, Attendance, Author, BedCount, Clues, CommitmentExtras, CommitmentId,
+    EnvelopeKey, ExcessClaim, FacilityId, FacilityProfile, FacilityStatus, GroupPosition, Intake,
+    Moment, PersonId, Place, Registered, Revision, ServiceCode, ServiceId, ServiceProfile,
+    Sessions, Status, Timetable, Unreliability, WaitingEntry,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,13 +39,13 @@ pub struct Service {
     /// Its intake rules.
     pub intake: Intake,
     /// Its reliability record.
-    pub trust: Trust,
+    pub trust: Unreliability,
     /// Its ward, if it is a bed service.
     pub ward: Option<Ward>,
     /// Its schedule.
     pub timetable: Option<Timetable>,
     /// Its waiting list.
-    pub waiters: Vec<Waiter>,
+    pub waiting_list: Vec<WaitingEntry>,
     /// Its counts of fulfilled visits and no-shows.
     pub attendance: Attendance,
 }
@@ -56,12 +56,12 @@ pub struct Ward {
     /// The number of beds, and whether it is proposed or confirmed.
     pub registered: Registered,
     /// The last report.
-    pub statement: Option<Statement>,
+    pub statement: Option<WardReport>,
     /// A reported number of beds above the confirmed one.
-    pub claim: Option<Claim>,
+    pub claim: Option<ExcessClaim>,
     /// The time of the last fresh report or heartbeat. Zero from the service's closure until it
     /// reports again.
-    pub heard: Moment,
+    pub reported_at: Moment,
     /// The time of the last census, at feature levels that record it.
     pub counted: Option<Moment>,
     /// The number of the newest commitment.
@@ -78,7 +78,7 @@ pub struct Ward {
 
 /// A ward's report.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Statement {
+pub struct WardReport {
     /// The report's sequence number.
     pub sequence: u64,
     /// The bed counts.
@@ -126,7 +126,7 @@ pub struct Commitment {
     /// Its status.
     pub status: Status,
     /// Its position in the group that was granted together.
-    pub joint: Joint,
+    pub joint: GroupPosition,
     /// Whether the patient is overdue.
     pub overdue: bool,
     /// The revision of its last grant or extension.
@@ -142,15 +142,15 @@ pub struct Commitment {
     /// The author of the request.
     pub author: Option<Author>,
     /// Optional data: legal basis, reasons and origin.
-    pub rare: Rare,
+    pub extras: CommitmentExtras,
 }
 
 impl Ward {
     /// Returns whether the ward's last report accounts for the commitment with this number.
     #[must_use]
     pub fn accounts_for(&self, number: u64) -> bool {
-        self.statement.as_ref().is_some_and(|said| {
-            number <= said.accounted_through && !said.exceptions.contains(&number)
+        self.statement.as_ref().is_some_and(|report| {
+            number <= report.accounted_through && !report.exceptions.contains(&number)
         })
     }
 
@@ -162,7 +162,7 @@ impl Ward {
     }
 
     /// Clears the last report and the returns recorded since.
-    pub fn unsay(&mut self) {
+    pub fn clear_report(&mut self) {
         self.statement = None;
         self.ended_since.clear();
         self.given_back.clear();
@@ -172,8 +172,8 @@ impl Ward {
 impl Commitment {
     /// Returns the IDs of its whole group, including itself.
     #[must_use]
-    pub fn together(&self, id: CommitmentId) -> Vec<CommitmentId> {
+    pub fn group(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let first = id.0 - u64::from(self.joint.index);
-        (0..u64::from(self.joint.count)).map(|leg| CommitmentId(first + leg)).collect()
+        (0..u64::from(self.joint.count)).map(|index| CommitmentId(first + index)).collect()
     }
 }

@@ -1,16 +1,16 @@
 //! Request deduplication: a retried request gets its original response.
 
-use super::{Applied, Mistake, Model};
+use super::{Applied, Model, ModelMutant};
 use ledger::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, STREAM_RECEIPTS_MAX, STREAM_SEQUENCE_MAX,
+    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
     STREAM_WINDOW, STREAMS_MAX,
 };
 use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
-use ledger::{Act, Command, Outcome, Refusal};
+use ledger::{Command, Operation, Outcome, Rejection};
 use std::collections::BTreeMap;
 
 /// Minimum number of expired requests that an entry evicts, if there are that many.
-const FORGOTTEN_MIN: usize = 64;
+const EVICTED_MIN: usize = 64;
 /// Minimum number of cached responses per stream.
 const WINDOW_MIN: u64 = 1_024;
 /// Resolution of a stream's last-use time, in seconds.
@@ -18,13 +18,13 @@ const USE_SECONDS: u64 = 60;
 
 /// A request and its cached response.
 #[derive(Clone, Debug)]
-pub struct Remembered {
+pub struct CachedRequest {
     /// The requested operation.
-    pub act: Act,
+    pub operation: Operation,
     /// The request's author.
     pub author: Option<Author>,
     /// The response and its revision.
-    pub answer: Applied,
+    pub response: Applied,
 }
 
 /// A bulk stream.
@@ -35,14 +35,14 @@ pub struct Stream {
     /// When it was last used, to the minute.
     pub used: Moment,
     /// The cached responses, by sequence number.
-    pub answered: BTreeMap<u64, Remembered>,
+    pub responses: BTreeMap<u64, CachedRequest>,
 }
 
 /// All deduplication state.
 #[derive(Clone, Debug, Default)]
 pub struct Requests {
     /// Individual requests, by ID.
-    pub unique: BTreeMap<u128, Remembered>,
+    pub unique: BTreeMap<u128, CachedRequest>,
     /// IDs created before this time are rejected, in milliseconds since 1970.
     pub floor_millis: u64,
     /// Bulk streams by ID.
@@ -54,59 +54,60 @@ pub struct Requests {
 impl Model {
     /// Returns the cached response of a retried request, `None` for a new one, or the reason why
     /// its ID is rejected.
-    pub(super) fn answered(&self, command: &Command) -> Result<Option<Applied>, Refusal> {
-        let known = match command.request {
+    pub(super) fn cached_response(&self, command: &Command) -> Result<Option<Applied>, Rejection> {
+        let cached = match command.request {
             RequestId::Natural => return Ok(None),
             RequestId::Unique(uuid) => self.requests.unique.get(&uuid),
             RequestId::Stream { stream, sequence } => {
                 let stream = self.requests.streams.get(&stream);
-                stream.and_then(|stream| stream.answered.get(&sequence))
+                stream.and_then(|stream| stream.responses.get(&sequence))
             }
         };
-        let Some(known) = known else {
-            return self.admit(&command.request).map(|()| None);
+        let Some(cached) = cached else {
+            return self.check_request_id(&command.request).map(|()| None);
         };
-        let same = known.act == command.act && known.author == command.author;
-        if same || self.errs(Mistake::ReuseAnswered) {
-            Ok(Some(known.answer.clone()))
+        let same = cached.operation == command.operation && cached.author == command.author;
+        if same || self.has_mutant(ModelMutant::ReusedIdAccepted) {
+            Ok(Some(cached.response.clone()))
         } else {
-            Err(Refusal::RequestReused)
+            Err(Rejection::RequestReused)
         }
     }
 
-    fn admit(&self, request: &RequestId) -> Result<(), Refusal> {
+    fn check_request_id(&self, request: &RequestId) -> Result<(), Rejection> {
         match *request {
             RequestId::Natural => Ok(()),
             RequestId::Unique(uuid) => {
-                self.judge_age(uuid, self.requests.floor_millis)?;
-                let oldest = self.window_millis() + u64::from(self.errs(Mistake::WindowTooShort));
+                self.check_id_age(uuid, self.requests.floor_millis)?;
+                let oldest =
+                    self.window_millis() + u64::from(self.has_mutant(ModelMutant::WindowTooShort));
                 if uuid_millis(uuid) < oldest {
-                    return Err(Refusal::RequestTooOld);
+                    return Err(Rejection::RequestTooOld);
                 }
                 Ok(())
             }
             RequestId::Stream { sequence, .. } if sequence > STREAM_SEQUENCE_MAX => {
-                Err(Refusal::RequestMalformed)
+                Err(Rejection::RequestMalformed)
             }
             RequestId::Stream { stream, sequence } => match self.requests.streams.get(&stream) {
-                Some(known) if sequence < known.first => Err(Refusal::RequestTooOld),
+                Some(cached) if sequence < cached.first => Err(Rejection::RequestTooOld),
                 Some(_) => Ok(()),
-                None if self.requests.is_full() && !self.is_unused(REQUEST_AHEAD_SECONDS) => {
-                    Err(Refusal::TooManyStreams)
+                None if self.requests.is_full() && !self.has_idle_stream(REQUEST_AHEAD_SECONDS) => {
+                    Err(Rejection::TooManyStreams)
                 }
-                None => self.judge_age(stream, self.requests.stream_floor_millis),
+                None => self.check_id_age(stream, self.requests.stream_floor_millis),
             },
         }
     }
 
-    fn judge_age(&self, uuid: u128, floor_millis: u64) -> Result<(), Refusal> {
+    fn check_id_age(&self, uuid: u128, floor_millis: u64) -> Result<(), Rejection> {
         let now_millis = self.moment.micros() / 1_000;
         if !is_uuid_v7(uuid) {
-            Err(Refusal::RequestMalformed)
+            Err(Rejection::RequestMalformed)
         } else if uuid_millis(uuid) < floor_millis {
-            Err(Refusal::RequestTooOld)
+            Err(Rejection::RequestTooOld)
         } else if uuid_millis(uuid) > now_millis + REQUEST_AHEAD_SECONDS * 1_000 {
-            Err(Refusal::RequestFromFuture)
+            Err(Rejection::RequestFromFuture)
         } else {
             Ok(())
         }
@@ -117,60 +118,66 @@ impl Model {
         (self.moment.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000)
     }
 
-    pub(super) fn remember(&mut self, command: &Command, answer: Applied) {
-        if self.errs(Mistake::RefusalForgotten) && matches!(answer.outcome, Outcome::Refused(_)) {
+    pub(super) fn cache_response(&mut self, command: &Command, response: Applied) {
+        if self.has_mutant(ModelMutant::RejectionNotCached)
+            && matches!(response.outcome, Outcome::Rejected(_))
+        {
             return;
         }
-        let remembered = Remembered { act: command.act.clone(), author: command.author, answer };
+        let entry = CachedRequest {
+            operation: command.operation.clone(),
+            author: command.author,
+            response,
+        };
         match command.request {
             RequestId::Natural => {}
             RequestId::Unique(uuid) => {
-                self.requests.unique.insert(uuid, remembered);
+                self.requests.unique.insert(uuid, entry);
             }
             RequestId::Stream { stream, sequence } => {
-                self.remember_in_stream(stream, sequence, remembered);
+                self.cache_in_stream(stream, sequence, entry);
             }
         }
     }
 
     /// Caches a response in a stream. The stream's window slides by at most two entries per new
     /// one, and is narrower when there are many streams.
-    fn remember_in_stream(&mut self, stream: u128, sequence: u64, remembered: Remembered) {
+    fn cache_in_stream(&mut self, stream: u128, sequence: u64, entry: CachedRequest) {
         let now = self.moment;
         let streams = self.requests.streams.len() as u64 + 1;
-        let window = (STREAM_RECEIPTS_MAX / streams).clamp(WINDOW_MIN, STREAM_WINDOW);
+        let window = (STREAM_OUTCOMES_MAX / streams).clamp(WINDOW_MIN, STREAM_WINDOW);
         if self.requests.is_full() && !self.requests.streams.contains_key(&stream) {
-            self.requests.forget_stream();
+            self.requests.evict_stream();
         }
-        let blank = Stream { first: 0, used: now, answered: BTreeMap::new() };
+        let blank = Stream { first: 0, used: now, responses: BTreeMap::new() };
         let stream = self.requests.streams.entry(stream).or_insert(blank);
         if now.seconds_since(stream.used) >= USE_SECONDS {
             stream.used = now;
         }
-        stream.answered.insert(sequence, remembered);
-        let slid = stream.answered.keys().copied().filter(|known| *known + window <= sequence);
+        stream.responses.insert(sequence, entry);
+        let slid = stream.responses.keys().copied().filter(|cached| *cached + window <= sequence);
         for old in slid.take(2).collect::<Vec<_>>() {
-            stream.answered.remove(&old);
+            stream.responses.remove(&old);
             stream.first = old + 1;
         }
     }
 
     /// Evicts expired requests, oldest first, and the least recently used stream if it has expired.
-    pub(super) fn forget_requests(&mut self, commands: usize) {
+    pub(super) fn evict_requests(&mut self, commands: usize) {
         let window = self.window_millis();
         let old = self.requests.unique.keys().copied().take_while(|id| uuid_millis(*id) < window);
-        for uuid in old.take(FORGOTTEN_MIN.max(2 * commands)).collect::<Vec<_>>() {
+        for uuid in old.take(EVICTED_MIN.max(2 * commands)).collect::<Vec<_>>() {
             self.requests.unique.remove(&uuid);
             self.requests.floor_millis = self.requests.floor_millis.max(uuid_millis(uuid) + 1);
         }
-        if self.is_unused(REQUEST_SECONDS) {
-            self.requests.forget_stream();
+        if self.has_idle_stream(REQUEST_SECONDS) {
+            self.requests.evict_stream();
         }
     }
 
     /// Returns whether some stream has been unused for longer than `seconds`.
-    fn is_unused(&self, seconds: u64) -> bool {
-        let longest = self.requests.longest_unused();
+    fn has_idle_stream(&self, seconds: u64) -> bool {
+        let longest = self.requests.least_recently_used();
         longest
             .is_some_and(|id| self.moment.seconds_since(self.requests.streams[&id].used) > seconds)
     }
@@ -183,13 +190,13 @@ impl Requests {
 
     /// Returns the least recently used stream. A tie goes to the newest, because the floor must
     /// rise to its ID in any case.
-    fn longest_unused(&self) -> Option<u128> {
+    fn least_recently_used(&self) -> Option<u128> {
         let streams = self.streams.iter().rev();
         streams.min_by_key(|(_, stream)| stream.used).map(|(id, _)| *id)
     }
 
-    fn forget_stream(&mut self) {
-        if let Some(id) = self.longest_unused() {
+    fn evict_stream(&mut self) {
+        if let Some(id) = self.least_recently_used() {
             self.streams.remove(&id);
             self.stream_floor_millis = self.stream_floor_millis.max(uuid_millis(id) + 1);
         }

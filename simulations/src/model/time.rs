@@ -1,8 +1,8 @@
 //! Timers: what happens as time passes.
 
-use super::{Mistake, Model};
+use super::{Model, ModelMutant};
 use ledger::limits::{
-    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, LEGS_MAX,
+    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
 };
 use ledger::model::{
     AgendaId, CommitmentId, ConsentRequestId, Ending, JustificationId, Moment, Place, ReferralId,
@@ -11,11 +11,11 @@ use ledger::model::{
 
 /// A timer. Timers with the same deadline fire in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Due {
+enum Timer {
     Commitment(CommitmentId),
     Agenda(AgendaId),
     Undecided(CommitmentId),
-    Question(ConsentRequestId),
+    ConsentRequest(ConsentRequestId),
     Justification(JustificationId),
     Referral(ReferralId),
 }
@@ -23,28 +23,29 @@ enum Due {
 impl Model {
     /// Fires due timers, up to a limit per entry, and evicts commitments that ended long ago. It
     /// can evict more than the entry can end.
-    pub(super) fn time_passes(&mut self, commands: usize) {
+    pub(super) fn fire_timers(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             match self.first_due().filter(|(moment, _)| self.is_due(*moment)) {
-                Some((_, Due::Commitment(id))) => self.commitment_due(id),
-                Some((_, Due::Agenda(id))) => self.agenda_due(id),
-                Some((_, Due::Undecided(id))) => self.undecided_due(id),
-                Some((_, Due::Question(id))) => {
-                    self.asked.remove(&id);
+                Some((_, Timer::Commitment(id))) => self.commitment_due(id),
+                Some((_, Timer::Agenda(id))) => self.agenda_due(id),
+                Some((_, Timer::Undecided(id))) => self.undecided_due(id),
+                Some((_, Timer::ConsentRequest(id))) => {
+                    self.consent_requests.remove(&id);
                 }
-                Some((_, Due::Justification(id))) => {
-                    if let Some(owed) = self.owed.get_mut(&id) {
-                        owed.overdue = true;
+                Some((_, Timer::Justification(id))) => {
+                    if let Some(pending) = self.justifications.get_mut(&id) {
+                        pending.overdue = true;
                     }
                 }
-                Some((_, Due::Referral(id))) => self.referral_due(id),
-                None if self.give_an_end() => {}
+                Some((_, Timer::Referral(id))) => self.referral_due(id),
+                None if self.limit_overdue() => {}
                 None => break,
             }
         }
-        for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * LEGS_MAX * commands {
+        for _ in 0..EXPIRIES_PER_ENTRY_MAX + 2 * ITEMS_MAX * commands {
             let Some(oldest) = self.ended.first().copied() else { break };
-            let seconds = self.ended_seconds() + u64::from(self.errs(Mistake::ForgottenTooLate));
+            let seconds =
+                self.retention_seconds() + u64::from(self.has_mutant(ModelMutant::EvictedTooLate));
             let ended_at = self.commitments[&oldest].deadline;
             let old = ended_at.plus_seconds(seconds) <= self.moment;
             if !old && self.ended.len() as u64 <= ENDED_MAX {
@@ -58,27 +59,31 @@ impl Model {
 
     /// Returns how long ended commitments are retained. This is longer at feature levels with
     /// corrections.
-    fn ended_seconds(&self) -> u64 {
+    fn retention_seconds(&self) -> u64 {
         if self.level.0 < 3 { ENDED_SECONDS } else { CORRECTION_SECONDS }
     }
 
     fn is_due(&self, moment: Moment) -> bool {
-        moment < self.moment || moment == self.moment && !self.errs(Mistake::HoldOutlivesDeadline)
+        moment < self.moment
+            || moment == self.moment && !self.has_mutant(ModelMutant::HoldOutlivesDeadline)
     }
 
-    fn first_due(&self) -> Option<(Moment, Due)> {
+    fn first_due(&self) -> Option<(Moment, Timer)> {
         let live = || self.commitments.iter().filter(|(_, c)| c.status.is_live());
-        let commitments = live().map(|(id, c)| (c.deadline, Due::Commitment(*id)));
-        let decides = !self.errs(Mistake::UndecidedNeverDue);
+        let commitments = live().map(|(id, c)| (c.deadline, Timer::Commitment(*id)));
+        let decides = !self.has_mutant(ModelMutant::UndecidedNeverDue);
         let undecided = live().filter(|_| decides);
-        let undecided = undecided.filter_map(|(id, c)| Some((c.rare.undecided?, *id)));
-        let undecided = undecided.map(|(until, id)| (until, Due::Undecided(id)));
-        let asked = self.asked.iter().map(|(id, asked)| (asked.deadline, Due::Question(*id)));
-        let owed = self.owed.iter().filter(|(_, owed)| !owed.overdue);
-        let owed = owed.map(|(id, owed)| (owed.due, Due::Justification(*id)));
-        let agendas = self.agendas.iter().map(|(id, a)| (a.forgotten(), Due::Agenda(*id)));
-        let referrals = self.referrals.iter().map(|(id, r)| (r.deadline, Due::Referral(*id)));
-        let due = commitments.chain(agendas).chain(undecided).chain(asked).chain(owed);
+        let undecided = undecided.filter_map(|(id, c)| Some((c.extras.decision_deadline?, *id)));
+        let undecided = undecided.map(|(until, id)| (until, Timer::Undecided(id)));
+        let requests = self
+            .consent_requests
+            .iter()
+            .map(|(id, requests)| (requests.deadline, Timer::ConsentRequest(*id)));
+        let pending = self.justifications.iter().filter(|(_, pending)| !pending.overdue);
+        let pending = pending.map(|(id, pending)| (pending.due, Timer::Justification(*id)));
+        let agendas = self.agendas.iter().map(|(id, a)| (a.eviction_time(), Timer::Agenda(*id)));
+        let referrals = self.referrals.iter().map(|(id, r)| (r.deadline, Timer::Referral(*id)));
+        let due = commitments.chain(agendas).chain(undecided).chain(requests).chain(pending);
         let due = due.chain(referrals);
         due.filter(|(moment, _)| *moment < Moment::MAX).min()
     }
@@ -87,15 +92,15 @@ impl Model {
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
         let oldest = self.ended.first().map(|id| self.commitments[id].deadline);
-        let forgotten = oldest.map(|at| at.plus_seconds(self.ended_seconds()));
+        let eviction = oldest.map(|at| at.plus_seconds(self.retention_seconds()));
         let first = self.first_due().map(|(moment, _)| moment);
-        let endless = self.endless().map(|_| self.moment);
-        first.into_iter().chain(endless).chain(forgotten).min()
+        let unlimited = self.unlimited_overdue().map(|_| self.moment);
+        first.into_iter().chain(unlimited).chain(eviction).min()
     }
 
     /// Returns the newest booking that was overdue before the policy set a limit, and its new
     /// deadline.
-    fn endless(&self) -> Option<(CommitmentId, Moment)> {
+    fn unlimited_overdue(&self) -> Option<(CommitmentId, Moment)> {
         let seconds = self.policies.last()?.overdue_seconds.0?;
         let late = self
             .commitments
@@ -104,12 +109,13 @@ impl Model {
         Some((*late.map(|(id, _)| id).max()?, self.moment.plus_seconds(seconds.into())))
     }
 
-    fn give_an_end(&mut self) -> bool {
-        let endless = self.endless().filter(|_| !self.errs(Mistake::OverdueForEver));
-        if let Some((id, until)) = endless {
+    fn limit_overdue(&mut self) -> bool {
+        let unlimited =
+            self.unlimited_overdue().filter(|_| !self.has_mutant(ModelMutant::OverdueForEver));
+        if let Some((id, until)) = unlimited {
             self.change(id, |booking| booking.deadline = until);
         }
-        endless.is_some()
+        unlimited.is_some()
     }
 
     /// Handles a commitment's deadline. A hold expires with its group. A bed booking becomes
@@ -122,26 +128,28 @@ impl Model {
         if commitment.overdue {
             return self.end(id, Ending::NoShow);
         }
-        let kept = self.policies.last().and_then(|policy| policy.overdue_seconds.0);
+        let overdue_seconds = self.policies.last().and_then(|policy| policy.overdue_seconds.0);
         commitment.overdue = true;
         commitment.deadline =
-            kept.map_or(Moment::MAX, |seconds| self.moment.plus_seconds(seconds.into()));
+            overdue_seconds.map_or(Moment::MAX, |seconds| self.moment.plus_seconds(seconds.into()));
     }
 
     fn expire(&mut self, id: CommitmentId) {
-        let together = self.commitments[&id].together(id);
-        together.into_iter().for_each(|one| self.end(one, Ending::Expired));
+        let together = self.commitments[&id].group(id);
+        together.into_iter().for_each(|member| self.end(member, Ending::Expired));
     }
 
     /// Handles an agenda, or one week of it, that is long past: ends one booking per call, newest
     /// first, and then evicts it.
     fn agenda_due(&mut self, id: AgendaId) {
-        let (row, shape) = (self.agendas[&id].next_over(), self.agendas[&id].shape);
-        let over = |place| matches!(place, Place::Slot(slot) if slot.index / shape.columns <= row);
-        if let Some(live) = self.live_in(id).iter().rfind(|id| over(self.commitments[id].place)) {
+        let (row, shape) = (self.agendas[&id].next_evicted_row(), self.agendas[&id].shape);
+        let is_past =
+            |place| matches!(place, Place::Slot(slot) if slot.index / shape.columns <= row);
+        if let Some(live) = self.live_in(id).iter().rfind(|id| is_past(self.commitments[id].place))
+        {
             self.end(*live, Ending::Unreported);
         } else if row + 1 == shape.rows
-            || (self.errs(Mistake::WeeksForgotten) && self.live_in(id).is_empty())
+            || (self.has_mutant(ModelMutant::AllWeeksEvicted) && self.live_in(id).is_empty())
         {
             self.agendas.remove(&id);
         } else if let Some(agenda) = self.agendas.get_mut(&id) {

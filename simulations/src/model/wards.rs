@@ -1,15 +1,15 @@
 //! Ward reports, heartbeats, acknowledgements and confirmed bed counts.
 
-use super::{Commitment, Mistake, Model, Statement, Ward};
+use super::{Commitment, Model, ModelMutant, Ward, WardReport};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, EXCEPTIONS_MAX};
-use ledger::model::{Added, Claim, Moment, Place, Registered, ServiceId, Status};
+use ledger::model::{ExcessClaim, Moment, Place, Registered, ServiceId, Since, Status};
 use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 
 impl Ward {
     /// Returns the last report, if there has been one since the service was last closed.
-    pub(super) fn counting(&self) -> Option<&Statement> {
-        if self.heard == Moment::ZERO { None } else { self.statement.as_ref() }
+    pub(super) fn current_report(&self) -> Option<&WardReport> {
+        if self.reported_at == Moment::ZERO { None } else { self.statement.as_ref() }
     }
 
     /// Sets the number of beds that an operator has confirmed.
@@ -22,220 +22,235 @@ impl Ward {
 }
 
 impl Model {
-    pub(super) fn confirm_capacity(&mut self, act: &ConfirmCapacity) -> Result<Done, Refusal> {
-        if self.open_service(act.service)?.ward.is_none() {
-            return Err(Refusal::WrongKind);
+    pub(super) fn confirm_capacity(
+        &mut self,
+        operation: &ConfirmCapacity,
+    ) -> Result<Done, Rejection> {
+        if self.open_service(operation.service)?.ward.is_none() {
+            return Err(Rejection::WrongKind);
         }
-        if !(1..=BEDS_PER_SERVICE_MAX).contains(&act.beds) {
-            return Err(Refusal::OutOfBounds { bound: Bound::Beds });
+        if !(1..=BEDS_PER_SERVICE_MAX).contains(&operation.beds) {
+            return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
-        self.change_ward(act.service, |ward| ward.confirm(act.beds));
+        self.change_ward(operation.service, |ward| ward.confirm(operation.beds));
         Ok(Done::Plain)
     }
 
-    pub(super) fn report(&mut self, act: &Report) -> Result<Done, Refusal> {
-        let service = self.open_service(act.service)?;
-        let ward = service.ward.as_ref().ok_or(Refusal::WrongKind)?;
-        if act.incarnation != self.incarnation {
-            return Err(Refusal::OtherIncarnation { incarnation: self.incarnation });
+    pub(super) fn report(&mut self, operation: &Report) -> Result<Done, Rejection> {
+        let service = self.open_service(operation.service)?;
+        let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
+        if operation.incarnation != self.incarnation {
+            return Err(Rejection::OtherIncarnation { incarnation: self.incarnation });
         }
-        if act.sequence >= 1 << 62 {
-            return Err(Refusal::OutOfBounds { bound: Bound::ReportSequence });
+        if operation.sequence >= 1 << 62 {
+            return Err(Rejection::OutOfBounds { bound: Limit::ReportSequence });
         }
-        if let Some(said) = &ward.statement {
-            let repeated = said.sequence == act.sequence && !self.errs(Mistake::ReportRepeated);
-            if said.sequence > act.sequence || repeated {
-                return Ok(Done::Stale { sequence: said.sequence });
+        if let Some(last_report) = &ward.statement {
+            let repeated = last_report.sequence == operation.sequence
+                && !self.has_mutant(ModelMutant::ReportRepeated);
+            if last_report.sequence > operation.sequence || repeated {
+                return Ok(Done::Stale { sequence: last_report.sequence });
             }
         }
-        if let Some(bound) = contradiction(act) {
-            return Err(Refusal::Inconsistent { bound });
+        if let Some(limit) = inconsistency(operation) {
+            return Err(Rejection::Inconsistent { bound: limit });
         }
         let before = ward.statement.as_ref();
-        let before =
-            before.map_or(0, |said| said.reported_through.unwrap_or(said.accounted_through));
-        if act.accounted_through < before {
-            return Err(Refusal::WatermarkWentBack { accounted_through: before });
+        let before = before.map_or(0, |last_report| {
+            last_report.reported_through.unwrap_or(last_report.accounted_through)
+        });
+        if operation.accounted_through < before {
+            return Err(Rejection::WatermarkWentBack { accounted_through: before });
         }
-        if act.accounted_through > ward.last_number {
-            return Err(Refusal::WatermarkAhead { last_number: ward.last_number });
+        if operation.accounted_through > ward.last_number {
+            return Err(Rejection::WatermarkAhead { last_number: ward.last_number });
         }
-        if let Some(counted) = act.counted.0 {
-            self.can_have_counted(act.service, counted)?;
+        if let Some(counted) = operation.counted.0 {
+            self.check_census_time(operation.service, counted)?;
         }
-        Ok(self.take_report(act, None))
+        Ok(self.take_report(operation, None))
     }
 
     /// Rejects a census time in the future or before the last census, allowing five minutes of
     /// clock skew.
-    fn can_have_counted(&self, service: ServiceId, counted: Moment) -> Result<(), Refusal> {
+    fn check_census_time(&self, service: ServiceId, counted: Moment) -> Result<(), Rejection> {
         let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
-        let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.heard));
+        let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.reported_at));
         let [earliest, latest] = [last.micros().saturating_sub(300_000_000).max(1), 300_000_000];
         match (earliest..=self.moment.micros() + latest).contains(&counted.micros()) {
             true => Ok(()),
-            false => Err(Refusal::CountedOutside { from: last, until: self.moment }),
+            false => Err(Rejection::CountedOutside { from: last, until: self.moment }),
         }
     }
 
     /// Applies a manual count, which has no watermark: all patients who had arrived by then count
     /// as in a bed.
-    pub(super) fn count_beds(&mut self, act: &CountBeds) -> Result<Done, Refusal> {
-        let ward = self.open_service(act.service)?.ward.clone().ok_or(Refusal::WrongKind)?;
-        let counted = act.counted.unwrap_or(self.moment);
-        self.can_have_counted(act.service, counted)?;
+    pub(super) fn count_beds(&mut self, operation: &CountBeds) -> Result<Done, Rejection> {
+        let ward =
+            self.open_service(operation.service)?.ward.clone().ok_or(Rejection::WrongKind)?;
+        let counted = operation.counted.unwrap_or(self.moment);
+        self.check_census_time(operation.service, counted)?;
         let counted = counted.min(self.moment);
-        let Some(beds) = act.beds else {
-            ward.counting().ok_or(Refusal::NeverReported)?;
-            self.change_ward(act.service, |ward| {
-                ward.heard = ward.heard.max(counted);
+        let Some(beds) = operation.beds else {
+            ward.current_report().ok_or(Rejection::NeverReported)?;
+            self.change_ward(operation.service, |ward| {
+                ward.reported_at = ward.reported_at.max(counted);
                 ward.counted = Some(counted);
             });
             return Ok(Done::Plain);
         };
-        let here = |c: &&Commitment| c.place == Place::Bed(act.service) && c.status.is_live();
-        let has_come = |c: &&Commitment| {
-            c.status == Status::Arrived && c.rare.arrived.0.is_none_or(|at| at <= counted)
+        let in_ward =
+            |c: &&Commitment| c.place == Place::Bed(operation.service) && c.status.is_live();
+        let has_arrived = |c: &&Commitment| {
+            c.status == Status::Arrived && c.extras.arrived.0.is_none_or(|at| at <= counted)
         };
-        let live = || self.commitments.values().filter(here);
-        let last = live().filter(has_come).map(|one| one.number).max().unwrap_or(0);
-        let absent = live().filter(|one| one.number < last && !has_come(one));
-        let said = ward.statement.as_ref();
+        let live = || self.commitments.values().filter(in_ward);
+        let last =
+            live().filter(has_arrived).map(|commitment| commitment.number).max().unwrap_or(0);
+        let absent =
+            live().filter(|commitment| commitment.number < last && !has_arrived(commitment));
+        let last_report = ward.statement.as_ref();
         let report = Report {
-            service: act.service,
-            sequence: said.map_or(0, |said| said.sequence),
+            service: operation.service,
+            sequence: last_report.map_or(0, |last_report| last_report.sequence),
             incarnation: self.incarnation,
             beds,
-            available: act.available,
+            available: operation.available,
             accounted_through: last,
-            exceptions: absent.map(|one| one.number).collect(),
-            counted: Added(Some(counted)),
+            exceptions: absent.map(|commitment| commitment.number).collect(),
+            counted: Since(Some(counted)),
         };
-        if let Some(bound) = contradiction(&report) {
-            return Err(Refusal::Inconsistent { bound });
+        if let Some(limit) = inconsistency(&report) {
+            return Err(Rejection::Inconsistent { bound: limit });
         }
-        let through =
-            said.map_or(0, |said| said.reported_through.unwrap_or(said.accounted_through));
+        let through = last_report.map_or(0, |last_report| {
+            last_report.reported_through.unwrap_or(last_report.accounted_through)
+        });
         Ok(self.take_report(&report, Some(through)))
     }
 
-    fn take_report(&mut self, act: &Report, reported_through: Option<u64>) -> Done {
-        let beds = u32::try_from(act.beds.physical_total()).unwrap_or(u32::MAX);
-        let registered = self.services[&act.service].ward.as_ref().map(|ward| ward.registered);
+    fn take_report(&mut self, operation: &Report, reported_through: Option<u64>) -> Done {
+        let beds = u32::try_from(operation.beds.physical_total()).unwrap_or(u32::MAX);
+        let registered =
+            self.services[&operation.service].ward.as_ref().map(|ward| ward.registered);
         if let Some(Registered::Confirmed(registered)) = registered {
-            self.believe(act, reported_through);
+            self.store_report(operation, reported_through);
             if beds > registered {
-                let claim = Claim { beds, sequence: act.sequence, at: self.moment };
-                self.change_ward(act.service, |ward| ward.claim = Some(claim));
+                let claim = ExcessClaim { beds, sequence: operation.sequence, at: self.moment };
+                self.change_ward(operation.service, |ward| ward.claim = Some(claim));
                 return Done::ClaimHeld { registered };
             }
-            let (_, by) = self.beds_at(act.service);
+            let (_, by) = self.beds_at(operation.service);
             return if by > 0 { Done::Overcommitted { by } } else { Done::Plain };
         }
-        self.change_ward(act.service, |ward| ward.registered = Registered::Proposed(beds));
-        self.believe(act, reported_through);
+        self.change_ward(operation.service, |ward| ward.registered = Registered::Proposed(beds));
+        self.store_report(operation, reported_through);
         Done::Proposed { beds }
     }
 
-    fn believe(&mut self, act: &Report, reported_through: Option<u64>) {
-        let statement = Statement {
-            sequence: act.sequence,
-            beds: act.beds,
-            available: act.available,
-            accounted_through: act.accounted_through,
-            exceptions: act.exceptions.iter().copied().collect(),
+    fn store_report(&mut self, operation: &Report, reported_through: Option<u64>) {
+        let statement = WardReport {
+            sequence: operation.sequence,
+            beds: operation.beds,
+            available: operation.available,
+            accounted_through: operation.accounted_through,
+            exceptions: operation.exceptions.iter().copied().collect(),
             reported_through,
         };
-        let (now, repetition_is_news) = (self.moment, self.errs(Mistake::RepetitionIsNews));
-        let old_is_news = self.errs(Mistake::OldCountIsNews);
-        let is_kept = self.level.0 >= 3;
-        let keeps_returns = self.errs(Mistake::ReturnOutlivesReport);
-        let before = self.beds_at(act.service);
-        self.change_ward(act.service, |ward| {
-            let repeats = ward.counting().is_some_and(|said| {
-                Statement { sequence: act.sequence, reported_through, ..said.clone() } == statement
+        let (now, unchanged_refreshes) =
+            (self.moment, self.has_mutant(ModelMutant::UnchangedReportRefreshes));
+        let old_census_refreshes = self.has_mutant(ModelMutant::OldCensusRefreshes);
+        let records_census_time = self.level.0 >= 3;
+        let keeps_returns = self.has_mutant(ModelMutant::ReturnOutlivesReport);
+        let before = self.beds_at(operation.service);
+        self.change_ward(operation.service, |ward| {
+            let repeats = ward.current_report().is_some_and(|last_report| {
+                WardReport { sequence: operation.sequence, reported_through, ..last_report.clone() }
+                    == statement
             });
-            let counted_again = act.counted.0.map(|at| if old_is_news { now } else { at.min(now) });
-            let before = ward.counted.unwrap_or(ward.heard);
-            if !repeats || repetition_is_news {
-                ward.heard = counted_again.unwrap_or(now);
+            let counted_again =
+                operation.counted.0.map(|at| if old_census_refreshes { now } else { at.min(now) });
+            let before = ward.counted.unwrap_or(ward.reported_at);
+            if !repeats || unchanged_refreshes {
+                ward.reported_at = counted_again.unwrap_or(now);
             } else if let Some(counted) = counted_again {
-                ward.heard = ward.heard.max(counted);
+                ward.reported_at = ward.reported_at.max(counted);
             }
-            let unsaid = if repeats { before } else { now };
-            ward.counted = is_kept.then(|| counted_again.unwrap_or(unsaid));
+            let default_time = if repeats { before } else { now };
+            ward.counted = records_census_time.then(|| counted_again.unwrap_or(default_time));
             let given_back = ward.given_back.clone();
-            ward.unsay();
+            ward.clear_report();
             ward.statement = Some(statement);
             ward.claim = None;
             if keeps_returns {
                 ward.given_back = given_back;
             }
         });
-        let after = self.beds_at(act.service);
+        let after = self.beds_at(operation.service);
         if after != before && after.0 > 0 {
-            self.change_ward(act.service, |ward| ward.eased_through = ward.last_number);
+            self.change_ward(operation.service, |ward| ward.eased_through = ward.last_number);
         }
-        let contradicted = self.contradicted(act);
-        self.change_ward(act.service, |ward| ward.contradicted = contradicted);
+        let contradicted = self.count_contradictions(operation);
+        self.change_ward(operation.service, |ward| ward.contradicted = contradicted);
     }
 
     /// Returns the number of patients who contradict a report: arrived ones that it omits or that
     /// exceed its occupied beds, and overdue ones who seem to be in a bed because no empty one is
     /// set aside for them.
-    fn contradicted(&self, said: &Report) -> u32 {
-        let here = |c: &&Commitment| c.place == Place::Bed(said.service) && c.status.is_live();
+    fn count_contradictions(&self, report: &Report) -> u32 {
+        let in_ward = |c: &&Commitment| c.place == Place::Bed(report.service) && c.status.is_live();
         let (counted, missed): (Vec<_>, Vec<_>) =
-            self.commitments.values().filter(here).partition(|one| {
-                one.number <= said.accounted_through && !said.exceptions.contains(&one.number)
+            self.commitments.values().filter(in_ward).partition(|commitment| {
+                commitment.number <= report.accounted_through
+                    && !report.exceptions.contains(&commitment.number)
             });
-        let has_come = |one: &&&Commitment| one.status == Status::Arrived;
-        let many = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
-        let there = many(counted.iter().filter(has_come).count());
-        let missed = missed.iter().filter(has_come).count();
-        let mut empty = said.beds.free.saturating_sub(said.available);
-        let mut strangers = said.beds.occupied.saturating_sub(there);
-        let mut taken_in = 0;
-        for _ in counted.iter().filter(|one| one.overdue) {
+        let has_arrived = |commitment: &&&Commitment| commitment.status == Status::Arrived;
+        let to_u32 = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
+        let arrived = to_u32(counted.iter().filter(has_arrived).count());
+        let missed = missed.iter().filter(has_arrived).count();
+        let mut empty = report.beds.free.saturating_sub(report.available);
+        let mut walk_ins = report.beds.occupied.saturating_sub(arrived);
+        let mut admitted = 0;
+        for _ in counted.iter().filter(|commitment| commitment.overdue) {
             if empty > 0 {
                 empty -= 1;
-            } else if strangers > 0 {
-                (strangers, taken_in) = (strangers - 1, taken_in + 1);
+            } else if walk_ins > 0 {
+                (walk_ins, admitted) = (walk_ins - 1, admitted + 1);
             }
         }
-        many(missed) + taken_in + there.saturating_sub(said.beds.occupied)
+        to_u32(missed) + admitted + arrived.saturating_sub(report.beds.occupied)
     }
 
-    pub(super) fn heartbeat(&mut self, act: &Heartbeat) -> Result<Done, Refusal> {
-        let facility = self.open_facility(act.facility)?;
-        if act.incarnation != self.incarnation {
-            return Err(Refusal::OtherIncarnation { incarnation: self.incarnation });
+    pub(super) fn heartbeat(&mut self, operation: &Heartbeat) -> Result<Done, Rejection> {
+        let facility = self.open_facility(operation.facility)?;
+        if operation.incarnation != self.incarnation {
+            return Err(Rejection::OtherIncarnation { incarnation: self.incarnation });
         }
         let services: Vec<_> = facility.services.values().copied().collect();
         let now = self.moment;
-        let mut anybody = false;
+        let mut any_reported = false;
         for service in services {
             self.change_ward(service, |ward| {
-                if ward.counting().is_some() {
-                    ward.heard = now;
-                    anybody = true;
+                if ward.current_report().is_some() {
+                    ward.reported_at = now;
+                    any_reported = true;
                 }
             });
         }
-        if anybody { Ok(Done::Plain) } else { Err(Refusal::NeverReported) }
+        if any_reported { Ok(Done::Plain) } else { Err(Rejection::NeverReported) }
     }
 
-    pub(super) fn acknowledge(&mut self, act: &Acknowledge) -> Result<Done, Refusal> {
-        let service = self.services.get(&act.service).ok_or(Refusal::UnknownService)?;
-        let ward = service.ward.as_ref().ok_or(Refusal::WrongKind)?;
-        if act.incarnation != self.incarnation {
-            return Err(Refusal::OtherIncarnation { incarnation: self.incarnation });
+    pub(super) fn acknowledge(&mut self, operation: &Acknowledge) -> Result<Done, Rejection> {
+        let service = self.services.get(&operation.service).ok_or(Rejection::UnknownService)?;
+        let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
+        if operation.incarnation != self.incarnation {
+            return Err(Rejection::OtherIncarnation { incarnation: self.incarnation });
         }
-        if !ward.awaiting_return().contains(&act.number) {
-            return Err(Refusal::NothingToReturn);
+        if !ward.awaiting_return().contains(&operation.number) {
+            return Err(Rejection::NothingToReturn);
         }
-        self.change_ward(act.service, |ward| {
-            ward.given_back.insert(act.number);
+        self.change_ward(operation.service, |ward| {
+            ward.given_back.insert(operation.number);
         });
         Ok(Done::Plain)
     }
@@ -248,21 +263,24 @@ impl Model {
 }
 
 /// Returns the way in which a report is inconsistent, if any.
-fn contradiction(act: &Report) -> Option<Bound> {
-    let beds = &act.beds;
+fn inconsistency(operation: &Report) -> Option<Limit> {
+    let beds = &operation.beds;
     let physical = [beds.free, beds.occupied, beds.dirty, beds.cleaning, beds.out_of_order];
     let usable = [beds.open, beds.blocked, beds.surge, beds.closed];
     let sum = |counts: &[u32]| counts.iter().copied().map(u64::from).sum::<u64>();
     if sum(&physical) != sum(&usable) {
-        Some(Bound::BedTotals)
+        Some(Limit::BedTotals)
     } else if sum(&physical) > u64::from(BEDS_PER_SERVICE_MAX) {
-        Some(Bound::Beds)
-    } else if act.available > beds.free || act.available > beds.open {
-        Some(Bound::Available)
-    } else if act.exceptions.len() > EXCEPTIONS_MAX
-        || !act.exceptions.iter().all(|number| (1..=act.accounted_through).contains(number))
+        Some(Limit::Beds)
+    } else if operation.available > beds.free || operation.available > beds.open {
+        Some(Limit::Available)
+    } else if operation.exceptions.len() > EXCEPTIONS_MAX
+        || !operation
+            .exceptions
+            .iter()
+            .all(|number| (1..=operation.accounted_through).contains(number))
     {
-        Some(Bound::Exceptions)
+        Some(Limit::Exceptions)
     } else {
         None
     }

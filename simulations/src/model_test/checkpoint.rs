@@ -11,72 +11,72 @@ use ledger::{Ledger, RestoreError, Restorer};
 /// # Errors
 /// Fails if the records do not form a valid ledger.
 pub fn restored(ledger: &Ledger) -> Result<Ledger, RestoreError> {
-    let mut records = Restorer::new(&ledger.meta());
+    let mut restorer = Restorer::new(&ledger.meta());
     for (code, institution) in ledger.institutions() {
-        records.institution(code, institution.clone());
+        restorer.institution(code, institution.clone());
     }
     for (id, facility) in ledger.facilities_from(FacilityId(0)) {
-        records.facility(id, facility.clone())?;
+        restorer.facility(id, facility.clone())?;
     }
     for (id, service) in ledger.services_from(ServiceId(0)) {
-        records.service(id, service.clone())?;
+        restorer.service(id, service.clone())?;
     }
     for (id, agenda) in ledger.agendas_from(AgendaId(0)) {
-        records.agenda(id, agenda.clone())?;
+        restorer.agenda(id, agenda.clone())?;
     }
     for (id, commitment) in ledger.commitments_from(CommitmentId(0)) {
-        records.commitment(id, commitment.clone())?;
+        restorer.commitment(id, commitment.clone())?;
     }
     for (number, id) in ledger.ended_from(0) {
-        records.ended(number, id)?;
+        restorer.ended(number, id)?;
     }
-    people(ledger, &mut records)?;
-    for (uuid, receipt) in ledger.unique_from(0) {
-        records.unique(uuid, receipt.clone())?;
+    restore_people(ledger, &mut restorer)?;
+    for (uuid, receipt) in ledger.unique_requests_from(0) {
+        restorer.unique(uuid, receipt.clone())?;
     }
     for (id, stream) in ledger.streams() {
-        records.stream(id, stream.first, stream.used)?;
-        for (sequence, receipt) in stream.receipts.iter_from(0) {
-            records.stream_receipt(id, sequence, receipt.clone())?;
+        restorer.stream(id, stream.first, stream.used)?;
+        for (sequence, receipt) in stream.outcomes.iter_from(0) {
+            restorer.stream_outcome(id, sequence, receipt.clone())?;
         }
     }
-    Ledger::restored(records)
+    Ledger::restored(restorer)
 }
 
-fn people(ledger: &Ledger, records: &mut Restorer) -> Result<(), RestoreError> {
+fn restore_people(ledger: &Ledger, restorer: &mut Restorer) -> Result<(), RestoreError> {
     for (id, person) in ledger.people_from(0) {
-        records.person(id, person.clone())?;
+        restorer.person(id, person.clone())?;
     }
     for (code, feed) in ledger.feeds() {
-        records.feed(code, feed);
+        restorer.feed(code, feed);
     }
     for (until, person, generation) in ledger.voided_credentials() {
-        records.voided(until, person, generation);
+        restorer.voided(until, person, generation);
     }
-    for (author, at) in ledger.all_logins_ended() {
-        records.logins_ended(author, at);
+    for (author, at) in ledger.token_revocations() {
+        restorer.revocation(author, at);
     }
-    ledger.calendars().for_each(|(owner, calendar)| records.calendar(owner, calendar));
+    ledger.calendars().for_each(|(owner, calendar)| restorer.calendar(owner, calendar));
     for (version, policy) in ledger.policies() {
-        records.policy(version, policy.clone())?;
+        restorer.policy(version, policy.clone())?;
     }
     for (id, consent) in ledger.consents_from(ConsentId(0)) {
-        records.consent(id, consent.clone())?;
+        restorer.consent(id, consent.clone())?;
     }
     for (id, order) in ledger.orders_from(OrderId(0)) {
-        records.order(id, order.clone())?;
+        restorer.order(id, order.clone())?;
     }
     for (id, request) in ledger.consent_requests_from(ConsentRequestId(0)) {
-        records.consent_request(id, request.clone())?;
+        restorer.consent_request(id, request.clone())?;
     }
-    for (id, owed) in ledger.justifications_from(JustificationId(0)) {
-        records.justification(id, owed.clone())?;
+    for (id, justification) in ledger.justifications_from(JustificationId(0)) {
+        restorer.justification(id, justification.clone())?;
     }
     for (id, envelope) in ledger.envelopes_from(CommitmentId(0)) {
-        records.envelope(id, envelope.clone())?;
+        restorer.envelope(id, envelope.clone())?;
     }
     for (id, referral) in ledger.referrals_from(ReferralId(0)) {
-        records.referral(id, referral.clone())?;
+        restorer.referral(id, referral.clone())?;
     }
     Ok(())
 }

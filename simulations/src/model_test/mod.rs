@@ -10,11 +10,11 @@ mod shrink;
 mod story;
 
 pub use coverage::{Coverage, Pair};
-pub use shrink::{shrink, telling};
-pub use story::{Judge, Mismatch};
+pub use shrink::{shrink, significant_commands};
+pub use story::{Mismatch, ModelChecker};
 
 use crate::generate::{Entry, Generator};
-use crate::model::{Mistake, Model};
+use crate::model::{Model, ModelMutant};
 
 /// The result of one seed's scenario.
 #[derive(Clone, Debug)]
@@ -37,42 +37,42 @@ pub struct Failure {
     /// The mismatch.
     pub mismatch: Mismatch,
     /// All entries up to the mismatch.
-    pub story: Vec<Entry>,
+    pub scenario: Vec<Entry>,
 }
 
 /// Applies a seed's scenario of `commands` commands, plus its stress sequence, to both the ledger
-/// and the model. `mistake` makes the model wrong, to test the comparison itself.
+/// and the model. `mutant` makes the model wrong, to test the comparison itself.
 #[must_use]
-pub fn run(seed: u64, commands: u64, mistake: Option<Mistake>) -> Report {
+pub fn run(seed: u64, commands: u64, mutant: Option<ModelMutant>) -> Report {
     let mut generator = Generator::new(seed);
-    let mut judge = Judge::new(mistake);
-    let mut story = Vec::new();
-    while judge.commands() < commands + generator.crowd_commands() {
-        let entry = generator.entry(judge.model());
-        let judged = judge.judge(&entry);
-        story.push(entry);
-        if let Err(mismatch) = judged {
-            let failure = Some(Failure { seed, commands, mismatch, story });
-            return Report { commands: judge.commands(), coverage: judge.coverage(), failure };
+    let mut checker = ModelChecker::new(mutant);
+    let mut scenario = Vec::new();
+    while checker.commands() < commands + generator.stress_commands() {
+        let entry = generator.entry(checker.model());
+        let result = checker.check_entry(&entry);
+        scenario.push(entry);
+        if let Err(mismatch) = result {
+            let failure = Some(Failure { seed, commands, mismatch, scenario });
+            return Report { commands: checker.commands(), coverage: checker.coverage(), failure };
         }
     }
-    let failure = judge.last_look().err();
-    let failure = failure.map(|mismatch| Failure { seed, commands, mismatch, story });
-    Report { commands: judge.commands(), coverage: judge.coverage(), failure }
+    let failure = checker.final_check().err();
+    let failure = failure.map(|mismatch| Failure { seed, commands, mismatch, scenario });
+    Report { commands: checker.commands(), coverage: checker.coverage(), failure }
 }
 
 /// Replays a recorded scenario and returns its mismatch, if any.
 #[must_use]
-pub fn retell(story: &[Entry], mistake: Option<Mistake>) -> Option<Mismatch> {
-    let mut judge = Judge::new(mistake);
-    let told = story.iter().find_map(|entry| judge.judge(entry).err());
-    told.or_else(|| judge.last_look().err())
+pub fn replay(scenario: &[Entry], mutant: Option<ModelMutant>) -> Option<Mismatch> {
+    let mut checker = ModelChecker::new(mutant);
+    let mismatch = scenario.iter().find_map(|entry| checker.check_entry(entry).err());
+    mismatch.or_else(|| checker.final_check().err())
 }
 
 impl Model {
     /// Returns the model's initial state for every scenario.
     #[must_use]
-    pub fn at_the_beginning(mistake: Option<Mistake>) -> Self {
-        Self::new(crate::generate::INCARNATION, mistake)
+    pub fn initial(mutant: Option<ModelMutant>) -> Self {
+        Self::new(crate::generate::INCARNATION, mutant)
     }
 }

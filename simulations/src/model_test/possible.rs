@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 const ANY: &str = "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
 /// An outcome that any command can have while all streams are in use. That lasts only minutes of a
 /// scenario, so it is required of just one operation.
-const CROWDED: &str = "TooManyStreams";
+const STREAM_LIMIT: &str = "TooManyStreams";
 /// Rejections of operations on a hold.
 const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
                     AlreadyReleased AlreadyCancelled AlreadyEnded AlreadyArrived AlreadyBooked \
@@ -17,14 +17,14 @@ const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMism
 const BOOKED: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
                       AlreadyCancelled AlreadyEnded NotBooked";
 /// Rejections that few bookings of a series get.
-const BOOKED_SELDOM: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
+const BOOKED_RARE: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
                              AlreadyEnded NotBooked AlreadyArrived";
 /// Rejections of a place.
-const ROOM: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
+const PLACE: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                     NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun Blocked \
                     SlotTwice";
 /// Rejections of an offered place, which is known to have existed.
-const ROOM_OF_OFFERS: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
+const OFFERED_PLACE: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                               NeverReported StaleFacility Taken UnknownAgenda SlotBegun Blocked \
                               SlotTwice";
 /// Rejections of a service that must be open.
@@ -33,29 +33,30 @@ const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 /// Rejections of a service that must have appointments, and of scheduling operations.
 const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
 /// Rejections of operations on two people.
-const OF_TWO: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
+const TWO_PEOPLE: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
 /// Rejections of the hold through which another operation takes a slot. They are required only of
 /// `Hold` itself.
-const OF_ITS_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
+const INNER_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
                            PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// Rejections of slots that are resent after they have ended, or sent to a service with too many
 /// agendas.
-const LAID_OUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
+const SLOT_LAYOUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
 
 /// Rejections of operations on a referral.
 const REFERRAL: &str = "UnknownReferral Forgotten ReferralClosed";
 
 /// Rejections by the legal-basis check, including those about the patient.
-const LAW: &str = "PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned";
+const LEGAL_BASIS: &str =
+    "PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned";
 /// Rejections of the channel or caller that records a patient's decision.
-const HEARD: &str = "RoleMissing WitnessMissing OtherPerson";
+const CHANNEL: &str = "RoleMissing WitnessMissing OtherPerson";
 /// Rejections of a scope.
 const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
                      UnknownInstitution";
 
 /// Each operation with its outcomes. A limit follows after a colon.
-const ACTS: &[(&str, &[&str])] = &[
-    ("Tick", &["Plain", CROWDED]),
+const OPERATIONS: &[(&str, &[&str])] = &[
+    ("Tick", &["Plain", STREAM_LIMIT]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
         "PutFacility",
@@ -111,7 +112,11 @@ const ACTS: &[(&str, &[&str])] = &[
     ("Attend", &["Plain WrongKind AlreadyArrived SlotBegun Blocked UpgradeUnfinished", BOOKED]),
     (
         "JoinWaiting",
-        &["Plain RoleMissing OtherPerson PersonDied NotYours OutOfBounds:WaitingTime", CLINIC, LAW],
+        &[
+            "Plain RoleMissing OtherPerson PersonDied NotYours OutOfBounds:WaitingTime",
+            CLINIC,
+            LEGAL_BASIS,
+        ],
     ),
     ("LeaveWaiting", &["Plain UnknownService OtherPerson NotWaiting NotYours UpgradeUnfinished"]),
     ("OfferPlace", &["Granted NotWaiting UpgradeUnfinished"]),
@@ -127,18 +132,18 @@ const ACTS: &[(&str, &[&str])] = &[
             "OutOfBounds:ArrivalSeconds OutOfBounds:PerBasis OutOfBounds:ConsentRequests",
             "ReasonMissing PersonMissing PermissionTooShort Reserved RoleMissing HoldsAnother",
             "HasAnother PersonDied OtherQuota PractitionerBusy TooManyVisits",
-            ROOM,
-            LAW,
+            PLACE,
+            LEGAL_BASIS,
         ],
     ),
-    ("Confirm", &["Plain PersonMissing PermissionTooShort AwaitingAnswer", HELD, LAW]),
+    ("Confirm", &["Plain PersonMissing PermissionTooShort AwaitingAnswer", HELD, LEGAL_BASIS]),
     ("Release", &["Plain", HELD]),
     (
         "Extend",
         &[
             "Granted OutOfBounds:HoldSeconds PersonMissing PermissionTooShort AwaitingAnswer",
             HELD,
-            LAW,
+            LEGAL_BASIS,
         ],
     ),
     ("Cancel", &["Plain AlreadyArrived", BOOKED]),
@@ -159,8 +164,8 @@ const ACTS: &[(&str, &[&str])] = &[
             "Granted OutOfBounds:Candidates OutOfBounds:ArrivalSeconds PersonMissing",
             "GrantedTogether SideCannotFollow PermissionTooShort Reserved PersonDied",
             BOOKED,
-            ROOM,
-            LAW,
+            PLACE,
+            LEGAL_BASIS,
         ],
     ),
     ("Dispute", &["Plain", BOOKED]),
@@ -171,8 +176,8 @@ const ACTS: &[(&str, &[&str])] = &[
             "NotRecorded",
             "PersonMissing PermissionTooShort AwaitingAnswer OutOfBounds:PerBasis",
             BOOKED,
-            ROOM_OF_OFFERS,
-            LAW,
+            OFFERED_PLACE,
+            LEGAL_BASIS,
         ],
     ),
     (
@@ -182,15 +187,15 @@ const ACTS: &[(&str, &[&str])] = &[
             "PermissionTooShort RoleMissing OutOfBounds:PerBasis",
             "Granted NotExchangeable GrantedTogether SlotBegun Blocked",
             BOOKED,
-            LAW,
+            LEGAL_BASIS,
         ],
     ),
     (
         "RecordDeath",
         &["Person UpgradeUnfinished RoleMissing UnknownPerson PersonErased ReasonMissing"],
     ),
-    ("Represent", &["Person SamePerson OutOfBounds:RepresentationDays", OF_TWO]),
-    ("EndRepresentation", &["Person", OF_TWO]),
+    ("Represent", &["Person SamePerson OutOfBounds:RepresentationDays", TWO_PEOPLE]),
+    ("EndRepresentation", &["Person", TWO_PEOPLE]),
     ("RegisterPerson", &["Person PersonErased PersonTaken"]),
     ("LinkPerson", &["Person UnknownPerson PersonErased PersonTaken OutOfBounds:Links"]),
     ("UnlinkPerson", &["Person UnknownPerson PersonErased PersonTaken OutOfBounds:Links"]),
@@ -215,11 +220,11 @@ const ACTS: &[(&str, &[&str])] = &[
         "GrantConsent",
         &[
             "Consent UnknownPerson PersonErased OutOfBounds:Consents UpgradeUnfinished",
-            HEARD,
+            CHANNEL,
             SCOPE,
         ],
     ),
-    ("RevokeConsent", &["Withdrawn UnknownConsent ConsentOver", HEARD]),
+    ("RevokeConsent", &["Withdrawn UnknownConsent ConsentOver", CHANNEL]),
     (
         "CountersignConsent",
         &["Plain RoleMissing UnknownConsent ConsentOver SameOfficer UpgradeUnfinished"],
@@ -231,10 +236,10 @@ const ACTS: &[(&str, &[&str])] = &[
         &[
             "Consent Withdrawn UnknownConsentRequest OutOfBounds:ScopeTime OutOfBounds:Consents",
             "UpgradeUnfinished",
-            HEARD,
+            CHANNEL,
         ],
     ),
-    ("DecideBooking", &["Withdrawn UnknownCommitment Forgotten NothingToDecide", HEARD]),
+    ("DecideBooking", &["Withdrawn UnknownCommitment Forgotten NothingToDecide", CHANNEL]),
     ("ReviewBooking", &["Plain RoleMissing UnknownCommitment Forgotten NothingToDecide"]),
     (
         "EnterOrder",
@@ -256,7 +261,7 @@ const ACTS: &[(&str, &[&str])] = &[
         "PutCalendar",
         &["Plain RoleMissing UpgradeUnfinished UnknownService UnknownPerson PersonErased"],
     ),
-    ("AttachEnvelope", &["Plain PersonMissing WrongEnvelopeKey", BOOKED, LAW]),
+    ("AttachEnvelope", &["Plain PersonMissing WrongEnvelopeKey", BOOKED, LEGAL_BASIS]),
     (
         "ReleaseEnvelope",
         &[
@@ -267,7 +272,7 @@ const ACTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("ShredEnvelope", &["Plain NoEnvelope", BOOKED]),
-    ("Disclose", &["Plain RoleMissing", LAW]),
+    ("Disclose", &["Plain RoleMissing", LEGAL_BASIS]),
     ("PublishEnvelopeKey", &["Plain RoleMissing UnknownFacility FacilityClosed"]),
     ("SetIntake", &["Plain RoleMissing WrongKind OutOfBounds:Beds", OPEN]),
     (
@@ -286,8 +291,8 @@ const ACTS: &[(&str, &[&str])] = &[
             "ReferralMoved WrongStage NotAnEmergency PassedOver AlreadyHeld ReasonMissing",
             "PersonMissing PermissionTooShort Reserved",
             REFERRAL,
-            ROOM,
-            LAW,
+            PLACE,
+            LEGAL_BASIS,
         ],
     ),
     (
@@ -296,8 +301,8 @@ const ACTS: &[(&str, &[&str])] = &[
             "Referral RoleMissing UnknownOffer OfferOver AlreadyHeld AwaitingAnswer PersonMissing",
             "PermissionTooShort Reserved ReasonMissing",
             REFERRAL,
-            ROOM_OF_OFFERS,
-            LAW,
+            OFFERED_PLACE,
+            LEGAL_BASIS,
         ],
     ),
     (
@@ -311,8 +316,8 @@ const ACTS: &[(&str, &[&str])] = &[
             "Referral RoleMissing OutOfBounds:Candidates WrongStage NotTheOrigin",
             "PersonMissing PermissionTooShort Reserved",
             REFERRAL,
-            ROOM,
-            LAW,
+            PLACE,
+            LEGAL_BASIS,
         ],
     ),
 ];
@@ -343,19 +348,19 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
 /// of counter-referrals, of which there are few; anonymous transfers to another institution; holds
 /// whose legal basis has become insufficient; offers to a patient who already has that slot; and
 /// visits fulfilled days early.
-const SELDOM: &[(&str, &str)] = &[
+const RARE: &[(&str, &str)] = &[
     ("Represent", "PersonErased PersonDied OutOfBounds:Representatives"),
     ("EndRepresentation", "PersonErased OtherPerson"),
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
-    ("Correct", ROOM_OF_OFFERS),
+    ("Correct", OFFERED_PLACE),
     (
         "Correct",
         "WrongStage PersonMissing PermissionTooShort AwaitingAnswer OutOfBounds:PerBasis \
          PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned GivenAway \
          AlreadyReleased Expired NotBooked",
     ),
-    ("Exchange", LAW),
+    ("Exchange", LEGAL_BASIS),
     (
         "Exchange",
         "PersonDied PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis Expired \
@@ -371,51 +376,51 @@ const SELDOM: &[(&str, &str)] = &[
     ),
     ("JoinWaiting", "PermissionTooShort"),
     ("OfferPlace", "Taken Blocked HoldsAnother HasAnother SlotTwice NeedsPermission"),
-    ("OfferPlace", OF_ITS_HOLD),
-    ("BookSeries", OF_ITS_HOLD),
-    ("PutSchedule", LAID_OUT),
-    ("RollSchedule", LAID_OUT),
+    ("OfferPlace", INNER_HOLD),
+    ("BookSeries", INNER_HOLD),
+    ("PutSchedule", SLOT_LAYOUT),
+    ("RollSchedule", SLOT_LAYOUT),
     ("Transfer", "RoleMissing OtherQuota PractitionerBusy"),
     ("Exchange", "SlotTwice AlreadyArrived"),
-    ("SetModality", OF_ITS_HOLD),
+    ("SetModality", INNER_HOLD),
     ("SetModality", "NeedsPermission AwaitingDecision"),
     ("OfferPlace", "OtherQuota PractitionerBusy TooManyVisits"),
     ("MakeOffers", "OtherQuota PractitionerBusy"),
     ("AnswerOffer", "OtherQuota PractitionerBusy"),
     ("ReturnReferral", "OtherQuota PractitionerBusy"),
     ("Correct", "HasAnother PersonDied UnknownSlot"),
-    ("CancelSeries", BOOKED_SELDOM),
-    ("TransferSeries", BOOKED_SELDOM),
-    ("TransferSeries", OF_ITS_HOLD),
+    ("CancelSeries", BOOKED_RARE),
+    ("TransferSeries", BOOKED_RARE),
+    ("TransferSeries", INNER_HOLD),
     ("TransferSeries", OPEN),
     ("TransferSeries", "UnknownCommitment UnknownAgenda UnknownSlot WrongKind NeedsPermission"),
 ];
 
 /// Returns the pairs of operation and outcome that may be reached but are not required.
 #[must_use]
-pub fn seldom() -> BTreeSet<Pair> {
-    let others = ACTS.iter().filter(|(_, lists)| !lists.contains(&CROWDED));
-    let others = others.map(|(act, _)| (*act, CROWDED));
-    let for_another = ACTS.iter().map(|(act, _)| (*act, "NotRepresented OnlyThePerson"));
-    SELDOM
-        .iter()
+pub fn rare_outcomes() -> BTreeSet<Pair> {
+    let others = OPERATIONS.iter().filter(|(_, lists)| !lists.contains(&STREAM_LIMIT));
+    let others = others.map(|(operation, _)| (*operation, STREAM_LIMIT));
+    let by_representative =
+        OPERATIONS.iter().map(|(operation, _)| (*operation, "NotRepresented OnlyThePerson"));
+    RARE.iter()
         .copied()
         .chain(others)
-        .chain(for_another)
-        .flat_map(|(act, list)| pairs(act, list))
+        .chain(by_representative)
+        .flat_map(|(operation, list)| pairs(operation, list))
         .collect()
 }
 
 /// Returns the pairs of operation and outcome that must be reached.
 #[must_use]
-pub fn possible() -> BTreeSet<Pair> {
-    let all = ACTS
-        .iter()
-        .flat_map(|(act, lists)| lists.iter().chain([&ANY]).flat_map(|list| pairs(act, list)));
-    let seldom = seldom();
-    all.filter(|pair| !seldom.contains(pair)).collect()
+pub fn required_outcomes() -> BTreeSet<Pair> {
+    let all = OPERATIONS.iter().flat_map(|(operation, lists)| {
+        lists.iter().chain([&ANY]).flat_map(|list| pairs(operation, list))
+    });
+    let rare = rare_outcomes();
+    all.filter(|pair| !rare.contains(pair)).collect()
 }
 
-fn pairs(act: &str, list: &str) -> impl Iterator<Item = Pair> {
-    list.split_whitespace().map(move |ending| (act.to_owned(), ending.to_owned()))
+fn pairs(operation: &str, list: &str) -> impl Iterator<Item = Pair> {
+    list.split_whitespace().map(move |outcome| (operation.to_owned(), outcome.to_owned()))
 }

@@ -4,13 +4,13 @@ use super::checkpoint::restored;
 use super::compare;
 use super::coverage::Coverage;
 use crate::generate::{Entry, INCARNATION};
-use crate::model::{Mistake, Model};
-use ledger::{Applied, Event, Happening, Ledger};
+use crate::model::{Model, ModelMutant};
+use ledger::{Applied, Event, EventKind, Ledger};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// Number of entries between two comparisons of all records.
-const WHOLE_EVERY: u64 = 64;
+const FULL_COMPARISON_EVERY: u64 = 64;
 /// Number of entries between two checkpoints. After each, the scenario continues with the restored
 /// ledger.
 const CHECKPOINT_EVERY: u64 = 256;
@@ -21,18 +21,18 @@ pub struct Mismatch {
     /// Index of the entry at which it was detected.
     pub entry: u64,
     /// A description of the difference.
-    pub what: String,
+    pub message: String,
 }
 
 impl fmt::Display for Mismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "entry {}: {}", self.entry, self.what)
+        write!(f, "entry {}: {}", self.entry, self.message)
     }
 }
 
 /// Applies entries to the ledger and the model, and compares the results.
 #[derive(Debug)]
-pub struct Judge {
+pub struct ModelChecker {
     ledger: Ledger,
     model: Model,
     coverage: Coverage,
@@ -42,13 +42,13 @@ pub struct Judge {
     live: i64,
 }
 
-impl Judge {
+impl ModelChecker {
     /// Creates a checker with an empty ledger and model.
     #[must_use]
-    pub fn new(mistake: Option<Mistake>) -> Self {
+    pub fn new(mutant: Option<ModelMutant>) -> Self {
         Self {
             ledger: Ledger::new(INCARNATION),
-            model: Model::at_the_beginning(mistake),
+            model: Model::initial(mutant),
             coverage: Coverage::default(),
             entries: 0,
             commands: 0,
@@ -80,54 +80,60 @@ impl Judge {
     ///
     /// # Errors
     /// Returns the first difference.
-    pub fn judge(&mut self, entry: &Entry) -> Result<(), Mismatch> {
-        let at = self.entries;
+    pub fn check_entry(&mut self, entry: &Entry) -> Result<(), Mismatch> {
+        let index = self.entries;
         self.entries += 1;
-        let judged = self.tell(entry).and_then(|()| {
+        let result = self.apply_entry(entry).and_then(|()| {
             compare::free_places(&self.ledger, &self.model)?;
-            if self.entries.is_multiple_of(WHOLE_EVERY) { self.look() } else { Ok(()) }
+            if self.entries.is_multiple_of(FULL_COMPARISON_EVERY) {
+                self.compare_all()
+            } else {
+                Ok(())
+            }
         });
-        judged.map_err(|what| Mismatch { entry: at, what })
+        result.map_err(|message| Mismatch { entry: index, message })
     }
 
     /// Compares all records at the end of a scenario.
     ///
     /// # Errors
     /// Returns the first difference.
-    pub fn last_look(&mut self) -> Result<(), Mismatch> {
-        let at = self.entries;
-        self.look().and_then(|()| self.restore()).map_err(|what| Mismatch { entry: at, what })
+    pub fn final_check(&mut self) -> Result<(), Mismatch> {
+        let index = self.entries;
+        self.compare_all()
+            .and_then(|()| self.restore())
+            .map_err(|message| Mismatch { entry: index, message })
     }
 
-    fn tell(&mut self, entry: &Entry) -> Result<(), String> {
+    fn apply_entry(&mut self, entry: &Entry) -> Result<(), String> {
         let first = self.model.revision.next();
         let expected = self.model.apply(entry.moment, &entry.commands);
         let (ledger, events) = (&mut self.ledger, &mut self.events);
         events.clear();
         let apply = || ledger.apply(entry.moment, &entry.commands, events);
-        let found = catch_unwind(AssertUnwindSafe(apply)).map_err(|payload| {
+        let actual = catch_unwind(AssertUnwindSafe(apply)).map_err(|payload| {
             let text = payload.downcast_ref::<String>().map(String::as_str);
             let text = text.or_else(|| payload.downcast_ref::<&str>().copied());
             format!("the ledger panicked: {}", text.unwrap_or("(the payload is not a string)"))
         })?;
-        for (at, (found, expected)) in found.iter().zip(&expected).enumerate() {
-            if found != expected {
-                return Err(answers_differ(at, found, expected));
+        for (index, (actual, expected)) in actual.iter().zip(&expected).enumerate() {
+            if actual != expected {
+                return Err(describe_mismatch(index, actual, expected));
             }
-            let repeated = found.revision.0 < first.0 + at as u64;
-            self.coverage.count(&entry.commands[at].act, &found.outcome, repeated);
+            let repeated = actual.revision.0 < first.0 + index as u64;
+            self.coverage.count(&entry.commands[index].operation, &actual.outcome, repeated);
         }
-        self.commands += found.len() as u64;
+        self.commands += actual.len() as u64;
         self.count_events()
     }
 
     /// Checks that every grant and every end has exactly one event.
     fn count_events(&mut self) -> Result<(), String> {
         for event in &self.events {
-            match event.happening {
-                Happening::Granted { .. } => self.live += 1,
-                Happening::Ended { .. } => self.live -= 1,
-                Happening::Corrected { ended: Some(_), .. } => self.live += 1,
+            match event.kind {
+                EventKind::Granted { .. } => self.live += 1,
+                EventKind::Ended { .. } => self.live -= 1,
+                EventKind::Corrected { ended: Some(_), .. } => self.live += 1,
                 _ => {}
             }
         }
@@ -141,11 +147,11 @@ impl Judge {
         ))
     }
 
-    fn look(&mut self) -> Result<(), String> {
+    fn compare_all(&mut self) -> Result<(), String> {
         if let Some(violation) = self.ledger.violation() {
             return Err(format!("a ledger invariant is violated: {violation}"));
         }
-        compare::whole(&self.ledger, &self.model)?;
+        compare::full_state(&self.ledger, &self.model)?;
         if self.entries.is_multiple_of(CHECKPOINT_EVERY) { self.restore() } else { Ok(()) }
     }
 
@@ -160,14 +166,14 @@ impl Judge {
             Some(violation) => {
                 Err(format!("a ledger invariant is violated after a restore: {violation}"))
             }
-            None => compare::whole(&self.ledger, &self.model),
+            None => compare::full_state(&self.ledger, &self.model),
         }
     }
 }
 
-fn answers_differ(at: usize, found: &Applied, expected: &Applied) -> String {
+fn describe_mismatch(index: usize, actual: &Applied, expected: &Applied) -> String {
     format!(
-        "command {at} of the entry: the ledger returns {:?} at {}, the model {:?} at {}",
-        found.outcome, found.revision, expected.outcome, expected.revision
+        "command {index} of the entry: the ledger returns {:?} at {}, the model {:?} at {}",
+        actual.outcome, actual.revision, expected.outcome, expected.revision
     )
 }

@@ -1,10 +1,10 @@
 //! Runs each node in its own network namespace and injects faults: links that are down, one-way or
 //! throttled.
 
-use crate::support::cluster::turn;
+use crate::support::cluster::lock_cluster_slot;
 use crate::support::program::root;
-use crate::support::story::two_of_three;
-use crate::support::{Cluster, Story};
+use crate::support::story::random_node_pair;
+use crate::support::{Cluster, Scenario};
 use rand::Rng;
 use rand::rngs::StdRng;
 use std::net::Ipv4Addr;
@@ -15,112 +15,115 @@ use std::time::Duration;
 const SECONDS: u64 = 7;
 
 /// An unused MAC address. Frames sent to it are dropped silently.
-const NOBODY: &str = "02:00:00:00:00:99";
+const BLACKHOLE_MAC: &str = "02:00:00:00:00:99";
 
 /// A network fault.
 #[derive(Clone, Copy, Debug)]
 enum Fault {
     /// The node's link is down: neither peers nor clients can reach it.
-    Pulled { node: usize },
+    LinkDown { node: usize },
     /// Packets from one node to another are dropped silently.
     OneWay { from: usize, to: usize },
     /// Packets between two nodes are dropped in both directions.
-    Between { one: usize, other: usize },
+    Partition { first: usize, other: usize },
     /// Packets from the node to its peers are dropped. Clients are not affected.
-    Mute { node: usize },
+    OutboundBlocked { node: usize },
     /// Traffic to the node is rate-limited, and packets that would queue too long are dropped.
-    Narrow { node: usize, kilobits: u32 },
+    Throttled { node: usize, kilobits: u32 },
 }
 
 /// Number of fault kinds.
-const KINDS: u8 = 5;
+const FAULT_KINDS: u8 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs network namespaces"]
 async fn acknowledged_writes_survive_network_faults_exactly_once() {
-    among_namespaces("network::acknowledged_writes_survive_network_faults_exactly_once", tell())
-        .await;
+    run_in_namespaces(
+        "network::acknowledged_writes_survive_network_faults_exactly_once",
+        run_scenario(),
+    )
+    .await;
 }
 
 /// Reruns the test named `test` inside network namespaces through `check.sh`. Inside them, runs
-/// `story`.
-pub async fn among_namespaces(test: &'static str, story: impl Future<Output = ()>) {
+/// `scenario`.
+pub async fn run_in_namespaces(test: &'static str, scenario: impl Future<Output = ()>) {
     if std::env::var_os("CUPO_NETWORK").is_some() {
-        return story.await;
+        return scenario.await;
     }
-    let _turn = turn().await;
-    let own = std::env::current_exe().expect("the path of the test executable is available");
+    let _permit = lock_cluster_slot().await;
+    let test_exe = std::env::current_exe().expect("the path of the test executable is available");
     let script = root().join("tests/network/check.sh");
-    let run = move || Command::new(script).arg(test).env("CUPO_TESTS", own).output();
+    let run = move || Command::new(script).arg(test).env("CUPO_TESTS", test_exe).output();
     let output = tokio::task::spawn_blocking(run).await.expect("the blocking task does not panic");
     let output = output.expect("the script can be run");
-    let told = String::from_utf8_lossy(&output.stderr);
+    let stderr = String::from_utf8_lossy(&output.stderr);
     let (status, out) = (output.status, String::from_utf8_lossy(&output.stdout));
-    eprintln!("{told}");
+    eprintln!("{stderr}");
     assert!(status.success(), "tests/network/check.sh exited with {status}\n{out}");
     assert!(out.contains(" 1 passed"), "there is no test {test}\n{out}");
 }
 
 /// Writes the configuration of three servers at the given addresses, each set to run in its own
 /// namespace.
-pub async fn machines(host: fn(usize) -> Ipv4Addr) -> Cluster {
-    let mut cluster = Cluster::files_on(host).await;
+pub async fn namespaced_cluster(host: fn(usize) -> Ipv4Addr) -> Cluster {
+    let mut cluster = Cluster::configure_on(host).await;
     for (nth, node) in cluster.nodes.iter_mut().enumerate() {
         let name = format!("node{}", nth + 1);
-        node.run_by = ["ip", "netns", "exec", &name].map(str::to_owned).into();
+        node.wrapper = ["ip", "netns", "exec", &name].map(str::to_owned).into();
     }
     cluster
 }
 
 /// Runs the scenario. Must be called inside the namespaces.
-async fn tell() {
-    let story = Story::drawn(SECONDS, "tests/network/check.sh");
-    let mut cluster = machines(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
-    cluster.begin().await;
-    let befall = async |kind, chance: &mut StdRng| {
-        let fault = Fault::drawn(kind, chance);
-        fault.begin();
-        tokio::time::sleep(Duration::from_millis(chance.random_range(400..1_800))).await;
-        fault.end();
-        tokio::time::sleep(Duration::from_millis(chance.random_range(0..800))).await;
+async fn run_scenario() {
+    let scenario = Scenario::generate(SECONDS, "tests/network/check.sh");
+    let mut cluster = namespaced_cluster(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
+    cluster.bootstrap().await;
+    let inject = async |kind, rng: &mut StdRng| {
+        let fault = Fault::generate(kind, rng);
+        fault.apply();
+        tokio::time::sleep(Duration::from_millis(rng.random_range(400..1_800))).await;
+        fault.revert();
+        tokio::time::sleep(Duration::from_millis(rng.random_range(0..800))).await;
         fault
     };
     // Each fault ends before the next one starts, so there is nothing to heal.
-    story.tell(&mut cluster, KINDS, befall, || {}).await;
+    scenario.run_with_faults(&mut cluster, FAULT_KINDS, inject, || {}).await;
 }
 
 impl Fault {
-    fn drawn(kind: u8, chance: &mut StdRng) -> Self {
-        let (from, to) = two_of_three(chance);
+    fn generate(kind: u8, rng: &mut StdRng) -> Self {
+        let (from, to) = random_node_pair(rng);
         let node = from;
         match kind {
-            0 => Self::Pulled { node },
+            0 => Self::LinkDown { node },
             1 => Self::OneWay { from, to },
-            2 => Self::Between { one: from, other: to },
-            3 => Self::Mute { node },
-            _ => Self::Narrow { node, kilobits: chance.random_range(64..1_024) },
+            2 => Self::Partition { first: from, other: to },
+            3 => Self::OutboundBlocked { node },
+            _ => Self::Throttled { node, kilobits: rng.random_range(64..1_024) },
         }
     }
 
-    fn begin(self) {
+    fn apply(self) {
         match self {
-            Self::Pulled { node } => wire(node, "down"),
-            Self::Narrow { node, kilobits } => {
-                let bound = format!("rate {kilobits}kbit burst 8kb latency 400ms");
-                run(&format!("tc qdisc add dev to{} root tbf {bound}", node + 1));
+            Self::LinkDown { node } => set_link(node, "down"),
+            Self::Throttled { node, kilobits } => {
+                let limit = format!("rate {kilobits}kbit burst 8kb latency 400ms");
+                run(&format!("tc qdisc add dev to{} root tbf {limit}", node + 1));
             }
-            lossy => lossy.lost().into_iter().for_each(|(from, to)| {
-                let address = format!("127.77.0.{} lladdr {NOBODY} nud permanent", to + 1);
+            lossy => lossy.dropped_directions().into_iter().for_each(|(from, to)| {
+                let address = format!("127.77.0.{} lladdr {BLACKHOLE_MAC} nud permanent", to + 1);
                 run(&format!("ip -n node{} neighbour replace {address} dev wire", from + 1));
             }),
         }
     }
 
-    fn end(self) {
+    fn revert(self) {
         match self {
-            Self::Pulled { node } => wire(node, "up"),
-            Self::Narrow { node, .. } => run(&format!("tc qdisc del dev to{} root", node + 1)),
-            lossy => lossy.lost().into_iter().for_each(|(from, to)| {
+            Self::LinkDown { node } => set_link(node, "up"),
+            Self::Throttled { node, .. } => run(&format!("tc qdisc del dev to{} root", node + 1)),
+            lossy => lossy.dropped_directions().into_iter().for_each(|(from, to)| {
                 let address = format!("127.77.0.{}", to + 1);
                 run(&format!("ip -n node{} neighbour del {address} dev wire", from + 1));
             }),
@@ -128,19 +131,19 @@ impl Fault {
     }
 
     /// Returns the `(from, to)` directions in which all packets are dropped.
-    fn lost(self) -> Vec<(usize, usize)> {
+    fn dropped_directions(self) -> Vec<(usize, usize)> {
         match self {
             Self::OneWay { from, to } => vec![(from, to)],
-            Self::Between { one, other } => vec![(one, other), (other, one)],
-            Self::Mute { node } => vec![(node, (node + 1) % 3), (node, (node + 2) % 3)],
-            Self::Pulled { .. } | Self::Narrow { .. } => Vec::new(),
+            Self::Partition { first, other } => vec![(first, other), (other, first)],
+            Self::OutboundBlocked { node } => vec![(node, (node + 1) % 3), (node, (node + 2) % 3)],
+            Self::LinkDown { .. } | Self::Throttled { .. } => Vec::new(),
         }
     }
 }
 
 /// Sets a node's link up or down.
-fn wire(node: usize, how: &str) {
-    run(&format!("ip link set to{} {how}", node + 1));
+fn set_link(node: usize, state: &str) {
+    run(&format!("ip link set to{} {state}", node + 1));
 }
 
 /// Runs a command whose arguments contain no spaces.

@@ -3,12 +3,12 @@
 use std::fs;
 use std::net::SocketAddr;
 
-/// Returns the index in `processes` of the process that connected from `peer` to `here`, or `None`
+/// Returns the index in `pids` of the process that connected from `peer` to `local`, or `None`
 /// if it has exited.
-pub(super) fn find(peer: SocketAddr, here: SocketAddr, processes: &[u32]) -> Option<usize> {
-    let socket = format!("socket:[{}]", inode(peer, here)?);
-    processes.iter().position(|process| {
-        let open = fs::read_dir(format!("/proc/{process}/fd"));
+pub(super) fn find(peer: SocketAddr, local: SocketAddr, pids: &[u32]) -> Option<usize> {
+    let socket = format!("socket:[{}]", inode(peer, local)?);
+    pids.iter().position(|pid| {
+        let open = fs::read_dir(format!("/proc/{pid}/fd"));
         open.into_iter().flatten().flatten().any(|entry| {
             fs::read_link(entry.path()).is_ok_and(|link| link.as_os_str() == socket.as_str())
         })
@@ -17,7 +17,7 @@ pub(super) fn find(peer: SocketAddr, here: SocketAddr, processes: &[u32]) -> Opt
 
 /// Returns the inode of the socket with these local and remote addresses.
 fn inode(local: SocketAddr, remote: SocketAddr) -> Option<u64> {
-    let (local, remote) = (as_listed(local)?, as_listed(remote)?);
+    let (local, remote) = (proc_net_format(local)?, proc_net_format(remote)?);
     let sockets = fs::read_to_string("/proc/net/tcp").ok()?;
     let columns = |line: &str| {
         let mut columns = line.split_whitespace();
@@ -28,7 +28,7 @@ fn inode(local: SocketAddr, remote: SocketAddr) -> Option<u64> {
 }
 
 /// Formats an address as `/proc/net/tcp` does: hexadecimal, with the host in native byte order.
-fn as_listed(address: SocketAddr) -> Option<String> {
+fn proc_net_format(address: SocketAddr) -> Option<String> {
     let SocketAddr::V4(address) = address else { return None };
     let host = u32::from_ne_bytes(address.ip().octets());
     Some(format!("{host:08X}:{:04X}", address.port()))

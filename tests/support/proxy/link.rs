@@ -15,9 +15,9 @@ pub struct Condition {
     pub rate: Option<u32>,
     /// Whether the link is blocked. Data waits, as with TCP retransmission, and new connections are
     /// accepted but not forwarded.
-    pub held: bool,
+    pub blocked: bool,
     /// Reset counter. Incrementing it resets the link's connections in the middle of a message.
-    pub torn: u32,
+    pub resets: u32,
 }
 
 /// All directed links between a set of nodes.
@@ -25,85 +25,88 @@ pub struct Condition {
 pub struct Links {
     nodes: usize,
     conditions: Arc<watch::Sender<Vec<Condition>>>,
-    chance: Arc<Mutex<StdRng>>,
+    rng: Arc<Mutex<StdRng>>,
 }
 
 /// One connection's view of a directed link.
 #[derive(Clone)]
 pub(super) struct Link {
-    at: usize,
+    index: usize,
     conditions: watch::Receiver<Vec<Condition>>,
-    chance: Arc<Mutex<StdRng>>,
-    torn_before: u32,
+    rng: Arc<Mutex<StdRng>>,
+    resets_at_open: u32,
 }
 
 impl Links {
     /// Creates healthy links between `nodes` nodes.
     pub(super) fn new(nodes: usize, seed: u64) -> Self {
         let conditions = Arc::new(watch::Sender::new(vec![Condition::default(); nodes * nodes]));
-        Self { nodes, conditions, chance: Arc::new(Mutex::new(StdRng::seed_from_u64(seed))) }
+        Self { nodes, conditions, rng: Arc::new(Mutex::new(StdRng::seed_from_u64(seed))) }
     }
 
     /// Changes the condition of one directed link.
     pub fn change(&self, from: usize, to: usize, change: impl FnOnce(&mut Condition)) {
-        let at = from * self.nodes + to;
-        self.conditions.send_modify(|conditions| change(&mut conditions[at]));
+        let index = from * self.nodes + to;
+        self.conditions.send_modify(|conditions| change(&mut conditions[index]));
     }
 
     /// Clears all faults.
     pub fn heal(&self) {
         self.conditions.send_modify(|conditions| {
-            for one in conditions {
-                *one = Condition { torn: one.torn, ..Condition::default() };
+            for condition in conditions {
+                *condition = Condition { resets: condition.resets, ..Condition::default() };
             }
         });
     }
 
     /// Waits until both directions are unblocked, as a handshake requires.
-    pub(super) async fn passable(&self, from: usize, to: usize) {
+    pub(super) async fn wait_until_unblocked(&self, from: usize, to: usize) {
         let (up, down) = (from * self.nodes + to, to * self.nodes + from);
         let mut conditions = self.conditions.subscribe();
-        let open = conditions.wait_for(|all| !all[up].held && !all[down].held).await;
+        let open = conditions.wait_for(|all| !all[up].blocked && !all[down].blocked).await;
         open.expect("the sender outlives this borrow");
     }
 
     /// Returns a view of a link for a new connection.
     pub(super) fn link(&self, from: usize, to: usize) -> Link {
-        let at = from * self.nodes + to;
+        let index = from * self.nodes + to;
         let conditions = self.conditions.subscribe();
-        let torn_before = conditions.borrow()[at].torn;
-        Link { at, conditions, chance: Arc::clone(&self.chance), torn_before }
+        let resets_at_open = conditions.borrow()[index].resets;
+        Link { index, conditions, rng: Arc::clone(&self.rng), resets_at_open }
     }
 }
 
 impl Link {
     /// Returns the current condition.
     pub fn condition(&self) -> Condition {
-        self.conditions.borrow()[self.at]
+        self.conditions.borrow()[self.index]
     }
 
     /// Returns a random delay for the next chunk.
     pub fn delay(&self) -> Duration {
-        let most = self.condition().delay_max;
-        let mut chance = self.chance.lock().unwrap_or_else(PoisonError::into_inner);
-        most.mul_f64(chance.random_range(0.3..=1.0))
+        let max_delay = self.condition().delay_max;
+        let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
+        max_delay.mul_f64(rng.random_range(0.3..=1.0))
     }
 
     /// Returns whether the link was reset since the connection was opened.
-    pub fn is_torn(&self) -> bool {
-        self.condition().torn != self.torn_before
+    pub fn is_reset(&self) -> bool {
+        self.condition().resets != self.resets_at_open
     }
 
     /// Waits until the link is unblocked or reset.
-    pub async fn passable(&mut self) {
-        let (at, before) = (self.at, self.torn_before);
-        let open = self.conditions.wait_for(|all| !all[at].held || all[at].torn != before).await;
+    pub async fn wait_until_unblocked(&mut self) {
+        let (index, before) = (self.index, self.resets_at_open);
+        let open = self
+            .conditions
+            .wait_for(|all| !all[index].blocked || all[index].resets != before)
+            .await;
         drop(open);
     }
 
     /// Waits until the link is reset.
-    pub async fn torn(&mut self) {
-        let (at, before) = (self.at, self.torn_before);
-        drop(self.conditions.wait_for(|all| all[at].torn != before).await);
+    pub async fn wait_for_reset(&mut self) {
+        let (index, before) = (self.index, self.resets_at_open);
+        drop(self.conditions.wait_for(|all| all[index].resets != before).await);
     }
 }

@@ -8,29 +8,29 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 /// Maximum chunk size in bytes.
-const PIECE_BYTES: usize = 16 << 10;
+const CHUNK_BYTES: usize = 16 << 10;
 
 /// Maximum number of chunks in flight. Beyond it, the sender gets backpressure.
-const PIECES_MAX: usize = 64;
+const CHUNKS_MAX: usize = 64;
 
 /// How one direction ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
     /// The sender closed it cleanly.
-    Said,
+    Closed,
     /// The connection was reset or broke.
-    Torn,
+    Reset,
 }
 
 /// A chunk of bytes and its delivery time.
-struct Piece {
+struct Chunk {
     bytes: Vec<u8>,
     due: Instant,
 }
 
 /// Copies all bytes from `from` to `to`.
 pub(super) async fn run(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, link: Link) -> End {
-    let (send, receive) = mpsc::channel(PIECES_MAX);
+    let (send, receive) = mpsc::channel(CHUNKS_MAX);
     let reading = read(from, send, link.clone());
     let writing = write(receive, to, link);
     tokio::pin!(writing);
@@ -41,36 +41,36 @@ pub(super) async fn run(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, link:
 }
 
 /// Reads chunks until the end of the stream.
-async fn read(from: &mut OwnedReadHalf, send: mpsc::Sender<Piece>, link: Link) {
-    let mut bytes = vec![0; PIECE_BYTES];
+async fn read(from: &mut OwnedReadHalf, send: mpsc::Sender<Chunk>, link: Link) {
+    let mut bytes = vec![0; CHUNK_BYTES];
     while let Ok(count @ 1..) = from.read(&mut bytes).await {
-        let piece = Piece { bytes: bytes[..count].to_vec(), due: Instant::now() + link.delay() };
-        if send.send(piece).await.is_err() {
+        let chunk = Chunk { bytes: bytes[..count].to_vec(), due: Instant::now() + link.delay() };
+        if send.send(chunk).await.is_err() {
             return;
         }
     }
 }
 
 /// Writes chunks in order, each once it is due and the link is unblocked.
-async fn write(mut receive: mpsc::Receiver<Piece>, to: &mut OwnedWriteHalf, mut link: Link) -> End {
+async fn write(mut receive: mpsc::Receiver<Chunk>, to: &mut OwnedWriteHalf, mut link: Link) -> End {
     loop {
-        let piece = tokio::select! {
-            () = link.torn() => return End::Torn,
-            piece = receive.recv() => piece,
+        let chunk = tokio::select! {
+            () = link.wait_for_reset() => return End::Reset,
+            chunk = receive.recv() => chunk,
         };
-        link.passable().await;
-        let Some(Piece { bytes, due }) = piece else {
+        link.wait_until_unblocked().await;
+        let Some(Chunk { bytes, due }) = chunk else {
             drop(to.shutdown().await);
-            return End::Said;
+            return End::Closed;
         };
         tokio::time::sleep_until(due).await;
-        if link.is_torn() {
+        if link.is_reset() {
             // Deliver half of the chunk before the reset.
             drop(to.write_all(&bytes[..bytes.len() / 2]).await);
-            return End::Torn;
+            return End::Reset;
         }
         if to.write_all(&bytes).await.is_err() {
-            return End::Torn;
+            return End::Reset;
         }
         if let Some(rate) = link.condition().rate {
             tokio::time::sleep(

@@ -2,9 +2,9 @@
 
 use crate::chain::{Hash, chain};
 use crate::events;
-use crate::export::{Base, End, Header, hash_of_header};
+use crate::export::{Base, Header, Trailer, hash_of_header};
 use crate::finding::{Finding, Problem, VerifyError};
-use crate::frame::{Frames, Kind, Stop};
+use crate::frame::{FrameError, FrameReader, Kind};
 use crate::head::SignedHead;
 use crate::jurisdiction::Jurisdiction;
 use crate::limits::TEXT_BYTES_MAX;
@@ -35,160 +35,164 @@ pub struct Report {
 /// # Errors
 /// The problem and its location, or a read error.
 pub fn verify(input: impl Read, trusted: &[[u8; 32]]) -> Result<Report, VerifyError> {
-    let mut frames = match Frames::new(input) {
+    let mut frames = match FrameReader::new(input) {
         Ok(frames) => frames,
-        Err(Stop::Read(error)) => return Err(error.into()),
-        Err(Stop::Found(problem)) => {
-            let found = Finding { problem, offset: 0, batch: None, first: 1, last: None };
-            return Err(VerifyError::Found(found));
+        Err(FrameError::Read(error)) => return Err(error.into()),
+        Err(FrameError::Invalid(problem)) => {
+            let finding = Finding { problem, offset: 0, batch: None, first: 1, last: None };
+            return Err(VerifyError::Invalid(finding));
         }
     };
-    let mut journey = None;
-    match go(&mut frames, trusted, &mut journey) {
+    let mut progress = None;
+    match verify_frames(&mut frames, trusted, &mut progress) {
         Ok(report) => Ok(report),
-        Err(Stop::Read(error)) => Err(error.into()),
-        Err(Stop::Found(problem)) => {
-            Err(VerifyError::Found(locate(problem, frames.offset, journey.as_ref())))
+        Err(FrameError::Read(error)) => Err(error.into()),
+        Err(FrameError::Invalid(problem)) => {
+            Err(VerifyError::Invalid(locate(problem, frames.offset, progress.as_ref())))
         }
     }
 }
 
 /// Locates a problem, based on how far verification had succeeded.
-fn locate(problem: Problem, offset: u64, journey: Option<&Journey>) -> Finding {
-    let Some(journey) = journey else {
+fn locate(problem: Problem, offset: u64, progress: Option<&Progress>) -> Finding {
+    let Some(progress) = progress else {
         return Finding { problem, offset, batch: None, first: 1, last: None };
     };
-    if let Problem::Head | Problem::Signature | Problem::Stranger = problem {
+    if let Problem::HeadMismatch | Problem::Signature | Problem::UntrustedKey = problem {
         // Everything up to the last valid signature is verified, so the problem is after it.
-        let (first, last) = (journey.vouched + 1, Some(journey.at.revision));
+        let (first, last) = (progress.signed_through + 1, Some(progress.state.revision));
         return Finding { problem, offset, batch: None, first, last };
     }
-    let batch = journey.in_batch.then_some(journey.batches + 1);
-    Finding { problem, offset, batch, first: journey.at.revision + 1, last: journey.last }
+    let batch = progress.in_batch.then_some(progress.batches + 1);
+    Finding { problem, offset, batch, first: progress.state.revision + 1, last: progress.last }
 }
 
 /// The progress of a verification.
-struct Journey {
-    at: Base,
+struct Progress {
+    state: Base,
     batches: u64,
     heads: u64,
     /// The last revision covered by a valid signature.
-    vouched: u64,
+    signed_through: u64,
     newest: Option<SignedHead>,
     /// Whether the current frame is a batch. `last` is its last revision, once known.
     in_batch: bool,
     last: Option<u64>,
 }
 
-fn go<R: Read>(
-    frames: &mut Frames<R>,
+fn verify_frames<R: Read>(
+    frames: &mut FrameReader<R>,
     trusted: &[[u8; 32]],
-    journey: &mut Option<Journey>,
-) -> Result<Report, Stop> {
-    let found = |problem| Err(Stop::Found(problem));
+    progress: &mut Option<Progress>,
+) -> Result<Report, FrameError> {
+    let fail = |problem| Err(FrameError::Invalid(problem));
     if frames.advance()? != Kind::Header {
-        return found(Problem::Frame);
+        return fail(Problem::Frame);
     }
     let text = text(&frames.content)?;
-    let header = Header::parse(text).map_err(|error| Stop::Found(Problem::Text(error)))?;
+    let header = Header::parse(text).map_err(|error| FrameError::Invalid(Problem::Text(error)))?;
     let hash = hash_of_header(text.as_bytes());
     if !trusted.is_empty() && !trusted.contains(&header.key) {
-        return found(Problem::Stranger);
+        return fail(Problem::UntrustedKey);
     }
-    let journey = journey.insert(Journey {
-        at: header.base.clone(),
+    let progress = progress.insert(Progress {
+        state: header.base.clone(),
         batches: 0,
         heads: 0,
-        vouched: header.base.revision,
+        signed_through: header.base.revision,
         newest: None,
         in_batch: false,
         last: None,
     });
     loop {
         // A corrupt frame is most likely a batch, so it is reported as one.
-        (journey.in_batch, journey.last) = (journey.at.revision < header.last, None);
+        (progress.in_batch, progress.last) = (progress.state.revision < header.last, None);
         let kind = frames.advance()?;
-        journey.in_batch = kind == Kind::Batch;
+        progress.in_batch = kind == Kind::Batch;
         match kind {
-            Kind::Header => return found(Problem::Frame),
-            Kind::Batch => journey.batch(&frames.content).map_err(Stop::Found)?,
-            Kind::Head => journey.head(self::text(&frames.content)?, &header)?,
+            Kind::Header => return fail(Problem::Frame),
+            Kind::Batch => progress.check_batch(&frames.content).map_err(FrameError::Invalid)?,
+            Kind::Head => progress.check_head(self::text(&frames.content)?, &header)?,
             Kind::End => break,
         }
     }
-    let end = End::parse(self::text(&frames.content)?);
-    let end = end.map_err(|error| Stop::Found(Problem::Text(error)))?;
-    let complete = journey.at.revision == header.last && end.batches == journey.batches;
+    let end = Trailer::parse(self::text(&frames.content)?);
+    let end = end.map_err(|error| FrameError::Invalid(Problem::Text(error)))?;
+    let complete = progress.state.revision == header.last && end.batches == progress.batches;
     if !complete || end.header != hash {
-        return found(Problem::End);
+        return fail(Problem::TrailerMismatch);
     }
-    let Some(head) = journey.newest.clone().filter(|_| journey.vouched == header.last) else {
-        return found(Problem::End);
+    let Some(head) = progress.newest.clone().filter(|_| progress.signed_through == header.last)
+    else {
+        return fail(Problem::TrailerMismatch);
     };
-    if !end.holds(&header.key) {
-        return found(Problem::Signature);
+    if !end.is_signed_by(&header.key) {
+        return fail(Problem::Signature);
     }
     frames.finish()?;
-    let events = journey.at.events - header.base.events;
-    Ok(Report { head, batches: journey.batches, events, heads: journey.heads, header })
+    let events = progress.state.events - header.base.events;
+    Ok(Report { head, batches: progress.batches, events, heads: progress.heads, header })
 }
 
-impl Journey {
-    fn batch(&mut self, content: &[u8]) -> Result<(), Problem> {
+impl Progress {
+    fn check_batch(&mut self, content: &[u8]) -> Result<(), Problem> {
         let (first, content) = content.split_first_chunk().ok_or(Problem::Frame)?;
         let (last, content) = content.split_first_chunk().ok_or(Problem::Frame)?;
         let (head, payload) = content.split_first_chunk::<32>().ok_or(Problem::Frame)?;
         let (first, last) = (u64::from_le_bytes(*first), u64::from_le_bytes(*last));
         // This is only the file's claim. The chain check below verifies it.
-        self.last = Some(last).filter(|last| *last >= first && first == self.at.revision + 1);
-        if first != self.at.revision.wrapping_add(1) || last < first {
+        self.last = Some(last).filter(|last| *last >= first && first == self.state.revision + 1);
+        if first != self.state.revision.wrapping_add(1) || last < first {
             return Err(Problem::Gap);
         }
-        let reached: Hash = chain(&self.at.chain, first, last, payload);
-        if reached != *head {
+        let computed_head: Hash = chain(&self.state.chain, first, last, payload);
+        if computed_head != *head {
             return Err(Problem::Chain);
         }
-        let count = events::count(payload, first, last, self.at.moment).map_err(Problem::Events)?;
-        self.at.tree.push(leaf(first, last, head), |_| {});
-        self.at.revision = last;
-        self.at.chain = reached;
-        self.at.events = self.at.events.saturating_add(count.events);
-        self.at.moment = count.moment;
+        let count =
+            events::count(payload, first, last, self.state.moment).map_err(Problem::Events)?;
+        self.state.tree.push(leaf(first, last, head), |_| {});
+        self.state.revision = last;
+        self.state.chain = computed_head;
+        self.state.events = self.state.events.saturating_add(count.events);
+        self.state.moment = count.moment;
         self.batches += 1;
         Ok(())
     }
 
-    fn head(&mut self, text: &str, header: &Header) -> Result<(), Stop> {
-        let found = |problem| Err(Stop::Found(problem));
-        let signed = SignedHead::parse(text).map_err(|error| Stop::Found(Problem::Text(error)))?;
+    fn check_head(&mut self, text: &str, header: &Header) -> Result<(), FrameError> {
+        let fail = |problem| Err(FrameError::Invalid(problem));
+        let signed =
+            SignedHead::parse(text).map_err(|error| FrameError::Invalid(Problem::Text(error)))?;
         if signed.key != header.key {
-            return found(Problem::Stranger);
+            return fail(Problem::UntrustedKey);
         }
-        if !signed.holds() {
-            return found(Problem::Signature);
+        if !signed.is_valid() {
+            return fail(Problem::Signature);
         }
         let head = &signed.head;
-        let said = (head.revision, head.batches, head.events, head.moment, head.chain, head.root);
-        let tree = &self.at.tree;
-        let Base { revision, events, moment, chain, .. } = self.at;
-        let seen = (revision, tree.size(), events, moment, chain, tree.root());
+        let claimed =
+            (head.revision, head.batches, head.events, head.moment, head.chain, head.root);
+        let tree = &self.state.tree;
+        let Base { revision, events, moment, chain, .. } = self.state;
+        let computed = (revision, tree.size(), events, moment, chain, tree.root());
         let origin: (&str, u64, u64, Jurisdiction) =
             (&head.cluster, head.incarnation, head.node, head.jurisdiction);
         let expected = (header.cluster.as_str(), header.incarnation, header.node, header.from);
-        if said != seen || origin != expected {
-            return found(Problem::Head);
+        if claimed != computed || origin != expected {
+            return fail(Problem::HeadMismatch);
         }
-        self.vouched = revision;
+        self.signed_through = revision;
         self.heads += 1;
         self.newest = Some(signed);
         Ok(())
     }
 }
 
-fn text(content: &[u8]) -> Result<&str, Stop> {
+fn text(content: &[u8]) -> Result<&str, FrameError> {
     let bounded = (content.len() <= TEXT_BYTES_MAX).then_some(content);
     let text = bounded.and_then(|content| std::str::from_utf8(content).ok());
-    text.ok_or(Stop::Found(Problem::Frame))
+    text.ok_or(FrameError::Invalid(Problem::Frame))
 }
 
 #[cfg(test)]

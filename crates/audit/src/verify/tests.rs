@@ -13,9 +13,9 @@ const PER_BATCH: u64 = 3;
 fn payload(first: u64) -> Vec<u8> {
     let mut bytes = vec![8, 1, 16, u8::try_from(first).expect("small"), 25];
     bytes.extend((1_000 + first).to_le_bytes());
-    for further in 0..PER_BATCH {
-        let further = u8::try_from(further).expect("small");
-        bytes.extend([34, 6, 0x0a, 2, b'h', b'i', 80, further]);
+    for delta in 0..PER_BATCH {
+        let delta = u8::try_from(delta).expect("small");
+        bytes.extend([34, 6, 0x0a, 2, b'h', b'i', 80, delta]);
     }
     bytes
 }
@@ -87,13 +87,13 @@ fn export_of(
 
 fn finding(bytes: &[u8]) -> Finding {
     match verify(bytes, &[]) {
-        Err(VerifyError::Found(finding)) => finding,
+        Err(VerifyError::Invalid(finding)) => finding,
         other => panic!("{other:?}"),
     }
 }
 
 /// Recomputes a frame's checksum, as an attacker would.
-fn seal(bytes: &mut [u8], start: usize) {
+fn fix_checksum(bytes: &mut [u8], start: usize) {
     let length = u32::from_le_bytes(bytes[start..start + 4].try_into().expect("four"));
     let content = start + PREFIX_BYTES;
     let mut hasher = crc32fast::Hasher::new();
@@ -120,13 +120,13 @@ fn untrusted_key_is_rejected() {
     let other = Signer::new(&[6; 32]).key();
     assert!(matches!(
         verify(&bytes[..], &[other]),
-        Err(VerifyError::Found(Finding { problem: Problem::Stranger, .. }))
+        Err(VerifyError::Invalid(Finding { problem: Problem::UntrustedKey, .. }))
     ));
 }
 
 #[test]
 fn tampering_with_fixed_checksum_breaks_the_chain() {
-    let (whole, starts) = export(5, 7, 3);
+    let (original, starts) = export(5, 7, 3);
     for (batch, start) in starts.iter().enumerate() {
         let (content, batch) = (start + PREFIX_BYTES, batch as u64);
         // First revision, last revision, hash, events.
@@ -136,13 +136,13 @@ fn tampering_with_fixed_checksum_breaks_the_chain() {
             (content + 16, Problem::Chain),
             (content + 61, Problem::Chain),
         ] {
-            let mut bytes = whole.clone();
+            let mut bytes = original.clone();
             bytes[at] ^= 4;
-            seal(&mut bytes, *start);
-            let found = finding(&bytes);
-            assert_eq!((found.problem, found.offset), (expected, *start as u64));
-            assert_eq!(found.batch, Some(batch + 1));
-            assert_eq!(found.first, (5 + batch) * PER_BATCH + 1);
+            fix_checksum(&mut bytes, *start);
+            let reported = finding(&bytes);
+            assert_eq!((reported.problem, reported.offset), (expected, *start as u64));
+            assert_eq!(reported.batch, Some(batch + 1));
+            assert_eq!(reported.first, (5 + batch) * PER_BATCH + 1);
         }
     }
 }
@@ -169,8 +169,11 @@ fn tampering_with_fixed_hashes_fails_the_next_signature() {
         }
         at = next;
     }
-    let found = finding(&bytes);
-    assert_eq!((found.problem, found.first, found.last), (Problem::Head, 10, Some(18)));
+    let reported = finding(&bytes);
+    assert_eq!(
+        (reported.problem, reported.first, reported.last),
+        (Problem::HeadMismatch, 10, Some(18))
+    );
 }
 
 #[test]
@@ -183,24 +186,24 @@ fn decreasing_timestamps_are_detected() {
         bytes
     };
     let (bytes, _) = export_of(0, 4, 9, &late);
-    let found = finding(&bytes);
+    let reported = finding(&bytes);
     assert_eq!(
-        (found.problem, found.batch),
+        (reported.problem, reported.batch),
         (Problem::Events("an event's moment goes backwards"), Some(3))
     );
 }
 
 #[test]
 fn truncated_or_extended_export_is_detected() {
-    let (whole, starts) = export(0, 3, 2);
-    for length in 0..whole.len() {
-        assert!(verify(&whole[..length], &[]).is_err(), "{length}");
+    let (original, starts) = export(0, 3, 2);
+    for length in 0..original.len() {
+        assert!(verify(&original[..length], &[]).is_err(), "{length}");
     }
-    assert_eq!(finding(&whole[..starts[2]]).problem, Problem::Short);
-    let longer = [whole.as_slice(), b"x"].concat();
-    assert_eq!(finding(&longer).problem, Problem::Long);
+    assert_eq!(finding(&original[..starts[2]]).problem, Problem::Truncated);
+    let longer = [original.as_slice(), b"x"].concat();
+    assert_eq!(finding(&longer).problem, Problem::TrailingData);
     // A whole batch frame is removed.
-    let gap = [&whole[..starts[0]], &whole[starts[1]..]].concat();
+    let gap = [&original[..starts[0]], &original[starts[1]..]].concat();
     assert_eq!((finding(&gap).problem, finding(&gap).first), (Problem::Gap, 1));
 }
 
@@ -210,14 +213,14 @@ fn header_change_is_detected_by_the_trailer() {
     let at =
         bytes.windows(7).position(|text| text == b"to = MX").expect("the header has this line");
     bytes[at + 5..at + 7].copy_from_slice(b"US");
-    seal(&mut bytes, MAGIC.len());
-    assert_eq!(finding(&bytes).problem, Problem::End);
+    fix_checksum(&mut bytes, MAGIC.len());
+    assert_eq!(finding(&bytes).problem, Problem::TrailerMismatch);
 }
 
 #[test]
 fn empty_tree_root_is_hash_of_empty_string() {
-    let nothing = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
-    assert_eq!(crate::hexadecimal(&Frontier::default().root()), nothing);
+    let empty_hash = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+    assert_eq!(crate::hexadecimal(&Frontier::default().root()), empty_hash);
 }
 
 proptest! {
@@ -229,21 +232,21 @@ proptest! {
         let (mut bytes, starts) = export(before, count, per_head);
         let at = at.index(bytes.len());
         bytes[at] ^= 1 << bit;
-        let found = finding(&bytes);
-        prop_assert!(found.offset <= at as u64, "{found} for a byte at {at}");
+        let reported = finding(&bytes);
+        prop_assert!(reported.offset <= at as u64, "{reported} for a byte at {at}");
         if at < MAGIC.len() {
-            prop_assert_eq!(found.problem, Problem::Foreign);
+            prop_assert_eq!(reported.problem, Problem::UnknownFormat);
             return Ok(());
         }
         // The finding points to exactly the modified frame.
-        let rest = &bytes[found.offset as usize..];
-        prop_assert!(rest.len() >= at - found.offset as usize);
+        let rest = &bytes[reported.offset as usize..];
+        prop_assert!(rest.len() >= at - reported.offset as usize);
         if let Some(batch) = starts.iter().rposition(|start| *start <= at) {
             let next = starts.get(batch + 1).copied().unwrap_or(usize::MAX);
-            prop_assert!(found.offset >= starts[batch] as u64 && found.offset < next as u64);
-            if found.offset == starts[batch] as u64 {
-                prop_assert_eq!(found.batch, Some(batch as u64 + 1));
-                prop_assert_eq!(found.first, (before + batch as u64) * PER_BATCH + 1);
+            prop_assert!(reported.offset >= starts[batch] as u64 && reported.offset < next as u64);
+            if reported.offset == starts[batch] as u64 {
+                prop_assert_eq!(reported.batch, Some(batch as u64 + 1));
+                prop_assert_eq!(reported.first, (before + batch as u64) * PER_BATCH + 1);
             }
         }
     }

@@ -1,8 +1,8 @@
 //! The OpenID Connect client: browser sign-in with PKCE (RFC 7636), the device flow (RFC 8628) and
 //! token refresh.
 
-use crate::http_client::Web;
-use crate::limits::{CODE_PATIENCE, POLL_PAUSE, PROVIDER_ERROR_CHARACTERS_MAX};
+use crate::http_client::HttpClient;
+use crate::limits::{DEVICE_CODE_TIMEOUT, POLL_INTERVAL, PROVIDER_ERROR_CHARACTERS_MAX};
 use crate::{Pkce, Secret};
 use i18n::{Texts, t};
 use serde::Deserialize;
@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 /// them on a blocking thread.
 #[derive(Debug)]
 pub struct Provider {
-    web: Web,
+    web: HttpClient,
     endpoints: Endpoints,
     issuer: String,
     client: String,
@@ -30,7 +30,7 @@ struct Endpoints {
 
 /// A device authorization response: the code that the user confirms in a browser on any machine.
 #[derive(Debug, Deserialize)]
-pub struct Invitation {
+pub struct DeviceAuthorization {
     device_code: Secret,
     user_code: String,
     verification_uri: String,
@@ -56,19 +56,19 @@ pub struct Tokens {
 #[error("{}", self.texts().en)]
 pub enum SignInError {
     /// The provider is unreachable or sent an unexpected response.
-    Unanswered(Texts<String>),
+    Unavailable(Texts<String>),
     /// The provider does not support the device flow.
-    NoCodes {
+    NoDeviceFlow {
         /// The provider.
         issuer: String,
     },
     /// The provider has no `authorization_endpoint`.
-    NoPage {
+    NoSignInPage {
         /// The provider.
         issuer: String,
     },
     /// The provider rejected the request.
-    Refused {
+    Rejected {
         /// The provider.
         issuer: String,
         /// The provider's error code and description.
@@ -81,22 +81,22 @@ pub enum SignInError {
 impl SignInError {
     /// A provider's `error` and `error_description` (RFC 6749), as one line of bounded length.
     #[must_use]
-    pub fn refused(issuer: &str, error: &str, description: &str) -> Self {
+    pub fn rejected(issuer: &str, error: &str, description: &str) -> Self {
         let separator = if description.is_empty() { "" } else { ": " };
         let text = format!("{error}{separator}{description}");
         let line = printable(&text.split_whitespace().collect::<Vec<_>>().join(" "));
         let error = line.chars().take(PROVIDER_ERROR_CHARACTERS_MAX).collect();
-        Self::Refused { issuer: issuer.to_owned(), error }
+        Self::Rejected { issuer: issuer.to_owned(), error }
     }
 
     /// Returns the message in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Unanswered(detail) => t!("auth-provider-unreachable", detail),
-            Self::NoCodes { issuer } => t!("auth-offers-no-sign-code", issuer),
-            Self::NoPage { issuer } => t!("auth-offers-no-sign-page", issuer),
-            Self::Refused { issuer, error } => t!("auth-issuer-says-error", issuer, error),
+            Self::Unavailable(detail) => t!("auth-provider-unreachable", detail),
+            Self::NoDeviceFlow { issuer } => t!("auth-offers-no-sign-code", issuer),
+            Self::NoSignInPage { issuer } => t!("auth-offers-no-sign-page", issuer),
+            Self::Rejected { issuer, error } => t!("auth-issuer-says-error", issuer, error),
             Self::Expired => t!("auth-code-not-confirmed-time").into(),
         }
     }
@@ -104,7 +104,7 @@ impl SignInError {
 
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Answer<T> {
+enum ProviderResponse<T> {
     Refused { error: String, error_description: Option<String> },
     Given(T),
 }
@@ -114,13 +114,13 @@ impl Provider {
     ///
     /// # Errors
     /// If the provider does not respond, or reports a different issuer name.
-    pub fn find(issuer: &str, client: &str) -> Result<Self, SignInError> {
-        let found = || {
-            let web = Web::new(None, issuer)?;
+    pub fn discover(issuer: &str, client: &str) -> Result<Self, SignInError> {
+        let fetch = || {
+            let web = HttpClient::new(None, issuer)?;
             let endpoints = web.discover(issuer)?;
             Ok(Self { web, endpoints, issuer: issuer.to_owned(), client: client.to_owned() })
         };
-        found().map_err(SignInError::Unanswered)
+        fetch().map_err(SignInError::Unavailable)
     }
 
     /// Starts the device flow, in which the user confirms a code in a browser. Some providers need
@@ -129,19 +129,19 @@ impl Provider {
     ///
     /// # Errors
     /// If the provider rejects the request or does not support the device flow.
-    pub fn invite(
+    pub fn start_device_flow(
         &self,
         scope: &str,
         resource: Option<&str>,
         pkce: &Pkce,
-    ) -> Result<Invitation, SignInError> {
+    ) -> Result<DeviceAuthorization, SignInError> {
         let address = self.endpoints.device_authorization_endpoint.as_deref();
-        let none = || SignInError::NoCodes { issuer: self.issuer.clone() };
-        let address = address.ok_or_else(none)?;
+        let unsupported = || SignInError::NoDeviceFlow { issuer: self.issuer.clone() };
+        let address = address.ok_or_else(unsupported)?;
         let mut form = vec![("scope", scope)];
         form.extend(pkce.challenge());
         form.extend(resource.map(|resource| ("resource", resource)));
-        self.given(self.ask(address, form)?)
+        self.into_result(self.post_form(address, form)?)
     }
 
     /// Polls until the code is confirmed, and returns the tokens.
@@ -150,26 +150,30 @@ impl Provider {
     /// If the request is rejected or not confirmed in time.
     pub fn await_tokens(
         &self,
-        invitation: &Invitation,
+        authorization: &DeviceAuthorization,
         pkce: &Pkce,
     ) -> Result<Tokens, SignInError> {
-        let until = Instant::now() + Duration::from_secs(invitation.expires_in).min(CODE_PATIENCE);
-        let pause = invitation.interval.map_or(POLL_PAUSE, Duration::from_secs);
-        let mut pause = pause.clamp(Duration::from_secs(1), CODE_PATIENCE);
+        let deadline =
+            Instant::now() + Duration::from_secs(authorization.expires_in).min(DEVICE_CODE_TIMEOUT);
+        let interval = authorization.interval.map_or(POLL_INTERVAL, Duration::from_secs);
+        let mut interval = interval.clamp(Duration::from_secs(1), DEVICE_CODE_TIMEOUT);
         let kind = "urn:ietf:params:oauth:grant-type:device_code";
         let mut failure = SignInError::Expired;
-        while Instant::now() + pause < until {
-            thread::sleep(pause);
-            let code = ("device_code", invitation.device_code.reveal());
+        while Instant::now() + interval < deadline {
+            thread::sleep(interval);
+            let code = ("device_code", authorization.device_code.reveal());
             let form = vec![("grant_type", kind), code, ("code_verifier", pkce.verifier())];
             failure = SignInError::Expired;
-            match self.ask(&self.endpoints.token_endpoint, form) {
-                Ok(Answer::Refused { error, .. }) if error == "authorization_pending" => {}
-                Ok(Answer::Refused { error, .. }) if error == "slow_down" => pause += POLL_PAUSE,
-                Ok(Answer::Refused { error, .. }) if error == "expired_token" => break,
-                Ok(answer) => return self.given(answer),
+            match self.post_form(&self.endpoints.token_endpoint, form) {
+                Ok(ProviderResponse::Refused { error, .. }) if error == "authorization_pending" => {
+                }
+                Ok(ProviderResponse::Refused { error, .. }) if error == "slow_down" => {
+                    interval += POLL_INTERVAL
+                }
+                Ok(ProviderResponse::Refused { error, .. }) if error == "expired_token" => break,
+                Ok(response) => return self.into_result(response),
                 // Back off and retry if the provider is temporarily unavailable.
-                Err(error) => (failure, pause) = (error, pause * 2),
+                Err(error) => (failure, interval) = (error, interval * 2),
             }
         }
         Err(failure)
@@ -179,9 +183,9 @@ impl Provider {
     ///
     /// # Errors
     /// If the provider has none.
-    pub fn page(&self) -> Result<&str, SignInError> {
+    pub fn sign_in_url(&self) -> Result<&str, SignInError> {
         let page = self.endpoints.authorization_endpoint.as_deref();
-        page.ok_or_else(|| SignInError::NoPage { issuer: self.issuer.clone() })
+        page.ok_or_else(|| SignInError::NoSignInPage { issuer: self.issuer.clone() })
     }
 
     /// Exchanges the authorization code that a browser brought to `redirect` for tokens.
@@ -196,52 +200,52 @@ impl Provider {
         let mut form = vec![("grant_type", "authorization_code"), ("code", code)];
         form.extend([("code_verifier", verifier), ("redirect_uri", redirect)]);
         form.extend(resource.map(|resource| ("resource", resource)));
-        self.given(self.ask(&self.endpoints.token_endpoint, form)?)
+        self.into_result(self.post_form(&self.endpoints.token_endpoint, form)?)
     }
 
     /// Exchanges a refresh token for new tokens.
     ///
     /// # Errors
     /// If the provider does not respond, or rejects the token so that the user must sign in again.
-    pub fn renew(&self, refresh: &str) -> Result<Tokens, SignInError> {
+    pub fn refresh_tokens(&self, refresh: &str) -> Result<Tokens, SignInError> {
         let form = vec![("grant_type", "refresh_token"), ("refresh_token", refresh)];
-        self.given(self.ask(&self.endpoints.token_endpoint, form)?)
+        self.into_result(self.post_form(&self.endpoints.token_endpoint, form)?)
     }
 
     /// Revokes a refresh token, if the provider supports that (RFC 7009).
     ///
     /// # Errors
     /// If the provider does not respond.
-    pub fn forget(&self, refresh: &str) -> Result<(), SignInError> {
+    pub fn revoke(&self, refresh: &str) -> Result<(), SignInError> {
         let Some(address) = &self.endpoints.revocation_endpoint else { return Ok(()) };
         let form = [("token", refresh), ("client_id", &self.client)];
-        self.web.post(address, &form).map(drop).map_err(SignInError::Unanswered)
+        self.web.post(address, &form).map(drop).map_err(SignInError::Unavailable)
     }
 
-    fn ask<'a, T: DeserializeOwned>(
+    fn post_form<'a, T: DeserializeOwned>(
         &'a self,
         address: &str,
         mut form: Vec<(&'a str, &'a str)>,
-    ) -> Result<Answer<T>, SignInError> {
+    ) -> Result<ProviderResponse<T>, SignInError> {
         form.push(("client_id", &self.client));
-        let text = self.web.post(address, &form).map_err(SignInError::Unanswered)?;
+        let text = self.web.post(address, &form).map_err(SignInError::Unavailable)?;
         // The parser's error message could contain a token.
-        let strange = |_| SignInError::Unanswered(t!("auth-no-answer", address));
-        serde_json::from_str(text.reveal()).map_err(strange)
+        let unexpected = |_| SignInError::Unavailable(t!("auth-no-answer", address));
+        serde_json::from_str(text.reveal()).map_err(unexpected)
     }
 
-    fn given<T>(&self, answer: Answer<T>) -> Result<T, SignInError> {
-        match answer {
-            Answer::Given(answer) => Ok(answer),
-            Answer::Refused { error, error_description } => {
+    fn into_result<T>(&self, response: ProviderResponse<T>) -> Result<T, SignInError> {
+        match response {
+            ProviderResponse::Given(response) => Ok(response),
+            ProviderResponse::Refused { error, error_description } => {
                 let description = error_description.unwrap_or_default();
-                Err(SignInError::refused(&self.issuer, &error, &description))
+                Err(SignInError::rejected(&self.issuer, &error, &description))
             }
         }
     }
 }
 
-impl Invitation {
+impl DeviceAuthorization {
     /// Returns the URL that the user must open.
     #[must_use]
     pub fn address(&self) -> String {

@@ -22,7 +22,7 @@ pub enum Signer {
     Ed25519(Ed25519KeyPair),
 }
 
-pub fn encoded(bytes: impl AsRef<[u8]>) -> String {
+pub fn base64url(bytes: impl AsRef<[u8]>) -> String {
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
@@ -52,19 +52,19 @@ impl Signer {
     }
 
     /// Returns the public key as a JWK.
-    pub fn published(&self, id: &str) -> Value {
+    pub fn public_jwk(&self, id: &str) -> Value {
         let mut jwk = match self {
             Self::Rsa(pair) => {
                 let public: PublicKeyComponents<Vec<u8>> = pair.public().into();
-                json!({ "kty": "RSA", "n": encoded(public.n), "e": encoded(public.e) })
+                json!({ "kty": "RSA", "n": base64url(public.n), "e": base64url(public.e) })
             }
             Self::Ecdsa(pair, curve) => {
                 let point = &pair.public_key().as_ref()[1..];
                 let (x, y) = point.split_at(point.len() / 2);
-                json!({ "kty": "EC", "crv": curve, "x": encoded(x), "y": encoded(y) })
+                json!({ "kty": "EC", "crv": curve, "x": base64url(x), "y": base64url(y) })
             }
             Self::Ed25519(pair) => {
-                json!({ "kty": "OKP", "crv": "Ed25519", "x": encoded(pair.public_key()) })
+                json!({ "kty": "OKP", "crv": "Ed25519", "x": base64url(pair.public_key()) })
             }
         };
         jwk["kid"] = id.into();
@@ -74,9 +74,10 @@ impl Signer {
 
     /// Signs a token with this header and these claims, valid or not.
     pub fn token(&self, header: &Value, claims: &Value) -> String {
-        let message = format!("{}.{}", encoded(header.to_string()), encoded(claims.to_string()));
+        let message =
+            format!("{}.{}", base64url(header.to_string()), base64url(claims.to_string()));
         let signature = self.sign(header["alg"].as_str(), message.as_bytes());
-        format!("{message}.{}", encoded(signature))
+        format!("{message}.{}", base64url(signature))
     }
 
     fn sign(&self, algorithm: Option<&str>, message: &[u8]) -> Vec<u8> {
@@ -98,7 +99,7 @@ impl Signer {
 }
 
 /// Returns the claims of a valid one-hour access token for a referral desk clerk.
-pub fn clerk() -> Value {
+pub fn clerk_claims() -> Value {
     let now = get_current_timestamp();
     json!({
         "iss": ISSUER,

@@ -1,8 +1,8 @@
 //! A cluster's built-in certificate authority (CA): a directory with its key, issued certificates
 //! and revocation list.
 
-use crate::tls::files::{self, Problem};
-use crate::{Certificate, Certified, FileError, Void};
+use crate::tls::files::{self, FileProblem};
+use crate::{Certificate, CertificateRejection, FileError, Subject};
 use i18n::{Texts, t};
 use rcgen::{
     BasicConstraints, CertificateParams, CertificateRevocationListParams, DnType, DnValue,
@@ -28,12 +28,12 @@ const ISSUED: &str = "issued";
 
 const DAY: Duration = Duration::from_secs(86_400);
 /// The validity of the CA certificate, in days.
-const OWN_DAYS: u32 = 3_653;
+const CA_VALIDITY_DAYS: u32 = 3_653;
 /// Certificates are backdated by this much, so that hosts with slow clocks accept them.
-const CLOCKS_DIFFER: Duration = Duration::from_secs(3_600);
+const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
 
 /// The loopback names added to every node certificate.
-const HERE: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
+const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 
 /// An open CA that can issue and revoke certificates.
 #[derive(Debug)]
@@ -45,7 +45,7 @@ pub struct Authority {
 
 /// A certificate that the CA issued.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Issued {
+pub struct IssuedCertificate {
     /// The certificate's identity and validity.
     pub certificate: Certificate,
     /// Whether it was revoked.
@@ -62,23 +62,24 @@ impl Authority {
     ///
     /// # Errors
     /// If the directory already has a CA or cannot be written.
-    pub fn make(directory: &Path, cluster: &str) -> Result<Self, FileError> {
+    pub fn create(directory: &Path, cluster: &str) -> Result<Self, FileError> {
         let file = directory.join(KEY);
         if file.exists() {
             let exists = io::Error::from(io::ErrorKind::AlreadyExists);
-            return Err(Problem::System(exists).of(&file));
+            return Err(FileProblem::Io(exists).in_file(&file));
         }
         std::fs::create_dir_all(directory.join(ISSUED))
-            .map_err(|error| Problem::System(error).of(directory))?;
-        let key = new_key().map_err(|error| impossible(&file, &error))?;
-        let params = own(cluster).map_err(|error| impossible(&file, &error))?;
-        let certificate = params.self_signed(&key).map_err(|error| impossible(&file, &error))?;
+            .map_err(|error| FileProblem::Io(error).in_file(directory))?;
+        let key = new_key().map_err(|error| generation_error(&file, &error))?;
+        let params = ca_params(cluster).map_err(|error| generation_error(&file, &error))?;
+        let certificate =
+            params.self_signed(&key).map_err(|error| generation_error(&file, &error))?;
         files::write(&directory.join(CERTIFICATE), certificate.pem().as_bytes(), 0o644)?;
         files::write(&file, key.serialize_pem().as_bytes(), 0o600)?;
         let (directory, cluster) = (directory.to_path_buf(), cluster.to_owned());
-        let made = Self { directory, cluster, issuer: Issuer::new(params, key) };
-        made.write_revoked(Vec::new())?;
-        Ok(made)
+        let created = Self { directory, cluster, issuer: Issuer::new(params, key) };
+        created.write_revoked(Vec::new())?;
+        Ok(created)
     }
 
     /// Opens the CA in a directory.
@@ -88,17 +89,19 @@ impl Authority {
     pub fn open(directory: &Path) -> Result<Self, FileError> {
         let (file, certificate) = (directory.join(KEY), directory.join(CERTIFICATE));
         let key = key(&file)?;
-        let own_certificate: Vec<CertificateDer<'_>> =
-            files::items(&certificate, &files::read(&certificate)?)?;
-        let cluster = own_certificate.first().and_then(|der| {
-            let read = EndEntityCert::try_from(der).ok()?;
-            let own = |name: &str| {
+        let ca_certificate: Vec<CertificateDer<'_>> =
+            files::pem_items(&certificate, &files::read(&certificate)?)?;
+        let cluster = ca_certificate.first().and_then(|der| {
+            let parsed = EndEntityCert::try_from(der).ok()?;
+            let cluster_name = |name: &str| {
                 Some(name.strip_prefix("cupo://")?.strip_suffix("/authority")?.to_owned())
             };
-            read.valid_uri_names().find_map(own)
+            parsed.valid_uri_names().find_map(cluster_name)
         });
-        let cluster = cluster.ok_or_else(|| Problem::Void(Void::OtherUse).of(&certificate))?;
-        let params = own(&cluster).map_err(|error| impossible(&certificate, &error))?;
+        let cluster = cluster.ok_or_else(|| {
+            FileProblem::InvalidCertificate(CertificateRejection::WrongUsage).in_file(&certificate)
+        })?;
+        let params = ca_params(&cluster).map_err(|error| generation_error(&certificate, &error))?;
         let issuer = Issuer::new(params, key);
         Ok(Self { directory: directory.to_path_buf(), cluster, issuer })
     }
@@ -128,59 +131,64 @@ impl Authority {
     /// If an address is invalid, `days` is out of range, or a file cannot be written.
     pub fn issue(
         &self,
-        certified: Certified,
-        reached_by: &[String],
+        certified: Subject,
+        addresses: &[String],
         days: u16,
-    ) -> Result<Issued, FileError> {
-        let file = self.place(&certified);
+    ) -> Result<IssuedCertificate, FileError> {
+        let file = self.certificate_path(&certified);
         if !Self::DAYS.contains(&days) {
-            let (least, most) = (Self::DAYS.start(), Self::DAYS.end());
-            let bounds = t!("auth-valid-days-not", least, most, days);
-            return Err(Problem::Impossible(bounds).of(&file));
+            let (min, max) = (Self::DAYS.start(), Self::DAYS.end());
+            let bounds = t!("auth-valid-days-not", least = min, most = max, days);
+            return Err(FileProblem::InvalidRequest(bounds).in_file(&file));
         }
         let key_file = file.with_extension("key");
         let key = if key_file.exists() {
             key(&key_file)?
         } else {
-            let made = new_key().map_err(|error| impossible(&key_file, &error))?;
-            files::write(&key_file, made.serialize_pem().as_bytes(), 0o600)?;
-            made
+            let created = new_key().map_err(|error| generation_error(&key_file, &error))?;
+            files::write(&key_file, created.serialize_pem().as_bytes(), 0o600)?;
+            created
         };
         let serial = Uuid::now_v7();
-        let issued = self.sign(&certified, &key, serial, reached_by, days);
-        let issued = issued.map_err(|error| impossible(&file, &error))?;
-        let kept = format!("{}.{}.pem", stem(&certified), serial.simple());
-        files::write(&self.directory.join(ISSUED).join(kept), issued.pem().as_bytes(), 0o644)?;
+        let issued = self.sign(&certified, &key, serial, addresses, days);
+        let issued = issued.map_err(|error| generation_error(&file, &error))?;
+        let archive_name = format!("{}.{}.pem", stem(&certified), serial.simple());
+        files::write(
+            &self.directory.join(ISSUED).join(archive_name),
+            issued.pem().as_bytes(),
+            0o644,
+        )?;
         files::write(&file, issued.pem().as_bytes(), 0o644)?;
         let certificate = Certificate::from_der(issued.der());
-        let certificate = certificate.map_err(|void| Problem::Void(void).of(&file))?;
-        Ok(Issued { certificate, is_revoked: false, file })
+        let certificate =
+            certificate.map_err(|reason| FileProblem::InvalidCertificate(reason).in_file(&file))?;
+        Ok(IssuedCertificate { certificate, is_revoked: false, file })
     }
 
     /// Revokes all certificates of a subject and deletes its key. Returns the number revoked.
     ///
     /// # Errors
     /// If there is none to revoke, or a file cannot be written.
-    pub fn revoke(&self, certified: &Certified) -> Result<usize, FileError> {
+    pub fn revoke(&self, certified: &Subject) -> Result<usize, FileError> {
         let mut revoked = self.revoked()?;
         let before = revoked.len();
-        for der in self.all(&format!("{}.", stem(certified)))? {
-            if let Ok(read) = EndEntityCert::try_from(&der)
-                && !revoked.iter().any(|one| one.serial_number.as_ref() == read.serial())
+        for der in self.certificates_with_prefix(&format!("{}.", stem(certified)))? {
+            if let Ok(parsed) = EndEntityCert::try_from(&der)
+                && !revoked.iter().any(|record| record.serial_number.as_ref() == parsed.serial())
             {
-                revoked.push(entry(read.serial(), UnixTime::now()));
+                revoked.push(entry(parsed.serial(), UnixTime::now()));
             }
         }
         let count = revoked.len() - before;
         if count == 0 {
-            let nothing = t!("auth-no-certificate-revoke", certified);
-            return Err(Problem::Impossible(nothing).of(&self.directory));
+            let message = t!("auth-no-certificate-revoke", certified);
+            return Err(FileProblem::InvalidRequest(message).in_file(&self.directory));
         }
         self.write_revoked(revoked)?;
-        let key = self.place(certified).with_extension("key");
+        let key = self.certificate_path(certified).with_extension("key");
         match std::fs::remove_file(&key) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
-                Err(Problem::System(error).of(&key))
+                Err(FileProblem::Io(error).in_file(&key))
             }
             _ => Ok(count),
         }
@@ -190,51 +198,58 @@ impl Authority {
     ///
     /// # Errors
     /// If a file cannot be read.
-    pub fn issued(&self) -> Result<Vec<Issued>, FileError> {
+    pub fn issued(&self) -> Result<Vec<IssuedCertificate>, FileError> {
         let (revoked, now) = (self.revoked()?, UnixTime::now().as_secs());
-        let read = self.all("")?.into_iter().filter_map(|der| {
+        let parsed = self.certificates_with_prefix("")?.into_iter().filter_map(|der| {
             let certificate = Certificate::from_der(&der).ok()?;
             let serial = EndEntityCert::try_from(&der).ok()?.serial().to_vec();
-            let is_revoked = revoked.iter().any(|one| one.serial_number.as_ref() == serial);
-            let file = self.place(&certificate.certified);
-            (certificate.until >= now).then_some(Issued { certificate, is_revoked, file })
+            let is_revoked = revoked.iter().any(|record| record.serial_number.as_ref() == serial);
+            let file = self.certificate_path(&certificate.subject);
+            (certificate.expires_at >= now).then_some(IssuedCertificate {
+                certificate,
+                is_revoked,
+                file,
+            })
         });
-        Ok(read.collect())
+        Ok(parsed.collect())
     }
 
-    fn place(&self, certified: &Certified) -> PathBuf {
+    fn certificate_path(&self, certified: &Subject) -> PathBuf {
         self.directory.join(format!("{}.pem", stem(certified)))
     }
 
     /// Returns the certificates whose file names have this prefix, sorted by name and age.
-    fn all(&self, begins: &str) -> Result<Vec<CertificateDer<'static>>, FileError> {
+    fn certificates_with_prefix(
+        &self,
+        prefix: &str,
+    ) -> Result<Vec<CertificateDer<'static>>, FileError> {
         let directory = self.directory.join(ISSUED);
-        let unreadable = |error| Problem::System(error).of(&directory);
-        let mut found = Vec::new();
+        let unreadable = |error| FileProblem::Io(error).in_file(&directory);
+        let mut paths = Vec::new();
         for entry in std::fs::read_dir(&directory).map_err(unreadable)? {
             let path = entry.map_err(unreadable)?.path();
             let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-            if name.starts_with(begins) && name.ends_with(".pem") {
-                found.push(path);
+            if name.starts_with(prefix) && name.ends_with(".pem") {
+                paths.push(path);
             }
         }
-        found.sort_unstable();
-        let read = found.iter().map(|file| files::items(file, &files::read(file)?));
-        let read: Vec<Vec<_>> = read.collect::<Result<_, _>>()?;
-        Ok(read.into_iter().flatten().collect())
+        paths.sort_unstable();
+        let parsed = paths.iter().map(|file| files::pem_items(file, &files::read(file)?));
+        let parsed: Vec<Vec<_>> = parsed.collect::<Result<_, _>>()?;
+        Ok(parsed.into_iter().flatten().collect())
     }
 
     fn sign(
         &self,
-        certified: &Certified,
+        certified: &Subject,
         key: &KeyPair,
         serial: Uuid,
-        reached_by: &[String],
+        addresses: &[String],
         days: u16,
     ) -> Result<rcgen::Certificate, rcgen::Error> {
-        let is_node = matches!(certified, Certified::Node { .. });
-        let here = HERE.iter().filter(|_| is_node).map(|&name| name.to_owned());
-        let names: Vec<String> = reached_by.iter().cloned().chain(here).collect();
+        let is_node = matches!(certified, Subject::Node { .. });
+        let loopback = LOOPBACK_NAMES.iter().filter(|_| is_node).map(|&name| name.to_owned());
+        let names: Vec<String> = addresses.iter().cloned().chain(loopback).collect();
         let mut params = CertificateParams::new(names)?;
         let name = certified.to_string();
         params.subject_alt_names.push(SanType::URI(name.as_str().try_into()?));
@@ -246,20 +261,21 @@ impl Authority {
             params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
         }
         params.use_authority_key_identifier_extension = true;
-        last(&mut params, u32::from(days));
+        set_validity(&mut params, u32::from(days));
         params.signed_by(key, &self.issuer)
     }
 
     fn revoked(&self) -> Result<Vec<RevokedCertParams>, FileError> {
         let file = self.revoked_file();
         let lists: Vec<CertificateRevocationListDer<'_>> =
-            files::items(&file, &files::read(&file)?)?;
+            files::pem_items(&file, &files::read(&file)?)?;
         let mut revoked = Vec::new();
         for list in &lists {
-            let damaged = |_| Problem::Void(Void::Malformed).of(&file);
-            for one in &BorrowedCertRevocationList::from_der(list).map_err(damaged)? {
-                let one = one.map_err(damaged)?;
-                revoked.push(entry(one.serial_number, one.revocation_date));
+            let malformed =
+                |_| FileProblem::InvalidCertificate(CertificateRejection::Malformed).in_file(&file);
+            for record in &BorrowedCertRevocationList::from_der(list).map_err(malformed)? {
+                let record = record.map_err(malformed)?;
+                revoked.push(entry(record.serial_number, record.revocation_date));
             }
         }
         Ok(revoked)
@@ -270,20 +286,20 @@ impl Authority {
         let epoch = date_time_ymd(1970, 1, 1);
         let list = CertificateRevocationListParams {
             this_update: epoch + Duration::from_secs(now),
-            next_update: epoch + Duration::from_secs(now) + DAY * OWN_DAYS,
+            next_update: epoch + Duration::from_secs(now) + DAY * CA_VALIDITY_DAYS,
             crl_number: SerialNumber::from(now),
             issuing_distribution_point: None,
             revoked_certs,
             key_identifier_method: KeyIdMethod::Sha256,
         };
         let list = list.signed_by(&self.issuer).and_then(|list| list.pem());
-        let list = list.map_err(|error| impossible(&file, &error))?;
+        let list = list.map_err(|error| generation_error(&file, &error))?;
         files::write(&file, list.as_bytes(), 0o644)
     }
 }
 
 /// Returns a subject's file stem: `node-1`, `facility-OCIMB000011`, `operator-1`.
-fn stem(certified: &Certified) -> String {
+fn stem(certified: &Subject) -> String {
     let name = certified.to_string();
     let parts: Vec<&str> = name.rsplitn(3, '/').take(2).collect();
     format!("{}-{}", parts[1], parts[0])
@@ -291,14 +307,14 @@ fn stem(certified: &Certified) -> String {
 
 /// Returns the parameters of the CA certificate, whose identity is the same each time the CA is
 /// opened.
-fn own(cluster: &str) -> Result<CertificateParams, rcgen::Error> {
+fn ca_params(cluster: &str) -> Result<CertificateParams, rcgen::Error> {
     let mut params = CertificateParams::default();
     let name = format!("cupo://{cluster}/authority");
     params.subject_alt_names = vec![SanType::URI(name.as_str().try_into()?)];
     params.distinguished_name = common_name(&name);
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
-    last(&mut params, OWN_DAYS);
+    set_validity(&mut params, CA_VALIDITY_DAYS);
     Ok(params)
 }
 
@@ -308,16 +324,16 @@ fn common_name(name: &str) -> rcgen::DistinguishedName {
     named
 }
 
-fn last(params: &mut CertificateParams, days: u32) {
+fn set_validity(params: &mut CertificateParams, days: u32) {
     let now = date_time_ymd(1970, 1, 1) + Duration::from_secs(UnixTime::now().as_secs());
-    params.not_before = now - CLOCKS_DIFFER;
+    params.not_before = now - CLOCK_SKEW;
     params.not_after = now + DAY * days;
 }
 
-fn entry(serial: &[u8], when: UnixTime) -> RevokedCertParams {
+fn entry(serial: &[u8], revoked_at: UnixTime) -> RevokedCertParams {
     RevokedCertParams {
         serial_number: SerialNumber::from_slice(serial),
-        revocation_time: date_time_ymd(1970, 1, 1) + Duration::from_secs(when.as_secs()),
+        revocation_time: date_time_ymd(1970, 1, 1) + Duration::from_secs(revoked_at.as_secs()),
         reason_code: None,
         invalidity_date: None,
     }
@@ -330,10 +346,10 @@ fn new_key() -> Result<KeyPair, rcgen::Error> {
 
 fn key(file: &Path) -> Result<KeyPair, FileError> {
     let pem = files::read_secret(file)?;
-    let text = std::str::from_utf8(&pem).map_err(|_| Problem::Empty.of(file))?;
-    KeyPair::from_pem(text).map_err(|_| Problem::Empty.of(file))
+    let text = std::str::from_utf8(&pem).map_err(|_| FileProblem::InvalidPem.in_file(file))?;
+    KeyPair::from_pem(text).map_err(|_| FileProblem::InvalidPem.in_file(file))
 }
 
-fn impossible(file: &Path, error: &rcgen::Error) -> FileError {
-    Problem::Impossible(Texts::same(error)).of(file)
+fn generation_error(file: &Path, error: &rcgen::Error) -> FileError {
+    FileProblem::InvalidRequest(Texts::same(error)).in_file(file)
 }

@@ -6,7 +6,7 @@ use std::str::FromStr;
 
 /// A certificate's subject, encoded as a URI subject alternative name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Certified {
+pub enum Subject {
     /// A node: `cupo://three/node/1`, with the cluster's name.
     Node {
         /// The cluster name.
@@ -34,16 +34,16 @@ pub enum Certified {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
     /// The certificate's subject.
-    pub certified: Certified,
+    pub subject: Subject,
     /// SHA-256 of the certificate, to which tokens can be bound (RFC 8705).
     pub thumbprint: [u8; 32],
     /// The expiry in Unix seconds.
-    pub until: u64,
+    pub expires_at: u64,
 }
 
 const SCHEME: &str = "cupo://";
 
-impl fmt::Display for Certified {
+impl fmt::Display for Subject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Node { cluster, node } => write!(f, "{SCHEME}{cluster}/node/{node}"),
@@ -55,20 +55,20 @@ impl fmt::Display for Certified {
     }
 }
 
-impl FromStr for Certified {
+impl FromStr for Subject {
     type Err = ();
 
     fn from_str(text: &str) -> Result<Self, ()> {
         let mut parts = text.strip_prefix(SCHEME).ok_or(())?.split('/');
-        let (Some(cluster), Some(kind), Some(which), None) =
+        let (Some(cluster), Some(kind), Some(id), None) =
             (parts.next(), parts.next(), parts.next(), parts.next())
         else {
             return Err(());
         };
-        let (cluster, number) = (cluster.to_owned(), || which.parse::<u64>().map_err(drop));
+        let (cluster, number) = (cluster.to_owned(), || id.parse::<u64>().map_err(drop));
         match kind {
             "node" => Ok(Self::Node { cluster, node: number()? }),
-            "facility" => Ok(Self::Facility { cluster, clues: Clues::parse(which).map_err(drop)? }),
+            "facility" => Ok(Self::Facility { cluster, clues: Clues::parse(id).map_err(drop)? }),
             _ => {
                 let author = Author { principal: number()?, role: Role::parse(kind).ok_or(())? };
                 Ok(Self::Author { cluster, author })
@@ -86,12 +86,12 @@ mod tests {
         for name in
             ["cupo://three/node/1", "cupo://three/facility/OCIMB000011", "cupo://three/operator/1"]
         {
-            let read: Certified = name.parse().expect("a valid subject");
-            assert_eq!(read.to_string(), name);
+            let parsed: Subject = name.parse().expect("a valid subject");
+            assert_eq!(parsed.to_string(), name);
         }
         for name in ["", "three/node/1", "cupo://three/node/x", "cupo://three/king/1", "cupo://a/b"]
         {
-            assert_eq!(name.parse::<Certified>(), Err(()), "{name}");
+            assert_eq!(name.parse::<Subject>(), Err(()), "{name}");
         }
     }
 }

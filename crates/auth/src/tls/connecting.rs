@@ -1,10 +1,10 @@
 //! Accepts connections on a node's ports and opens connections to nodes.
 
-use crate::tls::files::{self, FileError, Problem};
-use crate::tls::stream::{Stream, Unsecured, worded};
+use crate::tls::files::{self, FileError, FileProblem};
+use crate::tls::stream::{Stream, TlsError, clarify_tls_error};
 use crate::tls::trust::{Usage, authorities};
 use crate::tls::{HTTP_2, Tls, provider};
-use crate::{Certified, PublicCertificate, Void};
+use crate::{CertificateRejection, PublicCertificate, Subject};
 use http::Uri;
 use hyper_util::rt::TokioIo;
 use i18n::Texts;
@@ -23,11 +23,11 @@ use tokio_rustls::{TlsAcceptor, TlsConnector};
 use tower::{Service, service_fn};
 
 /// The first byte of a TLS handshake, which no plaintext client sends.
-const TLS_BEGINS: u8 = 0x16;
+const TLS_HANDSHAKE_BYTE: u8 = 0x16;
 
 /// How long to wait for the server to accept or reject a client certificate: one round trip across
 /// the country.
-const JUDGED_WITHIN: Duration = Duration::from_millis(500);
+const CERTIFICATE_CHECK_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The TLS acceptor for one of a node's ports.
 #[derive(Clone, Debug)]
@@ -36,7 +36,7 @@ pub struct Acceptor {
     /// Whether this is the peer port, which requires a client certificate.
     is_for_peers: bool,
     /// Whether plaintext connections from localhost are accepted.
-    takes_plain: bool,
+    allows_plaintext: bool,
     /// The certificate for clients that request a public host name.
     public: Option<PublicCertificate>,
 }
@@ -45,7 +45,7 @@ impl Tls {
     /// Returns the acceptor for the client port. Localhost may connect without TLS.
     #[must_use]
     pub fn for_callers(&self) -> Acceptor {
-        Acceptor { tls: self.clone(), is_for_peers: false, takes_plain: true, public: None }
+        Acceptor { tls: self.clone(), is_for_peers: false, allows_plaintext: true, public: None }
     }
 
     /// Returns the acceptor for the peer port. Peers of a single-machine cluster may connect
@@ -55,7 +55,7 @@ impl Tls {
         Acceptor {
             tls: self.clone(),
             is_for_peers: true,
-            takes_plain: on_one_machine,
+            allows_plaintext: on_one_machine,
             public: None,
         }
     }
@@ -65,32 +65,34 @@ impl Tls {
     ///
     /// # Errors
     /// If the connection fails or reaches a different node.
-    pub async fn reach(&self, address: &str, number: u64) -> io::Result<Stream> {
+    pub async fn connect(&self, address: &str, number: u64) -> io::Result<Stream> {
         let stream = connect(address).await?;
-        let other = stream.peer_addr()?;
-        let connector = TlsConnector::from(Arc::clone(&self.now().to_peers));
-        match connector.connect(other.ip().into(), stream).await {
+        let peer_address = stream.peer_addr()?;
+        let connector = TlsConnector::from(Arc::clone(&self.current().to_peers));
+        match connector.connect(peer_address.ip().into(), stream).await {
             Ok(mut stream) => {
-                judged(&mut stream).await.map_err(worded)?;
-                let stream = Stream::secured(stream.into(), self, Usage::Serving)?;
-                let certified = stream.certificate().map(|proven| &proven.certified);
-                match certified {
-                    Some(Certified::Node { node, .. }) if *node == number => Ok(stream),
-                    Some(found) => {
-                        let found = found.to_string();
-                        Err(Unsecured::OtherNode { found, wanted: number }.into())
+                await_certificate_check(&mut stream).await.map_err(clarify_tls_error)?;
+                let stream = Stream::secured(stream.into(), self, Usage::ServerAuth)?;
+                let subject = stream.certificate().map(|certificate| &certificate.subject);
+                match subject {
+                    Some(Subject::Node { node, .. }) if *node == number => Ok(stream),
+                    Some(actual) => {
+                        let actual = actual.to_string();
+                        Err(TlsError::WrongNode { found: actual, expected: number }.into())
                     }
-                    None => Err(Unsecured::Theirs(Void::Missing).into()),
+                    None => {
+                        Err(TlsError::PeerCertificateRejected(CertificateRejection::Missing).into())
+                    }
                 }
             }
-            Err(error) if is_here(other) && is_plain(&error) => {
+            Err(error) if is_loopback(peer_address) && is_plaintext_peer(&error) => {
                 tracing::info!(
                     node = number,
                     "local peer does not support TLS yet; using plaintext"
                 );
                 Ok(connect(address).await?.into())
             }
-            Err(error) => Err(worded(error)),
+            Err(error) => Err(clarify_tls_error(error)),
         }
     }
 }
@@ -106,45 +108,48 @@ impl Acceptor {
     ///
     /// # Errors
     /// If TLS is required but not used, or the certificate is rejected.
-    pub async fn take(&self, stream: TcpStream) -> io::Result<Stream> {
-        if self.takes_plain && is_here(stream.peer_addr()?) {
+    pub async fn accept(&self, stream: TcpStream) -> io::Result<Stream> {
+        if self.allows_plaintext && is_loopback(stream.peer_addr()?) {
             let mut first = [0];
-            if stream.peek(&mut first).await? == 0 || first[0] != TLS_BEGINS {
+            if stream.peek(&mut first).await? == 0 || first[0] != TLS_HANDSHAKE_BYTE {
                 return Ok(stream.into());
             }
         }
-        let now = self.tls.now();
-        let config = if self.is_for_peers { &now.peers } else { &now.callers };
+        let current = self.tls.current();
+        let config = if self.is_for_peers { &current.peers } else { &current.callers };
         let config = match &self.public {
             Some(public) => public.added_to(config),
             None => Arc::clone(config),
         };
-        let stream = TlsAcceptor::from(config).accept(stream).await.map_err(worded)?;
-        Stream::secured(stream.into(), &self.tls, Usage::Calling)
+        let stream = TlsAcceptor::from(config).accept(stream).await.map_err(clarify_tls_error)?;
+        Stream::secured(stream.into(), &self.tls, Usage::ClientAuth)
     }
 }
 
 /// A client's TLS configuration for connecting to nodes.
 #[derive(Clone)]
-pub struct Outgoing {
+pub struct ClientTls {
     config: Arc<ClientConfig>,
     /// Whether the client presents a certificate.
-    presents: bool,
+    has_certificate: bool,
 }
 
-impl fmt::Debug for Outgoing {
+impl fmt::Debug for ClientTls {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("TLS")
     }
 }
 
-impl Outgoing {
+impl ClientTls {
     /// Trusts the CAs in a file, or else the system's, and optionally presents a client
     /// certificate.
     ///
     /// # Errors
     /// If one of the files is invalid.
-    pub fn new(authority: Option<&Path>, own: Option<(&Path, &Path)>) -> Result<Self, FileError> {
+    pub fn new(
+        authority: Option<&Path>,
+        identity: Option<(&Path, &Path)>,
+    ) -> Result<Self, FileError> {
         let roots = match authority {
             Some(file) => authorities(file, &files::read(file)?)?,
             None => {
@@ -155,74 +160,75 @@ impl Outgoing {
         };
         let config = ClientConfig::builder_with_provider(provider())
             .with_safe_default_protocol_versions()
-            .map_err(|error| Problem::Impossible(Texts::same(error)))
-            .map_err(|problem| problem.of(Path::new("TLS")))?
+            .map_err(|error| FileProblem::InvalidRequest(Texts::same(error)))
+            .map_err(|problem| problem.in_file(Path::new("TLS")))?
             .with_root_certificates(roots);
-        let mut config = match own {
+        let mut config = match identity {
             None => config.with_no_client_auth(),
             Some((certificate, key)) => {
                 let chain: Vec<CertificateDer<'static>> =
-                    files::items(certificate, &files::read(certificate)?)?;
+                    files::pem_items(certificate, &files::read(certificate)?)?;
                 let keys: Vec<PrivateKeyDer<'static>> =
-                    files::items(key, &files::read_secret(key)?)?;
-                let first = keys.into_iter().next().ok_or_else(|| Problem::Empty.of(key))?;
+                    files::pem_items(key, &files::read_secret(key)?)?;
+                let first =
+                    keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(key))?;
                 if chain.is_empty() {
-                    return Err(Problem::Empty.of(certificate));
+                    return Err(FileProblem::InvalidPem.in_file(certificate));
                 }
                 let config = config.with_client_auth_cert(chain, first);
-                config.map_err(|_| Problem::OtherKey.of(key))?
+                config.map_err(|_| FileProblem::KeyMismatch.in_file(key))?
             }
         };
         config.alpn_protocols = vec![HTTP_2.to_vec()];
-        Ok(Self { config: Arc::new(config), presents: own.is_some() })
+        Ok(Self { config: Arc::new(config), has_certificate: identity.is_some() })
     }
 
     /// Connects to the server at `host:port`.
     ///
     /// # Errors
     /// If the connection fails, or the server's certificate is not trusted for this host.
-    pub async fn reach(&self, address: &str) -> io::Result<Stream> {
+    pub async fn connect(&self, address: &str) -> io::Result<Stream> {
         let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
         let name = ServerName::try_from(host.trim_matches(['[', ']']).to_owned());
         let name = name.map_err(|error| io::Error::new(io::ErrorKind::InvalidInput, error))?;
         let stream = connect(address).await?;
         let stream = TlsConnector::from(Arc::clone(&self.config)).connect(name, stream).await;
-        let mut stream = stream.map_err(worded)?;
-        if self.presents {
-            judged(&mut stream).await.map_err(worded)?;
+        let mut stream = stream.map_err(clarify_tls_error)?;
+        if self.has_certificate {
+            await_certificate_check(&mut stream).await.map_err(clarify_tls_error)?;
         }
         Ok(Stream::trusted(stream.into()))
     }
 }
 
-/// Returns a gRPC channel connector that calls `reach` with a timeout.
+/// Returns a gRPC channel connector that calls `open_stream` with a timeout.
 pub fn connector<F>(
-    within: Duration,
-    reach: impl Fn() -> F + Clone + Send + 'static,
+    timeout: Duration,
+    open_stream: impl Fn() -> F + Clone + Send + 'static,
 ) -> impl Service<Uri, Response = TokioIo<Stream>, Error = io::Error, Future: Send> + Clone
 where
     F: Future<Output = io::Result<Stream>> + Send,
 {
     service_fn(move |_: Uri| {
-        let reach = reach.clone();
+        let open_stream = open_stream.clone();
         async move {
-            let connected = tokio::time::timeout(within, reach()).await;
-            let late = |_| Err(io::Error::from(io::ErrorKind::TimedOut));
-            connected.unwrap_or_else(late).map(TokioIo::new)
+            let connected = tokio::time::timeout(timeout, open_stream()).await;
+            let timed_out = |_| Err(io::Error::from(io::ErrorKind::TimedOut));
+            connected.unwrap_or_else(timed_out).map(TokioIo::new)
         }
     })
 }
 
 /// Waits for the server to accept or reject the client certificate. In TLS 1.3 this follows the
 /// handshake, as an alert or the first session ticket. Some servers send no tickets.
-async fn judged(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
+async fn await_certificate_check(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
     let (socket, session) = stream.get_mut();
-    let judged = async {
+    let checked = async {
         while session.protocol_version() == Some(ProtocolVersion::TLSv1_3)
             && session.tls13_tickets_received() == 0
         {
             socket.readable().await?;
-            match session.read_tls(&mut Ready(socket)) {
+            match session.read_tls(&mut NonBlocking(socket)) {
                 Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
                 Ok(_) => {
                     let read = session.process_new_packets();
@@ -234,13 +240,13 @@ async fn judged(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
         }
         Ok(())
     };
-    tokio::time::timeout(JUDGED_WITHIN, judged).await.unwrap_or(Ok(()))
+    tokio::time::timeout(CERTIFICATE_CHECK_TIMEOUT, checked).await.unwrap_or(Ok(()))
 }
 
 /// A non-blocking reader.
-struct Ready<'a>(&'a TcpStream);
+struct NonBlocking<'a>(&'a TcpStream);
 
-impl io::Read for Ready<'_> {
+impl io::Read for NonBlocking<'_> {
     fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
         self.0.try_read(bytes)
     }
@@ -254,13 +260,13 @@ async fn connect(address: &str) -> io::Result<TcpStream> {
 }
 
 /// Returns whether the address is a loopback address.
-fn is_here(other: SocketAddr) -> bool {
-    other.ip().to_canonical().is_loopback()
+fn is_loopback(peer_address: SocketAddr) -> bool {
+    peer_address.ip().to_canonical().is_loopback()
 }
 
 /// Returns whether a handshake error indicates a server that does not speak TLS.
-fn is_plain(error: &io::Error) -> bool {
+fn is_plaintext_peer(error: &io::Error) -> bool {
     use io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
     matches!(error.kind(), BrokenPipe | ConnectionReset | UnexpectedEof)
-        || Unsecured::of(error) == Some(Unsecured::Plain)
+        || TlsError::of(error) == Some(TlsError::NoTls)
 }

@@ -23,34 +23,34 @@ pub struct FileError {
     /// The file's path.
     pub file: PathBuf,
     /// The problem with the file.
-    pub problem: Problem,
+    pub problem: FileProblem,
 }
 
 /// A problem with a certificate or key file.
 #[derive(Debug)]
-pub enum Problem {
+pub enum FileProblem {
     /// Reading or writing the file failed.
-    System(io::Error),
+    Io(io::Error),
     /// Other users may access the secret in it, or its group may change it.
-    OthersRead {
+    InsecurePermissions {
         /// The file's permissions.
         mode: u32,
     },
     /// The expected PEM content is missing or corrupt.
-    Empty,
+    InvalidPem,
     /// The key does not match the certificate.
-    OtherKey,
+    KeyMismatch,
     /// The certificate would be rejected.
-    Void(crate::Void),
+    InvalidCertificate(crate::CertificateRejection),
     /// The certificate has the wrong subject.
-    OtherName {
+    WrongSubject {
         /// The actual subject.
         found: String,
         /// The expected subject.
-        wanted: String,
+        expected: String,
     },
     /// The requested certificate operation is invalid. Holds the reason in Spanish and English.
-    Impossible(Texts<String>),
+    InvalidRequest(Texts<String>),
 }
 
 impl FileError {
@@ -60,26 +60,28 @@ impl FileError {
     }
 }
 
-impl Problem {
+impl FileProblem {
     /// Returns the description in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::System(error) => i18n::io_error(error),
-            Self::OthersRead { mode } => {
+            Self::Io(error) => i18n::io_error(error),
+            Self::InsecurePermissions { mode } => {
                 t!("auth-mode-lets-others-read", mode = format!("{mode:o}"))
             }
-            Self::Empty => t!("auth-not-hold-should-pem").into(),
-            Self::OtherKey => t!("auth-key-another-certificate").into(),
-            Self::Void(void) => void.texts().into(),
-            Self::OtherName { found, wanted } => t!("auth-found-should-wanted", found, wanted),
-            Self::Impossible(what) => what.clone(),
+            Self::InvalidPem => t!("auth-not-hold-should-pem").into(),
+            Self::KeyMismatch => t!("auth-key-another-certificate").into(),
+            Self::InvalidCertificate(reason) => reason.texts().into(),
+            Self::WrongSubject { found, expected } => {
+                t!("auth-found-should-wanted", found, wanted = expected)
+            }
+            Self::InvalidRequest(texts) => texts.clone(),
         }
     }
 
     /// Attaches the file's path to the problem.
     #[must_use]
-    pub fn of(self, file: &Path) -> FileError {
+    pub fn in_file(self, file: &Path) -> FileError {
         FileError { file: file.to_path_buf(), problem: self }
     }
 }
@@ -89,7 +91,7 @@ pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
     let mut bytes = Vec::new();
     if !file.as_os_str().is_empty() {
         let read = File::open(file).and_then(|open| open.take(BYTES_MAX).read_to_end(&mut bytes));
-        read.map_err(|error| Problem::System(error).of(file))?;
+        read.map_err(|error| FileProblem::Io(error).in_file(file))?;
     }
     Ok(bytes)
 }
@@ -101,37 +103,37 @@ pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
 pub fn secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
     let bytes = read_secret(file)?;
     let text = std::str::from_utf8(&bytes);
-    let text = text.map_err(|error| Problem::System(io::Error::other(error)).of(file))?;
+    let text = text.map_err(|error| FileProblem::Io(io::Error::other(error)).in_file(file))?;
     Ok(Zeroizing::new(text.to_owned()))
 }
 
 /// Reads a secret file, to which only its owner and group may have access.
 pub(crate) fn read_secret(file: &Path) -> Result<Zeroizing<Vec<u8>>, FileError> {
-    let about = std::fs::metadata(file).map_err(|error| Problem::System(error).of(file))?;
-    let mode = about.permissions().mode() & 0o777;
+    let metadata = std::fs::metadata(file).map_err(|error| FileProblem::Io(error).in_file(file))?;
+    let mode = metadata.permissions().mode() & 0o777;
     if mode & FORBIDDEN_MODE != 0 {
-        return Err(Problem::OthersRead { mode }.of(file));
+        return Err(FileProblem::InsecurePermissions { mode }.in_file(file));
     }
     read(file).map(Zeroizing::new)
 }
 
 /// Parses all PEM items of one type from a file's contents.
-pub(crate) fn items<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Vec<T>, FileError> {
+pub(crate) fn pem_items<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Vec<T>, FileError> {
     let read: Result<Vec<T>, pem::Error> = T::pem_slice_iter(bytes).collect();
-    read.map_err(|_| Problem::Empty.of(file))
+    read.map_err(|_| FileProblem::InvalidPem.in_file(file))
 }
 
 /// Replaces a file atomically: readers see either the old or the new contents.
 pub(crate) fn write(file: &Path, bytes: &[u8], mode: u32) -> Result<(), FileError> {
-    let unfinished = file.with_extension("unfinished");
-    let written = || {
+    let temporary = file.with_extension("unfinished");
+    let replace = || {
         let mut open = OpenOptions::new();
-        let mut open = open.write(true).create(true).truncate(true).mode(mode).open(&unfinished)?;
+        let mut open = open.write(true).create(true).truncate(true).mode(mode).open(&temporary)?;
         open.write_all(bytes)?;
         open.sync_all()?;
-        std::fs::rename(&unfinished, file)
+        std::fs::rename(&temporary, file)
     };
-    written().map_err(|error| Problem::System(error).of(file))
+    replace().map_err(|error| FileProblem::Io(error).in_file(file))
 }
 
 /// The paths of a node's TLS files. An empty path means none.
@@ -169,7 +171,7 @@ mod tests {
             std::fs::set_permissions(&file, permissions).expect("the test owns the file");
             assert_eq!(read_secret(&file).is_ok(), expected, "{mode:o}");
         }
-        let refused = read_secret(&file).expect_err("others may read it").to_string();
-        assert!(refused.contains("mode 604 lets others read or change it (chmod 600"), "{refused}");
+        let message = read_secret(&file).expect_err("others may read it").to_string();
+        assert!(message.contains("mode 604 lets others read or change it (chmod 600"), "{message}");
     }
 }

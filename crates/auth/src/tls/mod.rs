@@ -9,9 +9,9 @@ pub(crate) mod public_certificate;
 pub(crate) mod stream;
 pub(crate) mod trust;
 
-use crate::tls::files::Problem;
-use crate::tls::trust::{Trust, Usage, Verifier};
-use crate::{Certificate, Certified, FileError, TlsFiles, Void};
+use crate::tls::files::FileProblem;
+use crate::tls::trust::{TrustStore, Usage, Verifier};
+use crate::{Certificate, CertificateRejection, FileError, Subject, TlsFiles};
 use i18n::t;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
@@ -26,10 +26,10 @@ use webpki::EndEntityCert;
 use zeroize::Zeroizing;
 
 /// The polling interval of the files. A revocation takes effect within this time.
-pub(crate) const LOOK_INTERVAL: Duration = Duration::from_secs(2);
+pub(crate) const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How many days before its certificate expires a node starts to warn, once a day.
-pub(crate) const WARNED_DAYS: u64 = 14;
+pub(crate) const EXPIRY_WARNING_DAYS: u64 = 14;
 pub(crate) const DAY: u64 = 86_400;
 
 /// The ALPN protocol ids.
@@ -45,7 +45,7 @@ pub(crate) struct Loaded {
     /// The node's own certificate.
     pub own: Certificate,
     /// The trusted CAs and revocation lists.
-    pub trust: Arc<Trust>,
+    pub trust: Arc<TrustStore>,
     /// The server configuration for clients, whose certificates are optional.
     pub callers: Arc<ServerConfig>,
     /// The server configuration for peers.
@@ -65,7 +65,7 @@ struct Contents {
 
 impl fmt::Debug for Tls {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "TLS of {}", self.0.borrow().own.certified)
+        write!(f, "TLS of {}", self.0.borrow().own.subject)
     }
 }
 
@@ -77,21 +77,21 @@ impl Tls {
     /// What is wrong with one of the files.
     pub fn check(
         files: &TlsFiles,
-        node: &Certified,
+        node: &Subject,
         address: Option<IpAddr>,
     ) -> Result<Certificate, FileError> {
         let (contents, file) = (Contents::read(files)?, &files.certificate);
         let Loaded { own, trust, .. } = Loaded::new(files, &contents, node)?;
-        let chain: Vec<CertificateDer<'static>> = files::items(file, &contents.certificate)?;
-        if trust.judge(&chain, Usage::Calling, UnixTime::now()).is_err() {
+        let chain: Vec<CertificateDer<'static>> = files::pem_items(file, &contents.certificate)?;
+        if trust.verify(&chain, Usage::ClientAuth, UnixTime::now()).is_err() {
             let texts = t!("auth-cannot-connect-other-nodes");
-            return Err(Problem::Impossible(texts.into()).of(file));
+            return Err(FileProblem::InvalidRequest(texts.into()).in_file(file));
         }
         let leaf = chain.first().and_then(|first| EndEntityCert::try_from(first).ok());
         match address.zip(leaf) {
             Some((ip, leaf)) if leaf.verify_is_valid_for_subject_name(&ip.into()).is_err() => {
                 let texts = t!("auth-not-valid-node-address", ip);
-                Err(Problem::Impossible(texts).of(file))
+                Err(FileProblem::InvalidRequest(texts).in_file(file))
             }
             _ => Ok(own),
         }
@@ -102,40 +102,41 @@ impl Tls {
     ///
     /// # Errors
     /// If one of the files is invalid.
-    pub fn open(files: TlsFiles, node: Certified) -> Result<Self, FileError> {
+    pub fn open(files: TlsFiles, node: Subject) -> Result<Self, FileError> {
         let contents = Contents::read(&files)?;
         let loaded = Loaded::new(&files, &contents, &node)?;
         let sender = Arc::new(watch::Sender::new(Arc::new(loaded)));
-        tokio::spawn(follow(files, node, contents, Arc::downgrade(&sender)));
+        tokio::spawn(reload_loop(files, node, contents, Arc::downgrade(&sender)));
         Ok(Self(sender))
     }
 
     /// Returns the current configuration.
-    pub(crate) fn now(&self) -> Arc<Loaded> {
+    pub(crate) fn current(&self) -> Arc<Loaded> {
         Arc::clone(&self.0.borrow())
     }
 
     /// Waits until an accepted certificate becomes invalid, and returns the reason.
-    pub(crate) fn over(
+    pub(crate) fn wait_until_invalid(
         &self,
         chain: Vec<CertificateDer<'static>>,
         usage: Usage,
-        until: u64,
-    ) -> impl Future<Output = Void> + Send + use<> {
-        let mut news = self.0.subscribe();
+        expires_at: u64,
+    ) -> impl Future<Output = CertificateRejection> + Send + use<> {
+        let mut updates = self.0.subscribe();
         async move {
             loop {
-                let (trust, now) = (Arc::clone(&news.borrow_and_update().trust), UnixTime::now());
-                if let Err(void) = trust.judge(&chain, usage, now) {
-                    return void;
+                let (trust, now) =
+                    (Arc::clone(&updates.borrow_and_update().trust), UnixTime::now());
+                if let Err(reason) = trust.verify(&chain, usage, now) {
+                    return reason;
                 }
                 // Sleep at most a day, because the system clock may be adjusted.
-                let left = until.saturating_sub(now.as_secs()).min(DAY) + 1;
+                let seconds_left = expires_at.saturating_sub(now.as_secs()).min(DAY) + 1;
                 tokio::select! {
-                    changed = news.changed() => if changed.is_err() {
+                    changed = updates.changed() => if changed.is_err() {
                         return std::future::pending().await;
                     },
-                    () = tokio::time::sleep(Duration::from_secs(left)) => {}
+                    () = tokio::time::sleep(Duration::from_secs(seconds_left)) => {}
                 }
             }
         }
@@ -154,28 +155,34 @@ impl Contents {
 }
 
 impl Loaded {
-    fn new(files: &TlsFiles, contents: &Contents, node: &Certified) -> Result<Self, FileError> {
+    fn new(files: &TlsFiles, contents: &Contents, node: &Subject) -> Result<Self, FileError> {
         let provider = provider();
         let algorithms = provider.signature_verification_algorithms;
         let Contents { certificate, key, authorities, revoked } = contents;
-        let trust = Trust::new(files, authorities, revoked, algorithms, node.cluster())?;
+        let trust = TrustStore::new(files, authorities, revoked, algorithms, node.cluster())?;
         let trust = Arc::new(trust);
-        let chain: Vec<CertificateDer<'static>> = files::items(&files.certificate, certificate)?;
-        let keys: Vec<PrivateKeyDer<'static>> = files::items(&files.key, key)?;
-        let key = keys.into_iter().next().ok_or_else(|| Problem::Empty.of(&files.key))?;
-        let own = trust.judge(&chain, Usage::Serving, UnixTime::now());
-        let own = own.map_err(|void| Problem::Void(void).of(&files.certificate))?;
-        if own.certified != *node {
-            let (found, wanted) = (own.certified.to_string(), node.to_string());
-            return Err(Problem::OtherName { found, wanted }.of(&files.certificate));
+        let chain: Vec<CertificateDer<'static>> =
+            files::pem_items(&files.certificate, certificate)?;
+        let keys: Vec<PrivateKeyDer<'static>> = files::pem_items(&files.key, key)?;
+        let key =
+            keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(&files.key))?;
+        let own = trust.verify(&chain, Usage::ServerAuth, UnixTime::now());
+        let own = own.map_err(|reason| {
+            FileProblem::InvalidCertificate(reason).in_file(&files.certificate)
+        })?;
+        if own.subject != *node {
+            let (found, expected) = (own.subject.to_string(), node.to_string());
+            return Err(FileProblem::WrongSubject { found, expected }.in_file(&files.certificate));
         }
-        let verifier = |must| Arc::new(Verifier { trust: Arc::clone(&trust), must });
-        let server = |versions: &[&'static SupportedProtocolVersion], must, spoken: &[&[u8]]| {
+        let verifier = |required| Arc::new(Verifier { trust: Arc::clone(&trust), required });
+        let server = |versions: &[&'static SupportedProtocolVersion],
+                      required,
+                      protocols: &[&[u8]]| {
             let mut config = ServerConfig::builder_with_provider(Arc::clone(&provider))
                 .with_protocol_versions(versions)?
-                .with_client_cert_verifier(verifier(must))
+                .with_client_cert_verifier(verifier(required))
                 .with_single_cert(chain.clone(), key.clone_key())?;
-            config.alpn_protocols = spoken.iter().map(|one| one.to_vec()).collect();
+            config.alpn_protocols = protocols.iter().map(|protocol| protocol.to_vec()).collect();
             Ok(Arc::new(config))
         };
         let client = || {
@@ -188,12 +195,12 @@ impl Loaded {
             Ok(Arc::new(config))
         };
         // Any failure here is caused by the key.
-        let other_key = |_: rustls::Error| Problem::OtherKey.of(&files.key);
+        let key_mismatch = |_: rustls::Error| FileProblem::KeyMismatch.in_file(&files.key);
         Ok(Self {
             own,
-            callers: server(&[&TLS13, &TLS12], false, &[HTTP_2, HTTP_1]).map_err(other_key)?,
-            peers: server(&[&TLS13], true, &[HTTP_2]).map_err(other_key)?,
-            to_peers: client().map_err(other_key)?,
+            callers: server(&[&TLS13, &TLS12], false, &[HTTP_2, HTTP_1]).map_err(key_mismatch)?,
+            peers: server(&[&TLS13], true, &[HTTP_2]).map_err(key_mismatch)?,
+            to_peers: client().map_err(key_mismatch)?,
             trust,
         })
     }
@@ -209,45 +216,45 @@ pub(crate) fn provider() -> Arc<CryptoProvider> {
 }
 
 /// Polls the files until the configuration is dropped.
-async fn follow(
+async fn reload_loop(
     files: TlsFiles,
-    node: Certified,
-    mut known: Contents,
+    node: Subject,
+    mut previous: Contents,
     sender: Weak<watch::Sender<Arc<Loaded>>>,
 ) {
     let _guard = crate::supervision::Guard("tls-reload");
-    let (mut told, mut warned) = (String::new(), u64::MAX);
+    let (mut logged, mut warned_days) = (String::new(), u64::MAX);
     loop {
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(RELOAD_INTERVAL).await;
         let Some(sender) = sender.upgrade() else {
             return;
         };
-        let read = Contents::read(&files).and_then(|contents| {
-            let changed = contents != known;
+        let result = Contents::read(&files).and_then(|contents| {
+            let changed = contents != previous;
             let loaded = changed.then(|| Loaded::new(&files, &contents, &node)).transpose()?;
             Ok(loaded.map(|loaded| (contents, loaded)))
         });
-        match read {
-            Ok(None) => told.clear(),
+        match result {
+            Ok(None) => logged.clear(),
             Ok(Some((contents, loaded))) => {
-                let days = loaded.own.until.saturating_sub(UnixTime::now().as_secs()) / DAY;
+                let days = loaded.own.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY;
                 tracing::info!(days, "TLS files reloaded");
                 sender.send_replace(Arc::new(loaded));
-                (known, warned) = (contents, u64::MAX);
-                told.clear();
+                (previous, warned_days) = (contents, u64::MAX);
+                logged.clear();
             }
             Err(error) => {
                 let problem = error.to_string();
-                if problem != told {
+                if problem != logged {
                     tracing::warn!(problem, "TLS files are invalid; keeping the loaded ones");
-                    told = problem;
+                    logged = problem;
                 }
             }
         }
-        let days = sender.borrow().own.until.saturating_sub(UnixTime::now().as_secs()) / DAY;
-        if days < WARNED_DAYS.min(warned) {
+        let days = sender.borrow().own.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY;
+        if days < EXPIRY_WARNING_DAYS.min(warned_days) {
             tracing::warn!(days, "node certificate expires soon; renew it");
-            warned = days;
+            warned_days = days;
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Certificate parsing, and the reasons for rejecting a certificate.
 
-use crate::tls::files::{self, FileError, Problem};
-use crate::{Certificate, Certified};
+use crate::tls::files::{self, FileError, FileProblem};
+use crate::{Certificate, Subject};
 use i18n::{Message, t};
 use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::{AlertDescription, CertificateError};
@@ -12,37 +12,37 @@ use webpki::{EndEntityCert, Error, KeyUsage};
 
 /// The reason why a certificate is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Void {
+pub enum CertificateRejection {
     /// It cannot be parsed, or its signature is invalid.
     Malformed,
     /// It has expired.
     Expired,
     /// It is not yet valid.
-    Early,
+    NotYetValid,
     /// It was revoked.
     Revoked,
     /// It was not issued by a trusted CA.
     UnknownAuthority,
     /// Its key usage does not allow this purpose.
-    OtherUse,
+    WrongUsage,
     /// It is not valid for the address that was called.
-    OtherAddress,
+    WrongAddress,
     /// Its subject does not belong to this cluster.
-    OtherCluster,
+    WrongCluster,
     /// A certificate is required, but none was presented.
     Missing,
 }
 
-impl Void {
+impl CertificateRejection {
     pub(crate) const ALL: [Self; 9] = [
         Self::Malformed,
         Self::Expired,
-        Self::Early,
+        Self::NotYetValid,
         Self::Revoked,
         Self::UnknownAuthority,
-        Self::OtherUse,
-        Self::OtherAddress,
-        Self::OtherCluster,
+        Self::WrongUsage,
+        Self::WrongAddress,
+        Self::WrongCluster,
         Self::Missing,
     ];
 
@@ -52,14 +52,14 @@ impl Void {
         match self {
             Self::Malformed => t!("auth-damaged"),
             Self::Expired => t!("auth-expired"),
-            Self::Early => t!("auth-not-valid-yet"),
+            Self::NotYetValid => t!("auth-not-valid-yet"),
             Self::Revoked => t!("auth-revoked"),
             Self::UnknownAuthority => {
                 t!("auth-unknown-authority-issued")
             }
-            Self::OtherUse => t!("auth-not-use"),
-            Self::OtherAddress => t!("auth-another-address"),
-            Self::OtherCluster => {
+            Self::WrongUsage => t!("auth-not-use"),
+            Self::WrongAddress => t!("auth-another-address"),
+            Self::WrongCluster => {
                 t!("auth-names-nobody-cluster")
             }
             Self::Missing => t!("auth-none"),
@@ -67,25 +67,25 @@ impl Void {
     }
 
     /// Converts the TLS alert with which the peer rejected a certificate.
-    pub(crate) const fn of_alert(alert: AlertDescription) -> Option<Self> {
+    pub(crate) const fn from_alert(alert: AlertDescription) -> Option<Self> {
         Some(match alert {
             AlertDescription::BadCertificate | AlertDescription::DecryptError => Self::Malformed,
             AlertDescription::CertificateExpired => Self::Expired,
             AlertDescription::CertificateRevoked => Self::Revoked,
             AlertDescription::UnknownCA => Self::UnknownAuthority,
-            AlertDescription::UnsupportedCertificate => Self::OtherUse,
-            AlertDescription::AccessDenied => Self::OtherCluster,
+            AlertDescription::UnsupportedCertificate => Self::WrongUsage,
+            AlertDescription::AccessDenied => Self::WrongCluster,
             AlertDescription::CertificateRequired => Self::Missing,
             _ => return None,
         })
     }
 
     /// Converts the error with which this side rejected a certificate.
-    pub(crate) const fn of(error: &CertificateError) -> Self {
+    pub(crate) const fn from_error(error: &CertificateError) -> Self {
         match error {
             CertificateError::Expired | CertificateError::ExpiredContext { .. } => Self::Expired,
             CertificateError::NotValidYet | CertificateError::NotValidYetContext { .. } => {
-                Self::Early
+                Self::NotYetValid
             }
             CertificateError::Revoked => Self::Revoked,
             // A different CA with the same name yields a bad signature.
@@ -93,47 +93,47 @@ impl Void {
                 Self::UnknownAuthority
             }
             CertificateError::InvalidPurpose | CertificateError::InvalidPurposeContext { .. } => {
-                Self::OtherUse
+                Self::WrongUsage
             }
             CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
-                Self::OtherAddress
+                Self::WrongAddress
             }
-            CertificateError::ApplicationVerificationFailure => Self::OtherCluster,
+            CertificateError::ApplicationVerificationFailure => Self::WrongCluster,
             _ => Self::Malformed,
         }
     }
 }
 
-impl From<Void> for rustls::Error {
-    fn from(void: Void) -> Self {
-        Self::InvalidCertificate(match void {
-            Void::Malformed => CertificateError::BadEncoding,
-            Void::Expired => CertificateError::Expired,
-            Void::Early => CertificateError::NotValidYet,
-            Void::Revoked => CertificateError::Revoked,
-            Void::UnknownAuthority => CertificateError::UnknownIssuer,
-            Void::OtherUse => CertificateError::InvalidPurpose,
-            Void::OtherAddress => CertificateError::NotValidForName,
-            Void::OtherCluster => CertificateError::ApplicationVerificationFailure,
-            Void::Missing => return Self::NoCertificatesPresented,
+impl From<CertificateRejection> for rustls::Error {
+    fn from(reason: CertificateRejection) -> Self {
+        Self::InvalidCertificate(match reason {
+            CertificateRejection::Malformed => CertificateError::BadEncoding,
+            CertificateRejection::Expired => CertificateError::Expired,
+            CertificateRejection::NotYetValid => CertificateError::NotValidYet,
+            CertificateRejection::Revoked => CertificateError::Revoked,
+            CertificateRejection::UnknownAuthority => CertificateError::UnknownIssuer,
+            CertificateRejection::WrongUsage => CertificateError::InvalidPurpose,
+            CertificateRejection::WrongAddress => CertificateError::NotValidForName,
+            CertificateRejection::WrongCluster => CertificateError::ApplicationVerificationFailure,
+            CertificateRejection::Missing => return Self::NoCertificatesPresented,
         })
     }
 }
 
-impl From<Error> for Void {
+impl From<Error> for CertificateRejection {
     fn from(error: Error) -> Self {
         match error {
             Error::CertExpired { .. } => Self::Expired,
-            Error::CertNotValidYet { .. } => Self::Early,
+            Error::CertNotValidYet { .. } => Self::NotYetValid,
             Error::CertRevoked => Self::Revoked,
             Error::UnknownIssuer | Error::InvalidSignatureForPublicKey => Self::UnknownAuthority,
-            Error::RequiredEkuNotFoundContext(_) | Error::CaUsedAsEndEntity => Self::OtherUse,
+            Error::RequiredEkuNotFoundContext(_) | Error::CaUsedAsEndEntity => Self::WrongUsage,
             _ => Self::Malformed,
         }
     }
 }
 
-impl Certified {
+impl Subject {
     /// Returns the name of the subject's cluster.
     #[must_use]
     pub fn cluster(&self) -> &str {
@@ -151,30 +151,31 @@ impl Certificate {
     /// # Errors
     /// If there is none, or it has no cupo subject.
     pub fn read(file: &Path) -> Result<Self, FileError> {
-        let found: Vec<CertificateDer<'_>> = files::items(file, &files::read(file)?)?;
-        let first = found.first().ok_or_else(|| Problem::Empty.of(file))?;
-        Self::from_der(first).map_err(|void| Problem::Void(void).of(file))
+        let chain: Vec<CertificateDer<'_>> = files::pem_items(file, &files::read(file)?)?;
+        let first = chain.first().ok_or_else(|| FileProblem::InvalidPem.in_file(file))?;
+        Self::from_der(first)
+            .map_err(|reason| FileProblem::InvalidCertificate(reason).in_file(file))
     }
 
     /// Parses a certificate without verifying it.
     ///
     /// # Errors
     /// If it cannot be parsed, or has no cupo subject.
-    pub fn from_der(der: &CertificateDer<'_>) -> Result<Self, Void> {
-        let read = EndEntityCert::try_from(der)?;
-        let certified = read.valid_uri_names().find_map(|name| name.parse().ok());
-        let certified = certified.ok_or(Void::OtherCluster)?;
-        Ok(Self { certified, thumbprint: Sha256::digest(der).into(), until: until(&read)? })
+    pub fn from_der(der: &CertificateDer<'_>) -> Result<Self, CertificateRejection> {
+        let leaf = EndEntityCert::try_from(der)?;
+        let subject = leaf.valid_uri_names().find_map(|name| name.parse().ok());
+        let subject = subject.ok_or(CertificateRejection::WrongCluster)?;
+        Ok(Self { subject, thumbprint: Sha256::digest(der).into(), expires_at: expires_at(&leaf)? })
     }
 }
 
 /// Returns the expiry in Unix seconds. webpki reveals it only in an expiry error, so this verifies
 /// the certificate at the maximum time.
-pub(crate) fn until(read: &EndEntityCert<'_>) -> Result<u64, Void> {
+pub(crate) fn expires_at(leaf: &EndEntityCert<'_>) -> Result<u64, CertificateRejection> {
     let end = UnixTime::since_unix_epoch(Duration::from_secs(u64::MAX));
     let usage = KeyUsage::client_auth();
-    match read.verify_for_usage(&[], &[], &[], end, usage, None, None) {
+    match leaf.verify_for_usage(&[], &[], &[], end, usage, None, None) {
         Err(Error::CertExpired { not_after, .. }) => Ok(not_after.as_secs()),
-        _ => Err(Void::Malformed),
+        _ => Err(CertificateRejection::Malformed),
     }
 }

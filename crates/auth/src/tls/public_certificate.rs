@@ -4,10 +4,10 @@
 //! peers, still get the node's own certificate. It is reloaded independently of the node's files,
 //! so that a failed renewal cannot hold back a revocation.
 
-use crate::tls::files::{self, Problem};
-use crate::tls::presented::until;
-use crate::tls::{DAY, LOOK_INTERVAL, WARNED_DAYS, provider};
-use crate::{FileError, Void};
+use crate::tls::files::{self, FileProblem};
+use crate::tls::presented::expires_at;
+use crate::tls::{DAY, EXPIRY_WARNING_DAYS, RELOAD_INTERVAL, provider};
+use crate::{CertificateRejection, FileError};
 use i18n::t;
 use rustls::ServerConfig;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
@@ -26,7 +26,7 @@ pub struct PublicCertificate(watch::Receiver<Loaded>);
 struct Loaded {
     key: Arc<CertifiedKey>,
     /// The end of its validity, in seconds of Unix time.
-    until: u64,
+    expires_at: u64,
 }
 
 impl PublicCertificate {
@@ -61,19 +61,23 @@ impl PublicCertificate {
 impl Loaded {
     fn read(certificate: &Path, key: &Path) -> Result<Self, FileError> {
         let chain: Vec<CertificateDer<'static>> =
-            files::items(certificate, &files::read(certificate)?)?;
-        let invalid = |void| Problem::Void(void).of(certificate);
-        let first = chain.first().ok_or_else(|| Problem::Empty.of(certificate))?;
+            files::pem_items(certificate, &files::read(certificate)?)?;
+        let invalid = |reason| FileProblem::InvalidCertificate(reason).in_file(certificate);
+        let first = chain.first().ok_or_else(|| FileProblem::InvalidPem.in_file(certificate))?;
         let leaf = EndEntityCert::try_from(first).map_err(|error| invalid(error.into()))?;
         if leaf.valid_dns_names().next().is_none() {
             let texts = t!("auth-first-certificate-no-dns");
-            return Err(Problem::Impossible(texts.into()).of(certificate));
+            return Err(FileProblem::InvalidRequest(texts.into()).in_file(certificate));
         }
-        let until = until(&leaf).map_err(invalid)?;
-        let keys: Vec<PrivateKeyDer<'static>> = files::items(key, &files::read_secret(key)?)?;
-        let private = keys.into_iter().next().ok_or_else(|| Problem::Empty.of(key))?;
+        let expires_at = expires_at(&leaf).map_err(invalid)?;
+        let keys: Vec<PrivateKeyDer<'static>> = files::pem_items(key, &files::read_secret(key)?)?;
+        let private =
+            keys.into_iter().next().ok_or_else(|| FileProblem::InvalidPem.in_file(key))?;
         let paired = CertifiedKey::from_der(chain, private, &provider());
-        Ok(Self { key: Arc::new(paired.map_err(|_| Problem::OtherKey.of(key))?), until })
+        Ok(Self {
+            key: Arc::new(paired.map_err(|_| FileProblem::KeyMismatch.in_file(key))?),
+            expires_at,
+        })
     }
 
     /// Checks the validity period and the key usage. Which CAs to trust is the client's decision.
@@ -85,12 +89,15 @@ impl Loaded {
         match verified {
             // A self-signed certificate is usually marked as a CA.
             Ok(()) | Err(Error::UnknownIssuer | Error::CaUsedAsEndEntity) => Ok(()),
-            Err(error) => Err(Problem::Void(Void::from(error)).of(file)),
+            Err(error) => {
+                Err(FileProblem::InvalidCertificate(CertificateRejection::from(error))
+                    .in_file(file))
+            }
         }
     }
 
     fn days_left(&self) -> u64 {
-        self.until.saturating_sub(UnixTime::now().as_secs()) / DAY
+        self.expires_at.saturating_sub(UnixTime::now().as_secs()) / DAY
     }
 }
 
@@ -114,7 +121,7 @@ impl ResolvesServerCert for ByName {
 
 /// Polls the files for as long as the certificate is in use. Each problem is logged once.
 async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<Loaded>) {
-    let (mut logged, mut warned_days) = (String::new(), WARNED_DAYS);
+    let (mut logged, mut warned_days) = (String::new(), EXPIRY_WARNING_DAYS);
     while !current.is_closed() {
         let read = Loaded::read(&certificate, &key);
         match read.and_then(|loaded| loaded.check_validity(&certificate).map(|()| loaded)) {
@@ -123,7 +130,7 @@ async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<Loade
                 if loaded.key.cert != current.borrow().key.cert {
                     tracing::info!(days = loaded.days_left(), "public certificate reloaded");
                     current.send_replace(loaded);
-                    warned_days = WARNED_DAYS;
+                    warned_days = EXPIRY_WARNING_DAYS;
                 }
             }
             Err(error) if error.to_string() == logged => {}
@@ -137,6 +144,6 @@ async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<Loade
             tracing::warn!(days, "public certificate expires soon; renew it");
             warned_days = days;
         }
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(RELOAD_INTERVAL).await;
     }
 }

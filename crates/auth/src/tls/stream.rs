@@ -3,7 +3,7 @@
 
 use crate::tls::Tls;
 use crate::tls::trust::Usage;
-use crate::{Certificate, Void};
+use crate::{Certificate, CertificateRejection};
 use i18n::{Texts, t};
 use rustls::pki_types::CertificateDer;
 use std::error::Error;
@@ -18,100 +18,108 @@ use tokio_rustls::TlsStream;
 /// The reason why a TLS connection failed or was closed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.texts().en)]
-pub enum Unsecured {
+pub enum TlsError {
     /// This side rejected the peer's certificate.
-    Theirs(Void),
+    PeerCertificateRejected(CertificateRejection),
     /// The peer rejected this side's certificate.
-    Ours(Void),
+    OwnCertificateRejected(CertificateRejection),
     /// The peer does not use TLS.
-    Plain,
+    NoTls,
     /// The address belongs to a different node than expected.
-    OtherNode {
+    WrongNode {
         /// The subject of the peer's certificate.
         found: String,
         /// The expected node id.
-        wanted: u64,
+        expected: u64,
     },
 }
 
-impl Unsecured {
+impl TlsError {
     /// Returns the message in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Theirs(void) => {
-                let texts = void.texts();
+            Self::PeerCertificateRejected(reason) => {
+                let texts = reason.texts();
                 t!("auth-certificate-refused", detail = texts)
             }
-            Self::Ours(void) => {
-                let texts = void.texts();
+            Self::OwnCertificateRejected(reason) => {
+                let texts = reason.texts();
                 t!("auth-refuses-certificate-shown", detail = texts)
             }
-            Self::Plain => t!("auth-speaks-no-tls").into(),
-            Self::OtherNode { found, wanted } => t!("auth-not-node", found, wanted),
+            Self::NoTls => t!("auth-speaks-no-tls").into(),
+            Self::WrongNode { found, expected } => t!("auth-not-node", found, wanted = expected),
         }
     }
 
     /// Searches an error's source chain for a TLS failure.
     #[must_use]
-    pub fn behind(error: &(dyn Error + 'static)) -> Option<Self> {
+    pub fn find_in(error: &(dyn Error + 'static)) -> Option<Self> {
         std::iter::successors(Some(error), |&error| error.source()).find_map(|error| {
-            let known = error.downcast_ref().and_then(Self::of);
-            known.or_else(|| Self::of_words(&error.to_string()))
+            let failure = error.downcast_ref().and_then(Self::of);
+            failure.or_else(|| Self::from_message(&error.to_string()))
         })
     }
 
     /// Recognizes a TLS failure by its English message, because HTTP/2 errors preserve only the
     /// text.
-    fn of_words(words: &str) -> Option<Self> {
-        let mut all = Void::ALL.into_iter().flat_map(|void| [Self::Ours(void), Self::Theirs(void)]);
-        all.find(|one| words.contains(&one.texts().en))
+    fn from_message(message: &str) -> Option<Self> {
+        let mut all = CertificateRejection::ALL.into_iter().flat_map(|reason| {
+            [Self::OwnCertificateRejected(reason), Self::PeerCertificateRejected(reason)]
+        });
+        all.find(|item| message.contains(&item.texts().en))
     }
 
     /// Extracts the TLS failure from an I/O error, if there is one.
     #[must_use]
     pub fn of(error: &io::Error) -> Option<Self> {
         let inner = error.get_ref()?;
-        if let Some(known) = inner.downcast_ref::<Self>() {
-            return Some(known.clone());
+        if let Some(failure) = inner.downcast_ref::<Self>() {
+            return Some(failure.clone());
         }
         match inner.downcast_ref::<rustls::Error>()? {
-            rustls::Error::AlertReceived(alert) => Void::of_alert(*alert).map(Self::Ours),
-            rustls::Error::InvalidCertificate(error) => Some(Self::Theirs(Void::of(error))),
-            rustls::Error::NoCertificatesPresented => Some(Self::Theirs(Void::Missing)),
-            rustls::Error::InvalidMessage(_) => Some(Self::Plain),
+            rustls::Error::AlertReceived(alert) => {
+                CertificateRejection::from_alert(*alert).map(Self::OwnCertificateRejected)
+            }
+            rustls::Error::InvalidCertificate(error) => {
+                Some(Self::PeerCertificateRejected(CertificateRejection::from_error(error)))
+            }
+            rustls::Error::NoCertificatesPresented => {
+                Some(Self::PeerCertificateRejected(CertificateRejection::Missing))
+            }
+            rustls::Error::InvalidMessage(_) => Some(Self::NoTls),
             _ => None,
         }
     }
 }
 
-impl From<Unsecured> for io::Error {
-    fn from(error: Unsecured) -> Self {
+impl From<TlsError> for io::Error {
+    fn from(error: TlsError) -> Self {
         Self::new(io::ErrorKind::PermissionDenied, error)
     }
 }
 
 /// Replaces a certificate error with a readable one, and returns other errors unchanged.
-pub(crate) fn worded(error: io::Error) -> io::Error {
-    Unsecured::of(&error).map_or(error, Into::into)
+pub(crate) fn clarify_tls_error(error: io::Error) -> io::Error {
+    TlsError::of(&error).map_or(error, Into::into)
 }
 
 /// A TLS or plaintext connection.
 pub struct Stream {
-    way: Way,
+    transport: Transport,
     certificate: Option<Arc<Certificate>>,
     /// Completes when the peer's certificate becomes invalid; `None` if it presented none.
-    over: Option<Pin<Box<dyn Future<Output = Void> + Send>>>,
+    invalidated: Option<Pin<Box<dyn Future<Output = CertificateRejection> + Send>>>,
 }
 
-enum Way {
+enum Transport {
     Plain(TcpStream),
-    Secured(Box<TlsStream<TcpStream>>),
+    Tls(Box<TlsStream<TcpStream>>),
 }
 
 impl From<TcpStream> for Stream {
     fn from(plain: TcpStream) -> Self {
-        Self { way: Way::Plain(plain), certificate: None, over: None }
+        Self { transport: Transport::Plain(plain), certificate: None, invalidated: None }
     }
 }
 
@@ -124,24 +132,24 @@ impl Stream {
     ) -> io::Result<Self> {
         let chain = stream.get_ref().1.peer_certificates().unwrap_or_default();
         let chain: Vec<CertificateDer<'static>> =
-            chain.iter().map(|one| one.clone().into_owned()).collect();
-        let (mut certificate, mut over) = (None, None);
+            chain.iter().map(|item| item.clone().into_owned()).collect();
+        let (mut certificate, mut invalidated) = (None, None);
         if !chain.is_empty() {
             // A resumed session skips certificate verification, so verify again here.
             let now = rustls::pki_types::UnixTime::now();
-            let judged = tls.now().trust.judge(&chain, usage, now);
-            let proven = judged.map_err(Unsecured::Theirs)?;
-            let until = proven.until;
-            let ends: Pin<Box<dyn Future<Output = Void> + Send>> =
-                Box::pin(tls.over(chain, usage, until));
-            (certificate, over) = (Some(Arc::new(proven)), Some(ends));
+            let verified = tls.current().trust.verify(&chain, usage, now);
+            let peer_certificate = verified.map_err(TlsError::PeerCertificateRejected)?;
+            let expires_at = peer_certificate.expires_at;
+            let watcher: Pin<Box<dyn Future<Output = CertificateRejection> + Send>> =
+                Box::pin(tls.wait_until_invalid(chain, usage, expires_at));
+            (certificate, invalidated) = (Some(Arc::new(peer_certificate)), Some(watcher));
         }
-        Ok(Self { way: Way::Secured(Box::new(stream)), certificate, over })
+        Ok(Self { transport: Transport::Tls(Box::new(stream)), certificate, invalidated })
     }
 
     /// Wraps a connection whose peer stays trusted until it closes.
     pub(crate) fn trusted(stream: TlsStream<TcpStream>) -> Self {
-        Self { way: Way::Secured(Box::new(stream)), certificate: None, over: None }
+        Self { transport: Transport::Tls(Box::new(stream)), certificate: None, invalidated: None }
     }
 
     /// Returns the peer's verified certificate.
@@ -157,15 +165,17 @@ impl AsyncRead for Stream {
         context: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        if let Some(over) = &mut self.over
-            && let Poll::Ready(void) = over.as_mut().poll(context)
+        if let Some(invalidated) = &mut self.invalidated
+            && let Poll::Ready(reason) = invalidated.as_mut().poll(context)
         {
-            self.over = None;
-            return Poll::Ready(Err(Unsecured::Theirs(void).into()));
+            self.invalidated = None;
+            return Poll::Ready(Err(TlsError::PeerCertificateRejected(reason).into()));
         }
-        match &mut self.way {
-            Way::Plain(stream) => Pin::new(stream).poll_read(context, buffer),
-            Way::Secured(stream) => Pin::new(stream).poll_read(context, buffer).map_err(worded),
+        match &mut self.transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_read(context, buffer),
+            Transport::Tls(stream) => {
+                Pin::new(stream).poll_read(context, buffer).map_err(clarify_tls_error)
+            }
         }
     }
 }
@@ -176,23 +186,23 @@ impl AsyncWrite for Stream {
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        match &mut self.way {
-            Way::Plain(stream) => Pin::new(stream).poll_write(context, bytes),
-            Way::Secured(stream) => Pin::new(stream).poll_write(context, bytes),
+        match &mut self.transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_write(context, bytes),
+            Transport::Tls(stream) => Pin::new(stream).poll_write(context, bytes),
         }
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        match &mut self.way {
-            Way::Plain(stream) => Pin::new(stream).poll_flush(context),
-            Way::Secured(stream) => Pin::new(stream).poll_flush(context),
+        match &mut self.transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_flush(context),
+            Transport::Tls(stream) => Pin::new(stream).poll_flush(context),
         }
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        match &mut self.way {
-            Way::Plain(stream) => Pin::new(stream).poll_shutdown(context),
-            Way::Secured(stream) => Pin::new(stream).poll_shutdown(context),
+        match &mut self.transport {
+            Transport::Plain(stream) => Pin::new(stream).poll_shutdown(context),
+            Transport::Tls(stream) => Pin::new(stream).poll_shutdown(context),
         }
     }
 }

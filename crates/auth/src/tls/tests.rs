@@ -2,8 +2,8 @@
 
 use crate::tls::files;
 use crate::{
-    Acceptor, Authority, Certified, Outgoing, PublicCertificate, Stream, Tls, TlsFiles, Unsecured,
-    Void,
+    Acceptor, Authority, CertificateRejection, ClientTls, PublicCertificate, Stream, Subject, Tls,
+    TlsError, TlsFiles,
 };
 use ledger::model::{Author, Clues, Role};
 use rcgen::{CertificateParams, ExtendedKeyUsagePurpose, KeyPair, SanType, date_time_ymd};
@@ -15,15 +15,15 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 
 fn authority(folder: &TempDir, cluster: &str) -> Authority {
-    Authority::make(&folder.path().join(cluster), cluster).expect("create the CA")
+    Authority::create(&folder.path().join(cluster), cluster).expect("create the CA")
 }
 
-fn node(authority: &Authority, node: u64) -> Certified {
-    Certified::Node { cluster: authority.cluster().to_owned(), node }
+fn node(authority: &Authority, node: u64) -> Subject {
+    Subject::Node { cluster: authority.cluster().to_owned(), node }
 }
 
-fn issue(authority: &Authority, certified: Certified) -> TlsFiles {
-    let issued = authority.issue(certified, &["10.0.0.1".into(), "node.example".into()], 30);
+fn issue(authority: &Authority, subject: Subject) -> TlsFiles {
+    let issued = authority.issue(subject, &["10.0.0.1".into(), "node.example".into()], 30);
     let certificate = issued.expect("issue a certificate").file;
     TlsFiles {
         key: certificate.with_extension("key"),
@@ -34,8 +34,8 @@ fn issue(authority: &Authority, certified: Certified) -> TlsFiles {
 }
 
 fn open(authority: &Authority, number: u64) -> Tls {
-    let certified = node(authority, number);
-    Tls::open(issue(authority, certified.clone()), certified).expect("valid files")
+    let subject = node(authority, number);
+    Tls::open(issue(authority, subject.clone()), subject).expect("valid files")
 }
 
 /// Starts an echo server and returns its address.
@@ -46,7 +46,7 @@ async fn listen(acceptor: Acceptor) -> String {
         while let Ok((stream, _)) = listener.accept().await {
             let acceptor = acceptor.clone();
             tokio::spawn(async move {
-                let mut stream = acceptor.take(stream).await?;
+                let mut stream = acceptor.accept(stream).await?;
                 let mut byte = [0];
                 while stream.read(&mut byte).await? > 0 {
                     stream.write_all(&byte).await?;
@@ -59,15 +59,15 @@ async fn listen(acceptor: Acceptor) -> String {
     address
 }
 
-async fn speak(stream: &mut Stream) -> io::Result<()> {
+async fn echo_once(stream: &mut Stream) -> io::Result<()> {
     stream.write_all(b"?").await?;
     stream.flush().await?;
     stream.read_exact(&mut [0]).await.map(drop)
 }
 
-async fn greet(stream: io::Result<Stream>) -> Result<(), Option<Unsecured>> {
-    let mut stream = stream.map_err(|error| Unsecured::of(&error))?;
-    speak(&mut stream).await.map_err(|error| Unsecured::of(&error))
+async fn check_connection(stream: io::Result<Stream>) -> Result<(), Option<TlsError>> {
+    let mut stream = stream.map_err(|error| TlsError::of(&error))?;
+    echo_once(&mut stream).await.map_err(|error| TlsError::of(&error))
 }
 
 #[tokio::test]
@@ -76,13 +76,17 @@ async fn peers_verify_each_others_node_id_and_ca() {
     let three = authority(&folder, "three");
     let (one, two) = (open(&three, 1), open(&three, 2));
     let address = listen(two.for_peers(false)).await;
-    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
-    let other = greet(one.reach(&address, 3).await).await.expect_err("the server is node 2");
-    let said = other.expect("a TLS failure").to_string();
-    assert_eq!(said, "cupo://three/node/2 is there, not node 3");
-    let stranger = open(&authority(&folder, "four"), 1);
-    let refused = greet(stranger.reach(&address, 2).await).await;
-    assert_eq!(refused, Err(Some(Unsecured::Theirs(Void::UnknownAuthority))));
+    assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
+    let other =
+        check_connection(one.connect(&address, 3).await).await.expect_err("the server is node 2");
+    let message = other.expect("a TLS failure").to_string();
+    assert_eq!(message, "cupo://three/node/2 is there, not node 3");
+    let foreign = open(&authority(&folder, "four"), 1);
+    let refused = check_connection(foreign.connect(&address, 2).await).await;
+    assert_eq!(
+        refused,
+        Err(Some(TlsError::PeerCertificateRejected(CertificateRejection::UnknownAuthority)))
+    );
     let mut plain = TcpStream::connect(&address).await.expect("connect to the server");
     plain.write_all(b"PRI * HTTP/2.0").await.expect("send plaintext");
     assert!(
@@ -108,13 +112,13 @@ async fn single_machine_cluster_migrates_to_tls_node_by_node() {
         }
     });
     assert_eq!(
-        greet(one.reach(&address, 2).await).await,
+        check_connection(one.connect(&address, 2).await).await,
         Ok(()),
         "a plaintext node is called without TLS"
     );
     let address = listen(one.for_peers(true)).await;
     let plain = TcpStream::connect(&address).await.map(Stream::from);
-    assert_eq!(greet(plain).await, Ok(()), "a plaintext node may connect");
+    assert_eq!(check_connection(plain).await, Ok(()), "a plaintext node may connect");
 }
 
 #[tokio::test]
@@ -124,26 +128,30 @@ async fn client_certificates_are_optional_and_revocable() {
     let address = listen(open(&three, 1).for_callers()).await;
     let call = async |files: Option<&TlsFiles>, authority: &Path| {
         let own = files.map(|files| (files.certificate.as_path(), files.key.as_path()));
-        let outgoing = Outgoing::new(Some(authority), own).expect("valid files");
-        greet(outgoing.reach(&address).await).await
+        let client = ClientTls::new(Some(authority), own).expect("valid files");
+        check_connection(client.connect(&address).await).await
     };
     let clues = Clues::parse("OCIMB000011").expect("a valid CLUES code");
-    let facility = Certified::Facility { cluster: "three".into(), clues };
+    let facility = Subject::Facility { cluster: "three".into(), clues };
     let ward = issue(&three, facility.clone());
     let author = Author { principal: 1, role: Role::Operator };
-    let operator = issue(&three, Certified::Author { cluster: "three".into(), author });
+    let operator = issue(&three, Subject::Author { cluster: "three".into(), author });
     assert_eq!(call(None, &three.file()).await, Ok(()));
     assert_eq!(call(Some(&ward), &three.file()).await, Ok(()));
     assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
     let four = authority(&folder, "four");
-    let unknown = Err(Some(Unsecured::Theirs(Void::UnknownAuthority)));
+    let unknown =
+        Err(Some(TlsError::PeerCertificateRejected(CertificateRejection::UnknownAuthority)));
     assert_eq!(call(None, &four.file()).await, unknown);
-    let kept = TlsFiles { key: folder.path().join("kept.key"), ..ward };
-    std::fs::copy(kept.certificate.with_extension("key"), &kept.key)
+    let stolen = TlsFiles { key: folder.path().join("kept.key"), ..ward };
+    std::fs::copy(stolen.certificate.with_extension("key"), &stolen.key)
         .expect("copy the key before it is revoked");
     assert_eq!(three.revoke(&facility).expect("revoke the certificate"), 1);
     tokio::time::sleep(Duration::from_secs(3)).await;
-    assert_eq!(call(Some(&kept), &three.file()).await, Err(Some(Unsecured::Ours(Void::Revoked))));
+    assert_eq!(
+        call(Some(&stolen), &three.file()).await,
+        Err(Some(TlsError::OwnCertificateRejected(CertificateRejection::Revoked)))
+    );
     assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
     let again = issue(&three, facility);
     assert_eq!(
@@ -157,27 +165,27 @@ async fn client_certificates_are_optional_and_revocable() {
 async fn revocation_closes_connections_but_renewal_does_not() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let three = authority(&folder, "three");
-    let (one, two, three_of_them) = (open(&three, 1), open(&three, 2), open(&three, 3));
+    let (one, two, third) = (open(&three, 1), open(&three, 2), open(&three, 3));
     let address = listen(two.for_peers(false)).await;
-    let mut good = one.reach(&address, 2).await.expect("node 1 connects");
-    let mut bad = three_of_them.reach(&address, 2).await.expect("node 3 connects");
+    let mut good = one.connect(&address, 2).await.expect("node 1 connects");
+    let mut bad = third.connect(&address, 2).await.expect("node 3 connects");
     issue(&three, node(&three, 1));
     issue(&three, node(&three, 2));
     assert_eq!(three.revoke(&node(&three, 3)).expect("revoke the certificate"), 1);
     let start = Instant::now();
-    while speak(&mut bad).await.is_ok() {
+    while echo_once(&mut bad).await.is_ok() {
         assert!(
             start.elapsed() < Duration::from_secs(10),
             "the revoked node's connection is still open"
         );
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
-    speak(&mut good).await.expect("the renewed node's connection stays open");
-    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
+    echo_once(&mut good).await.expect("the renewed node's connection stays open");
+    assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
     // Invalid files are ignored.
     std::fs::write(three.file(), "nothing").expect("overwrite the CA file");
     tokio::time::sleep(Duration::from_secs(3)).await;
-    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
+    assert_eq!(check_connection(one.connect(&address, 2).await).await, Ok(()));
 }
 
 #[test]
@@ -186,10 +194,10 @@ fn invalid_tls_file_error_names_the_problem() {
     let three = authority(&folder, "three");
     let good = issue(&three, node(&three, 1));
     let checked = Tls::check(&good, &node(&three, 1), None).expect("valid files");
-    assert_eq!(checked.certified, node(&three, 1));
-    let refused = |files: &TlsFiles, number, says: &str| {
-        let error = Tls::check(files, &node(&three, number), None).expect_err(says).to_string();
-        assert!(error.contains(says), "{error}");
+    assert_eq!(checked.subject, node(&three, 1));
+    let refused = |files: &TlsFiles, number, expected: &str| {
+        let error = Tls::check(files, &node(&three, number), None).expect_err(expected).to_string();
+        assert!(error.contains(expected), "{error}");
     };
     refused(&good, 2, "issued to cupo://three/node/1, not to cupo://three/node/2");
     let two = issue(&three, node(&three, 2));
@@ -213,7 +221,7 @@ fn invalid_tls_file_error_names_the_problem() {
         .collect();
     assert_eq!(states, [true, false]);
     assert!(
-        Authority::make(&folder.path().join("three"), "three").is_err(),
+        Authority::create(&folder.path().join("three"), "three").is_err(),
         "the CA already exists"
     );
     for days in [0, 6, 366] {
@@ -245,26 +253,30 @@ async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
     let public = PublicCertificate::open(&certificate, &key).expect("valid files");
     let by_address = listen(open(&three, 1).for_callers().with_public(Some(public))).await;
     let by_name = by_address.replace("127.0.0.1", "localhost");
-    let trusting = |file: &Path| Outgoing::new(Some(file), None).expect("a valid file");
+    let trusting = |file: &Path| ClientTls::new(Some(file), None).expect("a valid file");
     let (browser, command_line) = (trusting(&certificate), trusting(&three.file()));
-    assert_eq!(greet(browser.reach(&by_name).await).await, Ok(()));
-    assert_eq!(greet(command_line.reach(&by_address).await).await, Ok(()));
+    assert_eq!(check_connection(browser.connect(&by_name).await).await, Ok(()));
+    assert_eq!(check_connection(command_line.connect(&by_address).await).await, Ok(()));
 
     let author = Author { principal: 1, role: Role::Operator };
-    let own = issue(&three, Certified::Author { cluster: "three".into(), author });
-    let operator = Outgoing::new(Some(&certificate), Some((&own.certificate, &own.key)));
+    let own = issue(&three, Subject::Author { cluster: "three".into(), author });
+    let operator = ClientTls::new(Some(&certificate), Some((&own.certificate, &own.key)));
     let operator = operator.expect("valid files");
-    assert_eq!(greet(operator.reach(&by_name).await).await, Ok(()), "with a client certificate");
+    assert_eq!(
+        check_connection(operator.connect(&by_name).await).await,
+        Ok(()),
+        "with a client certificate"
+    );
 
     // A renewal replaces two files: with only the first, the old pair stays in use.
     let (renewed, renewed_key) = self_signed(&folder, "renewed", |_| {});
     std::fs::rename(&renewed, &certificate).expect("a writable directory");
     tokio::time::sleep(Duration::from_secs(3)).await;
-    assert_eq!(greet(browser.reach(&by_name).await).await, Ok(()));
+    assert_eq!(check_connection(browser.connect(&by_name).await).await, Ok(()));
     std::fs::rename(&renewed_key, &key).expect("a writable directory");
     let browser = trusting(&certificate);
     let reloaded = async {
-        while greet(browser.reach(&by_name).await).await.is_err() {
+        while check_connection(browser.connect(&by_name).await).await.is_err() {
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
     };

@@ -1,7 +1,7 @@
 //! Certificate verification, shared by clients and servers and repeated while a connection is open.
 
-use crate::tls::files::{self, Problem};
-use crate::{Certificate, FileError, TlsFiles, Void};
+use crate::tls::files::{self, FileProblem};
+use crate::{Certificate, CertificateRejection, FileError, TlsFiles};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::{CertificateDer, CertificateRevocationListDer, ServerName, UnixTime};
@@ -16,38 +16,40 @@ use webpki::{
 
 /// The trusted CAs, their revocation lists and the cluster name.
 #[derive(Debug)]
-pub(crate) struct Trust {
+pub(crate) struct TrustStore {
     cluster: String,
     authorities: RootCertStore,
     hints: Vec<DistinguishedName>,
     revoked: Vec<CertRevocationList<'static>>,
     algorithms: WebPkiSupportedAlgorithms,
     /// Rejections already logged, because rejected clients retry repeatedly.
-    refused: Mutex<BTreeSet<String>>,
+    logged_rejections: Mutex<BTreeSet<String>>,
 }
 
 /// The maximum distinct rejections logged until the files change.
-const REFUSED_MAX: usize = 1_024;
+const LOGGED_REJECTIONS_MAX: usize = 1_024;
 
 /// The purpose for which a certificate is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Usage {
     /// Client authentication.
-    Calling,
+    ClientAuth,
     /// Server authentication.
-    Serving,
+    ServerAuth,
 }
 
 /// Parses the CA certificates in a file.
 pub(crate) fn authorities(file: &std::path::Path, pem: &[u8]) -> Result<RootCertStore, FileError> {
     let mut store = RootCertStore::empty();
-    for certificate in files::items::<CertificateDer<'_>>(file, pem)? {
-        store.add(certificate).map_err(|_| Problem::Void(Void::Malformed).of(file))?;
+    for certificate in files::pem_items::<CertificateDer<'_>>(file, pem)? {
+        store.add(certificate).map_err(|_| {
+            FileProblem::InvalidCertificate(CertificateRejection::Malformed).in_file(file)
+        })?;
     }
-    if store.is_empty() { Err(Problem::Empty.of(file)) } else { Ok(store) }
+    if store.is_empty() { Err(FileProblem::InvalidPem.in_file(file)) } else { Ok(store) }
 }
 
-impl Trust {
+impl TrustStore {
     /// Builds the trust store from the contents of the TLS files.
     pub fn new(
         files: &TlsFiles,
@@ -57,31 +59,32 @@ impl Trust {
         cluster: &str,
     ) -> Result<Self, FileError> {
         let authorities = authorities(&files.authorities, authorities_pem)?;
-        let lists = files::items::<CertificateRevocationListDer<'_>>(&files.revoked, revoked_pem)?;
+        let lists =
+            files::pem_items::<CertificateRevocationListDer<'_>>(&files.revoked, revoked_pem)?;
         if lists.is_empty() && !files.revoked.as_os_str().is_empty() {
-            return Err(Problem::Empty.of(&files.revoked));
+            return Err(FileProblem::InvalidPem.in_file(&files.revoked));
         }
-        let read = |list: &CertificateRevocationListDer<'_>| {
+        let parse = |list: &CertificateRevocationListDer<'_>| {
             let list = OwnedCertRevocationList::from_der(list);
-            list.map(Into::into).map_err(|_| Problem::Empty.of(&files.revoked))
+            list.map(Into::into).map_err(|_| FileProblem::InvalidPem.in_file(&files.revoked))
         };
-        let revoked = lists.iter().map(read).collect::<Result<_, _>>()?;
+        let revoked = lists.iter().map(parse).collect::<Result<_, _>>()?;
         let (cluster, hints) = (cluster.to_owned(), authorities.subjects());
-        let refused = Mutex::default();
-        Ok(Self { cluster, authorities, hints, revoked, algorithms, refused })
+        let logged_rejections = Mutex::default();
+        Ok(Self { cluster, authorities, hints, revoked, algorithms, logged_rejections })
     }
 
     /// Verifies a certificate chain, leaf first, at time `now`.
-    pub fn judge(
+    pub fn verify(
         &self,
         chain: &[CertificateDer<'_>],
         usage: Usage,
         now: UnixTime,
-    ) -> Result<Certificate, Void> {
-        let [own, between @ ..] = chain else {
-            return Err(Void::Missing);
+    ) -> Result<Certificate, CertificateRejection> {
+        let [leaf, intermediates @ ..] = chain else {
+            return Err(CertificateRejection::Missing);
         };
-        let read = EndEntityCert::try_from(own)?;
+        let end_entity = EndEntityCert::try_from(leaf)?;
         let revoked: Vec<&CertRevocationList<'_>> = self.revoked.iter().collect();
         // A CA without a revocation list has revoked nothing, and a list stays valid until it is
         // replaced.
@@ -92,16 +95,24 @@ impl Trust {
                 .build()
         });
         let usage = match usage {
-            Usage::Calling => KeyUsage::client_auth(),
-            Usage::Serving => KeyUsage::server_auth(),
+            Usage::ClientAuth => KeyUsage::client_auth(),
+            Usage::ServerAuth => KeyUsage::server_auth(),
         };
         let (algorithms, authorities) = (self.algorithms.all, &self.authorities.roots);
-        read.verify_for_usage(algorithms, authorities, between, now, usage, revocation, None)?;
-        let certificate = Certificate::from_der(own)?;
-        if certificate.certified.cluster() == self.cluster {
+        end_entity.verify_for_usage(
+            algorithms,
+            authorities,
+            intermediates,
+            now,
+            usage,
+            revocation,
+            None,
+        )?;
+        let certificate = Certificate::from_der(leaf)?;
+        if certificate.subject.cluster() == self.cluster {
             Ok(certificate)
         } else {
-            Err(Void::OtherCluster)
+            Err(CertificateRejection::WrongCluster)
         }
     }
 }
@@ -110,31 +121,36 @@ impl Trust {
 #[derive(Debug)]
 pub(crate) struct Verifier {
     /// The trust store.
-    pub trust: Arc<Trust>,
+    pub trust: Arc<TrustStore>,
     /// Whether clients must present a certificate.
-    pub must: bool,
+    pub required: bool,
 }
 
 impl Verifier {
-    fn judge(
+    fn verify(
         &self,
-        own: &CertificateDer<'_>,
-        between: &[CertificateDer<'_>],
+        leaf: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
         usage: Usage,
         now: UnixTime,
     ) -> Result<(), Error> {
-        let chain: Vec<CertificateDer<'_>> =
-            std::iter::once(own).chain(between).map(|one| CertificateDer::from(&**one)).collect();
-        self.trust.judge(&chain, usage, now).map(drop).map_err(|void| {
-            let named = Certificate::from_der(own).ok();
-            let named = named.map(|certificate| certificate.certified.to_string());
-            let (named, why) =
-                (named.unwrap_or_default(), void.texts().into_language(i18n::Language::En));
-            let mut refused = self.trust.refused.lock().unwrap_or_else(PoisonError::into_inner);
-            if refused.len() < REFUSED_MAX && refused.insert(format!("{named} {why}")) {
-                tracing::warn!(named, why, "certificate rejected");
+        let chain: Vec<CertificateDer<'_>> = std::iter::once(leaf)
+            .chain(intermediates)
+            .map(|certificate| CertificateDer::from(&**certificate))
+            .collect();
+        self.trust.verify(&chain, usage, now).map(drop).map_err(|rejection| {
+            let subject = Certificate::from_der(leaf).ok();
+            let subject = subject.map(|certificate| certificate.subject.to_string());
+            let (subject, reason) =
+                (subject.unwrap_or_default(), rejection.texts().into_language(i18n::Language::En));
+            let mut logged_rejections =
+                self.trust.logged_rejections.lock().unwrap_or_else(PoisonError::into_inner);
+            if logged_rejections.len() < LOGGED_REJECTIONS_MAX
+                && logged_rejections.insert(format!("{subject} {reason}"))
+            {
+                tracing::warn!(subject, reason, "certificate rejected");
             }
-            void.into()
+            rejection.into()
         })
     }
 }
@@ -168,7 +184,7 @@ macro_rules! signatures {
 
 impl ClientCertVerifier for Verifier {
     fn client_auth_mandatory(&self) -> bool {
-        self.must
+        self.required
     }
 
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
@@ -177,11 +193,12 @@ impl ClientCertVerifier for Verifier {
 
     fn verify_client_cert(
         &self,
-        own: &CertificateDer<'_>,
-        between: &[CertificateDer<'_>],
+        leaf: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        self.judge(own, between, Usage::Calling, now).map(|()| ClientCertVerified::assertion())
+        self.verify(leaf, intermediates, Usage::ClientAuth, now)
+            .map(|()| ClientCertVerified::assertion())
     }
 
     signatures!();
@@ -191,13 +208,14 @@ impl ClientCertVerifier for Verifier {
 impl ServerCertVerifier for Verifier {
     fn verify_server_cert(
         &self,
-        own: &CertificateDer<'_>,
-        between: &[CertificateDer<'_>],
+        leaf: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
         _name: &ServerName<'_>,
         _ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        self.judge(own, between, Usage::Serving, now).map(|()| ServerCertVerified::assertion())
+        self.verify(leaf, intermediates, Usage::ServerAuth, now)
+            .map(|()| ServerCertVerified::assertion())
     }
 
     signatures!();

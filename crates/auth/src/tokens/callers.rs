@@ -1,11 +1,11 @@
 //! The `callers` file, which lists the token issuers that a node trusts.
 
 use crate::limits::ISSUERS_MAX;
-use crate::tokens::citizens::{self, Citizens};
+use crate::tokens::citizens::{self, CitizenSignIn};
 use crate::tokens::cryptography::ALGORITHMS;
-use crate::tokens::issuer::OWN;
+use crate::tokens::issuer::BUILT_IN_PREFIX;
 use crate::tokens::keyring::{Keyring, Source};
-use crate::tokens::remembered::Remembered;
+use crate::tokens::remembered::TokenCache;
 use i18n::{Message, Texts, t};
 use jsonwebtoken::Algorithm;
 use ledger::model::{InstitutionCode, Role};
@@ -17,15 +17,15 @@ use std::sync::Arc;
 
 /// The loaded `callers` file.
 #[derive(Debug, Default)]
-pub(crate) struct Callers {
+pub(crate) struct CallersConfig {
     /// Whether localhost requests without credentials may claim any identity.
     pub trust_loopback: bool,
     /// The trusted issuers and their keys.
-    pub issuers: Vec<(Issuer, Arc<Keyring>)>,
+    pub issuers: Vec<(TrustedIssuer, Arc<Keyring>)>,
     /// The citizen sign-in configuration.
-    pub citizens: Option<Arc<Citizens>>,
+    pub citizens: Option<Arc<CitizenSignIn>>,
     /// The cache of validated tokens.
-    pub remembered: Remembered,
+    pub token_cache: TokenCache,
 }
 
 #[derive(Deserialize)]
@@ -35,14 +35,14 @@ struct File {
     #[serde(default)]
     trust_loopback: bool,
     #[serde(default)]
-    issuer: Vec<Issuer>,
+    issuer: Vec<TrustedIssuer>,
     citizens: Option<citizens::Settings>,
 }
 
 /// A trusted token issuer.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Issuer {
+pub(crate) struct TrustedIssuer {
     /// The exact value of the `iss` claim.
     pub issuer: String,
     /// The accepted values of `aud`. If the file sets none, the file's own audience.
@@ -61,16 +61,16 @@ pub(crate) struct Issuer {
     pub institution: Option<InstitutionCode>,
     /// The names of its claims.
     #[serde(default)]
-    pub claims: Names,
+    pub claims: ClaimNames,
     /// Maps the issuer's role names to cupo's. If empty, the issuer uses cupo's names.
     #[serde(default)]
-    pub roles: BTreeMap<String, Word>,
+    pub roles: BTreeMap<String, RoleName>,
 }
 
 /// Claim names. Dots select nested fields.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(crate) struct Names {
+pub(crate) struct ClaimNames {
     pub role: String,
     pub facility: String,
     pub institution: String,
@@ -82,9 +82,9 @@ pub(crate) struct Names {
 /// A role, deserialized from cupo's name for it.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct Word(pub Role);
+pub(crate) struct RoleName(pub Role);
 
-impl Default for Names {
+impl Default for ClaimNames {
     fn default() -> Self {
         let [role, facility, institution, person, verified] =
             ["role", "facility", "institution", "person", "verified"].map(str::to_owned);
@@ -92,11 +92,11 @@ impl Default for Names {
     }
 }
 
-impl TryFrom<String> for Word {
+impl TryFrom<String> for RoleName {
     type Error = &'static str;
 
-    fn try_from(word: String) -> Result<Self, Self::Error> {
-        Role::parse(&word).map(Self).ok_or_else(|| BAD_ROLE.into_language(i18n::Language::En))
+    fn try_from(name: String) -> Result<Self, Self::Error> {
+        Role::parse(&name).map(Self).ok_or_else(|| BAD_ROLE.into_language(i18n::Language::En))
     }
 }
 
@@ -108,20 +108,22 @@ fn every_algorithm() -> Vec<Algorithm> {
     ALGORITHMS.to_vec()
 }
 
-fn institution<'de, D: Deserializer<'de>>(from: D) -> Result<Option<InstitutionCode>, D::Error> {
-    let code = InstitutionCode::parse(&String::deserialize(from)?);
+fn institution<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<InstitutionCode>, D::Error> {
+    let code = InstitutionCode::parse(&String::deserialize(deserializer)?);
     code.map(Some)
         .ok_or_else(|| D::Error::custom(BAD_INSTITUTION.into_language(i18n::Language::En)))
 }
 
-fn audiences<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+fn audiences<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged)]
     enum Audiences {
         One(String),
         Several(Vec<String>),
     }
-    let audiences = match Audiences::deserialize(from) {
+    let audiences = match Audiences::deserialize(deserializer) {
         Ok(Audiences::One(one)) => vec![one],
         Ok(Audiences::Several(several)) => several,
         Err(_) => Vec::new(),
@@ -132,59 +134,60 @@ fn audiences<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error
     Ok(audiences)
 }
 
-impl Callers {
+impl CallersConfig {
     /// Parses a `callers` file for this cluster and starts loading each issuer's keys. Key sources
-    /// already open in `before` are reused.
+    /// already open in `previous` are reused.
     ///
     /// # Errors
     /// The problem and its location.
-    pub fn open(text: &str, cluster: &str, before: &Self) -> Result<Self, Texts<String>> {
+    pub fn open(text: &str, cluster: &str, previous: &Self) -> Result<Self, Texts<String>> {
         let file: File = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
         let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
         if file.issuer.len() > ISSUERS_MAX {
             return Err(t!("auth-most-issuers-taken", issuers_max = ISSUERS_MAX));
         }
-        let mut issuers: Vec<(Issuer, Arc<Keyring>)> = Vec::with_capacity(file.issuer.len());
+        let mut issuers: Vec<(TrustedIssuer, Arc<Keyring>)> = Vec::with_capacity(file.issuer.len());
         for mut issuer in file.issuer {
             if issuer.audiences.is_empty() {
                 issuer.audiences.push(audience.clone());
             }
             let name = &issuer.issuer;
-            let wrong = |problem: Texts<String>| {
+            let with_context = |problem: Texts<String>| {
                 t!("auth-issuer-name-problem", name = format!("{name:?}"), problem)
             };
             if issuers.iter().any(|(other, _)| other.issuer == *name) {
-                return Err(wrong(t!("auth-stands-twice").into()));
+                return Err(with_context(t!("auth-stands-twice").into()));
             }
-            let source = issuer.source().map_err(wrong)?;
-            let known = before.issuers.iter().map(|(_, known)| known);
-            let keyring = match known.into_iter().find(|known| known.source == source) {
-                Some(known) => known.clone(),
-                None => Arc::new(Keyring::open(source).map_err(wrong)?),
+            let source = issuer.source().map_err(with_context)?;
+            let existing = previous.issuers.iter().map(|(_, existing)| existing);
+            let keyring = match existing.into_iter().find(|existing| existing.source == source) {
+                Some(existing) => existing.clone(),
+                None => Arc::new(Keyring::open(source).map_err(with_context)?),
             };
             issuers.push((issuer, keyring));
         }
-        let wrong =
+        let with_context =
             |problem: Texts<String>| problem.map(|problem| format!("[citizens]: {problem}"));
-        let citizens = file.citizens.map(Citizens::open).transpose().map_err(wrong)?.map(Arc::new);
-        let (trust_loopback, remembered) = (file.trust_loopback, Remembered::default());
-        Ok(Self { trust_loopback, issuers, citizens, remembered })
+        let citizens =
+            file.citizens.map(CitizenSignIn::open).transpose().map_err(with_context)?.map(Arc::new);
+        let (trust_loopback, token_cache) = (file.trust_loopback, TokenCache::default());
+        Ok(Self { trust_loopback, issuers, citizens, token_cache })
     }
 }
 
-impl Issuer {
+impl TrustedIssuer {
     /// Returns whether this is the built-in issuer, whose subjects are principal numbers.
-    pub fn is_own(&self) -> bool {
-        self.issuer.starts_with(OWN)
+    pub fn is_built_in(&self) -> bool {
+        self.issuer.starts_with(BUILT_IN_PREFIX)
     }
 
     /// Validates the issuer's section and returns the source of its keys.
     fn source(&self) -> Result<Source, Texts<String>> {
-        let weak = self.algorithms.iter().find(|one| !ALGORITHMS.contains(one));
-        if let Some(weak) = weak {
+        let unsupported = self.algorithms.iter().find(|algorithm| !ALGORITHMS.contains(algorithm));
+        if let Some(unsupported) = unsupported {
             return Err(t!(
                 "auth-not-taken",
-                weak = format!("{weak:?}"),
+                weak = format!("{unsupported:?}"),
                 algorithms = format!("{ALGORITHMS:?}")
             ));
         }
@@ -194,8 +197,8 @@ impl Issuer {
                 Source::Address { address: address.clone(), authorities }
             }
             Some(file) => Source::File(file.into()),
-            None if self.issuer.contains("://") && !self.is_own() => {
-                Source::Published { issuer: self.issuer.clone(), authorities }
+            None if self.issuer.contains("://") && !self.is_built_in() => {
+                Source::Discovery { issuer: self.issuer.clone(), authorities }
             }
             None => return Err(t!("auth-say-where-keys").into()),
         };

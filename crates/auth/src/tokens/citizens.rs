@@ -1,12 +1,12 @@
 //! Citizen sign-in, through Llave MX or at a counter. Both yield a token from the built-in issuer.
 
 use crate::Binding;
-use crate::caller::{NAMED_ELSEWHERE, principal};
-use crate::http_client::Web;
+use crate::caller::{EXTERNAL_PRINCIPAL_MIN, principal};
+use crate::http_client::HttpClient;
 use crate::limits::SIGN_INS_MAX;
-use crate::oidc::llave_mx::{Account, LlaveMx, NotSignedIn};
+use crate::oidc::llave_mx::{Account, CitizenSignInError, LlaveMx};
 use crate::tls::files::secret_text;
-use crate::tokens::issuer::{Issuer, IssuerError, Login};
+use crate::tokens::issuer::{IssuerError, TokenClaims, TrustedIssuer};
 use i18n::{Texts, t};
 use ledger::model::{Author, PersonId, Role};
 use serde::Deserialize;
@@ -17,7 +17,7 @@ use tokio::sync::Semaphore;
 
 /// The lifetime of a token issued at a counter or kiosk. It is short because people forget to sign
 /// out.
-const AT_COUNTER: Duration = Duration::from_secs(10 * 60);
+const COUNTER_TOKEN_LIFETIME: Duration = Duration::from_secs(10 * 60);
 
 /// The number of bits of a person id that form the citizen's principal number.
 const AUTHOR_BITS: u32 = 52;
@@ -43,67 +43,73 @@ const fn hours() -> u64 {
 
 /// Signs citizens in.
 #[derive(Debug)]
-pub struct Citizens {
-    issuer: Issuer,
-    lasts: Duration,
-    llave_mx: Option<Arc<(LlaveMx, Web)>>,
+pub struct CitizenSignIn {
+    issuer: TrustedIssuer,
+    lifetime: Duration,
+    llave_mx: Option<Arc<(LlaveMx, HttpClient)>>,
     /// Limits concurrent requests to Llave MX.
-    asking: Semaphore,
+    sign_in_permits: Semaphore,
 }
 
-impl Citizens {
+impl CitizenSignIn {
     pub(crate) fn open(settings: Settings) -> Result<Self, Texts<String>> {
-        let issuer = Issuer::parse(&secret_text(&settings.keys).map_err(|error| error.texts())?);
+        let issuer =
+            TrustedIssuer::parse(&secret_text(&settings.keys).map_err(|error| error.texts())?);
         let issuer = issuer.map_err(|error| error.texts())?.for_citizens();
         if !(1..=24).contains(&settings.hours) {
             return Err(t!("auth-hours-must-1-24").into());
         }
         let llave_mx = settings.llave_mx.map(|file| {
             // The rest of the parser's message could contain a password.
-            let wrong = |error: toml::de::Error| {
-                let known = ["missing field", "unknown field"];
-                let said = error.message().split(", expected").next().unwrap_or_default();
-                let said =
-                    if known.iter().any(|known| said.starts_with(known)) { said } else { "" };
-                t!("auth-not-say-how", file = file.display(), said)
+            let redact_error = |error: toml::de::Error| {
+                let safe_prefix = ["missing field", "unknown field"];
+                let message = error.message().split(", expected").next().unwrap_or_default();
+                let message =
+                    if safe_prefix.iter().any(|safe_prefix| message.starts_with(safe_prefix)) {
+                        message
+                    } else {
+                        ""
+                    };
+                t!("auth-not-say-how", file = file.display(), said = message)
             };
             let llave_mx: LlaveMx =
                 toml::from_str(&secret_text(&file).map_err(|error| error.texts())?)
-                    .map_err(wrong)?;
-            let web = Web::new(settings.authorities.as_deref(), &llave_mx.token)?;
+                    .map_err(redact_error)?;
+            let web = HttpClient::new(settings.authorities.as_deref(), &llave_mx.token)?;
             web.agent(&llave_mx.person)?;
             Ok::<_, Texts<String>>(Arc::new((llave_mx, web)))
         });
-        let lasts = Duration::from_secs(settings.hours * 60 * 60);
-        let asking = Semaphore::new(SIGN_INS_MAX);
-        Ok(Self { issuer, lasts, llave_mx: llave_mx.transpose()?, asking })
+        let lifetime = Duration::from_secs(settings.hours * 60 * 60);
+        let sign_in_permits = Semaphore::new(SIGN_INS_MAX);
+        Ok(Self { issuer, lifetime, llave_mx: llave_mx.transpose()?, sign_in_permits })
     }
 
     /// The issuer that signs citizens' tokens.
-    pub(crate) const fn issuer(&self) -> &Issuer {
+    pub(crate) const fn issuer(&self) -> &TrustedIssuer {
         &self.issuer
     }
 
     /// Returns the Llave MX sign-in URL, which redirects back to the app with a code and this
     /// `state`. `None` if Llave MX is not configured.
     #[must_use]
-    pub fn page(&self, state: &str) -> Option<String> {
-        self.llave_mx.as_ref().map(|both| both.0.page(state))
+    pub fn sign_in_url(&self, state: &str) -> Option<String> {
+        self.llave_mx.as_ref().map(|client| client.0.sign_in_url(state))
     }
 
     /// Exchanges an authorization code for its Llave MX account.
     ///
     /// # Errors
     /// The reason why sign-in failed.
-    pub async fn account(&self, code: String) -> Result<Account, NotSignedIn> {
-        let llave_mx = self.llave_mx.clone().ok_or(NotSignedIn::NotOffered)?;
-        let _turn = self.asking.try_acquire().map_err(|_| NotSignedIn::Silent)?;
-        let asked = tokio::task::spawn_blocking(move || {
+    pub async fn account(&self, code: String) -> Result<Account, CitizenSignInError> {
+        let llave_mx = self.llave_mx.clone().ok_or(CitizenSignInError::NotConfigured)?;
+        let _permit =
+            self.sign_in_permits.try_acquire().map_err(|_| CitizenSignInError::Unavailable)?;
+        let task = tokio::task::spawn_blocking(move || {
             let (llave_mx, web) = &*llave_mx;
-            let agent = web.agent(&llave_mx.token).map_err(|_| NotSignedIn::Silent)?;
+            let agent = web.agent(&llave_mx.token).map_err(|_| CitizenSignInError::Unavailable)?;
             llave_mx.sign_in(agent, &code)
         });
-        asked.await.map_err(|_| NotSignedIn::Silent)?
+        task.await.map_err(|_| CitizenSignInError::Unavailable)?
     }
 
     /// Issues a token for a person who signed in online, and returns it with its lifetime. An
@@ -117,8 +123,14 @@ impl Citizens {
         account: &Account,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        let own = principal(&account.number, &person.0.to_string()) - NAMED_ELSEWHERE;
-        self.issue(person, Some(own).filter(|_| !account.verified), bound_to, self.lasts)
+        let account_principal =
+            principal(&account.number, &person.0.to_string()) - EXTERNAL_PRINCIPAL_MIN;
+        self.issue(
+            person,
+            Some(account_principal).filter(|_| !account.verified),
+            bound_to,
+            self.lifetime,
+        )
     }
 
     /// Issues a token for a person whose credential was checked by staff at a counter or kiosk.
@@ -130,7 +142,7 @@ impl Citizens {
         person: PersonId,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, None, bound_to, AT_COUNTER)
+        self.issue(person, None, bound_to, COUNTER_TOKEN_LIFETIME)
     }
 
     fn issue(
@@ -138,14 +150,16 @@ impl Citizens {
         person: PersonId,
         unverified: Option<u64>,
         bound_to: Option<Binding>,
-        lasts: Duration,
+        lifetime: Duration,
     ) -> Result<(String, Duration), IssuerError> {
         let (facility, institution) = (None, None);
-        let apart = unverified.map(|principal| Author { principal, role: Role::Citizen });
-        let (author, person) = (apart.unwrap_or(Self::author(person)), Some(person));
-        let verified = apart.is_none();
-        let login = Login { author, facility, institution, person, verified, lasts, bound_to };
-        Ok((self.issuer.issue(&login)?, lasts))
+        let unverified_author =
+            unverified.map(|principal| Author { principal, role: Role::Citizen });
+        let (author, person) = (unverified_author.unwrap_or(Self::author(person)), Some(person));
+        let verified = unverified_author.is_none();
+        let claims =
+            TokenClaims { author, facility, institution, person, verified, lifetime, bound_to };
+        Ok((self.issuer.issue(&claims)?, lifetime))
     }
 
     /// Returns a citizen's author in the log, formed from the leading bits of their random person

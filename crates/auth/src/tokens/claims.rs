@@ -1,11 +1,11 @@
 //! Maps the claims of a valid token to a caller.
 
-use crate::caller::{NAMED_ELSEWHERE, principal};
+use crate::caller::{EXTERNAL_PRINCIPAL_MIN, principal};
 use crate::limits::{BACKDATED_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
-use crate::tokens::callers::Issuer;
-use crate::tokens::issuer::{OF_CITIZENS, OWN};
-use crate::tokens::remembered::Proof;
-use crate::{Binding, Caller, Unproven};
+use crate::tokens::callers::TrustedIssuer;
+use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
+use crate::tokens::remembered::VerifiedToken;
+use crate::{AuthError, Binding, Caller};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::model::{Author, Clues, InstitutionCode, PersonId, Role};
@@ -20,65 +20,68 @@ pub(crate) type Claims = Map<String, Value>;
 const ROLES: [Role; 5] = [Role::Operator, Role::Auditor, Role::Facility, Role::Desk, Role::Citizen];
 
 /// Claims typical of access tokens; the next constant lists those typical of ID tokens.
-const OF_ACCESS_TOKENS: [&str; 2] = ["scope", "scp"];
-const OF_ID_TOKENS: [&str; 4] = ["nonce", "at_hash", "c_hash", "s_hash"];
+const ACCESS_TOKEN_CLAIMS: [&str; 2] = ["scope", "scp"];
+const ID_TOKEN_CLAIMS: [&str; 4] = ["nonce", "at_hash", "c_hash", "s_hash"];
 
-impl Issuer {
+impl TrustedIssuer {
     /// Returns the caller of a token whose signature, audience and validity period have been
     /// checked.
     ///
     /// # Errors
     /// If a claim is missing or invalid.
-    pub fn proof(&self, claims: &Claims, now: u64) -> Result<Proof, Unproven> {
-        if self.untyped && !is_for_access(claims) {
-            return Err(Unproven::OtherKind);
+    pub fn verified_token(&self, claims: &Claims, now: u64) -> Result<VerifiedToken, AuthError> {
+        if self.untyped && !is_access_token(claims) {
+            return Err(AuthError::WrongTokenType);
         }
-        let (issued, until) = life(claims, now)?;
-        let subject = claims.get("sub").and_then(Value::as_str).ok_or(Unproven::Malformed)?;
-        let author = if self.issuer.starts_with(OWN) {
-            let author = Author::parse(subject).filter(|who| who.principal < NAMED_ELSEWHERE);
-            let author = author.ok_or(Unproven::BadClaim)?;
-            if self.issuer.ends_with(OF_CITIZENS) && author.role != Role::Citizen {
-                return Err(Unproven::NoRole);
+        let (issued_at, expires_at) = validity_period(claims, now)?;
+        let subject = claims.get("sub").and_then(Value::as_str).ok_or(AuthError::Malformed)?;
+        let author = if self.issuer.starts_with(BUILT_IN_PREFIX) {
+            let author =
+                Author::parse(subject).filter(|author| author.principal < EXTERNAL_PRINCIPAL_MIN);
+            let author = author.ok_or(AuthError::BadClaim)?;
+            if self.issuer.ends_with(CITIZENS_SUFFIX) && author.role != Role::Citizen {
+                return Err(AuthError::NoRole);
             }
             author
         } else {
-            let role = self.role(claims).ok_or(Unproven::NoRole)?;
+            let role = self.role(claims).ok_or(AuthError::NoRole)?;
             Author { principal: principal(&self.issuer, subject), role }
         };
-        let facility = said(claims, &self.claims.facility, |text| Clues::parse(text).ok())?;
+        let facility =
+            optional_claim(claims, &self.claims.facility, |text| Clues::parse(text).ok())?;
         let institution = match self.institution {
-            Some(all) => Some(all),
-            None => said(claims, &self.claims.institution, InstitutionCode::parse)?,
+            Some(code) => Some(code),
+            None => optional_claim(claims, &self.claims.institution, InstitutionCode::parse)?,
         };
-        let person = said(claims, &self.claims.person, person)?;
-        let verified = at(claims, &self.claims.verified) != Some(&Value::Bool(false));
-        let caller = Caller { author, facility, institution, person, verified, issued, until };
-        Ok(Proof { caller, bound_to: bound_to(claims)? })
+        let person = optional_claim(claims, &self.claims.person, person)?;
+        let verified = find_claim(claims, &self.claims.verified) != Some(&Value::Bool(false));
+        let caller =
+            Caller { author, facility, institution, person, verified, issued_at, expires_at };
+        Ok(VerifiedToken { caller, bound_to: bound_to(claims)? })
     }
 
     fn role(&self, claims: &Claims) -> Option<Role> {
-        let given = match at(claims, &self.claims.role)? {
-            Value::Array(several) => several.iter().filter_map(Value::as_str).collect(),
-            one => vec![one.as_str()?],
+        let names = match find_claim(claims, &self.claims.role)? {
+            Value::Array(values) => values.iter().filter_map(Value::as_str).collect(),
+            value => vec![value.as_str()?],
         };
-        let known = |word: &&str| match self.roles.is_empty() {
-            true => Role::parse(word),
-            false => self.roles.get(*word).map(|word| word.0),
+        let parse_role = |name: &&str| match self.roles.is_empty() {
+            true => Role::parse(name),
+            false => self.roles.get(*name).map(|name| name.0),
         };
-        let held: Vec<Role> = given.iter().filter_map(known).collect();
+        let held: Vec<Role> = names.iter().filter_map(parse_role).collect();
         ROLES.into_iter().find(|role| held.contains(role))
     }
 }
 
 /// Returns whether the claims are an access token's. Some issuers state this in a claim; for others
 /// it is inferred from which claims are present.
-fn is_for_access(claims: &Claims) -> bool {
+fn is_access_token(claims: &Claims) -> bool {
     match claims.get("typ").and_then(Value::as_str) {
         Some(kind) => kind.eq_ignore_ascii_case("bearer") || kind == "DPoP",
         None => {
-            let says = |names: &[&str]| names.iter().any(|claim| claims.contains_key(*claim));
-            (says(&OF_ACCESS_TOKENS) || is_app_only(claims)) && !says(&OF_ID_TOKENS)
+            let has_any = |names: &[&str]| names.iter().any(|claim| claims.contains_key(*claim));
+            (has_any(&ACCESS_TOKEN_CLAIMS) || is_app_only(claims)) && !has_any(&ID_TOKEN_CLAIMS)
         }
     }
 }
@@ -92,7 +95,7 @@ fn is_app_only(claims: &Claims) -> bool {
 }
 
 /// Returns the issue and expiry times in Unix seconds.
-fn life(claims: &Claims, now: u64) -> Result<(u64, u64), Unproven> {
+fn validity_period(claims: &Claims, now: u64) -> Result<(u64, u64), AuthError> {
     // RFC 7519 allows fractions of a second.
     let time = |claim| {
         let value: &Value = claims.get(claim)?;
@@ -100,31 +103,33 @@ fn life(claims: &Claims, now: u64) -> Result<(u64, u64), Unproven> {
             .as_u64()
             .or_else(|| value.as_f64().filter(|time| *time >= 0.0).map(|time| time as u64))
     };
-    let issued = time("iat").ok_or(Unproven::Malformed)?;
-    let until = time("exp").ok_or(Unproven::Malformed)?;
-    if issued > now + LEEWAY_SECONDS {
-        return Err(Unproven::Early);
+    let issued_at = time("iat").ok_or(AuthError::Malformed)?;
+    let expires_at = time("exp").ok_or(AuthError::Malformed)?;
+    if issued_at > now + LEEWAY_SECONDS {
+        return Err(AuthError::NotYetValid);
     }
-    match until.checked_sub(issued) {
-        Some(0..=TOKEN_SECONDS_MAX) => Ok((issued, until)),
-        Some(life) if life <= TOKEN_SECONDS_MAX + BACKDATED_SECONDS && is_app_only(claims) => {
-            Ok((issued, until))
+    match expires_at.checked_sub(issued_at) {
+        Some(0..=TOKEN_SECONDS_MAX) => Ok((issued_at, expires_at)),
+        Some(lifetime)
+            if lifetime <= TOKEN_SECONDS_MAX + BACKDATED_SECONDS && is_app_only(claims) =>
+        {
+            Ok((issued_at, expires_at))
         }
-        _ => Err(Unproven::Malformed),
+        _ => Err(AuthError::Malformed),
     }
 }
 
 /// Returns the token's binding (`cnf`). An unsupported binding is rejected, because it could not be
 /// enforced.
-fn bound_to(claims: &Claims) -> Result<Option<Binding>, Unproven> {
+fn bound_to(claims: &Claims) -> Result<Option<Binding>, AuthError> {
     let Some(confirmation) = claims.get("cnf") else { return Ok(None) };
     let binding = match ["x5t#S256", "jkt"].map(|name| confirmation.get(name)?.as_str()) {
         [Some(hash), _] => {
             let bytes = URL_SAFE_NO_PAD.decode(hash).ok().and_then(|bytes| bytes.try_into().ok());
-            bytes.map(Binding::Certificate).ok_or(Unproven::OtherCertificate)
+            bytes.map(Binding::Certificate).ok_or(AuthError::CertificateMismatch)
         }
-        [None, Some(key)] => Binding::of_thumbprint(key).ok_or(Unproven::OtherKey),
-        _ => Err(Unproven::OtherKind),
+        [None, Some(key)] => Binding::of_thumbprint(key).ok_or(AuthError::KeyMismatch),
+        _ => Err(AuthError::WrongTokenType),
     };
     binding.map(Some)
 }
@@ -134,22 +139,22 @@ fn person(text: &str) -> Option<PersonId> {
 }
 
 /// Parses an optional claim.
-fn said<T>(
+fn optional_claim<T>(
     claims: &Claims,
     name: &str,
-    read: impl Fn(&str) -> Option<T>,
-) -> Result<Option<T>, Unproven> {
-    let text = match at(claims, name) {
+    parse: impl Fn(&str) -> Option<T>,
+) -> Result<Option<T>, AuthError> {
+    let text = match find_claim(claims, name) {
         None | Some(Value::Null) => return Ok(None),
         // Directory services return single values as one-element lists.
-        Some(Value::Array(several)) if several.len() == 1 => several[0].as_str(),
-        Some(one) => one.as_str(),
+        Some(Value::Array(values)) if values.len() == 1 => values[0].as_str(),
+        Some(value) => value.as_str(),
     };
-    text.and_then(read).map(Some).ok_or(Unproven::BadClaim)
+    text.and_then(parse).map(Some).ok_or(AuthError::BadClaim)
 }
 
 /// Looks up a claim by its literal name, or else as a dotted path.
-fn at<'a>(claims: &'a Claims, name: &str) -> Option<&'a Value> {
+fn find_claim<'a>(claims: &'a Claims, name: &str) -> Option<&'a Value> {
     claims.get(name).or_else(|| {
         let mut parts = name.split('.');
         let first = claims.get(parts.next()?)?;

@@ -19,10 +19,10 @@ pub(crate) const ALGORITHMS: [Algorithm; 5] =
     [Algorithm::RS256, Algorithm::PS256, Algorithm::ES256, Algorithm::ES384, Algorithm::EdDSA];
 
 static PROVIDER: CryptoProvider = CryptoProvider {
-    signer_factory: |_, key| Ok(Box::new(Signing::new(key)?)),
+    signer_factory: |_, key| Ok(Box::new(RingSigner::new(key)?)),
     verifier_factory: |algorithm, key| {
-        Ok(Box::new(Verifying {
-            how: How::of(*algorithm)?,
+        Ok(Box::new(RingVerifier {
+            scheme: Scheme::of(*algorithm)?,
             algorithm: *algorithm,
             key: key.clone(),
         }))
@@ -46,12 +46,12 @@ fn digest(bytes: &[u8], hash: ThumbprintHash) -> Result<Vec<u8>> {
 }
 
 /// A `ring` signature verification algorithm.
-enum How {
+enum Scheme {
     Rsa(&'static RsaParameters),
     Other(&'static dyn VerificationAlgorithm),
 }
 
-impl How {
+impl Scheme {
     fn of(algorithm: Algorithm) -> Result<Self> {
         Ok(match algorithm {
             Algorithm::RS256 => Self::Rsa(&RSA_PKCS1_2048_8192_SHA256),
@@ -64,20 +64,20 @@ impl How {
     }
 }
 
-struct Verifying {
-    how: How,
+struct RingVerifier {
+    scheme: Scheme,
     algorithm: Algorithm,
     key: DecodingKey,
 }
 
-impl Verifier<Vec<u8>> for Verifying {
+impl Verifier<Vec<u8>> for RingVerifier {
     fn verify(&self, message: &[u8], signature: &Vec<u8>) -> std::result::Result<(), Refused> {
-        let checked = match (&self.how, self.key.kind()) {
-            (How::Rsa(how), DecodingKeyKind::RsaModulusExponent { n, e }) => {
-                RsaPublicKeyComponents { n, e }.verify(how, message, signature)
+        let checked = match (&self.scheme, self.key.kind()) {
+            (Scheme::Rsa(scheme), DecodingKeyKind::RsaModulusExponent { n, e }) => {
+                RsaPublicKeyComponents { n, e }.verify(scheme, message, signature)
             }
-            (How::Other(how), DecodingKeyKind::SecretOrDer(key)) => {
-                UnparsedPublicKey::new(*how, key).verify(message, signature)
+            (Scheme::Other(scheme), DecodingKeyKind::SecretOrDer(key)) => {
+                UnparsedPublicKey::new(*scheme, key).verify(message, signature)
             }
             _ => return Err(Refused::new()),
         };
@@ -85,36 +85,38 @@ impl Verifier<Vec<u8>> for Verifying {
     }
 }
 
-impl JwtVerifier for Verifying {
+impl JwtVerifier for RingVerifier {
     fn algorithm(&self) -> Algorithm {
         self.algorithm
     }
 }
 
 /// The signer of the built-in issuer. The key is a 32-byte Ed25519 seed.
-struct Signing(Ed25519KeyPair);
+struct RingSigner(Ed25519KeyPair);
 
-impl Signing {
+impl RingSigner {
     fn new(key: &EncodingKey) -> Result<Self> {
         let pair = Ed25519KeyPair::from_seed_unchecked(key.as_bytes());
         Ok(Self(pair.map_err(|_| ErrorKind::InvalidEddsaKey)?))
     }
 }
 
-impl Signer<Vec<u8>> for Signing {
+impl Signer<Vec<u8>> for RingSigner {
     fn try_sign(&self, message: &[u8]) -> std::result::Result<Vec<u8>, Refused> {
         Ok(self.0.sign(message).as_ref().to_vec())
     }
 }
 
-impl JwtSigner for Signing {
+impl JwtSigner for RingSigner {
     fn algorithm(&self) -> Algorithm {
         Algorithm::EdDSA
     }
 }
 
 /// Decodes a token's header and claims without verifying them.
-pub(crate) fn unchecked<H: DeserializeOwned, C: DeserializeOwned>(token: &str) -> Option<(H, C)> {
+pub(crate) fn decode_unverified<H: DeserializeOwned, C: DeserializeOwned>(
+    token: &str,
+) -> Option<(H, C)> {
     let mut parts = token.split('.');
     let (header, claims, _) = (parts.next()?, parts.next()?, parts.next()?);
     let read = |part: &str| URL_SAFE_NO_PAD.decode(part).ok();

@@ -1,8 +1,8 @@
 //! The built-in token issuer, for deployments without an identity provider.
 
 use crate::Binding;
-use crate::caller::NAMED_ELSEWHERE;
-use crate::limits::{ANSWER_BYTES_MAX, OWN_KEYS_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
+use crate::caller::EXTERNAL_PRINCIPAL_MIN;
+use crate::limits::{BUILT_IN_KEYS_MAX, RESPONSE_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
 use crate::tokens::cryptography;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
@@ -24,7 +24,7 @@ const KEY_BYTES: usize = 32;
 
 /// Signs tokens for one cluster. The newest key signs; older keys stay published while their tokens
 /// may be valid.
-pub struct Issuer {
+pub struct TrustedIssuer {
     cluster: String,
     /// Whether it signs only citizens' tokens.
     for_citizens: bool,
@@ -39,7 +39,7 @@ struct Key {
 
 /// The claims of a token to issue.
 #[derive(Clone, Copy, Debug)]
-pub struct Login {
+pub struct TokenClaims {
     /// The holder: a number below 2⁵² and a role.
     pub author: Author,
     /// The holder's facility.
@@ -51,7 +51,7 @@ pub struct Login {
     /// Whether the holder's identity was verified.
     pub verified: bool,
     /// The token's lifetime, in whole seconds and at most one day.
-    pub lasts: Duration,
+    pub lifetime: Duration,
     /// The certificate or key that must be presented with the token.
     pub bound_to: Option<Binding>,
 }
@@ -68,13 +68,13 @@ pub enum IssuerError {
     /// There are too few or too many keys, or a key is invalid or duplicated.
     Keys,
     /// No version is left for a new key.
-    Versions,
+    VersionsExhausted,
     /// The cluster name is invalid.
     Cluster,
     /// The lifetime is zero or too long.
-    Life,
+    Lifetime,
     /// The principal number is in the range reserved for external issuers.
-    Number,
+    PrincipalTooLarge,
     /// The system's random number generator failed.
     NoRandomness,
 }
@@ -85,13 +85,15 @@ impl IssuerError {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { line } => t!("auth-line-issuer-key-file", line),
-            Self::Keys => t!("auth-issuer-1-keys-each", own_keys_max = OWN_KEYS_MAX),
-            Self::Versions => t!("auth-version-255-last").into(),
+            Self::Keys => t!("auth-issuer-1-keys-each", own_keys_max = BUILT_IN_KEYS_MAX),
+            Self::VersionsExhausted => t!("auth-version-255-last").into(),
             Self::Cluster => t!("auth-cluster-name-1-64").into(),
-            Self::Life => {
+            Self::Lifetime => {
                 t!("auth-token-holds-second-hours", hours = TOKEN_SECONDS_MAX / 3600)
             }
-            Self::Number => t!("auth-numbers-people-below", named_elsewhere = NAMED_ELSEWHERE),
+            Self::PrincipalTooLarge => {
+                t!("auth-numbers-people-below", named_elsewhere = EXTERNAL_PRINCIPAL_MIN)
+            }
             Self::NoRandomness => t!("auth-system-gives-no-random").into(),
         }
     }
@@ -117,7 +119,7 @@ impl Drop for KeyText {
     }
 }
 
-impl Issuer {
+impl TrustedIssuer {
     /// Generates an issuer for the named cluster.
     ///
     /// # Errors
@@ -132,11 +134,11 @@ impl Issuer {
     /// If the text is not a valid key file.
     pub fn parse(text: &str) -> Result<Self, IssuerError> {
         let line = |error: toml::de::Error| {
-            let at = error.span().map_or(0, |span| span.start.min(text.len()));
-            let line = text.as_bytes()[..at].iter().filter(|byte| **byte == b'\n').count() + 1;
+            let offset = error.span().map_or(0, |span| span.start.min(text.len()));
+            let line = text.as_bytes()[..offset].iter().filter(|byte| **byte == b'\n').count() + 1;
             IssuerError::Malformed { line }
         };
-        if text.len() > ANSWER_BYTES_MAX {
+        if text.len() > RESPONSE_BYTES_MAX {
             return Err(IssuerError::Malformed { line: 1 });
         }
         let file: File = toml::from_str(text).map_err(line)?;
@@ -150,9 +152,9 @@ impl Issuer {
             return Err(IssuerError::Cluster);
         }
         keys.sort_by_key(|key| std::cmp::Reverse(key.version));
-        let is_twice = keys.windows(2).any(|pair| pair[0].version == pair[1].version);
+        let has_duplicate = keys.windows(2).any(|pair| pair[0].version == pair[1].version);
         let oldest = keys.last().map_or(0, |key| key.version);
-        if is_twice || oldest == 0 || keys.len() > OWN_KEYS_MAX {
+        if has_duplicate || oldest == 0 || keys.len() > BUILT_IN_KEYS_MAX {
             return Err(IssuerError::Keys);
         }
         cryptography::install();
@@ -165,9 +167,9 @@ impl Issuer {
     /// If version 255 was reached or the random number generator fails.
     pub fn rotated(mut self) -> Result<Self, IssuerError> {
         let newest = self.keys.first().map_or(0, |key| key.version);
-        let version = newest.checked_add(1).ok_or(IssuerError::Versions)?;
+        let version = newest.checked_add(1).ok_or(IssuerError::VersionsExhausted)?;
         self.keys.insert(0, Key::generate(version)?);
-        self.keys.truncate(OWN_KEYS_MAX);
+        self.keys.truncate(BUILT_IN_KEYS_MAX);
         Ok(self)
     }
 
@@ -195,19 +197,23 @@ impl Issuer {
     /// Returns the issuer's name, as listed in the `callers` file.
     #[must_use]
     pub fn name(&self) -> String {
-        format!("{OWN}{}{}", self.cluster, if self.for_citizens { OF_CITIZENS } else { "" })
+        format!(
+            "{BUILT_IN_PREFIX}{}{}",
+            self.cluster,
+            if self.for_citizens { CITIZENS_SUFFIX } else { "" }
+        )
     }
 
     /// Returns the public keys as a JWK set (RFC 7517), for use in the `callers` file.
     #[must_use]
-    pub fn published(&self) -> String {
-        let keys: Vec<Jwk> = self.keys.iter().filter_map(|key| key.published().ok()).collect();
+    pub fn public_keys(&self) -> String {
+        let keys: Vec<Jwk> = self.keys.iter().filter_map(|key| key.public_jwk().ok()).collect();
         format!("{:#}\n", json!({ "keys": keys }))
     }
 
     /// The `kid` of the tokens that it issues.
     pub(crate) fn key_id(&self) -> Option<String> {
-        self.keys.first()?.published().ok()?.common.key_id
+        self.keys.first()?.public_jwk().ok()?.common.key_id
     }
 
     /// Issues a token that is valid from now.
@@ -215,40 +221,43 @@ impl Issuer {
     /// # Errors
     /// If the lifetime exceeds a day, the principal number is too large, or the random number
     /// generator fails.
-    pub fn issue(&self, login: &Login) -> Result<String, IssuerError> {
-        let lasts = login.lasts.as_secs();
-        if !(1..=TOKEN_SECONDS_MAX).contains(&lasts) {
-            return Err(IssuerError::Life);
+    pub fn issue(&self, token_claims: &TokenClaims) -> Result<String, IssuerError> {
+        let lifetime = token_claims.lifetime.as_secs();
+        if !(1..=TOKEN_SECONDS_MAX).contains(&lifetime) {
+            return Err(IssuerError::Lifetime);
         }
-        if login.author.principal >= NAMED_ELSEWHERE {
-            return Err(IssuerError::Number);
+        if token_claims.author.principal >= EXTERNAL_PRINCIPAL_MIN {
+            return Err(IssuerError::PrincipalTooLarge);
         }
         let key = self.keys.first().ok_or(IssuerError::Keys)?;
         let mut header = Header::new(Algorithm::EdDSA);
         header.typ = Some("at+jwt".to_owned());
-        header.kid = key.published()?.common.key_id;
+        header.kid = key.public_jwk()?.common.key_id;
         let now = get_current_timestamp();
         let mut claims = json!({
             "iss": self.name(),
             "aud": self.cluster,
-            "sub": login.author.to_string(),
+            "sub": token_claims.author.to_string(),
             "client_id": "cupo",
             "iat": now,
-            "exp": now + lasts,
+            "exp": now + lifetime,
             "jti": Builder::from_random_bytes(random()?).into_uuid().to_string(),
         });
-        let mut say = |claim: &str, value: Option<String>| {
+        let mut set_claim = |claim: &str, value: Option<String>| {
             if let Some(value) = value {
                 claims[claim] = value.into();
             }
         };
-        say("facility", login.facility.map(|clues| clues.to_string()));
-        say("institution", login.institution.map(|code| code.to_string()));
-        say("person", login.person.map(|person| Uuid::from_u128(person.0.get()).to_string()));
-        if !login.verified {
+        set_claim("facility", token_claims.facility.map(|clues| clues.to_string()));
+        set_claim("institution", token_claims.institution.map(|code| code.to_string()));
+        set_claim(
+            "person",
+            token_claims.person.map(|person| Uuid::from_u128(person.0.get()).to_string()),
+        );
+        if !token_claims.verified {
             claims["verified"] = false.into();
         }
-        if let Some(binding) = login.bound_to {
+        if let Some(binding) = token_claims.bound_to {
             let (name, thumbprint) = match binding {
                 Binding::Certificate(thumbprint) => ("x5t#S256", thumbprint),
                 Binding::Key(thumbprint) => ("jkt", thumbprint),
@@ -275,26 +284,26 @@ impl Key {
         let bytes = Zeroizing::new(STANDARD.decode(&text.secret).ok()?);
         let secret: Zeroizing<[u8; KEY_BYTES]> = Zeroizing::new(bytes[..].try_into().ok()?);
         // Reject a placeholder of one repeated byte, left over from a template.
-        let is_drawn = secret.iter().any(|byte| *byte != secret[0]);
-        is_drawn.then_some(Self { version: text.version, secret })
+        let looks_random = secret.iter().any(|byte| *byte != secret[0]);
+        looks_random.then_some(Self { version: text.version, secret })
     }
 
     /// Returns the public key, with its thumbprint (RFC 7638) as key id.
-    fn published(&self) -> Result<Jwk, IssuerError> {
+    fn public_jwk(&self) -> Result<Jwk, IssuerError> {
         let pair = Ed25519KeyPair::from_seed_unchecked(&self.secret[..]);
         let pair = pair.map_err(|_| IssuerError::Keys)?;
         let public = DecodingKey::from_ed_der(pair.public_key().as_ref());
-        let named = || {
+        let build_jwk = || {
             let mut jwk = Jwk::from_decoding_key(&public, Some(Algorithm::EdDSA))?;
             jwk.common.key_id = Some(jwk.thumbprint(ThumbprintHash::SHA256)?);
             jwk.common.public_key_use = Some(PublicKeyUse::Signature);
             Ok(jwk)
         };
-        named().map_err(|_: jsonwebtoken::errors::Error| IssuerError::Keys)
+        build_jwk().map_err(|_: jsonwebtoken::errors::Error| IssuerError::Keys)
     }
 }
 
-impl fmt::Debug for Issuer {
+impl fmt::Debug for TrustedIssuer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let versions: Vec<u8> = self.keys.iter().map(|key| key.version).collect();
         write!(f, "Issuer({}, {versions:?}, …)", self.name())
@@ -308,7 +317,7 @@ fn random<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
 }
 
 /// The prefix of the built-in issuer's name, followed by the cluster name.
-pub(crate) const OWN: &str = "cupo://";
+pub(crate) const BUILT_IN_PREFIX: &str = "cupo://";
 
 /// The suffix of the built-in issuer that signs only citizens' tokens.
-pub(crate) const OF_CITIZENS: &str = "/citizens";
+pub(crate) const CITIZENS_SUFFIX: &str = "/citizens";

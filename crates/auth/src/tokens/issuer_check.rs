@@ -1,44 +1,45 @@
 //! Finds issuer settings that parse, but with which every token would be rejected.
 
-use crate::Citizens;
-use crate::tokens::callers::{Callers, Issuer};
-use crate::tokens::issuer::{OF_CITIZENS, OWN};
+use crate::CitizenSignIn;
+use crate::tokens::callers::{CallersConfig, TrustedIssuer};
+use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
 use crate::tokens::keyring::Source;
 use crate::tokens::keys::Keys;
 use i18n::{Texts, t};
 use jsonwebtoken::Algorithm;
 
 /// Checks everything that needs no network.
-pub(crate) fn settings(callers: &Callers) -> Result<(), Texts<String>> {
+pub(crate) fn settings(callers: &CallersConfig) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
-        own_audience(issuer).map_err(|problem| named(issuer, &problem))?;
+        check_built_in_audience(issuer).map_err(|problem| with_issuer_name(issuer, &problem))?;
         if matches!(keyring.source, Source::File(_)) {
-            usable_key(issuer, &keyring.keys()).map_err(|problem| named(issuer, &problem))?;
+            usable_key(issuer, &keyring.keys())
+                .map_err(|problem| with_issuer_name(issuer, &problem))?;
         }
     }
     callers.citizens.as_ref().map_or(Ok(()), |citizens| citizen_issuer(callers, citizens))
 }
 
 /// Fetches and checks the keys that issuers publish at an address.
-pub(crate) fn remote_keys(callers: &Callers) -> Result<(), Texts<String>> {
+pub(crate) fn remote_keys(callers: &CallersConfig) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
         if !matches!(keyring.source, Source::File(_)) {
             let keys = keyring.source.read().and_then(|text| Keys::parse(&text));
             let usable = keys.and_then(|keys| usable_key(issuer, &keys));
-            usable.map_err(|problem| named(issuer, &problem))?;
+            usable.map_err(|problem| with_issuer_name(issuer, &problem))?;
         }
     }
     Ok(())
 }
 
-fn named(issuer: &Issuer, problem: &Texts<String>) -> Texts<String> {
+fn with_issuer_name(issuer: &TrustedIssuer, problem: &Texts<String>) -> Texts<String> {
     t!("auth-issuer-name-problem", name = format!("{:?}", issuer.issuer), problem)
 }
 
 /// cupo's own issuer always sets `aud` to the cluster in its name.
-fn own_audience(issuer: &Issuer) -> Result<(), Texts<String>> {
-    let Some(name) = issuer.issuer.strip_prefix(OWN) else { return Ok(()) };
-    let (cluster, accepted) = (name.trim_end_matches(OF_CITIZENS), &issuer.audiences);
+fn check_built_in_audience(issuer: &TrustedIssuer) -> Result<(), Texts<String>> {
+    let Some(name) = issuer.issuer.strip_prefix(BUILT_IN_PREFIX) else { return Ok(()) };
+    let (cluster, accepted) = (name.trim_end_matches(CITIZENS_SUFFIX), &issuer.audiences);
     if accepted.iter().any(|audience| audience == cluster) {
         return Ok(());
     }
@@ -49,25 +50,26 @@ fn own_audience(issuer: &Issuer) -> Result<(), Texts<String>> {
     ))
 }
 
-fn usable_key(issuer: &Issuer, keys: &Keys) -> Result<(), Texts<String>> {
+fn usable_key(issuer: &TrustedIssuer, keys: &Keys) -> Result<(), Texts<String>> {
     let algorithms = &issuer.algorithms;
-    if algorithms.iter().any(|algorithm| keys.suiting(None, *algorithm).next().is_some()) {
+    if algorithms.iter().any(|algorithm| keys.matching(None, *algorithm).next().is_some()) {
         return Ok(());
     }
     Err(t!("auth-none-keys", algorithms = format!("{algorithms:?}")))
 }
 
 /// The node must accept the tokens that it gives to citizens.
-fn citizen_issuer(callers: &Callers, citizens: &Citizens) -> Result<(), Texts<String>> {
+fn citizen_issuer(callers: &CallersConfig, citizens: &CitizenSignIn) -> Result<(), Texts<String>> {
     let (name, key) = (citizens.issuer().name(), citizens.issuer().key_id());
-    let Some((issuer, keyring)) = callers.issuers.iter().find(|(one, _)| one.issuer == name) else {
+    let Some((issuer, keyring)) = callers.issuers.iter().find(|(issuer, _)| issuer.issuer == name)
+    else {
         return Err(t!("auth-citizens-signs", name = format!("{name:?}")));
     };
     let is_missing = matches!(keyring.source, Source::File(_))
-        && keyring.keys().suiting(key.as_deref(), Algorithm::EdDSA).next().is_none();
+        && keyring.keys().matching(key.as_deref(), Algorithm::EdDSA).next().is_none();
     if is_missing {
         let problem = t!("auth-keys-lack-key-citizens").into();
-        return Err(named(issuer, &problem));
+        return Err(with_issuer_name(issuer, &problem));
     }
     Ok(())
 }
@@ -75,18 +77,19 @@ fn citizen_issuer(callers: &Callers, citizens: &Citizens) -> Result<(), Texts<St
 #[cfg(test)]
 mod tests {
     use crate::tls::files;
-    use crate::{Issuer, Logins};
+    use crate::{Authenticator, TrustedIssuer};
 
     /// Checks a `callers` file in which `PUBLIC` and `SECRET` are the key files of one issuer, and
     /// `OTHER` is the public key file of another.
     fn check(text: &str) -> Result<(), String> {
         let folder = tempfile::tempdir().expect("a temporary directory");
-        let [issuer, other] = ["three"; 2].map(|name| Issuer::generate(name).expect("an issuer"));
+        let [issuer, other] =
+            ["three"; 2].map(|name| TrustedIssuer::generate(name).expect("an issuer"));
         let mut text = text.to_owned();
         for (name, content) in [
-            ("PUBLIC", issuer.published()),
+            ("PUBLIC", issuer.public_keys()),
             ("SECRET", issuer.to_text().to_string()),
-            ("OTHER", other.published()),
+            ("OTHER", other.public_keys()),
         ] {
             let file = folder.path().join(name.to_lowercase());
             files::write(&file, content.as_bytes(), 0o600).expect("a writable directory");
@@ -94,23 +97,23 @@ mod tests {
         }
         let file = folder.path().join("callers.toml");
         std::fs::write(&file, text).expect("a writable directory");
-        Logins::open(&file, "three")
+        Authenticator::open(&file, "three")
             .and_then(|logins| logins.check_issuers())
             .map_err(|error| error.en)
     }
 
     #[test]
     fn settings_that_reject_every_token_are_reported() {
-        let own = "[[issuer]]\nissuer = 'cupo://three'\nkeys = PUBLIC\n";
-        let citizens = own.replace("three", "three/citizens") + "[citizens]\nkeys = SECRET\n";
-        assert_eq!(check(own), Ok(()));
+        let built_in = "[[issuer]]\nissuer = 'cupo://three'\nkeys = PUBLIC\n";
+        let citizens = built_in.replace("three", "three/citizens") + "[citizens]\nkeys = SECRET\n";
+        assert_eq!(check(built_in), Ok(()));
         assert_eq!(check(&citizens), Ok(()));
-        assert_eq!(check(&format!("audience = 'api'\n{own}audience = 'three'")), Ok(()));
+        assert_eq!(check(&format!("audience = 'api'\n{built_in}audience = 'three'")), Ok(()));
         for (text, expected) in [
-            (format!("audience = 'api'\n{own}"), "only [\"api\"] is accepted"),
-            (own.replace("three", "four"), "the audience \"four\""),
-            (format!("{own}algorithms = ['RS256']"), "none of its keys is for [RS256]"),
-            (format!("{own}audience = []"), "audience must be a non-empty string"),
+            (format!("audience = 'api'\n{built_in}"), "only [\"api\"] is accepted"),
+            (built_in.replace("three", "four"), "the audience \"four\""),
+            (format!("{built_in}algorithms = ['RS256']"), "none of its keys is for [RS256]"),
+            (format!("{built_in}audience = []"), "audience must be a non-empty string"),
             (citizens.replace("/citizens", ""), "add an [[issuer]]"),
             (citizens.replace("PUBLIC", "OTHER"), "lack the key of [citizens]"),
         ] {

@@ -1,8 +1,10 @@
 //! An issuer's keys, refreshed by a dedicated thread. Calls never wait for an issuer whose key is
 //! cached.
 
-use crate::http_client::{self, Web};
-use crate::limits::{FILE_INTERVAL, FILE_PAUSE, KEYS_INTERVAL, KEYS_PATIENCE, KEYS_PAUSE};
+use crate::http_client::{self, HttpClient};
+use crate::limits::{
+    FILE_INTERVAL, FILE_INTERVAL_MIN, KEYS_INTERVAL, KEYS_INTERVAL_MIN, KEYS_TIMEOUT,
+};
 use crate::tokens::keys::Keys;
 use i18n::Texts;
 use jsonwebtoken::Algorithm;
@@ -23,7 +25,7 @@ pub(crate) enum Source {
     /// A URL.
     Address { address: String, authorities: Option<PathBuf> },
     /// The URL in the issuer's discovery document.
-    Published { issuer: String, authorities: Option<PathBuf> },
+    Discovery { issuer: String, authorities: Option<PathBuf> },
 }
 
 /// The keys of one issuer.
@@ -31,19 +33,19 @@ pub(crate) enum Source {
 pub(crate) struct Keyring {
     /// The location of the keys.
     pub source: Source,
-    known: watch::Receiver<Known>,
-    wanted: SyncSender<()>,
+    cache: watch::Receiver<CachedKeys>,
+    refresh_requests: SyncSender<()>,
 }
 
 #[derive(Clone, Debug, Default)]
-struct Known {
+struct CachedKeys {
     keys: Arc<Keys>,
     /// When an unknown key last triggered a refresh, successful or not.
-    asked: Option<Instant>,
+    last_refresh: Option<Instant>,
 }
 
 #[derive(Deserialize)]
-struct Discovered {
+struct DiscoveryDocument {
     jwks_uri: String,
 }
 
@@ -56,8 +58,8 @@ impl Source {
         match self {
             Self::File(_) => Ok(()),
             Self::Address { address, authorities }
-            | Self::Published { issuer: address, authorities } => {
-                Web::new(authorities.as_deref(), address).map(drop)
+            | Self::Discovery { issuer: address, authorities } => {
+                HttpClient::new(authorities.as_deref(), address).map(drop)
             }
         }
     }
@@ -67,11 +69,11 @@ impl Source {
         match self {
             Self::File(file) => http_client::file(file),
             Self::Address { address, authorities } => {
-                Web::new(authorities.as_deref(), address)?.get(address)
+                HttpClient::new(authorities.as_deref(), address)?.get(address)
             }
-            Self::Published { issuer, authorities } => {
-                let web = Web::new(authorities.as_deref(), issuer)?;
-                let Discovered { jwks_uri } = web.discover(issuer)?;
+            Self::Discovery { issuer, authorities } => {
+                let web = HttpClient::new(authorities.as_deref(), issuer)?;
+                let DiscoveryDocument { jwks_uri } = web.discover(issuer)?;
                 web.get(&jwks_uri)
             }
         }
@@ -79,10 +81,10 @@ impl Source {
 
     /// Returns the regular refresh interval, and the minimum interval between refreshes triggered
     /// by unknown keys.
-    const fn pace(&self) -> (Duration, Duration) {
+    const fn refresh_intervals(&self) -> (Duration, Duration) {
         match self {
-            Self::File(_) => (FILE_INTERVAL, FILE_PAUSE),
-            Self::Address { .. } | Self::Published { .. } => (KEYS_INTERVAL, KEYS_PAUSE),
+            Self::File(_) => (FILE_INTERVAL, FILE_INTERVAL_MIN),
+            Self::Address { .. } | Self::Discovery { .. } => (KEYS_INTERVAL, KEYS_INTERVAL_MIN),
         }
     }
 }
@@ -94,74 +96,84 @@ impl Keyring {
     /// # Errors
     /// If the file is invalid or the thread cannot be started.
     pub fn open(source: Source) -> Result<Self, Texts<String>> {
-        let mut read = Err(Texts::default());
-        let mut first = Known::default();
+        let mut last_read = Err(Texts::default());
+        let mut first = CachedKeys::default();
         if let Source::File(file) = &source {
             let text = source.read()?;
-            let wrong = |problem: Texts<String>| {
+            let with_path = |problem: Texts<String>| {
                 problem.map(|problem| format!("{}: {problem}", file.display()))
             };
-            first = Known { keys: Arc::new(Keys::parse(&text).map_err(wrong)?), asked: None };
-            read = Ok(text);
+            first = CachedKeys {
+                keys: Arc::new(Keys::parse(&text).map_err(with_path)?),
+                last_refresh: None,
+            };
+            last_read = Ok(text);
         }
-        let (sender, known) = watch::channel(first);
-        let (wanted, asked) = sync_channel(1);
-        let keeper = Keeper { source: source.clone(), read, known: sender, wanted: asked };
+        let (sender, cache) = watch::channel(first);
+        let (refresh_requests, receiver) = sync_channel(1);
+        let refresher = KeyRefresher {
+            source: source.clone(),
+            last_read,
+            cache: sender,
+            refresh_requests: receiver,
+        };
         let thread = thread::Builder::new().name("issuer-keys".to_owned());
         let no_thread = |error: io::Error| i18n::io_error(&error);
-        thread.spawn(move || keeper.keep()).map_err(no_thread)?;
-        Ok(Self { source, known, wanted })
+        thread.spawn(move || refresher.run()).map_err(no_thread)?;
+        Ok(Self { source, cache, refresh_requests })
     }
 
     /// Returns the cached keys.
     pub fn keys(&self) -> Arc<Keys> {
-        self.known.borrow().keys.clone()
+        self.cache.borrow().keys.clone()
     }
 
     /// Returns the keys. If none matches the key id and algorithm, first triggers a refresh and
     /// waits briefly for it, unless one was just attempted.
     pub async fn keys_for(&self, id: Option<&str>, algorithm: Algorithm) -> Arc<Keys> {
-        let mut known = self.known.clone();
-        let Known { keys, asked } = known.borrow_and_update().clone();
-        if keys.suiting(id, algorithm).next().is_some() {
+        let mut cache = self.cache.clone();
+        let CachedKeys { keys, last_refresh } = cache.borrow_and_update().clone();
+        if keys.matching(id, algorithm).next().is_some() {
             return keys;
         }
         // An error means that a refresh is already requested.
-        let _ = self.wanted.try_send(());
-        let (_, pause) = self.source.pace();
-        if asked.is_none_or(|asked| asked.elapsed() >= pause) {
-            let _ = tokio::time::timeout(KEYS_PATIENCE, known.changed()).await;
+        let _ = self.refresh_requests.try_send(());
+        let (_, min_interval) = self.source.refresh_intervals();
+        if last_refresh.is_none_or(|last_refresh| last_refresh.elapsed() >= min_interval) {
+            let _ = tokio::time::timeout(KEYS_TIMEOUT, cache.changed()).await;
         }
         self.keys()
     }
 }
 
-struct Keeper {
+struct KeyRefresher {
     source: Source,
     /// The result of the last read.
-    read: Result<String, Texts<String>>,
-    known: watch::Sender<Known>,
-    wanted: Receiver<()>,
+    last_read: Result<String, Texts<String>>,
+    cache: watch::Sender<CachedKeys>,
+    refresh_requests: Receiver<()>,
 }
 
-impl Keeper {
+impl KeyRefresher {
     /// Refreshes the keys until the keyring is dropped.
-    fn keep(mut self) {
+    fn run(mut self) {
         let _guard = crate::supervision::Guard("issuer-keys-reload");
-        let (interval, pause) = self.source.pace();
-        let mut asked: Option<Instant> = None;
+        let (interval, min_interval) = self.source.refresh_intervals();
+        let mut last_refresh: Option<Instant> = None;
         loop {
-            let keys = self.fresh();
-            self.known.send_modify(|known| {
-                known.keys = keys.unwrap_or_else(|| known.keys.clone());
-                known.asked = asked;
+            let keys = self.reload();
+            self.cache.send_modify(|cache| {
+                cache.keys = keys.unwrap_or_else(|| cache.keys.clone());
+                cache.last_refresh = last_refresh;
             });
-            let interval = if self.read.is_ok() { interval } else { pause.max(FILE_INTERVAL) };
-            match self.wanted.recv_timeout(interval) {
+            let interval =
+                if self.last_read.is_ok() { interval } else { min_interval.max(FILE_INTERVAL) };
+            match self.refresh_requests.recv_timeout(interval) {
                 Ok(()) => {
-                    let since = asked.map_or(pause, |asked| asked.elapsed());
-                    thread::sleep(pause.saturating_sub(since));
-                    asked = Some(Instant::now());
+                    let since =
+                        last_refresh.map_or(min_interval, |last_refresh| last_refresh.elapsed());
+                    thread::sleep(min_interval.saturating_sub(since));
+                    last_refresh = Some(Instant::now());
                 }
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return,
@@ -170,13 +182,13 @@ impl Keeper {
     }
 
     /// Returns the keys if they have changed. Each distinct error is logged once.
-    fn fresh(&mut self) -> Option<Arc<Keys>> {
-        let read = self.source.read();
-        if read == self.read {
+    fn reload(&mut self) -> Option<Arc<Keys>> {
+        let result = self.source.read();
+        if result == self.last_read {
             return None;
         }
-        let keys = read.clone().and_then(|text| Keys::parse(&text));
-        self.read = read;
+        let keys = result.clone().and_then(|text| Keys::parse(&text));
+        self.last_read = result;
         match keys {
             Ok(keys) => {
                 tracing::info!(source = ?self.source, "token issuer keys loaded");

@@ -20,7 +20,7 @@ struct Key {
 }
 
 #[derive(Deserialize)]
-struct Published {
+struct KeySet {
     keys: Vec<Value>,
 }
 
@@ -30,37 +30,38 @@ impl Keys {
     /// # Errors
     /// If the text is not a JWK set, or has too many or no usable keys.
     pub fn parse(text: &str) -> Result<Self, Texts<String>> {
-        let no_set = |error: serde_json::Error| t!("auth-no-set-keys-rfc", error);
-        let published: Published = serde_json::from_str(text).map_err(no_set)?;
-        let keys: Vec<Key> = published.keys.into_iter().filter_map(Key::read).collect();
+        let invalid_set = |error: serde_json::Error| t!("auth-no-set-keys-rfc", error);
+        let key_set: KeySet = serde_json::from_str(text).map_err(invalid_set)?;
+        let keys: Vec<Key> = key_set.keys.into_iter().filter_map(Key::read).collect();
         match keys.len() {
             0 => Err(t!("auth-no-key-signatures").into()),
             1..=KEYS_MAX => Ok(Self(keys)),
-            many => Err(t!("auth-keys-most-taken", many, keys_max = KEYS_MAX)),
+            count => Err(t!("auth-keys-most-taken", many = count, keys_max = KEYS_MAX)),
         }
     }
 
     /// Returns the keys that match a token's algorithm and key id, if it has one.
-    pub fn suiting(
+    pub fn matching(
         &self,
         id: Option<&str>,
         algorithm: Algorithm,
     ) -> impl Iterator<Item = &DecodingKey> {
-        let suits = move |key: &&Key| {
+        let is_match = move |key: &&Key| {
             id.is_none_or(|id| key.id.as_deref() == Some(id))
                 && key.algorithm.is_none_or(|only| only == algorithm)
                 && key.key.family() == algorithm.family()
         };
-        self.0.iter().filter(suits).map(|key| &key.key)
+        self.0.iter().filter(is_match).map(|key| &key.key)
     }
 }
 
 impl Key {
     fn read(value: Value) -> Option<Self> {
         let jwk: Jwk = serde_json::from_value(value).ok()?;
-        let signs = matches!(jwk.common.public_key_use, None | Some(PublicKeyUse::Signature));
+        let is_signature_key =
+            matches!(jwk.common.public_key_use, None | Some(PublicKeyUse::Signature));
         let algorithm = jwk.common.key_algorithm.map(Algorithm::try_from).transpose().ok()?;
-        let key = DecodingKey::from_jwk(&jwk).ok().filter(|_| signs)?;
+        let key = DecodingKey::from_jwk(&jwk).ok().filter(|_| is_signature_key)?;
         Some(Self { id: jwk.common.key_id, algorithm, key })
     }
 }

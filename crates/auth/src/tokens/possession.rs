@@ -1,9 +1,9 @@
 //! DPoP (RFC 9449): each call proves possession of a key, so that a stolen token is useless.
 
-use crate::Unproven;
+use crate::AuthError;
 use crate::limits::{LEEWAY_SECONDS, PROOFS_MAX, PROOFS_PER_LOGIN_MAX, TOKEN_BYTES_MAX};
 use crate::tokens::cryptography::ALGORITHMS;
-use crate::tokens::cryptography::unchecked;
+use crate::tokens::cryptography::decode_unverified;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{Method, Uri};
@@ -40,7 +40,7 @@ impl Binding {
 
 /// The method and URL of a request, as sent by the client.
 #[derive(Clone, Debug)]
-pub struct Target {
+pub struct RequestTarget {
     /// The HTTP method.
     pub method: Method,
     /// The server's name and port.
@@ -49,11 +49,11 @@ pub struct Target {
     pub path: String,
 }
 
-impl Target {
+impl RequestTarget {
     /// Schemes are not compared: a proxy may have ended TLS.
-    fn is_at(&self, address: &Uri) -> bool {
-        let usual = if address.scheme_str() == Some("http") { ":80" } else { ":443" };
-        let bare = |host: &str| host.trim_end_matches(usual).to_ascii_lowercase();
+    fn matches_url(&self, address: &Uri) -> bool {
+        let default_port = if address.scheme_str() == Some("http") { ":80" } else { ":443" };
+        let bare = |host: &str| host.trim_end_matches(default_port).to_ascii_lowercase();
         address.authority().is_some_and(|host| bare(host.as_str()) == bare(&self.host))
             && percent_decode_str(address.path()).eq(percent_decode_str(&self.path))
     }
@@ -77,65 +77,65 @@ struct Claims {
 }
 
 /// A DPoP proof with a valid signature.
-pub(crate) struct Possession {
+pub(crate) struct DpopProof {
     pub key: Binding,
     claims: Claims,
 }
 
-impl Possession {
+impl DpopProof {
     pub fn read(proof: &str) -> Option<Self> {
         let proof = (proof.len() <= TOKEN_BYTES_MAX).then_some(proof)?;
-        let (Header { typ, alg, jwk, crit }, claims): (_, Claims) = unchecked(proof)?;
+        let (Header { typ, alg, jwk, crit }, claims): (_, Claims) = decode_unverified(proof)?;
         let is_public = jwk.get("d").is_none();
         let jwk: Jwk = serde_json::from_value(jwk).ok().filter(|_| is_public)?;
         let key = DecodingKey::from_jwk(&jwk).ok()?;
         let (message, signature) = proof.rsplit_once('.')?;
-        let holds = typ == "dpop+jwt"
+        let is_valid = typ == "dpop+jwt"
             && crit.is_none()
             && ALGORITHMS.contains(&alg)
             && key.family() == alg.family()
             && jsonwebtoken::crypto::verify(signature, message.as_bytes(), &key, alg).ok()?;
-        Some(Self { key: holds.then(|| Binding::of_key(&jwk))??, claims })
+        Some(Self { key: is_valid.then(|| Binding::of_key(&jwk))??, claims })
     }
 
-    pub fn is_for(&self, token: &str, target: &Target) -> bool {
+    pub fn is_for(&self, token: &str, target: &RequestTarget) -> bool {
         let Claims { htm, htu, ath, .. } = &self.claims;
         htm == target.method.as_str()
-            && htu.parse().is_ok_and(|address| target.is_at(&address))
+            && htu.parse().is_ok_and(|address| target.matches_url(&address))
             && *ath == URL_SAFE_NO_PAD.encode(Sha256::digest(token))
     }
 }
 
 /// The replay cache of accepted, unexpired proofs. No entry is evicted early to free capacity.
 #[derive(Debug, Default)]
-pub(crate) struct Spent {
+pub(crate) struct ReplayCache {
     /// Each proof's creation time, caller and `jti` hash.
     proofs: BTreeSet<(u64, Author, [u8; 32])>,
     counts: BTreeMap<Author, usize>,
 }
 
-impl Spent {
-    pub fn take(&mut self, proof: &Possession, by: Author, now: u64) -> Result<(), Unproven> {
-        let made = proof.claims.iat as u64;
-        if made.abs_diff(now) > LEEWAY_SECONDS {
-            return Err(Unproven::StaleProof);
+impl ReplayCache {
+    pub fn insert(&mut self, proof: &DpopProof, caller: Author, now: u64) -> Result<(), AuthError> {
+        let created_at = proof.claims.iat as u64;
+        if created_at.abs_diff(now) > LEEWAY_SECONDS {
+            return Err(AuthError::StaleProof);
         }
-        while let Some(&(oldest, whose, _)) = self.proofs.first()
+        while let Some(&(oldest, owner, _)) = self.proofs.first()
             && oldest + LEEWAY_SECONDS < now
         {
             self.proofs.pop_first();
-            if let Some(count @ 2..) = self.counts.remove(&whose) {
-                self.counts.insert(whose, count - 1);
+            if let Some(count @ 2..) = self.counts.remove(&owner) {
+                self.counts.insert(owner, count - 1);
             }
         }
-        let count = self.counts.get(&by).copied().unwrap_or_default();
+        let count = self.counts.get(&caller).copied().unwrap_or_default();
         if count >= PROOFS_PER_LOGIN_MAX || self.proofs.len() >= PROOFS_MAX {
-            return Err(Unproven::TooManyProofs);
+            return Err(AuthError::TooManyProofs);
         }
-        if !self.proofs.insert((made, by, Sha256::digest(&proof.claims.jti).into())) {
-            return Err(Unproven::Replayed);
+        if !self.proofs.insert((created_at, caller, Sha256::digest(&proof.claims.jti).into())) {
+            return Err(AuthError::Replayed);
         }
-        self.counts.insert(by, count + 1);
+        self.counts.insert(caller, count + 1);
         Ok(())
     }
 }
@@ -147,16 +147,16 @@ mod tests {
 
     #[test]
     fn replay_cache_quota_is_per_caller_and_expires() {
-        let mut spent = Spent::default();
+        let mut cache = ReplayCache::default();
         let mut take = |jti: usize, principal, now: u64| {
             let [htm, htu, ath] = Default::default();
             let claims = Claims { jti: jti.to_string(), iat: now as f64, htm, htu, ath };
-            let proof = Possession { key: Binding::Key([0; 32]), claims };
-            spent.take(&proof, Author { principal, role: Role::Desk }, now)
+            let proof = DpopProof { key: Binding::Key([0; 32]), claims };
+            cache.insert(&proof, Author { principal, role: Role::Desk }, now)
         };
         assert!((1..=PROOFS_PER_LOGIN_MAX).all(|jti| take(jti, 1, 0).is_ok()));
-        assert_eq!(take(0, 1, 60), Err(Unproven::TooManyProofs));
+        assert_eq!(take(0, 1, 60), Err(AuthError::TooManyProofs));
         assert_eq!([take(0, 2, 60), take(0, 1, 61)], [Ok(()); 2]);
-        assert_eq!(spent.proofs.len(), 2);
+        assert_eq!(cache.proofs.len(), 2);
     }
 }

@@ -1,6 +1,6 @@
 //! A cache of validated tokens, so that each signature is verified only once.
 
-use crate::limits::REMEMBERED_MAX;
+use crate::limits::CACHED_TOKENS_MAX;
 use crate::tokens::keyring::Keyring;
 use crate::tokens::keys::Keys;
 use crate::{Binding, Caller};
@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 /// A validated token's caller and binding.
 #[derive(Clone, Debug)]
-pub(crate) struct Proof {
+pub(crate) struct VerifiedToken {
     /// The token's holder.
     pub caller: Caller,
     /// The certificate or key that must be presented with the token.
@@ -19,44 +19,44 @@ pub(crate) struct Proof {
 /// Validated tokens by SHA-256. An entry is valid until the token expires or its issuer's keys
 /// change.
 #[derive(Debug, Default)]
-pub(crate) struct Remembered(Mutex<HashMap<[u8; 32], Entry>>);
+pub(crate) struct TokenCache(Mutex<HashMap<[u8; 32], Entry>>);
 
 #[derive(Debug)]
 struct Entry {
-    proof: Proof,
+    token: VerifiedToken,
     keyring: Arc<Keyring>,
     keys: Arc<Keys>,
 }
 
 impl Entry {
-    fn holds(&self, now: u64) -> bool {
-        now <= self.proof.caller.until && Arc::ptr_eq(&self.keys, &self.keyring.keys())
+    fn is_valid(&self, now: u64) -> bool {
+        now <= self.token.caller.expires_at && Arc::ptr_eq(&self.keys, &self.keyring.keys())
     }
 }
 
-impl Remembered {
+impl TokenCache {
     /// Returns a token's cached result, if it is still valid.
-    pub fn find(&self, digest: &[u8; 32], now: u64) -> Option<Proof> {
+    pub fn find(&self, digest: &[u8; 32], now: u64) -> Option<VerifiedToken> {
         let entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        entries.get(digest).filter(|entry| entry.holds(now)).map(|entry| entry.proof.clone())
+        entries.get(digest).filter(|entry| entry.is_valid(now)).map(|entry| entry.token.clone())
     }
 
     /// Caches a token's result together with the keys that verified it.
-    pub fn keep(
+    pub fn insert(
         &self,
         digest: [u8; 32],
-        proof: Proof,
+        token: VerifiedToken,
         (keyring, keys): (Arc<Keyring>, Arc<Keys>),
         now: u64,
     ) {
         let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if entries.len() >= REMEMBERED_MAX {
-            entries.retain(|_, entry| entry.holds(now));
+        if entries.len() >= CACHED_TOKENS_MAX {
+            entries.retain(|_, entry| entry.is_valid(now));
         }
-        if entries.len() >= REMEMBERED_MAX {
+        if entries.len() >= CACHED_TOKENS_MAX {
             // More active tokens than capacity: drop them all, to be verified again.
             entries.clear();
         }
-        entries.insert(digest, Entry { proof, keyring, keys });
+        entries.insert(digest, Entry { token, keyring, keys });
     }
 }

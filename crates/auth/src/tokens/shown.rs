@@ -2,7 +2,7 @@
 
 use crate::Binding;
 use crate::tokens::claims::Claims;
-use crate::tokens::cryptography::unchecked;
+use crate::tokens::cryptography::decode_unverified;
 use ring::digest::{SHA256, digest};
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject;
@@ -10,16 +10,16 @@ use serde_json::Value;
 
 /// A token's unverified claims.
 #[derive(Clone, Debug)]
-pub struct Said {
+pub struct UnverifiedClaims {
     /// The claims, by name.
     pub claims: Claims,
 }
 
-impl Said {
+impl UnverifiedClaims {
     /// Decodes a token; `None` if it is malformed.
     #[must_use]
     pub fn read(token: &str) -> Option<Self> {
-        let (_, claims): (Value, Claims) = unchecked(token)?;
+        let (_, claims): (Value, Claims) = decode_unverified(token)?;
         Some(Self { claims })
     }
 
@@ -31,7 +31,7 @@ impl Said {
 
     /// Returns the expiry in Unix seconds.
     #[must_use]
-    pub fn until(&self) -> Option<u64> {
+    pub fn expires_at(&self) -> Option<u64> {
         self.claims.get("exp").and_then(Value::as_u64)
     }
 }

@@ -48,14 +48,14 @@ impl WeeklyPattern {
         first: LocalDate,
         days: u16,
     ) -> Result<Vec<AgendaShape>, PatternError> {
-        self.check()?;
+        self.validate()?;
         if days == 0 || days > PATTERN_DAYS_MAX {
             return Err(PatternError::Days { days });
         }
         let mut shapes: Vec<AgendaShape> = Vec::new();
         for day in 0..days {
             let date = first.plus_days(day).ok_or(PatternError::OutOfRange)?;
-            if self.days.has(date.weekday()) {
+            if self.days.contains(date.weekday()) {
                 for run in self.runs(zone, date)? {
                     self.append(&mut shapes, run);
                 }
@@ -67,7 +67,7 @@ impl WeeklyPattern {
 
     /// Returns the slots of the day that starts at `midnight`, which must have no clock change.
     pub(crate) fn row(&self, midnight: Moment) -> Result<AgendaShape, PatternError> {
-        self.check()?;
+        self.validate()?;
         Ok(self.shape(
             midnight.plus_seconds(self.opening.second_of_day().into()),
             self.slots_per_day(),
@@ -92,7 +92,7 @@ impl WeeklyPattern {
         u16::try_from(slots).unwrap_or(u16::MAX)
     }
 
-    fn check(&self) -> Result<(), PatternError> {
+    fn validate(&self) -> Result<(), PatternError> {
         let (step_seconds, length_seconds) = (self.step_seconds, self.length_seconds);
         if self.days.is_empty() {
             Err(PatternError::NoDays)
@@ -142,8 +142,8 @@ impl WeeklyPattern {
             Err(LocalTimeError::Fold { later, .. }) => later,
             Err(LocalTimeError::OutOfRange) => return Err(PatternError::OutOfRange),
         };
-        let whole = start.plus_seconds(u64::from(self.length_seconds)) <= end;
-        Ok(whole.then_some(start.seconds()))
+        let fits = start.plus_seconds(u64::from(self.length_seconds)) <= end;
+        Ok(fits.then_some(start.seconds()))
     }
 
     /// Appends a run, as another row of the last agenda if it is that agenda's next day.
@@ -158,12 +158,12 @@ impl WeeklyPattern {
             return;
         }
         let per_agenda = u16::try_from(SLOTS_PER_AGENDA_MAX).unwrap_or(u16::MAX);
-        let mut left = run.columns;
-        while left > 0 {
-            let columns = left.min(per_agenda);
-            let done = u64::from(run.columns - left) * u64::from(self.step_seconds);
+        let mut remaining = run.columns;
+        while remaining > 0 {
+            let columns = remaining.min(per_agenda);
+            let done = u64::from(run.columns - remaining) * u64::from(self.step_seconds);
             shapes.push(self.shape(start.plus_seconds(done), columns));
-            left -= columns;
+            remaining -= columns;
         }
     }
 }

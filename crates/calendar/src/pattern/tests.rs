@@ -29,15 +29,15 @@ fn mornings() -> WeeklyPattern {
 }
 
 fn starts(shapes: &[AgendaShape]) -> Vec<Moment> {
-    let of = |s: &AgendaShape| {
+    let slot_starts = |s: &AgendaShape| {
         let shape = *s;
         (0..shape.slots()).map(move |index| shape.slot_start(u16::try_from(index).expect("small")))
     };
-    shapes.iter().flat_map(of).collect()
+    shapes.iter().flat_map(slot_starts).collect()
 }
 
 /// Formats each agenda as `first slot × columns × rows`.
-fn written(shapes: &[AgendaShape]) -> Vec<String> {
+fn formatted(shapes: &[AgendaShape]) -> Vec<String> {
     let row = |s: &AgendaShape| format!("{} {}×{}", rfc3339::format(s.start), s.columns, s.rows);
     shapes.iter().map(row).collect()
 }
@@ -46,7 +46,7 @@ fn written(shapes: &[AgendaShape]) -> Vec<String> {
 fn check(pattern: &WeeklyPattern, zone: &str, first: &str, days: u16, expected: &[&str]) {
     let zone = Zone::parse(zone).expect("valid zone");
     let shapes = pattern.agendas(zone, date(first), days).expect("valid pattern");
-    assert_eq!(written(&shapes), expected);
+    assert_eq!(formatted(&shapes), expected);
 }
 
 #[test]
@@ -96,23 +96,23 @@ fn invalid_patterns_are_rejected() {
         let zone = MEXICAN_ZONES[0];
         assert_eq!(pattern.agendas(zone, date(first), days), Err(expected));
     }
-    let good = mornings();
-    let no_days = WeeklyPattern { days: Weekdays::NONE, ..good };
+    let valid = mornings();
+    let no_days = WeeklyPattern { days: Weekdays::NONE, ..valid };
     check(&no_days, "2026-01-01", 7, PatternError::NoDays);
-    let empty = WeeklyPattern { length_seconds: 0, ..good };
+    let empty = WeeklyPattern { length_seconds: 0, ..valid };
     check(&empty, "2026-01-01", 7, PatternError::SlotLength { seconds: 0 });
-    let overlap = WeeklyPattern { step_seconds: 600, ..good };
+    let overlap = WeeklyPattern { step_seconds: 600, ..valid };
     let step = PatternError::Step { step_seconds: 600, length_seconds: 1_200 };
     check(&overlap, "2026-01-01", 7, step);
-    let nobody = WeeklyPattern { capacity: 0, ..good };
-    check(&nobody, "2026-01-01", 7, PatternError::Capacity { capacity: 0 });
-    let crowd = WeeklyPattern { capacity: 201, ..good };
-    check(&crowd, "2026-01-01", 7, PatternError::Capacity { capacity: 201 });
-    let short = WeeklyPattern { closing: time("08:19"), ..good };
+    let zero_capacity = WeeklyPattern { capacity: 0, ..valid };
+    check(&zero_capacity, "2026-01-01", 7, PatternError::Capacity { capacity: 0 });
+    let over_capacity = WeeklyPattern { capacity: 201, ..valid };
+    check(&over_capacity, "2026-01-01", 7, PatternError::Capacity { capacity: 201 });
+    let short = WeeklyPattern { closing: time("08:19"), ..valid };
     check(&short, "2026-01-01", 7, PatternError::NothingFits);
-    check(&good, "2026-01-01", 0, PatternError::Days { days: 0 });
-    check(&good, "2026-01-01", 733, PatternError::Days { days: 733 });
-    check(&good, "9999-12-30", 7, PatternError::OutOfRange);
+    check(&valid, "2026-01-01", 0, PatternError::Days { days: 0 });
+    check(&valid, "2026-01-01", 733, PatternError::Days { days: 733 });
+    check(&valid, "9999-12-30", 7, PatternError::OutOfRange);
 }
 
 #[test]

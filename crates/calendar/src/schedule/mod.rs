@@ -8,8 +8,8 @@ use crate::{
     DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
 };
 use ledger::model::{
-    Added, AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners, Schedule,
-    Session, Sessions, Shift,
+    AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners, Schedule, Session,
+    Sessions, Shift, Since,
 };
 use std::collections::BTreeSet;
 
@@ -33,13 +33,15 @@ impl From<Zone> for Calendar<'_> {
 
 impl Calendar<'_> {
     /// Returns the shifts that start on `day`.
-    fn held(self, shifts: &[Shift], day: Day) -> impl Iterator<Item = &Shift> {
-        let rests = self.holidays.iter().any(|holiday| holiday.day == day);
-        shifts.iter().filter(move |shift| is_held(shift, day) && (shift.on_holidays || !rests))
+    fn shifts_on(self, shifts: &[Shift], day: Day) -> impl Iterator<Item = &Shift> {
+        let is_holiday = self.holidays.iter().any(|holiday| holiday.day == day);
+        shifts
+            .iter()
+            .filter(move |shift| starts_on(shift, day) && (shift.on_holidays || !is_holiday))
     }
 }
 
-/// Generates all slots from `now` to the horizon. Slots up to `open` stay open even if the horizon
+/// Generates all slots from `now` to the horizon. Slots up to `open_until` stay open even if the horizon
 /// is shorter.
 ///
 /// # Errors
@@ -48,9 +50,9 @@ pub fn lay_out(
     schedule: &Schedule,
     calendar: Calendar<'_>,
     now: Moment,
-    open: Moment,
+    open_until: Moment,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    let layout = Layout::new(schedule, calendar, now, open, false)?;
+    let layout = Layout::new(schedule, calendar, now, open_until, false)?;
     Ok((layout.horizon, layout.shapes))
 }
 
@@ -63,9 +65,9 @@ pub fn roll(
     schedule: &Schedule,
     calendar: Calendar<'_>,
     now: Moment,
-    known: &Horizon,
+    current: &Horizon,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    let layout = Layout::after(schedule, calendar, now, known, false)?;
+    let layout = Layout::after(schedule, calendar, now, current, false)?;
     Ok((layout.horizon, layout.shapes))
 }
 
@@ -90,10 +92,10 @@ impl Layout {
         schedule: &Schedule,
         calendar: Calendar<'_>,
         now: Moment,
-        open: Moment,
+        open_until: Moment,
         by_practitioner: bool,
     ) -> Result<Self, PatternError> {
-        let horizon = Horizon { until: open, ..Horizon::default() };
+        let horizon = Horizon { until: open_until, ..Horizon::default() };
         extend(schedule, calendar, [now, now], horizon, by_practitioner)
     }
 
@@ -105,13 +107,13 @@ impl Layout {
         schedule: &Schedule,
         calendar: Calendar<'_>,
         now: Moment,
-        known: &Horizon,
+        current: &Horizon,
         by_practitioner: bool,
     ) -> Result<Self, PatternError> {
-        let mut known = known.clone();
-        let past = known.offsets.partition_point(|offset| offset.from <= now);
-        known.offsets.drain(..past.saturating_sub(1));
-        extend(schedule, calendar, [now, known.until.max(now)], known, by_practitioner)
+        let mut current = current.clone();
+        let past = current.offsets.partition_point(|offset| offset.from <= now);
+        current.offsets.drain(..past.saturating_sub(1));
+        extend(schedule, calendar, [now, current.until.max(now)], current, by_practitioner)
     }
 
     /// Returns the layout's [`sessions`] starting at `from`, by practitioner if its slots are.
@@ -151,7 +153,7 @@ fn extend(
     let (mut shapes, mut practitioners) = (Vec::new(), None::<Practitioners>);
     for lane in Lane::all(schedule, by_practitioner) {
         shapes.extend(rows(schedule, calendar, lane, &offsets, [from, horizon.until])?);
-        if let Lane::Of(number) = lane {
+        if let Lane::Practitioner(number) = lane {
             practitioners.get_or_insert_default().numbers.resize(shapes.len(), number.unwrap_or(0));
         }
     }
@@ -170,7 +172,7 @@ pub fn sessions(
     from: Moment,
     until: Moment,
 ) -> Result<Option<Sessions>, PatternError> {
-    let list = lane_sessions(schedule, calendar, Lane::Everyone, [from, until])?;
+    let list = lane_sessions(schedule, calendar, Lane::All, [from, until])?;
     let overbooking = schedule.overbooking.0.unwrap_or(0);
     Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
 }
@@ -185,23 +187,23 @@ fn lane_sessions(
     let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
     let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
     let mut shifts = schedule.shifts.clone();
-    shifts.retain(|one| lane.has(one) && (overbooking > 0 || one.quotas.0.is_some()));
+    shifts.retain(|item| lane.contains(item) && (overbooking > 0 || item.quotas.0.is_some()));
     for day in (first.saturating_sub(1)..=last).map(Day) {
-        for shift in calendar.held(&shifts, day) {
+        for shift in calendar.shifts_on(&shifts, day) {
             list.push(Session {
                 from: at(zone, day, shift.from_minute)?,
                 until: at(zone, day, end(shift.from_minute, shift.until_minute))?,
                 step_seconds: 60
                     * (u32::from(shift.slot_minutes) + u32::from(shift.buffer_minutes)),
                 quotas: shift.quotas.0.unwrap_or_default(),
-                weekly: Added(None),
-                practitioner: Added(shift.practitioner.0.filter(|_| lane != Lane::Everyone)),
+                weekly: Since(None),
+                practitioner: Since(shift.practitioner.0.filter(|_| lane != Lane::All)),
             });
         }
     }
-    list.retain(|one| one.from.max(from) < one.until.min(until));
-    list.sort_unstable_by_key(|one| one.from);
-    list.dedup_by(|next, one| next.from < one.until);
+    list.retain(|item| item.from.max(from) < item.until.min(until));
+    list.sort_unstable_by_key(|item| item.from);
+    list.dedup_by(|next, item| next.from < item.until);
     Ok(list)
 }
 
@@ -209,7 +211,7 @@ fn lane_sessions(
 /// may still have bookings.
 fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     let at = |from| Offset { from, seconds: zone.offset_seconds(from) };
-    let (mut last, mut found) = (at(from), vec![at(from)]);
+    let (mut last, mut changes) = (at(from), vec![at(from)]);
     while last.from < until {
         let mut next = at(last.from.plus_seconds(DAY_SECONDS.into()).min(until));
         if next.seconds != last.seconds {
@@ -219,11 +221,11 @@ fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
                     at(Moment::from_seconds(last.from.seconds().midpoint(next.from.seconds())));
                 *(if half.seconds == last.seconds { &mut last } else { &mut next }) = half;
             }
-            found.push(at(Moment::from_seconds(next.from.seconds())));
+            changes.push(at(Moment::from_seconds(next.from.seconds())));
         }
         last = next;
     }
-    found
+    changes
 }
 
 /// Returns the rows of slots that start in `from..until`, in order.
@@ -236,7 +238,7 @@ fn rows(
 ) -> Result<Vec<AgendaShape>, PatternError> {
     let zone = calendar.zone;
     let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
-    let (mut usual, mut extra) = (Vec::new(), Vec::new());
+    let (mut regular, mut extra) = (Vec::new(), Vec::new());
     let (mut closed, mut replaced) = (Vec::new(), Vec::new());
     // A night shift of the previous day extends into the first day.
     for day in (first.saturating_sub(1)..=last).map(Day) {
@@ -244,16 +246,18 @@ fn rows(
             Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
         };
         let midnight = steady_midnight(offsets, until, day);
-        let held =
-            |shift| attended(schedule, shift, zone, day, session(shift, zone, day, midnight)?);
-        for shift in calendar.held(&schedule.shifts, day).filter(|shift| lane.has(shift)) {
-            usual.extend(held(shift)?);
+        let slots_of = |shift| {
+            without_absences(schedule, shift, zone, day, session(shift, zone, day, midnight)?)
+        };
+        for shift in calendar.shifts_on(&schedule.shifts, day).filter(|shift| lane.contains(shift))
+        {
+            regular.extend(slots_of(shift)?);
         }
-        for shift in schedule.extras.iter().filter(|shift| is_held(shift, day)) {
-            if lane.has(shift) {
-                extra.extend(held(shift)?);
+        for shift in schedule.extras.iter().filter(|shift| starts_on(shift, day)) {
+            if lane.contains(shift) {
+                extra.extend(slots_of(shift)?);
             }
-            if lane.yields_to(shift, calendar.held(&schedule.shifts, day)) {
+            if lane.is_replaced_by(shift, calendar.shifts_on(&schedule.shifts, day)) {
                 replaced.push(span(shift.from_minute, shift.until_minute)?);
             }
         }
@@ -261,9 +265,9 @@ fn rows(
             closed.push(span(closure.from_minute, closure.until_minute)?);
         }
     }
-    let mut rows = outside(usual, replaced);
+    let mut rows = subtract_spans(regular, replaced);
     rows.extend(extra);
-    let mut rows = outside(rows, closed);
+    let mut rows = subtract_spans(rows, closed);
     // Shifts may first collide after the period that `overlap` checks. The earlier one wins.
     let mut end = Moment::ZERO;
     rows.retain_mut(|row| {
@@ -276,36 +280,46 @@ fn rows(
 
 /// Returns a day's closures: the given practitioner's absences, or the clinic-wide closures for
 /// `None`.
-fn closures(schedule: &Schedule, day: Day, whose: Option<u32>) -> impl Iterator<Item = &Closure> {
-    let all = schedule.closures.iter().filter(move |one| one.practitioner.0 == whose);
-    all.filter(move |one| (one.first..=one.last).contains(&day))
+fn closures(
+    schedule: &Schedule,
+    day: Day,
+    practitioner: Option<u32>,
+) -> impl Iterator<Item = &Closure> {
+    let all =
+        schedule.closures.iter().filter(move |closure| closure.practitioner.0 == practitioner);
+    all.filter(move |closure| (closure.first..=closure.last).contains(&day))
 }
 
 /// Returns the slots of a session during which its practitioner is present. A whole-day absence
 /// removes the shifts that start on that day, including night shifts.
-fn attended(
+fn without_absences(
     schedule: &Schedule,
     shift: &Shift,
     zone: Zone,
     day: Day,
     session: Vec<AgendaShape>,
 ) -> Result<Vec<AgendaShape>, PatternError> {
-    let mut away = Vec::new();
+    let mut absences = Vec::new();
     let around = (day.0.saturating_sub(1)..=day.0.saturating_add(1)).map(Day);
     for on in around.filter(|_| shift.practitioner.0.is_some()) {
         for absence in closures(schedule, on, shift.practitioner.0) {
             match (absence.from_minute, absence.until_minute) {
                 (0, 0) if on == day => return Ok(Vec::new()),
                 (0, 0) => {}
-                (from, until) => away.push((at(zone, on, from)?, at(zone, on, end(from, until))?)),
+                (from, until) => {
+                    absences.push((at(zone, on, from)?, at(zone, on, end(from, until))?))
+                }
             }
         }
     }
-    Ok(outside(session, away))
+    Ok(subtract_spans(session, absences))
 }
 
 /// Returns the parts of `rows` that overlap none of `spans`, in order.
-fn outside(mut rows: Vec<AgendaShape>, mut spans: Vec<(Moment, Moment)>) -> Vec<AgendaShape> {
+fn subtract_spans(
+    mut rows: Vec<AgendaShape>,
+    mut spans: Vec<(Moment, Moment)>,
+) -> Vec<AgendaShape> {
     rows.sort_by_key(|row| row.start);
     if spans.is_empty() {
         return rows;
@@ -333,12 +347,12 @@ fn outside(mut rows: Vec<AgendaShape>, mut spans: Vec<(Moment, Moment)>) -> Vec<
 /// lookup.
 fn steady_midnight(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
     let day_seconds = u64::from(DAY_SECONDS);
-    let shown = LocalDate::seconds_at_utc(day);
-    let (before, after) = (shown - 2 * day_seconds, shown + 4 * day_seconds);
+    let utc_midnight = LocalDate::seconds_at_utc(day);
+    let (before, after) = (utc_midnight - 2 * day_seconds, utc_midnight + 4 * day_seconds);
     let next = offsets.partition_point(|offset| offset.from.seconds() <= before);
     let ends = offsets.get(next).map_or(until, |change| change.from);
-    let known = offsets[..next].last().filter(|_| after <= ends.seconds())?;
-    shown.checked_add_signed(-i64::from(known.seconds)).map(Moment::from_seconds)
+    let current_offset = offsets[..next].last().filter(|_| after <= ends.seconds())?;
+    utc_midnight.checked_add_signed(-i64::from(current_offset.seconds)).map(Moment::from_seconds)
 }
 
 /// Returns the row of a shift on one day, or two rows if clocks change during it.
@@ -351,27 +365,27 @@ fn session(
     let length_seconds = 60 * u32::from(shift.slot_minutes);
     let pattern = WeeklyPattern {
         days: Weekdays::ALL,
-        opening: clock(shift.from_minute),
-        closing: clock(shift.until_minute),
+        opening: local_time(shift.from_minute),
+        closing: local_time(shift.until_minute),
         step_seconds: length_seconds + 60 * u32::from(shift.buffer_minutes),
         length_seconds,
         capacity: shift.capacity,
     };
     match steady_midnight {
         Some(midnight) => Ok(vec![pattern.row(midnight)?]),
-        None => pattern.agendas(zone, LocalDate::of(day), 1),
+        None => pattern.agendas(zone, LocalDate::from_day(day), 1),
     }
 }
 
 /// Returns whether a shift starts on `day`.
-fn is_held(shift: &Shift, day: Day) -> bool {
+fn starts_on(shift: &Shift, day: Day) -> bool {
     if !(shift.first..=shift.last).contains(&day) {
         return false;
     }
-    let date = LocalDate::of(day);
+    let date = LocalDate::from_day(day);
     let weeks = || {
-        let (_, month, of_month) = date.numbers();
-        let is_last = date.plus_days(7).is_none_or(|next| next.numbers().1 != month);
+        let (_, month, of_month) = date.year_month_day();
+        let is_last = date.plus_days(7).is_none_or(|next| next.year_month_day().1 != month);
         1 << ((of_month - 1) / 7) | if is_last { LAST_WEEK } else { 0 }
     };
     shift.weekdays & 1 << date.weekday() as u8 != 0
@@ -389,7 +403,7 @@ pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool,
         Schedule { extras: vec![extra], closures: closures.to_vec(), ..Schedule::default() };
     let last = extra.last.min(Day(extra.first.0.saturating_add(PATTERN_DAYS_MAX)));
     let span = [at(zone, extra.first, 0)?, at(zone, last, 2 * DAY_MINUTES)?];
-    Ok(!rows(&alone, zone.into(), Lane::Everyone, &[], span)?.is_empty())
+    Ok(!rows(&alone, zone.into(), Lane::All, &[], span)?.is_empty())
 }
 
 /// Like [`overlap`], except that the shifts of different practitioners may overlap.
@@ -411,14 +425,14 @@ pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> 
     let mut sessions = Vec::new();
     for day in (today.0..today.0.saturating_add(PATTERN_DAYS_MAX)).map(Day) {
         let minute = |minute| u32::from(day.0) * u32::from(DAY_MINUTES) + u32::from(minute);
-        for (index, shift) in shifts.iter().enumerate().filter(|(_, one)| is_held(one, day)) {
+        for (index, shift) in shifts.iter().enumerate().filter(|(_, shift)| starts_on(shift, day)) {
             let until = end(shift.from_minute, shift.until_minute);
             sessions.push((minute(shift.from_minute), minute(until), index, day));
         }
     }
     sessions.sort_unstable();
     let pair = sessions.windows(2).find(|pair| pair[1].0 < pair[0].1)?;
-    Some(([pair[0].2, pair[1].2], LocalDate::of(pair[1].3)))
+    Some(([pair[0].2, pair[1].2], LocalDate::from_day(pair[1].3)))
 }
 
 /// Returns the visits of a series, all at the local time of the first. They fall on `weekdays` (or
@@ -438,7 +452,7 @@ pub fn series(
     std::iter::once(first).chain(later)
 }
 
-fn clock(minute: u16) -> LocalTime {
+fn local_time(minute: u16) -> LocalTime {
     LocalTime::from_second_of_day(60 * u32::from(minute))
 }
 
@@ -448,8 +462,8 @@ fn clock(minute: u16) -> LocalTime {
 /// # Errors
 /// Fails if it is outside the supported years.
 pub fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
-    let date = LocalDate::of(Day(day.0.saturating_add(minute / DAY_MINUTES)));
-    zone.moment_or_next(date, clock(minute)).map_err(|_| PatternError::OutOfRange)
+    let date = LocalDate::from_day(Day(day.0.saturating_add(minute / DAY_MINUTES)));
+    zone.moment_or_next(date, local_time(minute)).map_err(|_| PatternError::OutOfRange)
 }
 
 #[cfg(test)]

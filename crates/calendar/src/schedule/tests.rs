@@ -2,7 +2,7 @@
 
 use crate::schedule::{Calendar, Layout, has_slots, lay_out, overlap, practitioner_overlap, roll};
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, holiday};
-use ledger::model::{Added, AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text};
+use ledger::model::{AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Since, Text};
 
 /// One slot at 8:00 on every day.
 const DAILY: Shift = Shift {
@@ -17,8 +17,8 @@ const DAILY: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: true,
-    quotas: Added(None),
-    practitioner: Added(None),
+    quotas: Since(None),
+    practitioner: Since(None),
 };
 const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
 
@@ -38,9 +38,9 @@ fn hours(shift: Shift, horizon_days: u16) -> Schedule {
     Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() }
 }
 
-fn told(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
+fn format_slots(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
     let slots = shapes.iter().flat_map(|shape| shape.openings());
-    slots.map(|slot| zone.told(slot.start)[5..16].to_owned()).collect()
+    slots.map(|slot| zone.display(slot.start)[5..16].to_owned()).collect()
 }
 
 /// Generates slots from Saturday, 13 March 2027. Clocks go forward on the 14th, and the 15th is a
@@ -49,7 +49,7 @@ fn told(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
 fn check(schedule: &Schedule, expected: &str) {
     let now = moment(tijuana(), "2027-03-13", "06:00");
     let (_, shapes) = lay_out(schedule, tijuana().into(), now, Moment::ZERO).unwrap();
-    assert_eq!(told(tijuana(), &shapes).join(", "), expected);
+    assert_eq!(format_slots(tijuana(), &shapes).join(", "), expected);
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
             last,
             from_minute,
             until_minute,
-            practitioner: Added(None),
+            practitioner: Since(None),
         }],
         ..hours(DAILY, 3)
     };
@@ -106,8 +106,8 @@ fn daily_roll_releases_each_slot_once_in_every_zone() {
             rolled.extend(shapes);
         }
         let (_, at_once) = lay_out(&schedule, zone.into(), now, horizon.until).unwrap();
-        let rolled = told(zone, &rolled);
-        assert_eq!(rolled, told(zone, &at_once), "{zone}");
+        let rolled = format_slots(zone, &rolled);
+        assert_eq!(rolled, format_slots(zone, &at_once), "{zone}");
         assert_eq!(rolled.iter().filter(|slot| slot.ends_with("08:00")).count(), 731, "{zone}");
     }
 }
@@ -115,9 +115,10 @@ fn daily_roll_releases_each_slot_once_in_every_zone() {
 #[test]
 fn clock_change_is_recorded_exactly_even_without_slots() {
     let (zone, none) = (tijuana(), Schedule { horizon_days: 30, ..Schedule::default() });
-    let (kept, _) =
+    let (horizon, _) =
         lay_out(&none, zone.into(), moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
-    let around = ["01:59:59", "03:00"].map(|time| kept.offset_at(moment(zone, "2027-03-14", time)));
+    let around =
+        ["01:59:59", "03:00"].map(|time| horizon.offset_at(moment(zone, "2027-03-14", time)));
     assert_eq!(around, [Some(-8 * 3_600), Some(-7 * 3_600)]);
 }
 
@@ -126,7 +127,10 @@ fn shifts_overlap_only_on_days_when_both_occur() {
     let today = day("2027-03-01");
     assert_eq!(overlap(&[DAILY, NIGHT], today), None);
     let long = Shift { until_minute: 481, ..NIGHT };
-    assert_eq!(overlap(&[DAILY, long], today), Some(([1, 0], LocalDate::of(Day(today.0 + 1)))));
+    assert_eq!(
+        overlap(&[DAILY, long], today),
+        Some(([1, 0], LocalDate::from_day(Day(today.0 + 1))))
+    );
     let alternate = [0, 7].map(|first| Shift { every_weeks: 2, first: Day(first), ..DAILY });
     assert_eq!(overlap(&alternate, today), None);
 }
@@ -135,7 +139,8 @@ fn shifts_overlap_only_on_days_when_both_occur() {
 fn holidays_match_the_federal_labour_law() {
     let of = |year: i32| {
         let days = day(&format!("{year}-01-01")).0..=day(&format!("{year}-12-31")).0;
-        let days = days.map(|day| LocalDate::of(Day(day))).filter(|day| holiday(*day).is_some());
+        let days =
+            days.map(|day| LocalDate::from_day(Day(day))).filter(|day| holiday(*day).is_some());
         days.map(|day| day.to_string()[5..].to_owned()).collect::<Vec<_>>().join(" ")
     };
     assert_eq!(of(2027), "01-01 02-01 03-15 05-01 09-16 11-15 12-25");
@@ -145,12 +150,12 @@ fn holidays_match_the_federal_labour_law() {
 #[test]
 fn absences_and_holidays_remove_only_affected_shifts() {
     let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
-    let of = |number, shift| Shift { practitioner: Added(Some(number)), first, ..shift };
+    let of = |number, shift| Shift { practitioner: Since(Some(number)), first, ..shift };
     let night = Shift { slot_minutes: 150, ..NIGHT };
     let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY }), of(2, night)];
     let hours = |absent: Option<(u32, Day, [u16; 2])>, holidays| {
         let absence = |(number, first, [from_minute, until_minute]): (u32, Day, [u16; 2])| {
-            let practitioner = Added(Some(number));
+            let practitioner = Since(Some(number));
             Closure { first, last: first, from_minute, until_minute, practitioner }
         };
         let closures = absent.map(absence).into_iter().collect();
@@ -168,13 +173,13 @@ fn absences_and_holidays_remove_only_affected_shifts() {
     assert_eq!(hours(Some((2, first, [0, 0])), &[]), [8, 32]);
     assert_eq!(hours(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
     assert_eq!(hours(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
-    let rest = [Holiday { day: first, name: Text::default(), source: Text::default() }];
-    assert_eq!(hours(None, &rest), [23, 25, 32]);
+    let holidays_list = [Holiday { day: first, name: Text::default(), source: Text::default() }];
+    assert_eq!(hours(None, &holidays_list), [23, 25, 32]);
 }
 
 #[test]
 fn extra_session_substitutes_unless_shifts_run_in_parallel() {
-    let of = |number| Shift { practitioner: Added(Some(number)), ..DAILY };
+    let of = |number| Shift { practitioner: Since(Some(number)), ..DAILY };
     let practitioners = |shifts: &[Shift], extra| {
         let schedule = Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..hours(DAILY, 0) };
         let now = moment(tijuana(), "2027-03-13", "06:00");
@@ -189,8 +194,10 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
 
 #[test]
 fn only_different_practitioners_may_overlap() {
-    let of = |number| Shift { practitioner: Added(Some(number)), ..DAILY };
-    let pair = |shifts: &[Shift]| practitioner_overlap(shifts, day("2027-03-13")).map(|it| it.0);
+    let of = |number| Shift { practitioner: Since(Some(number)), ..DAILY };
+    let pair = |shifts: &[Shift]| {
+        practitioner_overlap(shifts, day("2027-03-13")).map(|conflict| conflict.0)
+    };
     assert_eq!(pair(&[of(7), of(8)]), None);
     assert_eq!(pair(&[of(7), of(8), of(8)]), Some([1, 2]));
     assert_eq!(pair(&[of(7), DAILY]), Some([0, 1]));
@@ -202,7 +209,7 @@ fn extra_session_inside_a_part_day_closure_has_no_slots() {
     let extra = Shift { first, last, until_minute: 600, ..DAILY };
     let opens = |until_minute| {
         let closure =
-            Closure { first, last, from_minute: 420, until_minute, practitioner: Added(None) };
+            Closure { first, last, from_minute: 420, until_minute, practitioner: Since(None) };
         has_slots(extra, &[closure], tijuana()).unwrap()
     };
     assert_eq!([540, 541, 720].map(opens), [true, false, false]);

@@ -79,8 +79,8 @@ impl Zone {
     /// 9999.
     #[must_use]
     pub fn local(self, moment: Moment) -> Local {
-        let here = utc(moment).with_timezone(&self.0);
-        Local::new(here.naive_local(), here.offset().fix().local_minus_utc())
+        let zoned = utc(moment).with_timezone(&self.0);
+        Local::new(zoned.naive_local(), zoned.offset().fix().local_minus_utc())
     }
 
     /// Returns the zone's offset from UTC at a given time, in seconds.
@@ -90,7 +90,7 @@ impl Zone {
 
     /// Formats a timestamp for display: `2027-01-05 09:00 (America/Tijuana)`.
     #[must_use]
-    pub fn told(self, moment: Moment) -> String {
+    pub fn display(self, moment: Moment) -> String {
         let local = self.local(moment);
         format!("{} {} ({self})", local.date, &local.time.to_string()[..5])
     }
@@ -102,21 +102,21 @@ impl Zone {
                 let (one, other) = (in_range(&one)?, in_range(&other)?);
                 Err(LocalTimeError::Fold { earlier: one.min(other), later: one.max(other) })
             }
-            chrono::LocalResult::None => Err(LocalTimeError::Gap { resumes: self.resumes(naive)? }),
+            chrono::LocalResult::None => Err(LocalTimeError::Gap { resumes: self.gap_end(naive)? }),
         }
     }
 
     /// Returns the instant at which clocks went forward over this nonexistent local time.
     ///
     /// No zone skips more than a day, so a binary search over two days in each direction finds it.
-    fn resumes(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
-        let reach = i64::from(2 * DAY_SECONDS);
+    fn gap_end(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
+        let margin = i64::from(2 * DAY_SECONDS);
         let shows_earlier = |second: i64| {
             DateTime::from_timestamp(second, 0)
                 .is_some_and(|at| at.with_timezone(&self.0).naive_local() < naive)
         };
         let middle = naive.and_utc().timestamp();
-        let (mut before, mut after) = (middle - reach, middle + reach);
+        let (mut before, mut after) = (middle - margin, middle + margin);
         while after - before > 1 {
             let between = before + (after - before) / 2;
             if shows_earlier(between) {

@@ -12,12 +12,17 @@ use wire::v1::ErrorReason;
 fn released_reasons_keep_their_exit_codes() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/commands.txt");
     let reasons = (0..1_000).filter_map(|number| ErrorReason::try_from(number).ok());
-    let now: BTreeMap<&str, String> = reasons
-        .map(|one| (wire::reason::name(one), wire::reason::row(one).exit.number().to_string()))
+    let current: BTreeMap<&str, String> = reasons
+        .map(|reason| {
+            (
+                wire::reason::name(reason),
+                wire::reason::catalogue_entry(reason).exit.number().to_string(),
+            )
+        })
         .collect();
     if std::env::var_os("CUPO_RELEASE").is_some() {
         let mut released = OpenOptions::new().append(true).open(file).expect("commands.txt exists");
-        for (reason, exit) in now {
+        for (reason, exit) in current {
             writeln!(released, "exit {exit} {reason}").expect("commands.txt is writable");
         }
         return;
@@ -27,6 +32,6 @@ fn released_reasons_keep_their_exit_codes() {
         released.lines().filter_map(|line| line.strip_prefix("exit ")?.split_once(' ')).collect();
     assert!(released.len() > 100, "only {} reasons", released.len());
     for (exit, reason) in released {
-        assert_eq!(now.get(reason).map(String::as_str), Some(exit), "{reason}");
+        assert_eq!(current.get(reason).map(String::as_str), Some(exit), "{reason}");
     }
 }

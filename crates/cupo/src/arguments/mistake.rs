@@ -1,31 +1,34 @@
 //! Validation of arguments that clap cannot express.
 
 use super::Arguments;
-use crate::commands::{Cluster, ClusterChange, Command, Kind, Needed, Place, Question, Referral};
+use crate::commands::{
+    ClusterChange, ClusterCommand, Command, Kind, NeedArgs, OnlineCommand, PlaceCommand,
+    ReferralCommand,
+};
 use calendar::Zone;
 use input::values::ValueError;
 
 /// An error in the command line.
 #[derive(Debug)]
-pub enum Mistake {
+pub enum UsageError {
     /// clap rejected the arguments, or help was requested.
-    Grammar(clap::Error),
+    Clap(clap::Error),
     /// An option would have no effect in combination with another.
-    Ignored {
+    IneffectiveOption {
         /// The ineffective option.
         option: &'static str,
         /// The option that it conflicts with.
-        beside: &'static str,
+        conflicts_with: &'static str,
     },
     /// The replacement for a dead node has the same node ID.
-    SameNumber {
+    SameNodeId {
         /// The node ID.
         node: u64,
     },
     /// A time is ambiguous.
     Time(ValueError),
     /// A time range ends before it starts.
-    Backwards {
+    ReversedRange {
         /// The start, formatted for display.
         from: String,
         /// The end, formatted for display.
@@ -37,53 +40,55 @@ pub enum Mistake {
 ///
 /// # Errors
 /// Returns the first invalid combination.
-pub(super) fn check(arguments: &Arguments) -> Result<(), Mistake> {
+pub(super) fn check(arguments: &Arguments) -> Result<(), UsageError> {
     match &arguments.command {
-        Command::Online(Question::Place(Place::Find(wanted))) => {
-            let of_slots = [
-                ("--weekday", !wanted.suiting.weekday.is_empty()),
-                ("--hours", wanted.suiting.hours.is_some()),
-                ("--days", wanted.days > 0),
+        Command::Online(OnlineCommand::Place(PlaceCommand::Find(args))) => {
+            let slot_options = [
+                ("--weekday", !args.suiting.weekday.is_empty()),
+                ("--hours", args.suiting.hours.is_some()),
+                ("--days", args.days > 0),
             ];
-            match of_slots.iter().find(|(_, said)| *said && wanted.need.kind == Kind::Bed) {
-                Some((option, _)) => Err(Mistake::Ignored { option, beside: "--kind bed" }),
-                None => needed(&wanted.need),
+            match slot_options.iter().find(|(_, is_set)| *is_set && args.need.kind == Kind::Bed) {
+                Some((option, _)) => {
+                    Err(UsageError::IneffectiveOption { option, conflicts_with: "--kind bed" })
+                }
+                None => check_need(&args.need),
             }
         }
-        Command::Online(Question::Referral(Referral::Request(wanted))) => needed(&wanted.need),
-        Command::Online(Question::Cluster(Cluster::Change(ClusterChange::Replace(wanted))))
-            if wanted.dead == wanted.new.node =>
-        {
-            Err(Mistake::SameNumber { node: wanted.dead })
+        Command::Online(OnlineCommand::Referral(ReferralCommand::Request(args))) => {
+            check_need(&args.need)
         }
+        Command::Online(OnlineCommand::Cluster(ClusterCommand::Change(
+            ClusterChange::Replace(args),
+        ))) if args.dead == args.new.node => Err(UsageError::SameNodeId { node: args.dead }),
         _ => Ok(()),
     }
 }
 
-fn needed(wanted: &Needed) -> Result<(), Mistake> {
-    let of_beds = [
-        ("--area", wanted.area.is_some()),
-        ("--age", wanted.age.is_some()),
-        ("--isolation", wanted.isolation),
-        ("--ventilator", wanted.ventilator),
+fn check_need(args: &NeedArgs) -> Result<(), UsageError> {
+    let bed_options = [
+        ("--area", args.area.is_some()),
+        ("--age", args.age.is_some()),
+        ("--isolation", args.isolation),
+        ("--ventilator", args.ventilator),
     ];
-    let of_slots = [
-        ("--specialty", wanted.specialty.is_some()),
-        ("--from", wanted.from.is_some()),
-        ("--until", wanted.until.is_some()),
+    let slot_options = [
+        ("--specialty", args.specialty.is_some()),
+        ("--from", args.from.is_some()),
+        ("--until", args.until.is_some()),
     ];
-    let (foreign, beside): (&[_], _) = match wanted.kind {
-        Kind::Bed => (&of_slots, "--kind bed"),
-        Kind::Outpatient => (&of_beds, "--kind outpatient"),
-        Kind::Teleconsultation => (&of_beds, "--kind teleconsultation"),
+    let (inapplicable, conflicts_with): (&[_], _) = match args.kind {
+        Kind::Bed => (&slot_options, "--kind bed"),
+        Kind::Outpatient => (&bed_options, "--kind outpatient"),
+        Kind::Teleconsultation => (&bed_options, "--kind teleconsultation"),
     };
-    if let Some((option, _)) = foreign.iter().find(|(_, said)| *said) {
-        return Err(Mistake::Ignored { option, beside });
+    if let Some((option, _)) = inapplicable.iter().find(|(_, is_set)| *is_set) {
+        return Err(UsageError::IneffectiveOption { option, conflicts_with });
     }
-    match wanted.span().map_err(Mistake::Time)? {
-        [Some(from), Some(until)] if until <= from => Err(Mistake::Backwards {
-            from: Zone::CAPITAL.told(from),
-            until: Zone::CAPITAL.told(until),
+    match args.span().map_err(UsageError::Time)? {
+        [Some(from), Some(until)] if until <= from => Err(UsageError::ReversedRange {
+            from: Zone::CAPITAL.display(from),
+            until: Zone::CAPITAL.display(until),
         }),
         _ => Ok(()),
     }

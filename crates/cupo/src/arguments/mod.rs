@@ -6,20 +6,20 @@
 mod mistake;
 mod usage;
 
-pub use mistake::Mistake;
+pub use mistake::UsageError;
 pub use usage::translated_help;
 
-use crate::commands::{Command, Common};
+use crate::commands::{Command, GlobalOptions};
 use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 
 /// The parsed command line.
 #[derive(Debug, Parser)]
 #[command(
     name = "cupo",
-    about = say(t!("help-find-book-beds")),
-    after_help = say(t!("help-exit-codes-0-done")),
+    about = localize(t!("help-find-book-beds")),
+    after_help = localize(t!("help-exit-codes-0-done")),
     disable_help_flag = true,
     disable_help_subcommand = true,
     disable_version_flag = true,
@@ -29,9 +29,9 @@ use i18n::t;
 pub struct Arguments {
     /// The options common to all commands.
     #[command(flatten)]
-    pub common: Common,
+    pub common: GlobalOptions,
     #[arg(short = 'V', long, action = ArgAction::Version,
-        help = say(t!("help-version")))]
+        help = localize(t!("help-version")))]
     pub version: Option<bool>,
     /// The command to run.
     #[command(subcommand)]
@@ -40,7 +40,7 @@ pub struct Arguments {
 
 /// Returns the clap command definition, in the process's language.
 #[must_use]
-pub fn grammar() -> clap::Command {
+pub fn cli_definition() -> clap::Command {
     translated(Arguments::command())
 }
 
@@ -48,31 +48,31 @@ pub fn grammar() -> clap::Command {
 ///
 /// # Errors
 /// Returns a usage error, or the requested help text.
-pub fn parse(arguments: &[String]) -> Result<Arguments, Mistake> {
-    let mut command = grammar();
-    let matches = command.try_get_matches_from_mut(arguments).map_err(Mistake::Grammar)?;
-    let read = Arguments::from_arg_matches(&matches)
-        .map_err(|error| Mistake::Grammar(error.format(&mut command)))?;
-    if let Command::Help { words } = read.command {
+pub fn parse(arguments: &[String]) -> Result<Arguments, UsageError> {
+    let mut command = cli_definition();
+    let matches = command.try_get_matches_from_mut(arguments).map_err(UsageError::Clap)?;
+    let parsed = Arguments::from_arg_matches(&matches)
+        .map_err(|error| UsageError::Clap(error.format(&mut command)))?;
+    if let Command::Help { words } = parsed.command {
         // `cupo help place find` is `cupo place find --help`.
         let program = arguments.first().cloned().unwrap_or_default();
-        let asked: Vec<String> =
+        let help_arguments: Vec<String> =
             [program].into_iter().chain(words).chain(["--help".to_owned()]).collect();
-        return parse(&asked);
+        return parse(&help_arguments);
     }
-    mistake::check(&read)?;
-    Ok(read)
+    mistake::check(&parsed)?;
+    Ok(parsed)
 }
 
 /// Translates the help headings of a command and its subcommands into the process's language.
 fn translated(command: clap::Command) -> clap::Command {
     let template = format!(
         "{{about-with-newline}}\n{}: {{usage}}\n\n{{all-args}}{{after-help}}",
-        say(t!("help-usage"))
+        localize(t!("help-usage"))
     );
     let command = command
         .help_template(template)
-        .subcommand_help_heading(say(t!("help-commands")))
+        .subcommand_help_heading(localize(t!("help-commands")))
         .max_term_width(100)
         .disable_help_subcommand(true)
         .mut_args(|argument| {
@@ -83,10 +83,10 @@ fn translated(command: clap::Command) -> clap::Command {
             };
             // Report `--beds -1` as an out-of-range number, not as an unknown option.
             let takes_values = argument.get_action().takes_values();
-            argument.help_heading(say(heading)).allow_negative_numbers(takes_values)
+            argument.help_heading(localize(heading)).allow_negative_numbers(takes_values)
         });
     let command = if command.has_subcommands() {
-        command.subcommand_value_name(say(t!("help-command")))
+        command.subcommand_value_name(localize(t!("help-command")))
     } else {
         command
     };

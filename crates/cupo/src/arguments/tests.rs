@@ -1,6 +1,6 @@
 //! Tests of the CLI definition: consistency, both languages, and parsing of typical command lines.
 
-use super::{Arguments, Mistake, parse, translated};
+use super::{Arguments, UsageError, parse, translated};
 use clap::CommandFactory;
 use errors::Exit;
 use errors::Explain;
@@ -57,7 +57,7 @@ fn commands_in_the_manual_parse() {
             match parse(&words) {
                 Ok(_) => count += 1,
                 // A help request is not an error.
-                Err(Mistake::Grammar(error)) if !error.use_stderr() => count += 1,
+                Err(UsageError::Clap(error)) if !error.use_stderr() => count += 1,
                 Err(error) => panic!("{page}: cupo {line}: {error:?}"),
             }
         }
@@ -157,7 +157,7 @@ fn typical_command_lines_parse() {
         check(&format!("cupo explain {explained}"));
     }
     check("cupo facility intake OCIMB000123 general --sex female --reserved 2 --automatic");
-    let one = "--number 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";
+    let number_option = "--number 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";
     for people in [
         "person register --curp - --author desk:1",
         "person register --temporary newborn:OCIMB000123:W-17",
@@ -214,7 +214,7 @@ fn typical_command_lines_parse() {
          0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
         "booking create a/b --triage blue",
     ] {
-        check(&format!("cupo {}", people.replace("ONE", one)));
+        check(&format!("cupo {}", people.replace("ONE", number_option)));
     }
 }
 
@@ -230,9 +230,13 @@ fn errors_do_not_echo_a_possible_curp() {
     ] {
         let line = format!("cupo {}", line.replace("CURP", CURP));
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
-        let told = parse(&words).expect_err(&line).explain();
-        assert_eq!((told.exit, told.reason.as_str()), (Exit::Usage, "INVALID_VALUE"), "{told:?}");
-        assert!(!format!("{told:?}").contains(CURP), "{told:?}");
+        let explanation = parse(&words).expect_err(&line).explain();
+        assert_eq!(
+            (explanation.exit, explanation.reason.as_str()),
+            (Exit::Usage, "INVALID_VALUE"),
+            "{explanation:?}"
+        );
+        assert!(!format!("{explanation:?}").contains(CURP), "{explanation:?}");
     }
 }
 
@@ -242,10 +246,14 @@ fn usage_errors_have_a_reason_and_both_languages() {
     fn check(line: &str, reason: &str) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
         let error = parse(&words).expect_err(line);
-        let told = error.explain();
-        assert_eq!((told.exit, told.reason.as_str()), (Exit::Usage, reason), "{line}");
-        assert_ne!(told.what.es, told.what.en, "{line}");
-        assert_ne!(told.remedy.es, told.remedy.en, "{line}");
+        let explanation = error.explain();
+        assert_eq!(
+            (explanation.exit, explanation.reason.as_str()),
+            (Exit::Usage, reason),
+            "{line}"
+        );
+        assert_ne!(explanation.description.es, explanation.description.en, "{line}");
+        assert_ne!(explanation.hint.es, explanation.hint.en, "{line}");
     }
     check("cupo plaza find", "UNKNOWN_COMMAND");
     check("cupo place find --king bed", "UNKNOWN_ARGUMENT");
@@ -300,12 +308,20 @@ fn usage_errors_have_a_reason_and_both_languages() {
 #[test]
 fn out_of_range_error_states_the_range() {
     #[track_caller]
-    fn check(line: &str, what: &str, why: [&str; 2]) {
+    fn check(line: &str, expected_summary: &str, expected_cause: [&str; 2]) {
         let words: Vec<String> = line.split(' ').map(Into::into).collect();
-        let told = parse(&words).expect_err(line).explain();
-        assert_eq!(told.reason, "INVALID_VALUE", "{line}");
-        assert!(told.what.en.contains(what), "{line}: {}", told.what.en);
-        assert_eq!([told.why.es.as_str(), told.why.en.as_str()], why, "{line}");
+        let explanation = parse(&words).expect_err(line).explain();
+        assert_eq!(explanation.reason, "INVALID_VALUE", "{line}");
+        assert!(
+            explanation.description.en.contains(expected_summary),
+            "{line}: {}",
+            explanation.description.en
+        );
+        assert_eq!(
+            [explanation.cause.es.as_str(), explanation.cause.en.as_str()],
+            expected_cause,
+            "{line}"
+        );
     }
     let hold = ["va de 5 a 7200", "it goes from 5 to 7200"];
     check("cupo hold create a/b --seconds 0", "--seconds", hold);
@@ -332,26 +348,27 @@ fn value_parsers_enforce_their_ranges() {
     assert_eq!(millis("10"), Some(10_000));
     assert_eq!(millis("2m"), Some(120_000));
     assert_eq!(millis("24h"), Some(86_400_000));
-    for wrong in ["", "0s", "25h", "1.5s", "s", "10 s", "18446744073709551615h", "-1s"] {
-        assert_eq!(millis(wrong), None, "{wrong}");
+    for invalid in ["", "0s", "25h", "1.5s", "s", "10 s", "18446744073709551615h", "-1s"] {
+        assert_eq!(millis(invalid), None, "{invalid}");
     }
     assert!(values::day("2026-11-22").is_ok() && values::day("2026-02-30").is_err());
     assert_eq!(values::kilometres("1.5").ok(), Some(1_500));
     assert_eq!(values::kilometres("0.0001").ok(), Some(1));
-    for wrong in ["0", "-1", "NaN", "inf", "20101", "km"] {
-        assert!(values::kilometres(wrong).is_err(), "{wrong}");
+    for invalid in ["0", "-1", "NaN", "inf", "20101", "km"] {
+        assert!(values::kilometres(invalid).is_err(), "{invalid}");
     }
-    for wrong in ["", "91,0", "0,181", "1;2", "NaN,0", "19.4", "19,43", "40.4,-3.7", "1,2,3"] {
-        assert!(input::location::near(wrong).is_err(), "{wrong}");
+    for invalid in ["", "91,0", "0,181", "1;2", "NaN,0", "19.4", "19,43", "40.4,-3.7", "1,2,3"] {
+        assert!(input::location::position(invalid).is_err(), "{invalid}");
     }
-    let mexico = input::location::near("19.43,-99.13").expect("the position is in Mexico");
+    let mexico = input::location::position("19.43,-99.13").expect("the position is in Mexico");
     for same in ["19.43, -99.13", "19.43 -99.13", "19,43; -99,13"] {
-        assert_eq!(input::location::near(same).ok(), Some(mexico), "{same}");
+        assert_eq!(input::location::position(same).ok(), Some(mexico), "{same}");
     }
-    for slip in ["19.43,99.13", "-99.13,19.43", "99.13,19.43"] {
-        let told =
-            input::location::near(slip).expect_err("the position is outside Mexico").to_string();
-        assert!(told.contains("19.43,-99.13"), "{told}");
+    for mistyped in ["19.43,99.13", "-99.13,19.43", "99.13,19.43"] {
+        let explanation = input::location::position(mistyped)
+            .expect_err("the position is outside Mexico")
+            .to_string();
+        assert!(explanation.contains("19.43,-99.13"), "{explanation}");
     }
     assert_eq!(values::commitment("holds/7").ok(), Some(7));
     assert_eq!(values::commitment("0").ok(), Some(0), "IDs start at 0");
@@ -366,7 +383,7 @@ fn value_parsers_enforce_their_ranges() {
 #[test]
 fn omitted_options_have_defaults() {
     let words = ["cupo", "version"].map(String::from);
-    let read = parse(&words).expect("the command line is valid");
-    assert_eq!(read.common.timeout, Duration::from_secs(10));
-    assert_eq!(read.common.output, output::Format::Table);
+    let parsed = parse(&words).expect("the command line is valid");
+    assert_eq!(parsed.common.timeout, Duration::from_secs(10));
+    assert_eq!(parsed.common.output, output::Format::Table);
 }

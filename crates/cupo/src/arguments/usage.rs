@@ -1,12 +1,12 @@
 //! Localised explanations of usage errors.
 
-use super::mistake::Mistake;
+use super::mistake::UsageError;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use errors::Exit;
 use errors::{Explain, Explanation};
 use i18n::t;
 use i18n::{Language, Texts};
-use input::files::unrepeated;
+use input::files::redact_curp;
 
 /// Translates the few fixed words that clap adds to help texts.
 #[must_use]
@@ -15,18 +15,18 @@ pub fn translated_help(text: &str, language: Language) -> String {
         .replace("[default: ", t!(language, "usage-default"))
 }
 
-impl Explain for Mistake {
+impl Explain for UsageError {
     fn explain(&self) -> Explanation {
         match self {
-            Self::Grammar(error) => explain_grammar(error),
-            Self::Ignored { option, beside } => Explanation::new(
+            Self::Clap(error) => explain_clap_error(error),
+            Self::IneffectiveOption { option, conflicts_with } => Explanation::new(
                 Exit::Usage,
                 "ARGUMENTS_CONFLICT",
-                t!("usage-not-go", option, beside),
+                t!("usage-not-go", option, beside = conflicts_with),
                 t!("usage-no-effect-refused"),
-                t!("usage-leave-out-change", option, beside),
+                t!("usage-leave-out-change", option, beside = conflicts_with),
             ),
-            Self::SameNumber { node } => Explanation::new(
+            Self::SameNodeId { node } => Explanation::new(
                 Exit::Usage,
                 "ARGUMENTS_CONFLICT",
                 t!("usage-dead-node-same", node),
@@ -43,7 +43,7 @@ impl Explain for Mistake {
                     t!("usage-write-like-give-near"),
                 )
             }
-            Self::Backwards { from, until } => Explanation::new(
+            Self::ReversedRange { from, until } => Explanation::new(
                 Exit::Usage,
                 "INVALID_VALUE",
                 t!("usage-until-not-after", until, from),
@@ -55,7 +55,7 @@ impl Explain for Mistake {
 }
 
 /// Explains a clap error.
-fn explain_grammar(error: &clap::Error) -> Explanation {
+fn explain_clap_error(error: &clap::Error) -> Explanation {
     let context = |kind: ContextKind| match error.get(kind) {
         Some(ContextValue::String(text)) => text.clone(),
         Some(ContextValue::Strings(texts)) => texts.join(", "),
@@ -63,12 +63,12 @@ fn explain_grammar(error: &clap::Error) -> Explanation {
         None => String::new(),
     };
     let argument = context(ContextKind::InvalidArg);
-    let value = unrepeated(context(ContextKind::InvalidValue));
-    let (reason, what) = match error.kind() {
+    let value = redact_curp(context(ContextKind::InvalidValue));
+    let (reason, summary) = match error.kind() {
         ErrorKind::UnknownArgument => ("UNKNOWN_ARGUMENT", t!("usage-unknown-argument", argument)),
         ErrorKind::InvalidSubcommand => {
-            let named = context(ContextKind::InvalidSubcommand);
-            ("UNKNOWN_COMMAND", t!("usage-unknown-command", named))
+            let subcommand = context(ContextKind::InvalidSubcommand);
+            ("UNKNOWN_COMMAND", t!("usage-unknown-command", named = subcommand))
         }
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             ("COMMAND_MISSING", t!("usage-command-missing").into())
@@ -88,12 +88,12 @@ fn explain_grammar(error: &clap::Error) -> Explanation {
         }
         _ => ("USAGE", t!("usage-command-not-written").into()),
     };
-    let why = why(error, &context(ContextKind::ValidValue));
-    Explanation::new(Exit::Usage, reason, what, why, remedy(error))
+    let details = details(error, &context(ContextKind::ValidValue));
+    Explanation::new(Exit::Usage, reason, summary, details, remedy(error))
 }
 
 /// Returns the accepted values or, if there is no such list, the parser's error message.
-fn why(error: &clap::Error, valid: &str) -> Texts<String> {
+fn details(error: &clap::Error, valid: &str) -> Texts<String> {
     use std::error::Error;
     if !valid.is_empty() {
         return t!("usage-takes-valid", valid);
@@ -103,22 +103,22 @@ fn why(error: &clap::Error, valid: &str) -> Texts<String> {
 
 /// Translates the errors of the standard number and address parsers. Other messages are already in
 /// the process's language.
-fn cause(said: &str) -> Texts<String> {
-    if let Some((_, bounds)) = said.split_once(" is not in ")
-        && let Some((least, most)) = bounds.split_once("..")
+fn cause(message: &str) -> Texts<String> {
+    if let Some((_, bounds)) = message.split_once(" is not in ")
+        && let Some((min, max)) = bounds.split_once("..")
     {
-        return match most.trim_start_matches('=') {
-            "" => t!("usage-least-more", least),
-            most => t!("usage-goes-least-most", least, most),
+        return match max.trim_start_matches('=') {
+            "" => t!("usage-least-more", least = min),
+            max => t!("usage-goes-least-most", least = min, most = max),
         };
     }
-    match said {
+    match message {
         "invalid digit found in string" | "cannot parse integer from empty string" => {
             t!("usage-whole-number-expected-0").into()
         }
         "number too large to fit in target type" => t!("usage-too-large").into(),
         "invalid socket address syntax" => t!("usage-ip-address-port-expected").into(),
-        said => Texts::same(said),
+        message => Texts::same(message),
     }
 }
 

@@ -1,10 +1,10 @@
 //! `cupo completions`.
 
-use super::Failure;
+use super::CommandError;
 use clap::Args;
 use clap_complete::Shell;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use std::io;
 use std::io::Write;
@@ -12,7 +12,7 @@ use std::io::Write;
 /// Arguments of `cupo completions`.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Completions {
-    #[arg(value_enum, help = say(t!("help-completions-shell")), hide_possible_values = true,
+    #[arg(value_enum, help = localize(t!("help-completions-shell")), hide_possible_values = true,
         value_name = "bash|zsh|fish|powershell|elvish")]
     pub shell: Shell,
 }
@@ -21,9 +21,9 @@ pub struct Completions {
 ///
 /// # Errors
 /// Fails if writing to stdout fails.
-pub fn run(wanted: Completions, mut grammar: clap::Command) -> Result<Exit, Failure> {
+pub fn run(args: Completions, mut cli_definition: clap::Command) -> Result<Exit, CommandError> {
     let mut script = Vec::new();
-    clap_complete::generate(wanted.shell, &mut grammar, "cupo", &mut script);
+    clap_complete::generate(args.shell, &mut cli_definition, "cupo", &mut script);
     io::stdout().write_all(&script)?;
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }

@@ -1,14 +1,14 @@
 //! `cupo config`.
 
-use super::Failure;
-use super::context::Common;
-use super::server::{NodeFiles, variables};
+use super::CommandError;
+use super::context::GlobalOptions;
+use super::server::{NodeFiles, variables_help};
 use crate::messages::Notice;
 use clap::{Args, Subcommand};
-use configuration::{Configuration, ConfigurationError, Located};
+use configuration::{Configuration, ConfigurationError, SourcedValue};
 use errors::Exit;
 use i18n::t;
-use i18n::{process, say};
+use i18n::{localize, process};
 use output::sheet;
 use output::{Cell, Printer};
 use std::io;
@@ -16,25 +16,25 @@ use std::io;
 /// Subcommands for a node's configuration.
 #[derive(Debug, Subcommand)]
 pub enum Config {
-    #[command(about = say(t!("help-config-check")), after_help = variables())]
-    Check(Check),
-    #[command(about = say(t!("help-config-adopt")), after_help = variables())]
+    #[command(about = localize(t!("help-config-check")), after_help = variables_help())]
+    Check(CheckArgs),
+    #[command(about = localize(t!("help-config-adopt")), after_help = variables_help())]
     Adopt(NodeFiles),
 }
 
 /// The options of `config check`.
 #[derive(Debug, Args)]
-pub struct Check {
+pub struct CheckArgs {
     #[command(flatten)]
     files: NodeFiles,
     #[arg(long,
-        help = say(t!("help-config-check-offline")))]
+        help = localize(t!("help-config-check-offline")))]
     offline: bool,
 }
 
 sheet! {
     /// A value with its origin.
-    EXPLAINED explained(value: &Located) {
+    CONFIG_VALUE config_value(value: &SourcedValue) {
         "key" t!("column-explained-key") => Cell::text(&value.key);
         "value" t!("column-explained-value") => Cell::text(&value.value);
         "origin" t!("column-explained-origin") => Cell::text(value.origin.to_string());
@@ -45,30 +45,30 @@ sheet! {
 ///
 /// # Errors
 /// Fails if the configuration is invalid or writing to stdout fails.
-pub fn run(common: &Common, options: &Check) -> Result<Exit, Failure> {
-    let read = read(&options.files)?;
-    node::check(&read)?;
+pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandError> {
+    let config = read(&options.files)?;
+    node::check(&config)?;
     if !options.offline {
-        node::check_providers(&read)?;
+        node::check_providers(&config)?;
     }
-    let rows: Vec<_> = read.values.iter().map(explained).collect();
-    let language = process::spoken();
-    Printer::new(io::stdout(), common.output, language).records(&EXPLAINED, &rows)?;
-    let fingerprint = audit::hexadecimal(&read.cluster.fingerprint());
-    Notice::ConfigurationGood { fingerprint }.tell(language);
-    Ok(Exit::Done)
+    let rows: Vec<_> = config.values.iter().map(config_value).collect();
+    let language = process::current();
+    Printer::new(io::stdout(), common.output, language).records(&CONFIG_VALUE, &rows)?;
+    let fingerprint = audit::hexadecimal(&config.cluster.fingerprint());
+    Notice::ConfigurationValid { fingerprint }.print(language);
+    Ok(Exit::Success)
 }
 
 /// Updates a stopped node's data directory to accept a changed cluster.toml.
 ///
 /// # Errors
 /// Fails if the configuration or the data directory is invalid.
-pub fn adopt(files: &NodeFiles) -> Result<Exit, Failure> {
-    let read = read(files)?;
-    let fingerprint = audit::hexadecimal(&read.cluster.fingerprint());
-    let adopted = node::adopt(&read)?;
-    Notice::Adopted { node: read.node.node, fingerprint, adopted }.tell(process::spoken());
-    Ok(Exit::Done)
+pub fn adopt(files: &NodeFiles) -> Result<Exit, CommandError> {
+    let config = read(files)?;
+    let fingerprint = audit::hexadecimal(&config.cluster.fingerprint());
+    let adopted = node::adopt(&config)?;
+    Notice::Adopted { node: config.node.node, fingerprint, adopted }.print(process::current());
+    Ok(Exit::Success)
 }
 
 /// Loads a node's configuration from its files, with overrides from the environment and the command
@@ -77,6 +77,6 @@ pub fn adopt(files: &NodeFiles) -> Result<Exit, Failure> {
 /// # Errors
 /// Fails if the configuration is invalid.
 pub(super) fn read(files: &NodeFiles) -> Result<Configuration, ConfigurationError> {
-    configuration::refuse_unknown()?;
+    configuration::reject_unknown()?;
     configuration::read(&files.config, files.cluster_file.as_deref(), &files.flags())
 }

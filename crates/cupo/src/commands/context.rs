@@ -1,7 +1,7 @@
 //! The options common to all commands, and the context that commands run in.
 
-use super::Failure;
-use crate::contexts::{Contexts, Kept};
+use super::CommandError;
+use crate::contexts::{Contexts, SavedContext};
 use crate::messages::Notice;
 use clap::{ArgAction, Args};
 use client::Session;
@@ -9,12 +9,12 @@ use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
 use i18n::t;
 use i18n::{Language, Texts};
-use i18n::{process, say};
+use i18n::{localize, process};
 use input::values::{self, choices};
 use ledger::model::Clues;
 use output::sheet;
 use output::tables;
-use output::{Cell, Format, Printer, Row, Rows, Sheet, width};
+use output::{Cell, Format, Printer, Row, Rows, TableSchema, width};
 use std::io;
 use std::io::{BufWriter, Stdout};
 use std::path::PathBuf;
@@ -24,81 +24,81 @@ use wire::v1::Author;
 
 /// The options common to all commands.
 #[derive(Clone, Debug, Args)]
-pub struct Common {
+pub struct GlobalOptions {
     #[arg(short, long, global = true, value_enum, default_value_t, hide_default_value = true,
-        help = say(t!("help-common-output")), hide_possible_values = true,
+        help = localize(t!("help-common-output")), hide_possible_values = true,
         value_name = "table|json|ndjson|csv")]
     pub output: Format,
     #[arg(long, global = true, value_parser = ["es", "en"], hide_possible_values = true,
         value_name = "es|en",
-        help = say(t!("help-common-lang")))]
+        help = localize(t!("help-common-lang")))]
     pub lang: Option<String>,
     #[arg(long, global = true, value_parser = values::duration, default_value = "10s",
         hide_default_value = true, value_name = "10s",
-        help = say(t!("help-common-timeout")))]
+        help = localize(t!("help-common-timeout")))]
     pub timeout: Duration,
     #[arg(long, global = true, value_parser = values::request_id, value_name = "UUID",
-        help = say(t!("help-common-request-id")))]
+        help = localize(t!("help-common-request-id")))]
     pub request_id: Option<Uuid>,
     #[arg(long, global = true, env = "CUPO_CONTEXT", hide_env = true, value_name = "NAME",
-        help = say(t!("help-common-context")))]
+        help = localize(t!("help-common-context")))]
     pub context: Option<String>,
     #[arg(long, global = true, env = "CUPO_CLUSTER", hide_env = true,
         value_name = "HOST:PORT,…|FILE",
-        help = say(t!("help-common-cluster")))]
+        help = localize(t!("help-common-cluster")))]
     pub cluster: Option<String>,
     #[arg(long, global = true, env = "CUPO_AUTHORITY", hide_env = true, value_name = "FILE",
-        help = say(t!("help-common-authority")))]
+        help = localize(t!("help-common-authority")))]
     pub authority: Option<PathBuf>,
     #[arg(long, global = true, env = "CUPO_CERTIFICATE", hide_env = true, value_name = "FILE",
-        help = say(t!("help-common-certificate")))]
+        help = localize(t!("help-common-certificate")))]
     pub certificate: Option<PathBuf>,
     #[arg(long, global = true, env = "CUPO_AUTHOR", hide_env = true, value_parser = values::author,
         value_name = "ROLE:N",
-        help = say(t!("help-common-author")))]
+        help = localize(t!("help-common-author")))]
     pub author: Option<Author>,
     #[arg(long, global = true, env = "CUPO_INSTITUTION", hide_env = true, value_name = "IMS",
         value_parser = choices::institution,
-        help = say(t!("help-common-on-behalf-of")))]
+        help = localize(t!("help-common-on-behalf-of")))]
     pub on_behalf_of: Option<String>,
     #[arg(long, global = true, env = "CUPO_FACILITY", hide_env = true, value_name = "CLUES",
         value_parser = values::clues,
-        help = say(t!("help-common-at-facility")))]
+        help = localize(t!("help-common-at-facility")))]
     pub at_facility: Option<Clues>,
     #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
         value_parser = values::person,
-        help = say(t!("help-common-for-person")))]
+        help = localize(t!("help-common-for-person")))]
     pub for_person: Option<Uuid>,
     #[arg(short, long, global = true, action = ArgAction::Help,
-        help = say(t!("help-common-help")))]
+        help = localize(t!("help-common-help")))]
     pub help: Option<bool>,
 }
 
-impl Common {
+impl GlobalOptions {
     /// Saves the options that were given into a named context.
-    pub fn keep(&self, kept: &mut Kept) {
+    pub fn save_to(&self, saved: &mut SavedContext) {
         let author = self.author.as_ref().map(wire::convert::request::author_text);
         // Store absolute paths, because the context is used from other directories too.
-        let there = |file: &PathBuf| std::path::absolute(file).unwrap_or_else(|_| file.clone());
-        let cluster = self.cluster.as_ref().map(|named| match named.ends_with(".toml") {
-            true => there(&named.into()).display().to_string(),
-            false => named.clone(),
+        let absolute = |file: &PathBuf| std::path::absolute(file).unwrap_or_else(|_| file.clone());
+        let cluster = self.cluster.as_ref().map(|name| match name.ends_with(".toml") {
+            true => absolute(&name.into()).display().to_string(),
+            false => name.clone(),
         });
-        for (given, kept) in
-            [(&self.authority, &mut kept.authority), (&self.certificate, &mut kept.certificate)]
+        for (value, saved) in
+            [(&self.authority, &mut saved.authority), (&self.certificate, &mut saved.certificate)]
         {
-            if let Some(file) = given {
-                *kept = Some(there(file));
+            if let Some(file) = value {
+                *saved = Some(absolute(file));
             }
         }
-        for (given, kept) in [
-            (cluster, &mut kept.cluster),
-            (author, &mut kept.author),
-            (self.at_facility.map(|clues| clues.to_string()), &mut kept.facility),
-            (self.on_behalf_of.clone(), &mut kept.on_behalf_of),
+        for (value, saved) in [
+            (cluster, &mut saved.cluster),
+            (author, &mut saved.author),
+            (self.at_facility.map(|clues| clues.to_string()), &mut saved.facility),
+            (self.on_behalf_of.clone(), &mut saved.on_behalf_of),
         ] {
-            if given.is_some() {
-                *kept = given;
+            if value.is_some() {
+                *saved = value;
             }
         }
     }
@@ -106,13 +106,13 @@ impl Common {
 
 /// Pagination options.
 #[derive(Clone, Debug, Args)]
-pub struct Page {
+pub struct PageArgs {
     #[arg(long, default_value_t = 100, hide_default_value = true, value_name = "N",
         value_parser = clap::value_parser!(i32).range(1..=i64::from(PAGE_SIZE_MAX)),
-        help = say(t!("help-context-page-page-size")))]
+        help = localize(t!("help-context-page-page-size")))]
     pub page_size: i32,
     #[arg(long, default_value = "", hide_default_value = true, value_name = "TOKEN",
-        help = say(t!("help-context-page-page-token")))]
+        help = localize(t!("help-context-page-page-token")))]
     pub page_token: String,
 }
 
@@ -148,52 +148,59 @@ impl Context {
     ///
     /// # Errors
     /// Fails if the server list is invalid or the named context does not exist.
-    pub fn new(common: &Common) -> Result<Self, Failure> {
-        let named = common.context.as_deref();
-        let kept = Contexts::read()?.chosen(named)?.renewed(named, tables::now().seconds());
-        let known = kept.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
-        let cluster = common.cluster.as_deref().unwrap_or(known);
-        let request = common.request_id.unwrap_or_else(Uuid::now_v7);
-        let author = common.author.map_or_else(|| kept.author(), |said| Ok(Some(said)))?;
-        let facility = common.at_facility.map_or_else(|| kept.facility(), |said| Ok(Some(said)))?;
+    pub fn new(common: &GlobalOptions) -> Result<Self, CommandError> {
+        let name = common.context.as_deref();
+        let saved = Contexts::read()?.get(name)?.renewed(name, tables::now().seconds());
+        let saved_cluster = saved.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
+        let cluster = common.cluster.as_deref().unwrap_or(saved_cluster);
+        let request_id = common.request_id.unwrap_or_else(Uuid::now_v7);
+        let author = common.author.map_or_else(|| saved.author(), |value| Ok(Some(value)))?;
+        let facility =
+            common.at_facility.map_or_else(|| saved.facility(), |value| Ok(Some(value)))?;
         let institution = match &common.on_behalf_of {
-            Some(said) => said.clone(),
-            None => kept.on_behalf_of()?.unwrap_or_default(),
+            Some(value) => value.clone(),
+            None => saved.on_behalf_of()?.unwrap_or_default(),
         };
-        let own = common.certificate.as_deref().or(kept.certificate.as_deref());
-        let own = own.map(|file| (file, file.with_extension("key")));
-        let own = own.as_ref().map(|(file, key)| (*file, key.as_path()));
-        let authority = common.authority.as_deref().or(kept.authority.as_deref());
-        let mut session = Session::new(cluster, common.timeout, request, author, institution)?
-            .secured(cluster, authority, own)?
-            .saying("x-cupo-facility", facility.map(|clues| clues.to_string()))
-            .saying("x-cupo-person", common.for_person.map(|person| person.to_string()));
+        let identity = common.certificate.as_deref().or(saved.certificate.as_deref());
+        let identity = identity.map(|file| (file, file.with_extension("key")));
+        let identity = identity.as_ref().map(|(file, key)| (*file, key.as_path()));
+        let authority = common.authority.as_deref().or(saved.authority.as_deref());
+        let mut session = Session::new(cluster, common.timeout, request_id, author, institution)?
+            .with_tls(cluster, authority, identity)?
+            .with_metadata("x-cupo-facility", facility.map(|clues| clues.to_string()))
+            .with_metadata("x-cupo-person", common.for_person.map(|person| person.to_string()));
         // Send the token only to its own cluster, since another could replay it there. A client
         // certificate already authenticates the caller.
-        let is_for_this = common.certificate.is_none() && client::are_among(cluster, known);
-        if let Some(token) = kept.token.filter(|_| is_for_this) {
-            session = session.signed_in(token.reveal())?;
+        let can_send_token =
+            common.certificate.is_none() && client::is_subset(cluster, saved_cluster);
+        if let Some(token) = saved.token.filter(|_| can_send_token) {
+            session = session.with_token(token.reveal())?;
         }
-        Ok(Self { session, format: common.output, language: process::spoken() })
+        Ok(Self { session, format: common.output, language: process::current() })
     }
 
     /// Returns the author and request ID that every write request carries.
     #[must_use]
-    pub fn said(&self) -> (Option<Author>, String) {
+    pub fn author_and_request_id(&self) -> (Option<Author>, String) {
         (self.session.author(), self.session.request_id().to_string())
     }
 
     /// Returns a printer for stdout.
     #[must_use]
     pub fn printer(&self) -> Printer<BufWriter<Stdout>> {
-        Printer::new(BufWriter::new(io::stdout()), self.format, self.language).within(width())
+        Printer::new(BufWriter::new(io::stdout()), self.format, self.language)
+            .with_max_width(width())
     }
 
     /// Prints a table.
     ///
     /// # Errors
     /// Fails if writing to stdout fails.
-    pub fn records<T>(&self, sheet: &Sheet<T>, rows: &[Row<T>]) -> Result<(), Failure> {
+    pub fn print_table<T>(
+        &self,
+        sheet: &TableSchema<T>,
+        rows: &[Row<T>],
+    ) -> Result<(), CommandError> {
         Ok(self.printer().records(sheet, rows)?)
     }
 
@@ -201,7 +208,7 @@ impl Context {
     ///
     /// # Errors
     /// Fails if writing to stdout fails.
-    pub fn rows(&self, rows: &Rows) -> Result<(), Failure> {
+    pub fn print_rows(&self, rows: &Rows) -> Result<(), CommandError> {
         Ok(self.printer().rows(rows)?)
     }
 
@@ -209,30 +216,34 @@ impl Context {
     ///
     /// # Errors
     /// Fails if writing to stdout fails.
-    pub fn thing<T>(&self, sheet: &Sheet<T>, row: &Row<T>) -> Result<(), Failure> {
-        Ok(self.printer().thing(sheet, row)?)
+    pub fn print_record<T>(
+        &self,
+        sheet: &TableSchema<T>,
+        row: &Row<T>,
+    ) -> Result<(), CommandError> {
+        Ok(self.printer().print_record(sheet, row)?)
     }
 
     /// Prints the ID of a created or changed resource, and the revision.
     ///
     /// # Errors
     /// Fails if writing to stdout fails.
-    pub fn numbered(&self, id: u64, revision: u64) -> Result<Exit, Failure> {
-        self.thing(&NUMBERED, &numbered(id, revision))?;
-        Ok(Exit::Done)
+    pub fn print_id(&self, id: u64, revision: u64) -> Result<Exit, CommandError> {
+        self.print_record(&NUMBERED, &numbered(id, revision))?;
+        Ok(Exit::Success)
     }
 
     /// Prints a message for the user, given in Spanish and English, separately from the data.
-    pub fn tell(&self, texts: Texts<String>) {
-        output::tell(&texts.into_language(self.language));
+    pub fn print_notice(&self, texts: Texts<String>) {
+        output::print_stderr(&texts.into_language(self.language));
     }
 
     /// Prints the next page token, or a notice if the list is empty.
-    pub fn ends(&self, shown: usize, token: String) {
+    pub fn print_list_footer(&self, row_count: usize, token: String) {
         if !token.is_empty() {
-            Notice::More { token }.tell(self.language);
-        } else if shown == 0 {
-            Notice::NothingFound.tell(self.language);
+            Notice::MoreResults { token }.print(self.language);
+        } else if row_count == 0 {
+            Notice::NothingFound.print(self.language);
         }
     }
 
@@ -240,8 +251,8 @@ impl Context {
     ///
     /// # Errors
     /// Fails if writing to stdout fails.
-    pub fn changed(&self, name: &str, revision: u64) -> Result<Exit, Failure> {
-        self.thing(&CHANGED, &changed(name, revision))?;
-        Ok(Exit::Done)
+    pub fn print_changed(&self, name: &str, revision: u64) -> Result<Exit, CommandError> {
+        self.print_record(&CHANGED, &changed(name, revision))?;
+        Ok(Exit::Success)
     }
 }

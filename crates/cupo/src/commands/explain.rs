@@ -1,13 +1,13 @@
 //! `cupo explain`.
 
-use super::{Context, Failure};
-use crate::limits::STORY_PAGES_MAX;
+use super::{CommandError, Context};
+use crate::limits::HISTORY_PAGES_MAX;
 use crate::messages::Notice;
 use client::limits::HISTORY_PAGE_MAX;
 use errors::Exit;
 use i18n::t;
 use input::values;
-use input::values::{ValueError, wrong};
+use input::values::{ValueError, invalid};
 use output::Format;
 use output::tables;
 use wire::v1;
@@ -18,7 +18,7 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// The subject of `cupo explain`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Explained {
+pub enum ExplainTarget {
     /// A referral.
     Referral(u64),
     /// A booking, which stands for the referral it was made for.
@@ -26,13 +26,13 @@ pub enum Explained {
 }
 
 /// Parses the subject: `referrals/17`, `bookings/17`, or a bare referral ID.
-pub fn explained(text: &str) -> Result<Explained, ValueError> {
+pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
     let booking = text.strip_prefix("bookings/").map(values::commitment);
-    let said = match booking {
-        Some(booking) => booking.ok().map(Explained::Booking),
-        None => values::referral(text).ok().map(Explained::Referral),
+    let target = match booking {
+        Some(booking) => booking.ok().map(ExplainTarget::Booking),
+        None => values::referral(text).ok().map(ExplainTarget::Referral),
     };
-    said.ok_or_else(|| wrong(t!("cli-explained-1234-referrals")))
+    target.ok_or_else(|| invalid(t!("cli-explained-1234-referrals")))
 }
 
 /// Prints a referral's full history from the journal and, for each decision, its inputs, its costs,
@@ -40,86 +40,89 @@ pub fn explained(text: &str) -> Result<Explained, ValueError> {
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn run(context: &Context, of: Explained) -> Result<Exit, Failure> {
-    let name = match of {
-        Explained::Referral(id) => format!("referrals/{id}"),
-        Explained::Booking(id) => match referral_of(context, id).await? {
+pub async fn run(context: &Context, target: ExplainTarget) -> Result<Exit, CommandError> {
+    let name = match target {
+        ExplainTarget::Referral(id) => format!("referrals/{id}"),
+        ExplainTarget::Booking(id) => match referral_of(context, id).await? {
             Some(name) => name,
             None => {
-                Notice::NotReferred.tell(context.language);
+                Notice::NotReferred.print(context.language);
                 return Ok(Exit::NotFound);
             }
         },
     };
-    let story = story(context, &name).await?;
+    let history = history(context, &name).await?;
     if context.format == Format::Table {
-        tables(context, &story.events)?;
+        print_tables(context, &history.events)?;
     } else {
-        let row = tables::explanation(&name, &story.events);
-        context.thing(&tables::EXPLANATION, &row)?;
+        let row = tables::explanation(&name, &history.events);
+        context.print_record(&tables::EXPLANATION, &row)?;
     }
-    if story.first_revision > 1 {
-        Notice::KeptFrom { first: story.first_revision }.tell(context.language);
+    if history.first_revision > 1 {
+        Notice::RetainedFrom { first: history.first_revision }.print(context.language);
     }
-    if !story.next_page_token.is_empty() {
-        Notice::More { token: story.next_page_token }.tell(context.language);
+    if !history.next_page_token.is_empty() {
+        Notice::MoreResults { token: history.next_page_token }.print(context.language);
     }
-    let checks = story.events.iter().filter_map(tables::decided).map(check);
-    let broken = checks.filter(|check| *check == v1::DecisionCheck::Broken).count();
-    if broken > 0 {
-        Notice::DecisionBroken.tell(context.language);
+    let checks = history.events.iter().filter_map(tables::decision_change).map(check);
+    let mismatches = checks.filter(|check| *check == v1::DecisionCheck::Broken).count();
+    if mismatches > 0 {
+        Notice::DecisionMismatch.print(context.language);
     }
-    Ok(if broken == 0 { Exit::Done } else { Exit::Other })
+    Ok(if mismatches == 0 { Exit::Success } else { Exit::Other })
 }
 
 fn check(change: &v1::ReferralChange) -> v1::DecisionCheck {
-    change.decision.as_ref().map_or(v1::DecisionCheck::Unspecified, |why| why.check())
+    change.decision.as_ref().map_or(v1::DecisionCheck::Unspecified, |decision| decision.check())
 }
 
 /// Prints the events, then each decision with its candidates.
-fn tables(context: &Context, story: &[v1::Event]) -> Result<(), Failure> {
-    let rows: Vec<_> = story.iter().map(|told| tables::event(told, "")).collect();
-    context.records(&tables::EVENT, &rows)?;
-    for told in story {
-        let Some(change) = tables::decided(told) else { continue };
-        let why = change.decision.clone().unwrap_or_default();
-        context.thing(&tables::DECISION, &tables::decision(told))?;
-        let rows: Vec<_> = why.rows.iter().map(tables::decision_row).collect();
+fn print_tables(context: &Context, history: &[v1::Event]) -> Result<(), CommandError> {
+    let rows: Vec<_> = history.iter().map(|event| tables::event(event, "")).collect();
+    context.print_table(&tables::EVENT, &rows)?;
+    for event in history {
+        let Some(change) = tables::decision_change(event) else { continue };
+        let decision = change.decision.clone().unwrap_or_default();
+        context.print_record(&tables::DECISION, &tables::decision(event))?;
+        let rows: Vec<_> = decision.rows.iter().map(tables::decision_row).collect();
         if !rows.is_empty() {
-            context.records(&tables::DECISION_ROW, &rows)?;
-            let rows: Vec<_> = why.rows.iter().map(tables::parts).collect();
-            context.records(&tables::COST, &rows)?;
+            context.print_table(&tables::DECISION_ROW, &rows)?;
+            let rows: Vec<_> = decision.rows.iter().map(tables::cost_breakdown).collect();
+            context.print_table(&tables::COST, &rows)?;
         }
-        let rows: Vec<_> = why.exclusions.iter().map(tables::exclusion).collect();
+        let rows: Vec<_> = decision.exclusions.iter().map(tables::exclusion).collect();
         if !rows.is_empty() {
-            context.records(&tables::EXCLUSION, &rows)?;
+            context.print_table(&tables::EXCLUSION, &rows)?;
         }
     }
     Ok(())
 }
 
 /// Fetches a referral's history, up to a page limit that keeps it readable.
-async fn story(context: &Context, name: &str) -> Result<v1::ListReferralHistoryResponse, Failure> {
-    let mut story = v1::ListReferralHistoryResponse::default();
-    for _ in 0..STORY_PAGES_MAX {
+async fn history(
+    context: &Context,
+    name: &str,
+) -> Result<v1::ListReferralHistoryResponse, CommandError> {
+    let mut history = v1::ListReferralHistoryResponse::default();
+    for _ in 0..HISTORY_PAGES_MAX {
         let request = v1::ListReferralHistoryRequest {
             name: name.to_owned(),
             page_size: HISTORY_PAGE_MAX,
-            page_token: story.next_page_token.clone(),
+            page_token: history.next_page_token.clone(),
         };
-        let page = asked!(context, read, ReferralServiceClient::list_referral_history, request)?;
-        story.events.extend(page.events);
-        (story.revision, story.first_revision) = (page.revision, page.first_revision);
-        story.next_page_token = page.next_page_token;
-        if story.next_page_token.is_empty() {
+        let page = rpc!(context, read, ReferralServiceClient::list_referral_history, request)?;
+        history.events.extend(page.events);
+        (history.revision, history.first_revision) = (page.revision, page.first_revision);
+        history.next_page_token = page.next_page_token;
+        if history.next_page_token.is_empty() {
             break;
         }
     }
-    Ok(story)
+    Ok(history)
 }
 
 /// Returns the referral that a booking was made for, if any.
-async fn referral_of(context: &Context, booking: u64) -> Result<Option<String>, Failure> {
+async fn referral_of(context: &Context, booking: u64) -> Result<Option<String>, CommandError> {
     let request = v1::ListBookingHistoryRequest {
         by: Some(By::Name(format!("bookings/{booking}"))),
         page_size: HISTORY_PAGE_MAX,
@@ -127,9 +130,9 @@ async fn referral_of(context: &Context, booking: u64) -> Result<Option<String>, 
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    let found = asked!(context, read, BookingServiceClient::list_booking_history, request)?;
-    let mut events = found.histories.iter().flat_map(|history| &history.events);
-    Ok(events.find_map(|told| match &told.happening {
+    let response = rpc!(context, read, BookingServiceClient::list_booking_history, request)?;
+    let mut events = response.histories.iter().flat_map(|history| &history.events);
+    Ok(events.find_map(|event| match &event.happening {
         Some(Happening::Referral(change)) => Some(change.name.clone()),
         _ => None,
     }))

@@ -2,13 +2,13 @@
 
 use super::audit::file::ExportError;
 use super::place::sheet::SheetError;
-use super::snapshot::copy::CopyError;
-use super::snapshot::restore::RestoreRefusal;
+use super::snapshot::copy::BackupError;
+use super::snapshot::restore::RestoreRejection;
 use client::ClientError;
 use configuration::ConfigurationError;
 use demo::DemoError;
 use errors::Exit;
-use errors::PeopleError;
+use errors::LocalError;
 use errors::{Explain, Explanation};
 use i18n::t;
 use input::policy::PolicyFileError;
@@ -19,7 +19,7 @@ use std::io;
 
 /// The failure of a command.
 #[derive(Debug, thiserror::Error)]
-pub enum Failure {
+pub enum CommandError {
     /// A call to the cluster failed or was rejected.
     #[error(transparent)]
     Client(#[from] ClientError),
@@ -30,14 +30,14 @@ pub enum Failure {
         #[source]
         error: Box<ClientError>,
         /// Alternatives of the same kind, nearest first.
-        instead: Vec<String>,
+        alternatives: Vec<String>,
     },
     /// An input file or value is invalid, or a local step failed.
     #[error(transparent)]
-    People(#[from] PeopleError),
+    Local(#[from] LocalError),
     /// An affiliation feed was interrupted.
     #[error("{error}")]
-    FeedCut {
+    FeedInterrupted {
         /// The cause of the interruption.
         #[source]
         error: Box<ClientError>,
@@ -55,13 +55,13 @@ pub enum Failure {
     Start(#[from] StartError),
     /// A directory has no usable checkpoint backup.
     #[error(transparent)]
-    Copy(#[from] CopyError),
+    Backup(#[from] BackupError),
     /// The remaining data cannot be restored.
     #[error(transparent)]
     Restore(#[from] RestoreError),
     /// A restore is possible but was rejected.
     #[error(transparent)]
-    RestoreRefused(#[from] RestoreRefusal),
+    RestoreRejected(#[from] RestoreRejection),
     /// An export cannot be written or fails verification.
     #[error(transparent)]
     Export(#[from] ExportError),
@@ -79,16 +79,16 @@ pub enum Failure {
     Output(#[from] io::Error),
 }
 
-impl From<notifications::Error> for Failure {
+impl From<notifications::Error> for CommandError {
     fn from(error: notifications::Error) -> Self {
         match error {
             notifications::Error::Client(error) => Self::Client(error),
-            notifications::Error::Local(error) => Self::People(error),
+            notifications::Error::Local(error) => Self::Local(error),
         }
     }
 }
 
-impl Failure {
+impl CommandError {
     /// Returns whether the reader of stdout closed the pipe, as `head` does.
     #[must_use]
     pub fn is_closed_pipe(&self) -> bool {
@@ -96,29 +96,29 @@ impl Failure {
     }
 }
 
-impl Explain for Failure {
+impl Explain for CommandError {
     fn explain(&self) -> Explanation {
         match self {
             Self::Client(error) => error.explain(),
-            Self::Taken { error, instead } => {
-                let places = instead.join(", ");
+            Self::Taken { error, alternatives } => {
+                let places = alternatives.join(", ");
                 let mut explanation = error.explain();
-                explanation.remedy = t!("cli-room-look-further", places);
+                explanation.hint = t!("cli-room-look-further", places);
                 explanation
             }
-            Self::People(error) => error.explain(),
-            Self::FeedCut { error, first } => {
+            Self::Local(error) => error.explain(),
+            Self::FeedInterrupted { error, first } => {
                 let mut explanation = error.explain();
-                let texts = explanation.remedy;
-                explanation.remedy = t!("cli-go-same-command", detail = texts, first);
+                let texts = explanation.hint;
+                explanation.hint = t!("cli-go-same-command", detail = texts, first);
                 explanation
             }
             Self::Policy(error) => error.explain(),
             Self::Configuration(error) => error.explain(),
             Self::Start(error) => error.explain(),
-            Self::Copy(error) => error.explain(),
+            Self::Backup(error) => error.explain(),
             Self::Restore(error) => error.explain(),
-            Self::RestoreRefused(error) => error.explain(),
+            Self::RestoreRejected(error) => error.explain(),
             Self::Export(error) => error.explain(),
             Self::Sheet(error) => error.explain(),
             Self::Table(error) => error.explain(),

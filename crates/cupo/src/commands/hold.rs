@@ -2,27 +2,27 @@
 
 use super::booking::change;
 use super::place::take;
-use super::place::take::{Fenced, HoldCreate, hold_seconds};
-use super::{Context, Failure};
+use super::place::take::{FencedHold, HoldCreate, hold_seconds};
+use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 
 /// Subcommands for holds.
 #[derive(Debug, Subcommand)]
-pub enum Hold {
-    #[command(about = say(t!("help-hold-create")))]
+pub enum HoldCommand {
+    #[command(about = localize(t!("help-hold-create")))]
     Create(HoldCreate),
-    #[command(about = say(t!("help-hold-release")))]
-    Release(Fenced),
-    #[command(about = say(t!("help-hold-extend")))]
+    #[command(about = localize(t!("help-hold-release")))]
+    Release(FencedHold),
+    #[command(about = localize(t!("help-hold-extend")))]
     Extend {
         /// The hold to extend.
         #[command(flatten)]
-        hold: Fenced,
+        hold: FencedHold,
         #[arg(long, default_value_t = 300, value_name = "N",
-            help = say(t!("help-hold-extend-seconds")), value_parser = hold_seconds())]
+            help = localize(t!("help-hold-extend-seconds")), value_parser = hold_seconds())]
         seconds: u32,
     },
 }
@@ -31,10 +31,10 @@ pub enum Hold {
 ///
 /// # Errors
 /// Returns the subcommand's failure.
-pub async fn run(context: &Context, about: Hold) -> Result<Exit, Failure> {
-    match about {
-        Hold::Create(wanted) => take::hold(context, &wanted).await,
-        Hold::Release(hold) => change::release(context, &hold).await,
-        Hold::Extend { hold, seconds } => take::extend(context, &hold, seconds).await,
+pub async fn run(context: &Context, command: HoldCommand) -> Result<Exit, CommandError> {
+    match command {
+        HoldCommand::Create(args) => take::hold(context, &args).await,
+        HoldCommand::Release(hold) => change::release(context, &hold).await,
+        HoldCommand::Extend { hold, seconds } => take::extend(context, &hold, seconds).await,
     }
 }

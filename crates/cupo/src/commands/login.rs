@@ -1,20 +1,20 @@
 //! `cupo login`, `cupo logout` and `cupo context`: saved credentials and options.
 
-use super::Failure;
-use super::context::Common;
-use crate::contexts::{Contexts, Kept, SignedIn};
+use super::CommandError;
+use super::context::GlobalOptions;
+use crate::contexts::{Contexts, ProviderSession, SavedContext};
 use crate::messages::Notice;
 use auth::limits::TOKEN_BYTES_MAX;
-use auth::{Pkce, Provider, Said, Tokens};
+use auth::{Pkce, Provider, Tokens, UnverifiedClaims};
 use clap::{Args, Subcommand};
 use errors::Exit;
-use errors::PeopleError;
+use errors::LocalError;
 use i18n::t;
-use i18n::{process, say};
+use i18n::{localize, process};
 use input::files;
 use input::values;
 use output::sheet;
-use output::tables::{self, NO_PLACE};
+use output::tables::{self, NO_FACILITY};
 use output::{Cell, Printer};
 use prost_types::Timestamp;
 use std::io;
@@ -24,115 +24,117 @@ use std::path::{Path, PathBuf};
 #[derive(Clone, Debug, Args)]
 pub struct Login {
     #[arg(long, value_name = "URL", conflicts_with = "token",
-        help = say(t!("help-login-issuer")))]
+        help = localize(t!("help-login-issuer")))]
     pub issuer: Option<String>,
     #[arg(long, value_name = "ID", default_value = "cupo", hide_default_value = true,
         requires = "issuer",
-        help = say(t!("help-login-client")))]
+        help = localize(t!("help-login-client")))]
     pub client: String,
     #[arg(long, default_value = "openid", hide_default_value = true, requires = "issuer",
-        help = say(t!("help-login-scope")))]
+        help = localize(t!("help-login-scope")))]
     pub scope: String,
     #[arg(long, value_name = "URI", requires = "issuer",
-        help = say(t!("help-login-resource")))]
+        help = localize(t!("help-login-resource")))]
     pub resource: Option<String>,
     #[arg(long, value_name = "FILE|-",
-        help = say(t!("help-login-token")))]
+        help = localize(t!("help-login-token")))]
     pub token: Option<PathBuf>,
 }
 
 /// Subcommands for named contexts.
 #[derive(Clone, Debug, Subcommand)]
-pub enum Contextual {
-    #[command(about = say(t!("help-login-contextual-list")))]
+pub enum ContextCommand {
+    #[command(about = localize(t!("help-login-contextual-list")))]
     List,
-    #[command(about = say(t!("help-login-contextual-show")))]
+    #[command(about = localize(t!("help-login-contextual-show")))]
     Show {
-        #[arg(value_name = "NAME", help = say(t!("help-login-show-name")))]
+        #[arg(value_name = "NAME", help = localize(t!("help-login-show-name")))]
         name: Option<String>,
     },
-    #[command(about = say(t!("help-login-contextual-use")))]
+    #[command(about = localize(t!("help-login-contextual-use")))]
     Use {
-        #[arg(value_name = "NAME", help = say(t!("help-login-use-name")))]
+        #[arg(value_name = "NAME", help = localize(t!("help-login-use-name")))]
         name: String,
     },
-    #[command(about = say(t!("help-login-contextual-remove")))]
+    #[command(about = localize(t!("help-login-contextual-remove")))]
     Remove {
-        #[arg(value_name = "NAME", help = say(t!("help-login-remove-name")))]
+        #[arg(value_name = "NAME", help = localize(t!("help-login-remove-name")))]
         name: String,
     },
 }
 
 sheet! {
     /// A context and its signed-in user.
-    CONTEXT context(name: &str, is_current: bool, kept: &Kept) {
-        let said = kept.token.as_ref().and_then(|token| Said::read(token.reveal()));
-        let text = |text: &Option<String>| text.as_deref().map_or(Cell::Nothing, Cell::text);
+    CONTEXT context(name: &str, is_current: bool, saved: &SavedContext) {
+        let claims = saved.token.as_ref().and_then(|token| UnverifiedClaims::read(token.reveal()));
+        let text = |text: &Option<String>| text.as_deref().map_or(Cell::Empty, Cell::text);
         let file = |file: &Option<PathBuf>| {
-            file.as_ref().map_or(Cell::Nothing, |file| Cell::text(file.display().to_string()))
+            file.as_ref().map_or(Cell::Empty, |file| Cell::text(file.display().to_string()))
         };
-        let claim = |claim| said.as_ref().and_then(|said| said.text(claim));
+        let claim = |claim| claims.as_ref().and_then(|claims| claims.text(claim));
         "name" t!("column-context-name") => Cell::text(name);
         "current" t!("column-context-current") => Cell::Flag(is_current);
-        "cluster" t!("column-context-cluster") => text(&kept.cluster);
-        "authority" t!("column-context-authority") => file(&kept.authority);
-        "certificate" t!("column-context-certificate") => file(&kept.certificate);
-        "author" t!("column-context-author") => text(&kept.author);
-        "facility" t!("column-context-facility") => text(&kept.facility);
-        "on_behalf_of" t!("column-context-on-behalf-of") => text(&kept.on_behalf_of);
-        "issuer" t!("column-context-issuer") => claim("iss").map_or(Cell::Nothing, Cell::text);
-        "subject" t!("column-context-subject") => claim("sub").map_or(Cell::Nothing, Cell::text);
-        "until_time" t!("column-context-until-time") => until(said.as_ref().and_then(Said::until));
+        "cluster" t!("column-context-cluster") => text(&saved.cluster);
+        "authority" t!("column-context-authority") => file(&saved.authority);
+        "certificate" t!("column-context-certificate") => file(&saved.certificate);
+        "author" t!("column-context-author") => text(&saved.author);
+        "facility" t!("column-context-facility") => text(&saved.facility);
+        "on_behalf_of" t!("column-context-on-behalf-of") => text(&saved.on_behalf_of);
+        "issuer" t!("column-context-issuer") => claim("iss").map_or(Cell::Empty, Cell::text);
+        "subject" t!("column-context-subject") => claim("sub").map_or(Cell::Empty, Cell::text);
+        "until_time" t!("column-context-until-time") => time_cell(claims.as_ref().and_then(UnverifiedClaims::expires_at));
     }
 }
 
 /// Formats a Unix timestamp in seconds as a cell.
-pub(super) fn until(seconds: Option<u64>) -> Cell {
+pub(super) fn time_cell(seconds: Option<u64>) -> Cell {
     let seconds = seconds.and_then(|seconds| i64::try_from(seconds).ok());
     let time = seconds.map(|seconds| Timestamp { seconds, nanos: 0 });
-    tables::moment(time.as_ref(), NO_PLACE)
+    tables::moment(time.as_ref(), NO_FACILITY)
 }
 
 /// Signs in, and saves the session and the given options in the context.
 ///
 /// # Errors
 /// Fails if sign-in fails or the context cannot be saved.
-pub fn login(common: &Common, wanted: &Login) -> Result<Exit, Failure> {
-    let named = common.context.as_deref();
-    let (provider, tokens) = match &wanted.token {
-        Some(file) => (None, brought(file)?),
+pub fn login(common: &GlobalOptions, args: &Login) -> Result<Exit, CommandError> {
+    let requested_name = common.context.as_deref();
+    let (provider, tokens) = match &args.token {
+        Some(file) => (None, read_token(file)?),
         None => {
-            let provider = provider(named, wanted)?;
-            let tokens = confirmed(&provider)?;
+            let provider = provider(requested_name, args)?;
+            let tokens = device_flow(&provider)?;
             (Some(provider), tokens)
         }
     };
-    let said = Said::read(tokens.access.reveal());
+    let claims = UnverifiedClaims::read(tokens.access.reveal());
     // cupo's own issuer uses the `--author` format as the subject. Other issuers' subjects are
     // opaque.
-    let author = said.as_ref().and_then(|said| said.text("sub"));
+    let author = claims.as_ref().and_then(|claims| claims.text("sub"));
     let author = author.filter(|subject| values::author(subject).is_ok()).map(str::to_owned);
-    let changed = Contexts::change(|contexts| {
-        let name = contexts.name(named).to_owned();
-        let kept = contexts.all.entry(name.clone()).or_default();
-        common.keep(kept);
-        kept.author = author;
-        kept.provider = provider;
-        kept.take(tokens);
+    let changed = Contexts::update(|contexts| {
+        let name = contexts.name(requested_name).to_owned();
+        let saved = contexts.all.entry(name.clone()).or_default();
+        common.save_to(saved);
+        saved.author = author;
+        saved.provider = provider;
+        saved.store_tokens(tokens);
         contexts.current.clone_from(&name);
-        Ok::<_, PeopleError>((name, kept.clone()))
+        Ok::<_, LocalError>((name, saved.clone()))
     });
-    let (name, kept) = changed?;
-    show(common, &name, true, &kept)
+    let (name, saved) = changed?;
+    show(common, &name, true, &saved)
 }
 
 /// Reads an existing token from a file.
-fn brought(file: &Path) -> Result<Tokens, PeopleError> {
+fn read_token(file: &Path) -> Result<Tokens, LocalError> {
     let text = files::line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
-    match Said::read(&text) {
-        Some(said) if said.until().is_some_and(|until| until <= tables::now().seconds()) => {
+    match UnverifiedClaims::read(&text) {
+        Some(claims)
+            if claims.expires_at().is_some_and(|expiry| expiry <= tables::now().seconds()) =>
+        {
             let texts = t!("cli-token-expired");
-            Err(files::ill(file, texts.into()))
+            Err(files::invalid_texts(file, texts.into()))
         }
         Some(_) => Ok(Tokens { access: text.into(), refresh: None }),
         None => Err(no_token(file)),
@@ -140,115 +142,125 @@ fn brought(file: &Path) -> Result<Tokens, PeopleError> {
 }
 
 /// Returns the error for a file that does not contain a token.
-pub(super) fn no_token(file: &Path) -> PeopleError {
+pub(super) fn no_token(file: &Path) -> LocalError {
     let problem = t!("cli-no-token-jwt").into();
-    files::ill(file, problem)
+    files::invalid_texts(file, problem)
 }
 
 /// Returns the provider given in the arguments, or else the one used last.
-fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError> {
-    let Login { issuer, client, scope, resource, .. } = wanted;
+fn provider(requested_name: Option<&str>, args: &Login) -> Result<ProviderSession, LocalError> {
+    let Login { issuer, client, scope, resource, .. } = args;
     if let Some(issuer) = issuer.clone() {
         let (client, scope, resource) = (client.clone(), scope.clone(), resource.clone());
-        return Ok(SignedIn { issuer, client, scope, resource, refresh: None });
+        return Ok(ProviderSession { issuer, client, scope, resource, refresh: None });
     }
     let contexts = Contexts::read()?;
-    let known = contexts.all.get(contexts.name(named)).and_then(|kept| kept.provider.clone());
-    known.map(|known| SignedIn { refresh: None, ..known }).ok_or(PeopleError::NoProvider)
+    let previous =
+        contexts.all.get(contexts.name(requested_name)).and_then(|saved| saved.provider.clone());
+    previous
+        .map(|previous| ProviderSession { refresh: None, ..previous })
+        .ok_or(LocalError::NoProvider)
 }
 
 /// Runs the device authorisation flow: the user confirms a code in a browser, and the provider
 /// returns tokens.
-fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
-    let refused = |error: auth::SignInError| PeopleError::NotSignedIn(error.texts());
-    let provider = Provider::find(&wanted.issuer, &wanted.client).map_err(refused)?;
-    let (resource, pkce) = (wanted.resource.as_deref(), Pkce::new(rand::random()));
-    let invitation = provider.invite(&wanted.scope, resource, &pkce).map_err(refused)?;
-    let (address, code) = (invitation.address(), invitation.code());
-    Notice::Confirm { address, code }.tell(process::spoken());
-    provider.await_tokens(&invitation, &pkce).map_err(refused)
+fn device_flow(settings: &ProviderSession) -> Result<Tokens, LocalError> {
+    let sign_in_error = |error: auth::SignInError| LocalError::NotSignedIn(error.texts());
+    let provider = Provider::discover(&settings.issuer, &settings.client).map_err(sign_in_error)?;
+    let (resource, pkce) = (settings.resource.as_deref(), Pkce::new(rand::random()));
+    let authorization =
+        provider.start_device_flow(&settings.scope, resource, &pkce).map_err(sign_in_error)?;
+    let (address, code) = (authorization.address(), authorization.code());
+    Notice::Confirm { address, code }.print(process::current());
+    provider.await_tokens(&authorization, &pkce).map_err(sign_in_error)
 }
 
 /// Deletes the session locally and revokes it at the provider. The rest of the context is kept.
 ///
 /// # Errors
 /// Fails if the context does not exist or its file cannot be updated.
-pub fn logout(common: &Common) -> Result<Exit, Failure> {
-    let signed_in = Contexts::change(|contexts| {
-        contexts.chosen(common.context.as_deref())?;
+pub fn logout(common: &GlobalOptions) -> Result<Exit, CommandError> {
+    let signed_in = Contexts::update(|contexts| {
+        contexts.get(common.context.as_deref())?;
         let name = contexts.name(common.context.as_deref()).to_owned();
-        let Some(kept) = contexts.all.get_mut(&name) else { return Ok(None) };
-        (kept.token, kept.author) = (None, None);
-        let signed_in = kept.provider.clone();
-        if let Some(provider) = &mut kept.provider {
+        let Some(saved) = contexts.all.get_mut(&name) else { return Ok(None) };
+        (saved.token, saved.author) = (None, None);
+        let signed_in = saved.provider.clone();
+        if let Some(provider) = &mut saved.provider {
             provider.refresh = None;
         }
-        Ok::<_, PeopleError>(signed_in)
+        Ok::<_, LocalError>(signed_in)
     })?;
-    if let Some(SignedIn { issuer, client, refresh: Some(refresh), .. }) = signed_in {
+    if let Some(ProviderSession { issuer, client, refresh: Some(refresh), .. }) = signed_in {
         // Best effort: if the provider does not respond, the session expires there later.
         drop(
-            Provider::find(&issuer, &client).and_then(|provider| provider.forget(refresh.reveal())),
+            Provider::discover(&issuer, &client)
+                .and_then(|provider| provider.revoke(refresh.reveal())),
         );
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Runs `cupo context`.
 ///
 /// # Errors
 /// Fails if the context does not exist or its file cannot be read or updated.
-pub fn contexts(common: &Common, about: &Contextual) -> Result<Exit, Failure> {
-    match about {
-        Contextual::List => {
+pub fn contexts(common: &GlobalOptions, command: &ContextCommand) -> Result<Exit, CommandError> {
+    match command {
+        ContextCommand::List => {
             let Contexts { current, all } = Contexts::read()?;
-            let rows = all.iter().map(|(name, kept)| context(name, *name == current, kept));
+            let rows = all.iter().map(|(name, saved)| context(name, *name == current, saved));
             let rows: Vec<_> = rows.collect();
             printer(common).records(&CONTEXT, &rows)?;
             if rows.is_empty() {
-                Notice::NothingFound.tell(process::spoken());
+                Notice::NothingFound.print(process::current());
             }
-            Ok(Exit::Done)
+            Ok(Exit::Success)
         }
-        Contextual::Show { name } => {
+        ContextCommand::Show { name } => {
             let contexts = Contexts::read()?;
-            let named = name.as_deref().or(common.context.as_deref());
-            let (name, kept) = (contexts.name(named), contexts.chosen(named)?);
-            show(common, name, name == contexts.current, &kept)
+            let requested_name = name.as_deref().or(common.context.as_deref());
+            let (name, saved) = (contexts.name(requested_name), contexts.get(requested_name)?);
+            show(common, name, name == contexts.current, &saved)
         }
-        Contextual::Use { name } => {
-            let kept = Contexts::change(|contexts| {
-                let mut given = Kept::default();
-                common.keep(&mut given);
-                if given == Kept::default() {
-                    contexts.chosen(Some(name))?;
+        ContextCommand::Use { name } => {
+            let saved = Contexts::update(|contexts| {
+                let mut options = SavedContext::default();
+                common.save_to(&mut options);
+                if options == SavedContext::default() {
+                    contexts.get(Some(name))?;
                 }
-                let kept = contexts.all.entry(name.clone()).or_default();
-                common.keep(kept);
+                let saved = contexts.all.entry(name.clone()).or_default();
+                common.save_to(saved);
                 contexts.current.clone_from(name);
-                Ok::<_, PeopleError>(kept.clone())
+                Ok::<_, LocalError>(saved.clone())
             })?;
-            show(common, name, true, &kept)
+            show(common, name, true, &saved)
         }
-        Contextual::Remove { name } => {
-            Contexts::change(|contexts| {
-                contexts.chosen(Some(name))?;
+        ContextCommand::Remove { name } => {
+            Contexts::update(|contexts| {
+                contexts.get(Some(name))?;
                 contexts.all.remove(name);
                 if contexts.current == *name {
                     contexts.current.clear();
                 }
-                Ok::<_, PeopleError>(())
+                Ok::<_, LocalError>(())
             })?;
-            Ok(Exit::Done)
+            Ok(Exit::Success)
         }
     }
 }
 
-fn show(common: &Common, name: &str, is_current: bool, kept: &Kept) -> Result<Exit, Failure> {
-    printer(common).thing(&CONTEXT, &context(name, is_current, kept))?;
-    Ok(Exit::Done)
+fn show(
+    common: &GlobalOptions,
+    name: &str,
+    is_current: bool,
+    saved: &SavedContext,
+) -> Result<Exit, CommandError> {
+    printer(common).print_record(&CONTEXT, &context(name, is_current, saved))?;
+    Ok(Exit::Success)
 }
 
-fn printer(common: &Common) -> Printer<io::Stdout> {
-    Printer::new(io::stdout(), common.output, process::spoken())
+fn printer(common: &GlobalOptions) -> Printer<io::Stdout> {
+    Printer::new(io::stdout(), common.output, process::current())
 }

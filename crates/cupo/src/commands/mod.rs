@@ -5,7 +5,7 @@
 
 /// Calls a cluster RPC with the command's identity, deadline and language. Use `ask` for writes and
 /// `read` for reads.
-macro_rules! asked {
+macro_rules! rpc {
     ($context:expr, $way:ident, $client:ident :: $call:ident, $request:expr) => {{
         let request = &$request;
         $context.session.$way(client::call!($client::$call, request)).await
@@ -46,215 +46,223 @@ mod ward;
 mod watch;
 mod whoami;
 
-pub use cluster::Cluster;
+pub use cluster::ClusterCommand;
 pub use cluster::members::ClusterChange;
-pub use context::{Common, Context};
-pub use failure::Failure;
-pub use options::need::{Kind, Needed};
-pub use place::Place;
-pub use referral::Referral;
+pub use context::{Context, GlobalOptions};
+pub use failure::CommandError;
+pub use options::need::{Kind, NeedArgs};
+pub use place::PlaceCommand;
+pub use referral::ReferralCommand;
 
-use crate::commands::audit::Audit;
-use affiliation::Affiliation;
-use booking::Booking;
-use certificate::Certificates;
+use crate::commands::audit::AuditCommand;
+use affiliation::AffiliationCommand;
+use booking::BookingCommand;
+use certificate::CertificateCommand;
 use completions::Completions;
 use config::Config;
-use consent::Consent;
-use credential::Credential;
-use envelope::Envelope;
-use explain::Explained;
-use facility::Facility;
-use hold::Hold;
+use consent::ConsentCommand;
+use credential::CredentialCommand;
+use envelope::EnvelopeCommand;
+use explain::ExplainTarget;
+use facility::FacilityCommand;
+use hold::HoldCommand;
 use i18n::t;
-use login::{Contextual, Login};
-use order::{Justification, Order};
-use person::Person;
-use policy::Policy;
-use schedule::Schedule;
-use server::Server;
-use snapshot::Snapshot;
-use token::Token;
-use ward::Ward;
+use login::{ContextCommand, Login};
+use order::{JustificationCommand, OrderCommand};
+use person::PersonCommand;
+use policy::PolicyCommand;
+use schedule::ScheduleCommand;
+use server::ServerCommand;
+use snapshot::SnapshotCommand;
+use token::TokenCommand;
+use ward::WardCommand;
 use watch::Watch;
-use whoami::Access;
+use whoami::AccessCommand;
 
 use crate::messages::Notice;
 use clap::Subcommand;
 use configuration::UnknownVariable;
 use errors::Exit;
+use i18n::localize;
 use i18n::process;
-use i18n::say;
 use output::tables::now;
 
 /// The top-level commands.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    #[command(about = say(t!("help-demo-about")))]
+    #[command(about = localize(t!("help-demo-about")))]
     Demo(demo::Demo),
     /// Benchmarks.
-    #[command(subcommand, about = say(t!("help-bench-measure-how-fast")))]
+    #[command(subcommand, about = localize(t!("help-bench-measure-how-fast")))]
     Bench(bench::Bench),
-    #[command(subcommand, about = say(t!("help-server-about")))]
-    Server(Server),
+    #[command(subcommand, about = localize(t!("help-server-about")))]
+    Server(ServerCommand),
     /// Commands that call a cluster.
     #[command(flatten)]
-    Online(Question),
-    #[command(subcommand, about = say(t!("help-config-about")))]
+    Online(OnlineCommand),
+    #[command(subcommand, about = localize(t!("help-config-about")))]
     Config(Config),
-    #[command(about = say(t!("help-login-about")))]
+    #[command(about = localize(t!("help-login-about")))]
     Login(Login),
-    #[command(about = say(t!("help-logout-about")))]
+    #[command(about = localize(t!("help-logout-about")))]
     Logout,
-    #[command(subcommand, about = say(t!("help-context-about")))]
-    Context(Contextual),
-    #[command(subcommand, about = say(t!("help-token-about")))]
-    Token(Token),
-    #[command(subcommand, about = say(t!("help-certificate-about")))]
-    Certificate(Certificates),
-    #[command(about = say(t!("help-remind-about")))]
+    #[command(subcommand, about = localize(t!("help-context-about")))]
+    Context(ContextCommand),
+    #[command(subcommand, about = localize(t!("help-token-about")))]
+    Token(TokenCommand),
+    #[command(subcommand, about = localize(t!("help-certificate-about")))]
+    Certificate(CertificateCommand),
+    #[command(about = localize(t!("help-remind-about")))]
     Remind(remind::Remind),
-    #[command(about = say(t!("help-version-about")))]
+    #[command(about = localize(t!("help-version-about")))]
     Version,
-    #[command(about = say(t!("help-completions-about")))]
+    #[command(about = localize(t!("help-completions-about")))]
     Completions(Completions),
-    #[command(about = say(t!("help-help-about")))]
+    #[command(about = localize(t!("help-help-about")))]
     Help {
         #[arg(value_name = "COMMAND",
-            help = say(t!("help-help-words")))]
+            help = localize(t!("help-help-words")))]
         words: Vec<String>,
     },
 }
 
 /// The commands that call a cluster.
 #[derive(Debug, Subcommand)]
-pub enum Question {
-    #[command(about = say(t!("help-whoami-about")))]
+pub enum OnlineCommand {
+    #[command(about = localize(t!("help-whoami-about")))]
     Whoami,
-    #[command(subcommand, about = say(t!("help-access-about")))]
-    Access(Access),
-    #[command(subcommand, about = say(t!("help-cluster-about")))]
-    Cluster(Cluster),
-    #[command(subcommand, about = say(t!("help-facility-about")))]
-    Facility(Facility),
-    #[command(subcommand, about = say(t!("help-ward-about")))]
-    Ward(Ward),
-    #[command(subcommand, about = say(t!("help-place-about")))]
-    Place(Place),
-    #[command(subcommand, about = say(t!("help-schedule-about")))]
-    Schedule(Schedule),
+    #[command(subcommand, about = localize(t!("help-access-about")))]
+    Access(AccessCommand),
+    #[command(subcommand, about = localize(t!("help-cluster-about")))]
+    Cluster(ClusterCommand),
+    #[command(subcommand, about = localize(t!("help-facility-about")))]
+    Facility(FacilityCommand),
+    #[command(subcommand, about = localize(t!("help-ward-about")))]
+    Ward(WardCommand),
+    #[command(subcommand, about = localize(t!("help-place-about")))]
+    Place(PlaceCommand),
+    #[command(subcommand, about = localize(t!("help-schedule-about")))]
+    Schedule(ScheduleCommand),
     #[command(subcommand,
-        about = say(t!("help-hold-about")))]
-    Hold(Hold),
-    #[command(subcommand, about = say(t!("help-booking-about")))]
-    Booking(Booking),
-    #[command(subcommand, about = say(t!("help-calendar-about")))]
-    Calendar(schedule::subscription::Calendar),
+        about = localize(t!("help-hold-about")))]
+    Hold(HoldCommand),
+    #[command(subcommand, about = localize(t!("help-booking-about")))]
+    Booking(BookingCommand),
+    #[command(subcommand, about = localize(t!("help-calendar-about")))]
+    Calendar(schedule::subscription::SubscriptionCommand),
     #[command(subcommand,
-        about = say(t!("help-referral-about")))]
-    Referral(Referral),
-    #[command(about = say(t!("help-explain-about")))]
+        about = localize(t!("help-referral-about")))]
+    Referral(ReferralCommand),
+    #[command(about = localize(t!("help-explain-about")))]
     Explain {
-        #[arg(value_parser = explain::explained, value_name = "REFERRAL|bookings/N",
-            help = say(t!("help-explain-of")))]
-        of: Explained,
+        #[arg(value_parser = explain::parse_target, value_name = "REFERRAL|bookings/N",
+            help = localize(t!("help-explain-of")))]
+        of: ExplainTarget,
     },
-    #[command(subcommand, about = say(t!("help-person-about")))]
-    Person(Person),
-    #[command(subcommand, about = say(t!("help-affiliation-about")))]
-    Affiliation(Affiliation),
-    #[command(subcommand, about = say(t!("help-credential-about")))]
-    Credential(Credential),
+    #[command(subcommand, about = localize(t!("help-person-about")))]
+    Person(PersonCommand),
+    #[command(subcommand, about = localize(t!("help-affiliation-about")))]
+    Affiliation(AffiliationCommand),
+    #[command(subcommand, about = localize(t!("help-credential-about")))]
+    Credential(CredentialCommand),
     #[command(subcommand,
-        about = say(t!("help-consent-about")))]
-    Consent(Consent),
+        about = localize(t!("help-consent-about")))]
+    Consent(ConsentCommand),
     #[command(subcommand,
-        about = say(t!("help-policy-about")))]
-    Policy(Policy),
-    #[command(subcommand, about = say(t!("help-order-about")))]
-    Order(Order),
+        about = localize(t!("help-policy-about")))]
+    Policy(PolicyCommand),
+    #[command(subcommand, about = localize(t!("help-order-about")))]
+    Order(OrderCommand),
     #[command(subcommand,
-        about = say(t!("help-justification-about")))]
-    Justification(Justification),
+        about = localize(t!("help-justification-about")))]
+    Justification(JustificationCommand),
     #[command(subcommand,
-        about = say(t!("help-envelope-about")))]
-    Envelope(Envelope),
-    #[command(about = say(t!("help-watch-about")))]
+        about = localize(t!("help-envelope-about")))]
+    Envelope(EnvelopeCommand),
+    #[command(about = localize(t!("help-watch-about")))]
     Watch(Watch),
-    #[command(subcommand, about = say(t!("help-snapshot-about")))]
-    Snapshot(Snapshot),
+    #[command(subcommand, about = localize(t!("help-snapshot-about")))]
+    Snapshot(SnapshotCommand),
     #[command(subcommand,
-        about = say(t!("help-audit-about")))]
-    Audit(Audit),
+        about = localize(t!("help-audit-about")))]
+    Audit(AuditCommand),
 }
 
 /// Runs the command.
 ///
 /// # Errors
 /// Returns the command's failure.
-pub fn run(common: &Common, command: Command, grammar: clap::Command) -> Result<Exit, Failure> {
+pub fn run(
+    common: &GlobalOptions,
+    command: Command,
+    cli_definition: clap::Command,
+) -> Result<Exit, CommandError> {
     if !matches!(command, Command::Server(_) | Command::Config(_)) {
         // Only warn here. `server` and `config` reject unknown variables, because a misconfigured
         // node does harm.
-        for UnknownVariable { name, nearest } in configuration::unknown_here() {
-            Notice::UnknownVariable { name, nearest }.tell(process::spoken());
+        for UnknownVariable { name, nearest } in configuration::unknown_in_environment() {
+            Notice::UnknownVariable { name, nearest }.print(process::current());
         }
     }
     match command {
-        Command::Demo(wanted) => {
+        Command::Demo(args) => {
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-            let ended = demo::run(&wanted, process::spoken(), now());
-            Ok(runtime.block_on(ended)?)
+            let task = demo::run(&args, process::current(), now());
+            Ok(runtime.block_on(task)?)
         }
-        Command::Bench(wanted) => {
+        Command::Bench(args) => {
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-            Ok(runtime.block_on(bench::run(&wanted, now()))?)
+            Ok(runtime.block_on(bench::run(&args, now()))?)
         }
-        Command::Server(Server::Run(files)) => Ok(node::run(&config::read(&files)?)?),
+        Command::Server(ServerCommand::Run(files)) => Ok(node::run(&config::read(&files)?)?),
         Command::Config(Config::Check(files)) => config::run(common, &files),
         Command::Config(Config::Adopt(files)) => config::adopt(&files),
-        Command::Login(wanted) => login::login(common, &wanted),
+        Command::Login(args) => login::login(common, &args),
         Command::Logout => login::logout(common),
-        Command::Context(about) => login::contexts(common, &about),
-        Command::Token(about) => token::run(common, &about),
-        Command::Certificate(about) => certificate::run(common, about),
-        Command::Remind(wanted) => remind::run(common, &wanted),
+        Command::Context(subcommand) => login::contexts(common, &subcommand),
+        Command::Token(subcommand) => token::run(common, &subcommand),
+        Command::Certificate(subcommand) => certificate::run(common, subcommand),
+        Command::Remind(args) => remind::run(common, &args),
         Command::Version => version::run(common),
-        Command::Completions(wanted) => completions::run(wanted, grammar),
+        Command::Completions(args) => completions::run(args, cli_definition),
         // Handled during argument parsing.
-        Command::Help { .. } => Ok(Exit::Done),
-        Command::Online(question) => {
+        Command::Help { .. } => Ok(Exit::Success),
+        Command::Online(command) => {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-            runtime.block_on(async { ask(&Context::new(common)?, question).await })
+            runtime.block_on(async { run_online(&Context::new(common)?, command).await })
         }
     }
 }
 
 /// Runs a command that calls a cluster.
-async fn ask(context: &Context, question: Question) -> Result<Exit, Failure> {
-    match question {
-        Question::Whoami => whoami::whoami(context).await,
-        Question::Access(about) => whoami::run(context, about).await,
-        Question::Cluster(about) => cluster::run(context, about).await,
-        Question::Facility(about) => facility::run(context, about).await,
-        Question::Ward(about) => ward::run(context, about).await,
-        Question::Place(about) => place::run(context, about).await,
-        Question::Schedule(about) => schedule::run(context, &about).await,
-        Question::Hold(about) => hold::run(context, about).await,
-        Question::Booking(about) => booking::run(context, about).await,
-        Question::Calendar(about) => schedule::subscription::run(context, &about).await,
-        Question::Referral(about) => referral::run(context, &about).await,
-        Question::Explain { of } => explain::run(context, of).await,
-        Question::Person(about) => person::run(context, &about).await,
-        Question::Affiliation(about) => affiliation::run(context, &about).await,
-        Question::Credential(about) => credential::run(context, &about).await,
-        Question::Consent(about) => consent::run(context, &about).await,
-        Question::Policy(about) => policy::run(context, &about).await,
-        Question::Order(about) => order::run(context, &about).await,
-        Question::Justification(about) => order::justification(context, &about).await,
-        Question::Envelope(about) => envelope::run(context, &about).await,
-        Question::Watch(wanted) => watch::everything(context, &wanted).await,
-        Question::Snapshot(wanted) => snapshot::run(context, wanted).await,
-        Question::Audit(wanted) => audit::run(context, wanted).await,
+async fn run_online(context: &Context, command: OnlineCommand) -> Result<Exit, CommandError> {
+    match command {
+        OnlineCommand::Whoami => whoami::whoami(context).await,
+        OnlineCommand::Access(subcommand) => whoami::run(context, subcommand).await,
+        OnlineCommand::Cluster(subcommand) => cluster::run(context, subcommand).await,
+        OnlineCommand::Facility(subcommand) => facility::run(context, subcommand).await,
+        OnlineCommand::Ward(subcommand) => ward::run(context, subcommand).await,
+        OnlineCommand::Place(subcommand) => place::run(context, subcommand).await,
+        OnlineCommand::Schedule(subcommand) => schedule::run(context, &subcommand).await,
+        OnlineCommand::Hold(subcommand) => hold::run(context, subcommand).await,
+        OnlineCommand::Booking(subcommand) => booking::run(context, subcommand).await,
+        OnlineCommand::Calendar(subcommand) => {
+            schedule::subscription::run(context, &subcommand).await
+        }
+        OnlineCommand::Referral(subcommand) => referral::run(context, &subcommand).await,
+        OnlineCommand::Explain { of } => explain::run(context, of).await,
+        OnlineCommand::Person(subcommand) => person::run(context, &subcommand).await,
+        OnlineCommand::Affiliation(subcommand) => affiliation::run(context, &subcommand).await,
+        OnlineCommand::Credential(subcommand) => credential::run(context, &subcommand).await,
+        OnlineCommand::Consent(subcommand) => consent::run(context, &subcommand).await,
+        OnlineCommand::Policy(subcommand) => policy::run(context, &subcommand).await,
+        OnlineCommand::Order(subcommand) => order::run(context, &subcommand).await,
+        OnlineCommand::Justification(subcommand) => {
+            order::justification(context, &subcommand).await
+        }
+        OnlineCommand::Envelope(subcommand) => envelope::run(context, &subcommand).await,
+        OnlineCommand::Watch(args) => watch::run(context, &args).await,
+        OnlineCommand::Snapshot(args) => snapshot::run(context, args).await,
+        OnlineCommand::Audit(args) => audit::run(context, args).await,
     }
 }

@@ -1,12 +1,12 @@
 //! `cupo order` and `cupo justification`.
 
 use super::consent::Scope;
-use super::context::Page;
-use super::options::named::{Named, reference};
-use super::{Context, Failure};
+use super::context::PageArgs;
+use super::options::named::{PersonArgs, person_reference};
+use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values::choices;
 use output::tables;
@@ -18,47 +18,47 @@ use wire::v1::{
 
 /// Subcommands for judicial orders.
 #[derive(Debug, Subcommand)]
-pub enum Order {
-    #[command(about = say(t!("help-order-enter")))]
+pub enum OrderCommand {
+    #[command(about = localize(t!("help-order-enter")))]
     Enter {
         /// The person that the order concerns.
         #[command(flatten)]
-        named: Named,
+        named: PersonArgs,
         /// The scope of the order.
         #[command(flatten)]
         scope: Scope,
-        #[arg(long, value_name = "TEXT", help = say(t!("help-order-enter-issuer")))]
+        #[arg(long, value_name = "TEXT", help = localize(t!("help-order-enter-issuer")))]
         issuer: String,
         #[arg(long = "case", value_name = "TEXT",
-            help = say(t!("help-order-enter-case-number")))]
+            help = localize(t!("help-order-enter-case-number")))]
         case_number: String,
     },
-    #[command(about = say(t!("help-order-countersign")))]
+    #[command(about = localize(t!("help-order-countersign")))]
     Countersign {
-        #[arg(value_name = "ORDER", help = say(t!("help-order-number")))]
+        #[arg(value_name = "ORDER", help = localize(t!("help-order-number")))]
         id: u64,
     },
-    #[command(about = say(t!("help-order-end")))]
+    #[command(about = localize(t!("help-order-end")))]
     End {
-        #[arg(value_name = "ORDER", help = say(t!("help-order-number")))]
+        #[arg(value_name = "ORDER", help = localize(t!("help-order-number")))]
         id: u64,
     },
-    #[command(about = say(t!("help-order-list")))]
-    List(Page),
+    #[command(about = localize(t!("help-order-list")))]
+    List(PageArgs),
 }
 
 /// Subcommands for justifying emergencies.
 #[derive(Debug, Subcommand)]
-pub enum Justification {
-    #[command(about = say(t!("help-order-justification-list")))]
-    List(Page),
-    #[command(about = say(t!("help-order-justification-give")))]
+pub enum JustificationCommand {
+    #[command(about = localize(t!("help-order-justification-list")))]
+    List(PageArgs),
+    #[command(about = localize(t!("help-order-justification-give")))]
     Give {
         #[arg(value_name = "JUSTIFICATION",
-            help = say(t!("help-order-give-id")))]
+            help = localize(t!("help-order-give-id")))]
         id: u64,
         #[arg(long, value_parser = choices::justification, value_name = "REASON",
-            help = say(t!("help-order-give-reason")))]
+            help = localize(t!("help-order-give-reason")))]
         reason: i32,
     },
 }
@@ -67,13 +67,13 @@ pub enum Justification {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub(super) async fn run(context: &Context, about: &Order) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+pub(super) async fn run(context: &Context, command: &OrderCommand) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let policy_version = None;
-    match about {
-        Order::Enter { named, scope, issuer, case_number } => {
+    match command {
+        OrderCommand::Enter { named, scope, issuer, case_number } => {
             let request = EnterOrderRequest {
-                person: Some(reference(named)?),
+                person: Some(person_reference(named)?),
                 scope: Some(scope.message()),
                 issuer: issuer.clone(),
                 case_number: case_number.clone(),
@@ -81,27 +81,27 @@ pub(super) async fn run(context: &Context, about: &Order) -> Result<Exit, Failur
                 author,
                 request_id,
             };
-            let answer = asked!(context, ask, PolicyServiceClient::enter_order, request)?;
-            context.numbered(answer.id, answer.revision)
+            let response = rpc!(context, send, PolicyServiceClient::enter_order, request)?;
+            context.print_id(response.id, response.revision)
         }
-        Order::Countersign { id } => {
+        OrderCommand::Countersign { id } => {
             let request = CountersignOrderRequest { id: *id, policy_version, author, request_id };
-            let answer = asked!(context, ask, PolicyServiceClient::countersign_order, request)?;
-            context.numbered(*id, answer.revision)
+            let response = rpc!(context, send, PolicyServiceClient::countersign_order, request)?;
+            context.print_id(*id, response.revision)
         }
-        Order::End { id } => {
+        OrderCommand::End { id } => {
             let request = EndOrderRequest { id: *id, policy_version, author, request_id };
-            let answer = asked!(context, ask, PolicyServiceClient::end_order, request)?;
-            context.numbered(*id, answer.revision)
+            let response = rpc!(context, send, PolicyServiceClient::end_order, request)?;
+            context.print_id(*id, response.revision)
         }
-        Order::List(page) => {
+        OrderCommand::List(page) => {
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let request = ListOrdersRequest { page_size, page_token, author };
-            let page = asked!(context, read, PolicyServiceClient::list_orders, request)?;
+            let page = rpc!(context, read, PolicyServiceClient::list_orders, request)?;
             let rows: Vec<_> = page.orders.iter().map(tables::order).collect();
-            context.records(&tables::ORDER, &rows)?;
-            context.ends(rows.len(), page.next_page_token);
-            Ok(Exit::Done)
+            context.print_table(&tables::ORDER, &rows)?;
+            context.print_list_footer(rows.len(), page.next_page_token);
+            Ok(Exit::Success)
         }
     }
 }
@@ -112,25 +112,25 @@ pub(super) async fn run(context: &Context, about: &Order) -> Result<Exit, Failur
 /// Fails if the call fails or is rejected.
 pub(super) async fn justification(
     context: &Context,
-    about: &Justification,
-) -> Result<Exit, Failure> {
-    match about {
-        Justification::Give { id, reason } => {
-            let (author, request_id) = context.said();
+    command: &JustificationCommand,
+) -> Result<Exit, CommandError> {
+    match command {
+        JustificationCommand::Give { id, reason } => {
+            let (author, request_id) = context.author_and_request_id();
             let (id, reason) = (*id, *reason);
             let request = JustifyRequest { id, reason, policy_version: None, author, request_id };
-            let answer = asked!(context, ask, PolicyServiceClient::justify, request)?;
-            context.numbered(id, answer.revision)
+            let response = rpc!(context, send, PolicyServiceClient::justify, request)?;
+            context.print_id(id, response.revision)
         }
-        Justification::List(page) => {
+        JustificationCommand::List(page) => {
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let author = context.session.author();
             let request = ListJustificationsRequest { page_size, page_token, author };
-            let page = asked!(context, read, PolicyServiceClient::list_justifications, request)?;
+            let page = rpc!(context, read, PolicyServiceClient::list_justifications, request)?;
             let rows: Vec<_> = page.justifications.iter().map(tables::justification).collect();
-            context.records(&tables::JUSTIFICATION, &rows)?;
-            context.ends(rows.len(), page.next_page_token);
-            Ok(Exit::Done)
+            context.print_table(&tables::JUSTIFICATION, &rows)?;
+            context.print_list_footer(rows.len(), page.next_page_token);
+            Ok(Exit::Success)
         }
     }
 }

@@ -1,14 +1,14 @@
 //! `cupo person`.
 
-use super::options::named::{Named, numbered, reference};
+use super::options::named::{PersonArgs, person_reference, reference_by_id};
 use super::verify::PersonVerify;
-use super::{Context, Failure, verify};
+use super::{CommandError, Context, verify};
 use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::ClientError;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values::{self, choices};
 use output::Cell;
@@ -24,51 +24,51 @@ use wire::v1::{
 
 /// Subcommands for the person registry.
 #[derive(Debug, Subcommand)]
-pub enum Person {
-    #[command(about = say(t!("help-person-register")))]
-    Register(Named),
-    #[command(about = say(t!("help-person-show")))]
-    Show(Named),
-    #[command(about = say(t!("help-person-link")))]
+pub enum PersonCommand {
+    #[command(about = localize(t!("help-person-register")))]
+    Register(PersonArgs),
+    #[command(about = localize(t!("help-person-show")))]
+    Show(PersonArgs),
+    #[command(about = localize(t!("help-person-link")))]
     Link {
         /// The identifier.
         #[command(flatten)]
-        identifier: Named,
+        identifier: PersonArgs,
         #[arg(long, value_parser = values::person, value_name = "UUID",
-            help = say(t!("help-person-number")))]
+            help = localize(t!("help-person-number")))]
         to: Uuid,
     },
-    #[command(about = say(t!("help-person-unlink")))]
+    #[command(about = localize(t!("help-person-unlink")))]
     Unlink {
         /// The identifier.
         #[command(flatten)]
-        identifier: Named,
+        identifier: PersonArgs,
         #[arg(long, value_parser = values::person, value_name = "UUID",
-            help = say(t!("help-person-number")))]
+            help = localize(t!("help-person-number")))]
         from: Uuid,
     },
-    #[command(about = say(t!("help-person-merge")))]
+    #[command(about = localize(t!("help-person-merge")))]
     Merge {
         /// The duplicate record.
         #[command(flatten)]
-        duplicate: Named,
+        duplicate: PersonArgs,
         #[arg(long, value_parser = values::person, value_name = "UUID",
-            help = say(t!("help-person-merge-into")))]
+            help = localize(t!("help-person-merge-into")))]
         into: Uuid,
     },
-    #[command(about = say(t!("help-person-erase")))]
-    Erase(Named),
-    #[command(about = say(t!("help-person-died")))]
+    #[command(about = localize(t!("help-person-erase")))]
+    Erase(PersonArgs),
+    #[command(about = localize(t!("help-person-died")))]
     Died {
         /// The deceased person.
         #[command(flatten)]
-        person: Named,
-        #[arg(long, value_name = "REASON", help = say(t!("help-person-died-mistake")))]
+        person: PersonArgs,
+        #[arg(long, value_name = "REASON", help = localize(t!("help-person-died-mistake")))]
         mistake: Option<String>,
     },
-    #[command(about = say(t!("help-person-verify")))]
+    #[command(about = localize(t!("help-person-verify")))]
     Verify(PersonVerify),
-    #[command(about = say(t!("help-person-represent")))]
+    #[command(about = localize(t!("help-person-represent")))]
     Represent(Represent),
 }
 
@@ -77,25 +77,25 @@ pub enum Person {
 pub struct Represent {
     /// The represented person.
     #[command(flatten)]
-    person: Named,
+    person: PersonArgs,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-person-represent-by")))]
+        help = localize(t!("help-person-represent-by")))]
     by: Uuid,
     #[arg(long = "as", value_parser = choices::representation_kind,
         value_name = "parent|guardian|helper", required_unless_present = "end",
-        help = say(t!("help-person-represent-kind")))]
+        help = localize(t!("help-person-represent-kind")))]
     kind: Option<i32>,
     #[arg(long, value_parser = values::day, value_name = "DATE",
-        help = say(t!("help-person-represent-until")))]
+        help = localize(t!("help-person-represent-until")))]
     until: Option<LocalDate>,
     #[arg(long, conflicts_with_all = ["kind", "until"],
-        help = say(t!("help-person-represent-end")))]
+        help = localize(t!("help-person-represent-end")))]
     end: bool,
 }
 
 sheet! {
     /// The ID of the affected person, and the revision.
-    KNOWN known(number: &[u8], revision: u64) {
+    PERSON_ID person_id(number: &[u8], revision: u64) {
         "number" t!("column-known-number") => tables::person_number(number);
         "revision" t!("column-known-revision") => Cell::Number(revision);
     }
@@ -112,69 +112,70 @@ sheet! {
 ///
 /// # Errors
 /// Fails if an input file is invalid, or the call fails or is rejected.
-pub(super) async fn run(context: &Context, about: &Person) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
-    let answer: Result<PersonResponse, ClientError> = match about {
-        Person::Show(named) => return show(context, named).await,
-        Person::Verify(asked) => return verify::run(context, asked).await,
-        Person::Erase(named) => return erase(context, named).await,
-        Person::Represent(asked) => Ok(represent(context, asked).await?),
-        Person::Register(named) => {
-            let person = Some(reference(named)?);
+pub(super) async fn run(context: &Context, command: &PersonCommand) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let response: Result<PersonResponse, ClientError> = match command {
+        PersonCommand::Show(args) => return show(context, args).await,
+        PersonCommand::Verify(args) => return verify::run(context, args).await,
+        PersonCommand::Erase(args) => return erase(context, args).await,
+        PersonCommand::Represent(args) => Ok(represent(context, args).await?),
+        PersonCommand::Register(args) => {
+            let person = Some(person_reference(args)?);
             let request =
                 RegisterPersonRequest { person, author, request_id, policy_version: None };
-            asked!(context, ask, PeopleServiceClient::register_person, request)
+            rpc!(context, send, PeopleServiceClient::register_person, request)
         }
-        Person::Link { identifier, to } => {
+        PersonCommand::Link { identifier, to } => {
             let request = LinkPersonRequest {
-                person: Some(numbered(*to)),
-                identifier: Some(reference(identifier)?),
+                person: Some(reference_by_id(*to)),
+                identifier: Some(person_reference(identifier)?),
                 author,
                 request_id,
                 policy_version: None,
             };
-            asked!(context, ask, PeopleServiceClient::link_person, request)
+            rpc!(context, send, PeopleServiceClient::link_person, request)
         }
-        Person::Unlink { identifier, from } => {
+        PersonCommand::Unlink { identifier, from } => {
             let request = UnlinkPersonRequest {
-                person: Some(numbered(*from)),
-                identifier: Some(reference(identifier)?),
+                person: Some(reference_by_id(*from)),
+                identifier: Some(person_reference(identifier)?),
                 author,
                 request_id,
                 policy_version: None,
             };
-            asked!(context, ask, PeopleServiceClient::unlink_person, request)
+            rpc!(context, send, PeopleServiceClient::unlink_person, request)
         }
-        Person::Died { person, mistake } => {
+        PersonCommand::Died { person, mistake } => {
             let request = RecordDeathRequest {
-                person: Some(reference(person)?),
+                person: Some(person_reference(person)?),
                 mistake: mistake.clone().unwrap_or_default(),
                 author,
                 request_id,
                 policy_version: None,
             };
-            asked!(context, ask, PeopleServiceClient::record_death, request)
+            rpc!(context, send, PeopleServiceClient::record_death, request)
         }
-        Person::Merge { duplicate, into } => {
+        PersonCommand::Merge { duplicate, into } => {
             let request = MergePersonsRequest {
-                duplicate: Some(reference(duplicate)?),
-                into: Some(numbered(*into)),
+                duplicate: Some(person_reference(duplicate)?),
+                into: Some(reference_by_id(*into)),
                 author,
                 request_id,
                 policy_version: None,
             };
-            asked!(context, ask, PeopleServiceClient::merge_persons, request)
+            rpc!(context, send, PeopleServiceClient::merge_persons, request)
         }
     };
-    let answer = answer?;
-    context.thing(&KNOWN, &known(&answer.number, answer.revision))?;
-    Ok(Exit::Done)
+    let response = response?;
+    context.print_record(&PERSON_ID, &person_id(&response.number, response.revision))?;
+    Ok(Exit::Success)
 }
 
-async fn represent(context: &Context, asked: &Represent) -> Result<PersonResponse, Failure> {
-    let ((author, request_id), policy_version) = (context.said(), None);
-    let (person, representative) = (Some(reference(&asked.person)?), Some(numbered(asked.by)));
-    let Some(kind) = asked.kind else {
+async fn represent(context: &Context, args: &Represent) -> Result<PersonResponse, CommandError> {
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
+    let (person, representative) =
+        (Some(person_reference(&args.person)?), Some(reference_by_id(args.by)));
+    let Some(kind) = args.kind else {
         let request = RemoveRepresentativeRequest {
             person,
             representative,
@@ -182,9 +183,9 @@ async fn represent(context: &Context, asked: &Represent) -> Result<PersonRespons
             request_id,
             policy_version,
         };
-        return Ok(asked!(context, ask, PeopleServiceClient::remove_representative, request)?);
+        return Ok(rpc!(context, send, PeopleServiceClient::remove_representative, request)?);
     };
-    let until_date = asked.until.map(|day| day.to_string()).unwrap_or_default();
+    let until_date = args.until.map(|day| day.to_string()).unwrap_or_default();
     let request = AddRepresentativeRequest {
         person,
         representative,
@@ -194,25 +195,25 @@ async fn represent(context: &Context, asked: &Represent) -> Result<PersonRespons
         request_id,
         policy_version,
     };
-    Ok(asked!(context, ask, PeopleServiceClient::add_representative, request)?)
+    Ok(rpc!(context, send, PeopleServiceClient::add_representative, request)?)
 }
 
-async fn show(context: &Context, named: &Named) -> Result<Exit, Failure> {
+async fn show(context: &Context, args: &PersonArgs) -> Result<Exit, CommandError> {
     let (author, institution_code) = (context.session.author(), context.session.institution());
-    let person = Some(reference(named)?);
+    let person = Some(person_reference(args)?);
     let request = GetPersonRequest { person, institution_code, author };
-    let answer = asked!(context, read, PeopleServiceClient::get_person, request)?;
-    let person = answer.person.unwrap_or_default();
-    context.thing(&tables::PERSON, &tables::person(&person))?;
-    Ok(Exit::Done)
+    let response = rpc!(context, read, PeopleServiceClient::get_person, request)?;
+    let person = response.person.unwrap_or_default();
+    context.print_record(&tables::PERSON, &tables::person(&person))?;
+    Ok(Exit::Success)
 }
 
-async fn erase(context: &Context, named: &Named) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
-    let person = Some(reference(named)?);
+async fn erase(context: &Context, args: &PersonArgs) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let person = Some(person_reference(args)?);
     let request = ErasePersonRequest { person, author, request_id, policy_version: None };
-    let answer = asked!(context, ask, PeopleServiceClient::erase_person, request)?;
-    context.thing(&ERASED, &erased(answer.revision))?;
-    Notice::Erased.tell(context.language);
-    Ok(Exit::Done)
+    let response = rpc!(context, send, PeopleServiceClient::erase_person, request)?;
+    context.print_record(&ERASED, &erased(response.revision))?;
+    Notice::Erased.print(context.language);
+    Ok(Exit::Success)
 }

@@ -1,11 +1,11 @@
 //! `cupo policy`.
 
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use clap::Subcommand;
 use errors::Exit;
-use errors::PeopleError;
-use i18n::say;
+use errors::LocalError;
+use i18n::localize;
 use i18n::t;
 use input::files;
 use input::import::put_institutions;
@@ -24,23 +24,23 @@ use wire::v1::{
 
 /// Subcommands for the policy.
 #[derive(Debug, Subcommand)]
-pub enum Policy {
-    #[command(about = say(t!("help-policy-show")))]
+pub enum PolicyCommand {
+    #[command(about = localize(t!("help-policy-show")))]
     Show {
         #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-            help = say(t!("help-policy-show-version")))]
+            help = localize(t!("help-policy-show-version")))]
         version: u32,
     },
-    #[command(about = say(t!("help-policy-put")))]
+    #[command(about = localize(t!("help-policy-put")))]
     Put {
         #[arg(value_name = "FILE.toml|-",
-            help = say(t!("help-policy-put-file")))]
+            help = localize(t!("help-policy-put-file")))]
         file: Option<PathBuf>,
         #[arg(long, value_name = "N",
-            help = say(t!("help-policy-put-replaces")))]
+            help = localize(t!("help-policy-put-replaces")))]
         replaces: Option<u32>,
     },
-    #[command(about = say(t!("help-policy-sample")))]
+    #[command(about = localize(t!("help-policy-sample")))]
     Sample,
 }
 
@@ -50,7 +50,7 @@ const POLICY_FILE_BYTES_MAX: usize = 256 << 10;
 
 sheet! {
     /// A policy version and its TOML text.
-    SHOWN shown(version: u32, policy: String, revision: u64) {
+    POLICY policy_row(version: u32, policy: String, revision: u64) {
         "version" t!("column-shown-version") => Cell::Number(version.into());
         "policy" t!("column-shown-policy") => Cell::text(policy);
         "revision" t!("column-shown-revision") => Cell::Number(revision);
@@ -59,9 +59,9 @@ sheet! {
 
 sheet! {
     /// The version of a newly applied policy.
-    IN_FORCE now_in_force(answer: &PutPolicyResponse) {
-        "version" t!("column-in-force-version") => Cell::Number(answer.version.into());
-        "revision" t!("column-in-force-revision") => Cell::Number(answer.revision);
+    APPLIED applied_row(response: &PutPolicyResponse) {
+        "version" t!("column-in-force-version") => Cell::Number(response.version.into());
+        "revision" t!("column-in-force-revision") => Cell::Number(response.revision);
     }
 }
 
@@ -69,25 +69,25 @@ sheet! {
 ///
 /// # Errors
 /// Fails if the file is invalid, or a call fails or is rejected.
-pub(super) async fn run(context: &Context, about: &Policy) -> Result<Exit, Failure> {
-    match about {
-        Policy::Sample => {
-            std::io::stdout().write_all(policy::SHIPPED.as_bytes())?;
-            Ok(Exit::Done)
+pub(super) async fn run(context: &Context, command: &PolicyCommand) -> Result<Exit, CommandError> {
+    match command {
+        PolicyCommand::Sample => {
+            std::io::stdout().write_all(policy::DEFAULT_TOML.as_bytes())?;
+            Ok(Exit::Success)
         }
-        Policy::Show { version } => show(context, *version).await,
-        Policy::Put { file, replaces } => {
+        PolicyCommand::Show { version } => show(context, *version).await,
+        PolicyCommand::Put { file, replaces } => {
             let policy = match file {
                 Some(file) => policy::read(&files::text(file, POLICY_FILE_BYTES_MAX)?)?,
-                None => policy::shipped(),
+                None => policy::default_policy(),
             };
             let policy_version = match replaces {
                 Some(version) => *version,
-                None => in_force(context).await?.version,
+                None => get_active(context).await?.version,
             };
-            let answer = put(context, policy, policy_version).await?;
-            context.thing(&IN_FORCE, &now_in_force(&answer))?;
-            Ok(Exit::Done)
+            let response = put(context, policy, policy_version).await?;
+            context.print_record(&APPLIED, &applied_row(&response))?;
+            Ok(Exit::Success)
         }
     }
 }
@@ -97,10 +97,10 @@ pub(super) async fn run(context: &Context, about: &Policy) -> Result<Exit, Failu
 ///
 /// # Errors
 /// Fails if a call fails. Completed steps persist, and retrying is safe.
-pub(crate) async fn begin(context: &Context) -> Result<u32, Failure> {
-    let policy = policy::shipped();
-    let named = InstitutionCode::parse(&policy.unaffiliated_institution_code);
-    put_institutions(&context.session, &named.into_iter().collect()).await?;
+pub(crate) async fn install_default(context: &Context) -> Result<u32, CommandError> {
+    let policy = policy::default_policy();
+    let institution = InstitutionCode::parse(&policy.unaffiliated_institution_code);
+    put_institutions(&context.session, &institution.into_iter().collect()).await?;
     Ok(put(context, policy, 0).await?.version)
 }
 
@@ -109,42 +109,42 @@ async fn put(
     context: &Context,
     policy: v1::Policy,
     replaced: u32,
-) -> Result<PutPolicyResponse, Failure> {
+) -> Result<PutPolicyResponse, CommandError> {
     let policy_version = Some(replaced).filter(|version| *version > 0);
-    let (author, request_id) = context.said();
+    let (author, request_id) = context.author_and_request_id();
     let policy = Some(policy);
     let request = PutPolicyRequest { policy, policy_version, author, request_id };
-    Ok(asked!(context, ask, PolicyServiceClient::put_policy, request)?)
+    Ok(rpc!(context, send, PolicyServiceClient::put_policy, request)?)
 }
 
 /// Prints the policy as a TOML file that can be applied again or, in machine-readable formats, as
 /// one text field.
-async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
-    let answer = get(context, version).await?;
-    let Some(policy) = &answer.policy else {
-        Notice::NothingFound.tell(context.language);
+async fn show(context: &Context, version: u32) -> Result<Exit, CommandError> {
+    let response = get(context, version).await?;
+    let Some(policy) = &response.policy else {
+        Notice::NothingFound.print(context.language);
         return Ok(Exit::NotFound);
     };
-    let unwritable = |error: toml::ser::Error| PeopleError::impossible(t!("cli-error-2", error));
-    let text = policy::text(policy).map_err(unwritable)?;
+    let unwritable = |error: toml::ser::Error| LocalError::impossible(t!("cli-error-2", error));
+    let text = policy::to_toml(policy).map_err(unwritable)?;
     if context.format == Format::Table {
-        write!(std::io::stdout(), "# version {}\n{text}", answer.version)?;
+        write!(std::io::stdout(), "# version {}\n{text}", response.version)?;
     } else {
-        context.thing(&SHOWN, &shown(answer.version, text, answer.revision))?;
+        context.print_record(&POLICY, &policy_row(response.version, text, response.revision))?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Fetches the active policy. Its version is 0 if there is none.
 ///
 /// # Errors
 /// Fails if the server rejects the call or it times out.
-pub(crate) async fn in_force(context: &Context) -> Result<GetPolicyResponse, Failure> {
+pub(crate) async fn get_active(context: &Context) -> Result<GetPolicyResponse, CommandError> {
     get(context, 0).await
 }
 
-async fn get(context: &Context, version: u32) -> Result<GetPolicyResponse, Failure> {
+async fn get(context: &Context, version: u32) -> Result<GetPolicyResponse, CommandError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetPolicyRequest { version, consistency };
-    Ok(asked!(context, read, PolicyServiceClient::get_policy, request)?)
+    Ok(rpc!(context, read, PolicyServiceClient::get_policy, request)?)
 }

@@ -2,24 +2,24 @@
 
 use clap::{Args, Subcommand};
 use configuration::{NodeFlags, known_variables};
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
 /// Subcommands for running a server.
 #[derive(Debug, Subcommand)]
-pub enum Server {
-    #[command(about = say(t!("help-server-run")), after_help = variables())]
+pub enum ServerCommand {
+    #[command(about = localize(t!("help-server-run")), after_help = variables_help())]
     Run(NodeFiles),
 }
 
 /// Lists the environment variables that a node reads, for its help text.
-pub(super) fn variables() -> String {
+pub(super) fn variables_help() -> String {
     let lines = known_variables().into_iter().map(|name| format!("  {name}\n"));
     format!(
         "{}:\n{}",
-        say(t!("help-environment-variables-take")),
+        localize(t!("help-environment-variables-take")),
         lines.collect::<String>().trim_end()
     )
 }
@@ -36,13 +36,13 @@ impl NodeFiles {
 #[derive(Clone, Debug, Args)]
 pub struct NodeFiles {
     #[arg(long, value_name = "FILE",
-        help = say(t!("help-server-node-files-config")))]
+        help = localize(t!("help-server-node-files-config")))]
     pub config: PathBuf,
     #[arg(long, value_name = "FILE",
-        help = say(t!("help-server-node-files-cluster-file")))]
+        help = localize(t!("help-server-node-files-cluster-file")))]
     pub cluster_file: Option<PathBuf>,
-    #[arg(long, value_name = "HOST:PORT", help = say(t!("help-server-node-files-listen")))]
+    #[arg(long, value_name = "HOST:PORT", help = localize(t!("help-server-node-files-listen")))]
     pub listen: Option<SocketAddr>,
-    #[arg(long, value_name = "DIR", help = say(t!("help-server-node-files-data")))]
+    #[arg(long, value_name = "DIR", help = localize(t!("help-server-node-files-data")))]
     pub data: Option<PathBuf>,
 }

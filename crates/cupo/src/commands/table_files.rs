@@ -1,6 +1,6 @@
 //! Reads tables from files and prints their warnings.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use i18n::t;
 use input::files::unreadable;
 use input::table;
@@ -15,9 +15,9 @@ pub(crate) fn table(file: &Path) -> Result<Vec<u8>, TableError> {
 }
 
 /// Loads JSON, which may be one long line, or a table.
-pub(crate) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, Failure> {
-    let bytes = open(file).and_then(|from| table::load_list(from, json_bytes_max));
-    bytes.map_err(|error| naming(file, error))
+pub(crate) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, CommandError> {
+    let bytes = open(file).and_then(|reader| table::load_list(reader, json_bytes_max));
+    bytes.map_err(|error| with_file_name(file, error))
 }
 
 pub(crate) fn open(file: &Path) -> Result<Box<dyn Read>, TableError> {
@@ -28,7 +28,7 @@ pub(crate) fn open(file: &Path) -> Result<Box<dyn Read>, TableError> {
 }
 
 /// Converts a table error, adding the file name if the file is unreadable.
-pub(crate) fn naming(file: &Path, error: TableError) -> Failure {
+pub(crate) fn with_file_name(file: &Path, error: TableError) -> CommandError {
     match error {
         TableError::Unreadable(error) => unreadable(file, error).into(),
         error => error.into(),
@@ -39,7 +39,7 @@ impl Context {
     /// Prints the warnings about a file to stderr.
     pub(crate) fn warn(&self, warnings: &Warnings) {
         for texts in warnings.texts() {
-            self.tell(t!("cli-warning-detail", detail = texts));
+            self.print_notice(t!("cli-warning-detail", detail = texts));
         }
     }
 

@@ -1,16 +1,16 @@
 //! `cupo token`: cupo's built-in token issuer, for deployments without an identity provider.
 
-use super::Failure;
-use super::context::Common;
-use super::login::{self, until};
+use super::CommandError;
+use super::context::GlobalOptions;
+use super::login::{self, time_cell};
 use crate::contexts::Contexts;
-use auth::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
-use auth::{Issuer, IssuerError, Login, Said, binding};
+use auth::limits::{RESPONSE_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
+use auth::{IssuerError, TokenClaims, TrustedIssuer, UnverifiedClaims, binding};
 use clap::{Args, Subcommand};
 use errors::Exit;
-use errors::PeopleError;
+use errors::LocalError;
 use i18n::t;
-use i18n::{process, say};
+use i18n::{localize, process};
 use input::files;
 use input::values::{self, choices};
 use ledger::model::{Clues, InstitutionCode, PersonId};
@@ -27,15 +27,15 @@ const HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 
 /// Subcommands for the built-in token issuer.
 #[derive(Clone, Debug, Subcommand)]
-pub enum Token {
-    #[command(subcommand, about = say(t!("help-token-keys")))]
+pub enum TokenCommand {
+    #[command(subcommand, about = localize(t!("help-token-keys")))]
     Keys(TokenKeys),
-    #[command(about = say(t!("help-token-issue")))]
+    #[command(about = localize(t!("help-token-issue")))]
     Issue(TokenIssue),
-    #[command(about = say(t!("help-token-show")))]
+    #[command(about = localize(t!("help-token-show")))]
     Show {
         #[arg(value_name = "FILE|-",
-            help = say(t!("help-token-show-token")))]
+            help = localize(t!("help-token-show-token")))]
         token: Option<PathBuf>,
     },
 }
@@ -43,22 +43,22 @@ pub enum Token {
 /// Subcommands for the built-in issuer's keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum TokenKeys {
-    #[command(about = say(t!("help-token-keys-new")))]
+    #[command(about = localize(t!("help-token-keys-new")))]
     New {
         #[arg(value_name = "CLUSTER",
-            help = say(t!("help-token-new-cluster")))]
+            help = localize(t!("help-token-new-cluster")))]
         cluster: String,
-        #[arg(long, value_name = "FILE", help = say(t!("help-new-output-file-readable")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
         to: PathBuf,
     },
-    #[command(about = say(t!("help-token-keys-rotate")))]
+    #[command(about = localize(t!("help-token-keys-rotate")))]
     Rotate {
-        #[arg(value_name = "FILE", help = say(t!("help-secret-key-file")))]
+        #[arg(value_name = "FILE", help = localize(t!("help-secret-key-file")))]
         keys: PathBuf,
     },
-    #[command(about = say(t!("help-token-keys-publish")))]
+    #[command(about = localize(t!("help-token-keys-publish")))]
     Publish {
-        #[arg(value_name = "FILE", help = say(t!("help-secret-key-file")))]
+        #[arg(value_name = "FILE", help = localize(t!("help-secret-key-file")))]
         keys: PathBuf,
     },
 }
@@ -66,26 +66,26 @@ pub enum TokenKeys {
 /// Arguments of `cupo token issue`.
 #[derive(Clone, Debug, Args)]
 pub struct TokenIssue {
-    #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
+    #[arg(long, value_name = "FILE", help = localize(t!("help-secret-key-file")))]
     pub keys: PathBuf,
     #[arg(long = "for", value_name = "ROLE:N", value_parser = values::author,
-        help = say(t!("help-token-issue-author")))]
+        help = localize(t!("help-token-issue-author")))]
     pub author: Author,
     #[arg(long, value_name = "CLUES", value_parser = values::clues,
-        help = say(t!("help-token-issue-facility")))]
+        help = localize(t!("help-token-issue-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_name = "IMS", value_parser = choices::institution,
-        help = say(t!("help-token-issue-institution")))]
+        help = localize(t!("help-token-issue-institution")))]
     pub institution: Option<String>,
     #[arg(long, value_name = "UUID", value_parser = values::person,
-        help = say(t!("help-token-issue-person")))]
+        help = localize(t!("help-token-issue-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_name = "N", default_value_t = 12, hide_default_value = true,
         value_parser = clap::value_parser!(u64).range(1..=HOURS_MAX),
-        help = say(t!("help-token-issue-hours")))]
+        help = localize(t!("help-token-issue-hours")))]
     pub hours: u64,
     #[arg(long, value_name = "FILE",
-        help = say(t!("help-token-issue-bound-to")))]
+        help = localize(t!("help-token-issue-bound-to")))]
     pub bound_to: Option<PathBuf>,
 }
 
@@ -101,85 +101,85 @@ sheet! {
 ///
 /// # Errors
 /// Fails if a file or argument is invalid. Errors never echo a secret.
-pub fn run(common: &Common, about: &Token) -> Result<Exit, Failure> {
-    match about {
-        Token::Keys(TokenKeys::New { cluster, to }) => {
-            let issuer = Issuer::generate(cluster).map_err(impossible)?;
+pub fn run(common: &GlobalOptions, command: &TokenCommand) -> Result<Exit, CommandError> {
+    match command {
+        TokenCommand::Keys(TokenKeys::New { cluster, to }) => {
+            let issuer = TrustedIssuer::generate(cluster).map_err(issuer_error)?;
             files::write_secret(to, issuer.to_text().as_bytes())?;
             writeln!(io::stdout(), "{}", issuer.name())?;
         }
-        Token::Keys(TokenKeys::Rotate { keys }) => {
-            let issuer = issuer(keys)?.rotated().map_err(impossible)?;
+        TokenCommand::Keys(TokenKeys::Rotate { keys }) => {
+            let issuer = issuer(keys)?.rotated().map_err(issuer_error)?;
             let replaced = files::replace(keys, issuer.to_text().as_bytes());
             let file = keys.display().to_string();
-            replaced.map_err(|error| PeopleError::Unwritable { file, error })?;
+            replaced.map_err(|error| LocalError::Unwritable { file, error })?;
         }
-        Token::Keys(TokenKeys::Publish { keys }) => {
-            io::stdout().write_all(issuer(keys)?.published().as_bytes())?;
+        TokenCommand::Keys(TokenKeys::Publish { keys }) => {
+            io::stdout().write_all(issuer(keys)?.public_keys().as_bytes())?;
         }
-        Token::Issue(wanted) => {
-            let token = issuer(&wanted.keys)?.issue(&holder(wanted)?).map_err(impossible)?;
+        TokenCommand::Issue(args) => {
+            let token = issuer(&args.keys)?.issue(&token_subject(args)?).map_err(issuer_error)?;
             writeln!(io::stdout(), "{token}")?;
         }
-        Token::Show { token } => show(common, token.as_deref())?,
+        TokenCommand::Show { token } => show(common, token.as_deref())?,
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-fn impossible(error: IssuerError) -> PeopleError {
-    PeopleError::impossible(error.texts())
+fn issuer_error(error: IssuerError) -> LocalError {
+    LocalError::impossible(error.texts())
 }
 
-fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
-    let text = files::text(file, ANSWER_BYTES_MAX)?;
-    Issuer::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+fn issuer(file: &Path) -> Result<TrustedIssuer, LocalError> {
+    let text = files::text(file, RESPONSE_BYTES_MAX)?;
+    TrustedIssuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
 }
 
-fn holder(wanted: &TokenIssue) -> Result<Login, Failure> {
-    let author = wire::convert::request::author(Some(&wanted.author)).ok().flatten();
-    if wanted.author.role() == Role::Citizen && wanted.person.is_none() {
+fn token_subject(args: &TokenIssue) -> Result<TokenClaims, CommandError> {
+    let author = wire::convert::request::author(Some(&args.author)).ok().flatten();
+    if args.author.role() == Role::Citizen && args.person.is_none() {
         let problem = t!("cli-citizen-token-names-person");
-        return Err(PeopleError::impossible(problem).into());
+        return Err(LocalError::impossible(problem).into());
     }
     let bound_to = |file: &PathBuf| {
-        binding(&files::bytes(file, ANSWER_BYTES_MAX)?)
-            .ok_or_else(|| files::ill(file, t!("cli-no-certificate-pem-key").into()))
+        binding(&files::bytes(file, RESPONSE_BYTES_MAX)?)
+            .ok_or_else(|| files::invalid_texts(file, t!("cli-no-certificate-pem-key").into()))
     };
-    Ok(Login {
-        author: author.ok_or_else(|| impossible(IssuerError::Number))?,
-        facility: wanted.facility,
-        institution: wanted.institution.as_deref().and_then(InstitutionCode::parse),
-        person: wanted.person.and_then(|id| NonZeroU128::new(id.as_u128())).map(PersonId),
+    Ok(TokenClaims {
+        author: author.ok_or_else(|| issuer_error(IssuerError::PrincipalTooLarge))?,
+        facility: args.facility,
+        institution: args.institution.as_deref().and_then(InstitutionCode::parse),
+        person: args.person.and_then(|id| NonZeroU128::new(id.as_u128())).map(PersonId),
         verified: true,
-        lasts: Duration::from_secs(wanted.hours * 3_600),
-        bound_to: wanted.bound_to.as_ref().map(bound_to).transpose()?,
+        lifetime: Duration::from_secs(args.hours * 3_600),
+        bound_to: args.bound_to.as_ref().map(bound_to).transpose()?,
     })
 }
 
-fn show(common: &Common, token: Option<&Path>) -> Result<(), Failure> {
-    let said = match token {
+fn show(common: &GlobalOptions, token: Option<&Path>) -> Result<(), CommandError> {
+    let claims = match token {
         Some(file) => {
-            let said = Said::read(files::line(file, TOKEN_BYTES_MAX)?.trim());
-            said.ok_or_else(|| login::no_token(file))?
+            let claims = UnverifiedClaims::read(files::line(file, TOKEN_BYTES_MAX)?.trim());
+            claims.ok_or_else(|| login::no_token(file))?
         }
         None => {
-            let kept = Contexts::read()?.chosen(common.context.as_deref())?.token;
-            let said = kept.and_then(|token| Said::read(token.reveal()));
-            said.ok_or(PeopleError::NoProvider)?
+            let saved = Contexts::read()?.get(common.context.as_deref())?.token;
+            let claims = saved.and_then(|token| UnverifiedClaims::read(token.reveal()));
+            claims.ok_or(LocalError::NoProvider)?
         }
     };
-    let rows: Vec<_> = said
+    let rows: Vec<_> = claims
         .claims
         .iter()
         .map(|(name, value)| {
             let value = match (name.as_str(), value) {
-                ("exp" | "iat" | "nbf", time) => until(time.as_u64()),
+                ("exp" | "iat" | "nbf", time) => time_cell(time.as_u64()),
                 (_, serde_json::Value::String(text)) => Cell::text(text),
                 (_, other) => Cell::text(other.to_string()),
             };
             claim(name, value)
         })
         .collect();
-    Printer::new(io::stdout(), common.output, process::spoken()).records(&CLAIM, &rows)?;
+    Printer::new(io::stdout(), common.output, process::current()).records(&CLAIM, &rows)?;
     Ok(())
 }

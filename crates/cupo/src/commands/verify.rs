@@ -1,10 +1,10 @@
 //! `cupo person verify`: prints a sentence for desk staff, or a record in machine-readable formats.
 
-use super::options::named::{Named, reference};
-use super::{Context, Failure};
+use super::options::named::{PersonArgs, person_reference};
+use super::{CommandError, Context};
 use clap::Args;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use i18n::{Language, Texts};
 use input::values::{self, choices};
@@ -21,20 +21,20 @@ use wire::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
 pub struct PersonVerify {
     /// The person to verify.
     #[command(flatten)]
-    pub named: Named,
+    pub named: PersonArgs,
     #[arg(long, value_parser = choices::institution, value_name = "IMS",
-        help = say(t!("help-verify-person-institution")))]
+        help = localize(t!("help-verify-person-institution")))]
     pub institution: String,
     #[arg(long, value_parser = choices::purpose, default_value = "availability",
         value_name = "PURPOSE",
-        help = say(t!("help-verify-person-purpose")))]
+        help = localize(t!("help-verify-person-purpose")))]
     pub purpose: i32,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
         value_parser = clap::value_parser!(u32).range(0..=i64::from(u16::MAX)),
-        help = say(t!("help-verify-person-generation")))]
+        help = localize(t!("help-verify-person-generation")))]
     pub generation: u32,
     #[arg(long, value_parser = values::duration, value_name = "30s",
-        help = say(t!("help-verify-person-max-staleness")))]
+        help = localize(t!("help-verify-person-max-staleness")))]
     pub max_staleness: Option<Duration>,
 }
 
@@ -42,66 +42,71 @@ pub struct PersonVerify {
 ///
 /// # Errors
 /// Fails if the call fails.
-pub(super) async fn run(context: &Context, asked: &PersonVerify) -> Result<Exit, Failure> {
-    let staleness = asked.max_staleness.and_then(|length| length.try_into().ok());
+pub(super) async fn run(context: &Context, args: &PersonVerify) -> Result<Exit, CommandError> {
+    let staleness = args.max_staleness.and_then(|duration| duration.try_into().ok());
     let request = VerifyRequest {
-        person: Some(reference(&asked.named)?),
-        institution_code: asked.institution.clone(),
-        purpose: asked.purpose,
-        generation: asked.generation,
+        person: Some(person_reference(&args.named)?),
+        institution_code: args.institution.clone(),
+        purpose: args.purpose,
+        generation: args.generation,
         author: context.session.author(),
-        consistency: staleness.map(|length| Consistency { want: Some(Want::MaxStaleness(length)) }),
+        consistency: staleness
+            .map(|duration| Consistency { want: Some(Want::MaxStaleness(duration)) }),
     };
-    let answer = asked!(context, read, PeopleServiceClient::verify, request)?;
+    let response = rpc!(context, read, PeopleServiceClient::verify, request)?;
     if context.format == Format::Table {
-        let said = sentence(&answer, &asked.institution, asked.generation > 0);
-        let known = known(&answer, asked.max_staleness.is_some());
-        let (said, known) =
-            (said.into_language(context.language), known.into_language(context.language));
-        writeln!(std::io::stdout(), "{said}{known}")?;
+        let text = sentence(&response, &args.institution, args.generation > 0);
+        let staleness_note = staleness_note(&response, args.max_staleness.is_some());
+        let (text, staleness_note) =
+            (text.into_language(context.language), staleness_note.into_language(context.language));
+        writeln!(std::io::stdout(), "{text}{staleness_note}")?;
     } else {
-        context.thing(&tables::VERIFIED_PERSON, &tables::verified_person(&answer))?;
+        context.print_record(&tables::VERIFIED_PERSON, &tables::verified_person(&response))?;
     }
-    Ok(if answer.permitted { Exit::Done } else { wire::reason::row(answer.reason()).exit })
+    Ok(if response.permitted {
+        Exit::Success
+    } else {
+        wire::reason::catalogue_entry(response.reason()).exit
+    })
 }
 
 /// Formats the response as a sentence.
-fn sentence(answer: &VerifyResponse, institution: &str, card_shown: bool) -> Texts<String> {
-    if !answer.permitted {
-        let reason = wire::reason::row(answer.reason());
-        let remedy = reason.remedy_here(&answer.metadata);
+fn sentence(response: &VerifyResponse, institution: &str, card_shown: bool) -> Texts<String> {
+    if !response.permitted {
+        let reason = wire::reason::catalogue_entry(response.reason());
+        let remedy = reason.cli_hint(&response.metadata);
         let mut facts: Vec<_> =
-            answer.metadata.iter().map(|(key, value)| format!("{key} {value}")).collect();
+            response.metadata.iter().map(|(key, value)| format!("{key} {value}")).collect();
         facts.sort_unstable();
         let facts =
             [reason.name.to_owned()].into_iter().chain(facts).collect::<Vec<_>>().join(", ");
         return t!("cli-not-see-now", institution, facts, remedy);
     }
-    let right = right(answer);
-    let card = match (card_shown, answer.credential_good) {
+    let basis_text = basis_text(response);
+    let card = match (card_shown, response.credential_good) {
         (false, _) => Texts::default(),
         (true, true) => t!("cli-credential-good-today").texts(),
         (true, false) => t!("cli-credential-not-good").texts(),
     };
-    t!("cli-see-now", institution, right, card)
+    t!("cli-see-now", institution, right = basis_text, card)
 }
 
 /// Describes the age of the response, if it may be stale.
-fn known(answer: &VerifyResponse, may_be_old: bool) -> Texts<String> {
-    if !may_be_old {
+fn staleness_note(response: &VerifyResponse, may_be_stale: bool) -> Texts<String> {
+    if !may_be_stale {
         return Texts::default();
     }
-    let seconds = answer.staleness_milliseconds.div_ceil(1_000);
+    let seconds = response.staleness_milliseconds.div_ceil(1_000);
     t!("cli-known-ago", seconds)
 }
 
 /// Describes the legal basis and its start date.
-fn right(answer: &VerifyResponse) -> Texts<String> {
-    let since = match &answer.since_date {
+fn basis_text(response: &VerifyResponse) -> Texts<String> {
+    let since = match &response.since_date {
         date if date.is_empty() => Texts::default(),
         date => t!("cli-since-date", date),
     };
-    let Some(basis) = &answer.basis else {
+    let Some(basis) = &response.basis else {
         return t!("cli-own-institution", since);
     };
     let name = |language: Language| tables::basis_kind(basis.kind).human(language);
@@ -126,9 +131,9 @@ mod tests {
     #[test]
     fn response_is_formatted_as_a_sentence() {
         #[track_caller]
-        fn check(answer: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
-            let said = sentence(answer, "IMS", card_shown);
-            assert_eq!((said.en.as_str(), said.es.as_str()), (en, es));
+        fn check(response: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
+            let text = sentence(response, "IMS", card_shown);
+            assert_eq!((text.en.as_str(), text.es.as_str()), (en, es));
         }
         let own = VerifyResponse {
             permitted: true,
@@ -157,19 +162,19 @@ mod tests {
             "IMS may serve this person, by permission 7 since 2026-01-01 (policy 2)",
             "IMS puede atender a esta persona, por consentimiento 7 desde 2026-01-01 (política 2)",
         );
-        let refused = VerifyResponse {
+        let denied = VerifyResponse {
             reason: ErrorReason::NeedsPermission.into(),
             metadata: [("purpose".to_owned(), "booking".to_owned())].into(),
             ..VerifyResponse::default()
         };
-        let old = VerifyResponse { staleness_milliseconds: 1_001, ..refused.clone() };
-        assert_eq!(known(&old, true).en, " (as of 2 s ago)");
-        assert_eq!(known(&old, false).en, "");
-        let said = sentence(&refused, "IMS", false);
+        let old = VerifyResponse { staleness_milliseconds: 1_001, ..denied.clone() };
+        assert_eq!(staleness_note(&old, true).en, " (as of 2 s ago)");
+        assert_eq!(staleness_note(&old, false).en, "");
+        let text = sentence(&denied, "IMS", false);
         assert!(
-            said.en.contains("(NEEDS_PERMISSION, purpose booking): in an emergency"),
-            "{said:?}"
+            text.en.contains("(NEEDS_PERMISSION, purpose booking): in an emergency"),
+            "{text:?}"
         );
-        assert!(said.es.contains("una urgencia se atiende siempre"), "{said:?}");
+        assert!(text.es.contains("una urgencia se atiende siempre"), "{text:?}");
     }
 }

@@ -1,7 +1,7 @@
 //! `cupo version`.
 
-use super::Failure;
-use super::context::Common;
+use super::CommandError;
+use super::context::GlobalOptions;
 use errors::Exit;
 use i18n::process;
 use i18n::t;
@@ -19,7 +19,7 @@ sheet! {
         "version" t!("column-version-version") => Cell::text(env!("CARGO_PKG_VERSION"));
         "time_zones" t!("column-version-time-zones") => Cell::text(calendar::TZ_DATA_VERSION);
         "interface" t!("column-version-interface") => Cell::text("cupo.v1");
-        "commit" t!("column-version-commit") => COMMIT.map_or(Cell::Nothing, Cell::text);
+        "commit" t!("column-version-commit") => COMMIT.map_or(Cell::Empty, Cell::text);
         "newest_level" t!("column-version-newest-level") =>
             Cell::Number(FeatureLevel::NEWEST.0.into());
     }
@@ -29,7 +29,8 @@ sheet! {
 ///
 /// # Errors
 /// Fails if writing to stdout fails.
-pub fn run(common: &Common) -> Result<Exit, Failure> {
-    Printer::new(io::stdout(), common.output, process::spoken()).thing(&VERSION, &version())?;
-    Ok(Exit::Done)
+pub fn run(common: &GlobalOptions) -> Result<Exit, CommandError> {
+    Printer::new(io::stdout(), common.output, process::current())
+        .print_record(&VERSION, &version())?;
+    Ok(Exit::Success)
 }

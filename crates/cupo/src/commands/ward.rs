@@ -1,22 +1,22 @@
 //! `cupo ward`.
 
 use super::facility::get;
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
 use client::limits::COUNTS_MAX;
 use errors::Exit;
 use errors::Explain;
-use errors::PeopleError;
+use errors::LocalError;
 use i18n::Texts;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::counts::Numbers;
 use input::counts::{self, Count, is_as_before};
 use input::values;
-use input::values::time::{self, Time};
-use input::values::{ValueError, wrong};
+use input::values::time::{self, TimeInput};
+use input::values::{ValueError, invalid};
 use ledger::model::{Clues, Moment, ServiceCode};
 use output::sheet;
 use output::tables;
@@ -34,13 +34,13 @@ use wire::v1::{
 
 /// Subcommands for ward bed counts.
 #[derive(Debug, Subcommand)]
-pub enum Ward {
-    #[command(about = say(t!("help-ward-report")))]
+pub enum WardCommand {
+    #[command(about = localize(t!("help-ward-report")))]
     Report(WardReport),
-    #[command(about = say(t!("help-ward-list")))]
+    #[command(about = localize(t!("help-ward-list")))]
     List {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = say(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-clues-present")))]
         clues: Clues,
     },
 }
@@ -49,51 +49,51 @@ pub enum Ward {
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "table",
-        help = say(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-clues-present")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
         conflicts_with = "table",
-        help = say(t!("help-ward-report-service")))]
+        help = localize(t!("help-ward-report-service")))]
     pub service: Option<String>,
     #[arg(value_name = "as-before", value_parser = as_before, conflicts_with = "Beds",
-        help = say(t!("help-ward-report-unchanged")))]
+        help = localize(t!("help-ward-report-unchanged")))]
     pub unchanged: Option<AsBefore>,
     #[arg(long, value_name = "FILE", conflicts_with = "Beds",
-        help = say(t!("help-ward-report-table")))]
+        help = localize(t!("help-ward-report-table")))]
     pub table: Option<PathBuf>,
     /// The counts.
     #[command(flatten)]
     pub beds: Beds,
-    #[arg(long, value_name = "TIME", value_parser = time::done, conflicts_with = "table",
-        help = say(t!("help-ward-report-counted")))]
-    pub counted: Option<Time>,
+    #[arg(long, value_name = "TIME", value_parser = time::past, conflicts_with = "table",
+        help = localize(t!("help-ward-report-counted")))]
+    pub counted: Option<TimeInput>,
 }
 
 /// Bed counts by occupancy and by operational status.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Beds {
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-free")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-free")))]
     free: Option<u32>,
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-occupied")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-occupied")))]
     occupied: Option<u32>,
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-dirty")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-dirty")))]
     dirty: Option<u32>,
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-cleaning")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-cleaning")))]
     cleaning: Option<u32>,
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-out-of-order")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-out-of-order")))]
     out_of_order: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-ward-beds-open")))]
+        help = localize(t!("help-ward-beds-open")))]
     open: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-ward-beds-blocked")))]
+        help = localize(t!("help-ward-beds-blocked")))]
     blocked: Option<u32>,
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-surge")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-surge")))]
     surge: Option<u32>,
-    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-closed")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-ward-beds-closed")))]
     closed: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-ward-beds-available")))]
+        help = localize(t!("help-ward-beds-available")))]
     available: Option<u32>,
 }
 
@@ -104,7 +104,7 @@ pub struct AsBefore;
 fn as_before(text: &str) -> Result<AsBefore, ValueError> {
     match is_as_before(text) {
         true => Ok(AsBefore),
-        false => Err(wrong(t!("cli-only-before-stands"))),
+        false => Err(invalid(t!("cli-only-before-stands"))),
     }
 }
 
@@ -112,132 +112,135 @@ fn as_before(text: &str) -> Result<AsBefore, ValueError> {
 ///
 /// # Errors
 /// Fails if the input is invalid or a call fails.
-pub async fn run(context: &Context, about: Ward) -> Result<Exit, Failure> {
-    match about {
-        Ward::Report(wanted) => report(context, &wanted).await,
-        Ward::List { clues } => list(context, clues).await,
+pub async fn run(context: &Context, command: WardCommand) -> Result<Exit, CommandError> {
+    match command {
+        WardCommand::Report(args) => report(context, &args).await,
+        WardCommand::List { clues } => list(context, clues).await,
     }
 }
 
 /// Returns the rarely used columns that are zero in this row.
-fn zeros(row: &[Cell]) -> Vec<&'static str> {
-    let seldom = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
-    let none = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Whole(0));
-    none.map(|(column, _)| column.key).filter(|key| seldom.contains(key)).collect()
+fn zero_columns(row: &[Cell]) -> Vec<&'static str> {
+    let rare = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
+    let none = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Count(0));
+    none.map(|(column, _)| column.key).filter(|key| rare.contains(key)).collect()
 }
 
 /// Returns the columns that can be derived from the others, so that users who edit the table need
 /// not update them.
-fn implied(beds: &Capacity) -> Vec<&'static str> {
-    let said = |counted: Option<BedCount>, available| {
+fn derived_columns(beds: &Capacity) -> Vec<&'static str> {
+    let normalize = |counted: Option<BedCount>, available| {
         let count = WardCount { beds: counted, available, ..Default::default() };
-        capacity::counted(&count).ok().flatten()
+        capacity::parse_ward_count(&count).ok().flatten()
     };
-    let whole = said(beds.beds, beds.reported_available);
+    let whole = normalize(beds.beds, beds.reported_available);
     let without_open = beds.beds.map(|counted| BedCount { open: 0, ..counted });
-    let mut implied = Vec::new();
-    if said(without_open, beds.reported_available) == whole {
-        implied.push("open");
+    let mut derived_columns = Vec::new();
+    if normalize(without_open, beds.reported_available) == whole {
+        derived_columns.push("open");
     }
-    if said(beds.beds, None) == whole {
-        implied.push("available");
+    if normalize(beds.beds, None) == whole {
+        derived_columns.push("available");
     }
-    implied
+    derived_columns
 }
 
-async fn list(context: &Context, clues: Clues) -> Result<Exit, Failure> {
-    let facility = context.facility(clues).await?;
+async fn list(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
+    let facility = context.get_facility(clues).await?;
     let beds = get::beds(context, &facility).await?;
     let row = |beds: &Capacity| {
         let row = tables::ward(beds, &facility.time_zone);
-        let spared = match context.format {
-            Format::Table => zeros(&row),
-            Format::Csv => implied(beds),
+        let omitted = match context.format {
+            Format::Table => zero_columns(&row),
+            Format::Csv => derived_columns(beds),
             Format::Json | Format::Ndjson => Vec::new(),
         };
-        row.without(&tables::WARD, &spared)
+        row.without(&tables::WARD, &omitted)
     };
     let rows: Vec<_> = beds.iter().map(row).collect();
-    context.records(&tables::WARD, &rows)?;
-    context.ends(rows.len(), String::new());
-    Ok(Exit::Done)
+    context.print_table(&tables::WARD, &rows)?;
+    context.print_list_footer(rows.len(), String::new());
+    Ok(Exit::Success)
 }
 
 /// Validates all counts, then sends them.
-async fn report(context: &Context, wanted: &WardReport) -> Result<Exit, Failure> {
-    let counts = match &wanted.table {
-        Some(file) => table(context, file, wanted.clues).await?,
-        None => vec![one(wanted).map_err(PeopleError::impossible)?],
+async fn report(context: &Context, args: &WardReport) -> Result<Exit, CommandError> {
+    let counts = match &args.table {
+        Some(file) => table(context, file, args.clues).await?,
+        None => vec![count_from_args(args).map_err(LocalError::impossible)?],
     };
     let mut zones = BTreeMap::new();
-    for clues in counts::clocks(&counts) {
-        let zone = Zone::parse(&context.facility(clues).await?.time_zone);
+    for clues in counts::facilities_needing_zone(&counts) {
+        let zone = Zone::parse(&context.get_facility(clues).await?.time_zone);
         zones.insert(clues, zone.unwrap_or(Zone::UTC));
     }
-    let counts = counts::timed(counts, &zones)?;
+    let counts = counts::resolve_times(counts, &zones)?;
     let mut wards = Vec::with_capacity(counts.len());
     for part in counts.chunks(COUNTS_MAX) {
         wards.extend(send(context, part.to_vec(), wards.is_empty()).await?);
     }
     let rows: Vec<_> = wards.iter().map(|ward| row(context, ward, &zones)).collect();
-    context.records(&COLUMNS, &rows)?;
+    context.print_table(&COLUMNS, &rows)?;
     if rows.is_empty() {
-        Notice::NothingFound.tell(context.language);
+        Notice::NothingFound.print(context.language);
     }
     let reasons = wards.iter().filter_map(|ward| ward.outcome.as_ref().map(Outcome::reason));
-    let refused = reasons.into_iter().find(|reason| *reason != ErrorReason::Unspecified);
-    Ok(refused.map_or(Exit::Done, |reason| reason::row(reason).exit))
+    let rejection = reasons.into_iter().find(|reason| *reason != ErrorReason::Unspecified);
+    Ok(rejection.map_or(Exit::Success, |reason| reason::catalogue_entry(reason).exit))
 }
 
 async fn send(
     context: &Context,
     counts: Vec<WardCount>,
     is_first: bool,
-) -> Result<Vec<CountedWard>, Failure> {
-    let (author, first) = context.said();
+) -> Result<Vec<CountedWard>, CommandError> {
+    let (author, first) = context.author_and_request_id();
     let request_id = if is_first { first } else { Uuid::now_v7().to_string() };
     let request = ReportCapacityRequest { counts, policy_version: None, author, request_id };
-    Ok(asked!(context, ask, CapacityServiceClient::report_capacity, request)?.wards)
+    Ok(rpc!(context, send, CapacityServiceClient::report_capacity, request)?.wards)
 }
 
 async fn table(
     context: &Context,
     file: &Path,
     facility: Option<Clues>,
-) -> Result<Vec<Count>, Failure> {
+) -> Result<Vec<Count>, CommandError> {
     let bytes = crate::commands::table_files::table(file)
-        .map_err(|error| crate::commands::table_files::naming(file, error))?;
+        .map_err(|error| crate::commands::table_files::with_file_name(file, error))?;
     let counts =
         context.with_warnings(|warnings| counts::read_counts(&bytes, facility, warnings))?;
     let mut wards = BTreeMap::new();
     for clues in counts.iter().map(|count| count.clues).collect::<BTreeSet<_>>() {
         // The table may name a facility by a former code.
-        let named = Facility { name: format!("facilities/{clues}"), ..Default::default() };
-        let beds = match get::beds(context, &named).await {
-            Err(Failure::Client(error)) if error.explain().exit == Exit::NotFound => Vec::new(),
+        let facility_stub = Facility { name: format!("facilities/{clues}"), ..Default::default() };
+        let beds = match get::beds(context, &facility_stub).await {
+            Err(CommandError::Client(error)) if error.explain().exit == Exit::NotFound => {
+                Vec::new()
+            }
             beds => beds?,
         };
-        let name =
-            |one: &Capacity| format!("{}/services/{}", named.name, wire::names::code(&one.name));
-        wards.extend(beds.into_iter().map(|one| (name(&one), one)));
+        let name = |capacity: &Capacity| {
+            format!("{}/services/{}", facility_stub.name, wire::names::code(&capacity.name))
+        };
+        wards.extend(beds.into_iter().map(|capacity| (name(&capacity), capacity)));
     }
-    Ok(context.with_warnings(|warnings| counts::known(counts, &wards, warnings))?)
+    Ok(context.with_warnings(|warnings| counts::match_wards(counts, &wards, warnings))?)
 }
 
 /// Builds the count of one ward, or of a whole hospital, from the arguments.
-fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
-    let missing = wrong(t!("cli-clues-service-missing"));
-    let (Some(clues), Some(service)) = (wanted.clues, &wanted.service) else {
+fn count_from_args(args: &WardReport) -> Result<Count, Texts<String>> {
+    let missing = invalid(t!("cli-clues-service-missing"));
+    let (Some(clues), Some(service)) = (args.clues, &args.service) else {
         return Err(missing.texts());
     };
-    let counted = wanted.counted;
-    let Beds { free, occupied, dirty, cleaning, out_of_order, .. } = wanted.beds;
-    let Beds { open, blocked, surge, closed, available, .. } = wanted.beds;
+    let counted = args.counted;
+    let Beds { free, occupied, dirty, cleaning, out_of_order, .. } = args.beds;
+    let Beds { open, blocked, surge, closed, available, .. } = args.beds;
     let numbers: Numbers =
         [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, available];
     let whole = is_as_before(service);
     if whole && numbers.iter().any(Option::is_some) {
-        let problem = wrong(t!("cli-before-whole-hospital"));
+        let problem = invalid(t!("cli-before-whole-hospital"));
         return Err(problem.texts());
     }
     let code = input::service::code(service);
@@ -246,15 +249,15 @@ fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
         true => format!("facilities/{clues}"),
         false => format!("facilities/{clues}/services/{service}"),
     };
-    let said = match whole || wanted.unchanged.is_some() {
+    let message = match whole || args.unchanged.is_some() {
         true => WardCount { name, as_before: true, ..Default::default() },
         false => counts::count(name, numbers)?,
     };
-    Ok(Count { line: 0, clues, said, counted, is_saved: false })
+    Ok(Count { line: 0, clues, message, counted, is_saved: false })
 }
 
-const ACCEPTED: Cell = Cell::Word { code: "accepted", names: t!("cli-accepted") };
-const REFUSED: Cell = Cell::Word { code: "refused", names: t!("cli-refused-2") };
+const ACCEPTED: Cell = Cell::Label { code: "accepted", names: t!("cli-accepted") };
+const REJECTED: Cell = Cell::Label { code: "refused", names: t!("cli-refused-2") };
 
 sheet! {
     /// The outcome of a ward's count, and its bookable beds.
@@ -263,18 +266,18 @@ sheet! {
         let clues = wire::names::code(facility);
         let outcome = outcome(ward, Clues::parse(clues).ok().and_then(|clues| zones.get(&clues)));
         let beds = ward.capacity.as_ref();
-        let is_refused = outcome.reason() != ErrorReason::Unspecified;
-        let number = |number: Option<u32>| number.map_or(Cell::Nothing, |n| Cell::Whole(n.into()));
+        let is_rejected = outcome.reason() != ErrorReason::Unspecified;
+        let number = |number: Option<u32>| number.map_or(Cell::Empty, |n| Cell::Count(n.into()));
         "clues" t!("column-ward-report-clues") => Cell::text(clues);
         "service" t!("column-ward-report-service") => Cell::text(service);
-        "result" t!("column-ward-report-result") => if is_refused { REFUSED } else { ACCEPTED };
+        "result" t!("column-ward-report-result") => if is_rejected { REJECTED } else { ACCEPTED };
         "available" t!("column-ward-report-available") =>
             number(beds.and_then(|beds| beds.reported_available));
         "bookable" t!("column-ward-report-bookable") => number(beds.map(|beds| beds.available));
         "committed" t!("column-ward-report-committed") => number(beds.map(|beds| beds.committed));
-        "reason" t!("column-ward-report-reason") => match is_refused {
+        "reason" t!("column-ward-report-reason") => match is_rejected {
             true => Cell::text(reason::name(outcome.reason())),
-            false => Cell::Nothing,
+            false => Cell::Empty,
         };
         "explanation" t!("column-ward-report-explanation") =>
             Cell::text(remark(ward, &outcome).into_language(context.language));
@@ -285,13 +288,13 @@ sheet! {
 fn outcome(ward: &CountedWard, zone: Option<&Zone>) -> Outcome {
     let mut outcome = ward.outcome.clone().unwrap_or_default();
     if let Some(zone) = zone {
-        outcome.metadata.values_mut().for_each(|value| show_here(value, *zone));
+        outcome.metadata.values_mut().for_each(|value| localize_time(value, *zone));
     }
     outcome
 }
 
 /// Converts a metadata value to local time if it is a timestamp.
-fn show_here(value: &mut String, zone: Zone) {
+fn localize_time(value: &mut String, zone: Zone) {
     if let Ok(moment) = rfc3339::parse(value) {
         *value = rfc3339::format_local(Moment::from_seconds(moment.seconds()), zone);
     }
@@ -299,16 +302,16 @@ fn show_here(value: &mut String, zone: Zone) {
 
 /// Explains why a count was rejected, or why fewer beds are bookable than it reports as available.
 fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
-    if let Some(why) = tables::refusal(outcome) {
-        return why;
+    if let Some(rejection) = tables::rejection_text(outcome) {
+        return rejection;
     }
     let place = ward.name.trim_start_matches("facilities/").replace("/services/", " ");
     let confirm = format!("cupo facility confirm {place} --beds N");
     let beds = ward.capacity.clone().unwrap_or_default();
-    let kept = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
+    let reserved = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
     // Repeating the last count also repeats its excess over the registered beds.
-    let beyond = (kept > beds.committed && beds.registered > 0).then_some(beds.registered);
-    let held_above = outcome.claim_held_above.or(beyond);
+    let excess_over = (reserved > beds.committed && beds.registered > 0).then_some(beds.registered);
+    let held_above = outcome.claim_held_above.or(excess_over);
 
     if outcome.proposed_beds.is_some() {
         t!("cli-nothing-booked-until", confirm)
@@ -316,8 +319,8 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
         t!("cli-beds-registered", registered, confirm)
     } else if let Some(by) = outcome.overcommitted {
         t!("cli-patients-way-whom-no", by)
-    } else if kept > 0 {
-        t!("cli-kept-patients-way", kept)
+    } else if reserved > 0 {
+        t!("cli-kept-patients-way", kept = reserved)
     } else {
         Default::default()
     }

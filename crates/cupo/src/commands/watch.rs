@@ -1,11 +1,11 @@
 //! `cupo watch`.
 
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use clap::Args;
-use client::{Asked, ClientError, call, limits};
+use client::{Attempt, ClientError, call, limits};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use ledger::model::Clues;
@@ -23,27 +23,27 @@ use wire::v1::{
 /// Arguments of `cupo watch`.
 #[derive(Clone, Debug, Args)]
 pub struct Watch {
-    #[arg(long, value_name = "N", help = say(t!("help-revision-after")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-revision-after")))]
     pub after_revision: Option<u64>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-facility")))]
+        help = localize(t!("help-facility")))]
     pub facility: Option<Clues>,
 }
 
 /// One message of a watch stream.
-enum Step {
+enum WatchUpdate {
     /// The events up to this revision.
-    Happened(Vec<Event>, u64),
+    Events(Vec<Event>, u64),
     /// No events up to this revision.
-    Nothing(u64),
+    Bookmark(u64),
 }
 
 /// Streams all events.
 ///
 /// # Errors
 /// Fails if the watch cannot be opened or ends with a permanent error.
-pub async fn everything(context: &Context, wanted: &Watch) -> Result<Exit, Failure> {
-    let facility = wanted.facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
+pub async fn run(context: &Context, args: &Watch) -> Result<Exit, CommandError> {
+    let facility = args.facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
     let open = |after| {
         let facility = facility.clone();
         async move {
@@ -51,14 +51,16 @@ pub async fn everything(context: &Context, wanted: &Watch) -> Result<Exit, Failu
             context.session.read(call!(ClusterServiceClient::watch, request, endless)).await
         }
     };
-    let step = |message: WatchResponse| match message.message {
+    let update = |message: WatchResponse| match message.message {
         Some(watch_response::Message::Events(events)) => {
-            Some(Step::Happened(events.events, events.revision))
+            Some(WatchUpdate::Events(events.events, events.revision))
         }
-        Some(watch_response::Message::Bookmark(mark)) => Some(Step::Nothing(mark.revision)),
+        Some(watch_response::Message::Bookmark(bookmark)) => {
+            Some(WatchUpdate::Bookmark(bookmark.revision))
+        }
         None => None,
     };
-    follow(context, wanted.after_revision, "", open, step).await
+    follow(context, args.after_revision, "", open, update).await
 }
 
 /// Streams a facility's capacity changes. Without a starting revision, first prints the current
@@ -70,8 +72,8 @@ pub async fn capacity(
     context: &Context,
     clues: Clues,
     after: Option<u64>,
-) -> Result<Exit, Failure> {
-    let facility = context.facility(clues).await?;
+) -> Result<Exit, CommandError> {
+    let facility = context.get_facility(clues).await?;
     let (facility, zone) = (facility.name, facility.time_zone);
     let open = |after| {
         let facility = facility.clone();
@@ -83,19 +85,24 @@ pub async fn capacity(
                 .await
         }
     };
-    let step = |message: WatchCapacityResponse| match message.message? {
+    let update = |message: WatchCapacityResponse| match message.message? {
         watch_capacity_response::Message::Current(current) => {
             let now = tables::now();
             let rows = current.capacities.iter().map(|beds| tables::capacity(beds, now));
-            let shown = context.records(&tables::CAPACITY, &rows.collect::<Vec<_>>());
-            shown.ok().filter(|()| current.complete).map(|()| Step::Nothing(current.revision))
+            let printed = context.print_table(&tables::CAPACITY, &rows.collect::<Vec<_>>());
+            printed
+                .ok()
+                .filter(|()| current.complete)
+                .map(|()| WatchUpdate::Bookmark(current.revision))
         }
         watch_capacity_response::Message::Events(events) => {
-            Some(Step::Happened(events.events, events.revision))
+            Some(WatchUpdate::Events(events.events, events.revision))
         }
-        watch_capacity_response::Message::Bookmark(mark) => Some(Step::Nothing(mark.revision)),
+        watch_capacity_response::Message::Bookmark(bookmark) => {
+            Some(WatchUpdate::Bookmark(bookmark.revision))
+        }
     };
-    follow(context, after, &zone, open, step).await
+    follow(context, after, &zone, open, update).await
 }
 
 /// Prints a watch stream, reconnecting to another server when it breaks, until interrupted or
@@ -105,39 +112,39 @@ async fn follow<M, A>(
     mut after: Option<u64>,
     zone: &str,
     open: impl Fn(Option<u64>) -> A,
-    step: impl Fn(M) -> Option<Step>,
-) -> Result<Exit, Failure>
+    update: impl Fn(M) -> Option<WatchUpdate>,
+) -> Result<Exit, CommandError>
 where
     A: Future<Output = Result<Streaming<M>, ClientError>>,
 {
     let mut printer = context.printer();
     printer.header(&tables::EVENT)?;
-    let end = tokio::signal::ctrl_c();
-    tokio::pin!(end);
+    let interrupt = tokio::signal::ctrl_c();
+    tokio::pin!(interrupt);
     loop {
         let mut stream = tokio::select! {
             opened = open(after) => match (opened, after) {
                 (Ok(stream), _) => stream,
-                (Err(error), Some(after)) => return Err(ahead(context, after, error).await.into()),
+                (Err(error), Some(after)) => return Err(explain_timeout(context, after, error).await.into()),
                 (Err(error), None) => return Err(error.into()),
             },
-            _ = &mut end => return Ok(Exit::Done),
+            _ = &mut interrupt => return Ok(Exit::Success),
         };
-        Notice::Watching { revision: after }.tell(context.language);
+        Notice::Watching { revision: after }.print(context.language);
         loop {
             let message = tokio::select! {
                 message = stream.message() => message,
-                _ = &mut end => return Ok(Exit::Done),
+                _ = &mut interrupt => return Ok(Exit::Success),
             };
             match message {
                 Ok(Some(message)) => {
-                    if let Some(seen) = show(&mut printer, step(message), zone)? {
+                    if let Some(seen) = show(&mut printer, update(message), zone)? {
                         after = Some(seen);
                     }
                 }
                 Ok(None) => break,
                 Err(status) => {
-                    let error = context.session.cut(status);
+                    let error = context.session.stream_error(status);
                     if !error.is_transient() {
                         return Err(error.into());
                     }
@@ -145,22 +152,22 @@ where
                 }
             }
         }
-        context.session.leave();
+        context.session.rotate_server();
         tokio::time::sleep(limits::RETRY_PAUSE).await;
     }
 }
 
 /// Explains a timeout. Servers wait for a revision that they have not reached, so if none has
 /// reached it, reports that instead.
-async fn ahead(context: &Context, revision: u64, error: ClientError) -> ClientError {
-    if !matches!(error, ClientError::Late { .. }) {
+async fn explain_timeout(context: &Context, revision: u64, error: ClientError) -> ClientError {
+    if !matches!(error, ClientError::Timeout { .. }) {
         return error;
     }
-    let statuses = context.session.glance_all(Asked::status).await;
-    let told = statuses.iter().filter_map(|(_, status)| Some(status.as_ref().ok()?.revision));
-    match told.max() {
+    let statuses = context.session.probe_all(Attempt::status).await;
+    let revisions = statuses.iter().filter_map(|(_, status)| Some(status.as_ref().ok()?.revision));
+    match revisions.max() {
         Some(newest) if newest < revision => {
-            ClientError::Ahead { revision, newest, request: context.session.request_id() }
+            ClientError::RevisionAhead { revision, newest, request: context.session.request_id() }
         }
         _ => error,
     }
@@ -169,13 +176,13 @@ async fn ahead(context: &Context, revision: u64, error: ClientError) -> ClientEr
 /// Prints an update and returns the revision that it reaches.
 fn show(
     printer: &mut Printer<BufWriter<Stdout>>,
-    step: Option<Step>,
+    update: Option<WatchUpdate>,
     zone: &str,
-) -> Result<Option<u64>, Failure> {
-    match step {
+) -> Result<Option<u64>, CommandError> {
+    match update {
         None => Ok(None),
-        Some(Step::Nothing(revision)) => Ok(Some(revision)),
-        Some(Step::Happened(events, revision)) => {
+        Some(WatchUpdate::Bookmark(revision)) => Ok(Some(revision)),
+        Some(WatchUpdate::Events(events, revision)) => {
             for event in &events {
                 printer.line(&tables::EVENT, &tables::event(event, zone))?;
             }

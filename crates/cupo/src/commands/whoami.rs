@@ -1,9 +1,9 @@
 //! `cupo whoami` and `cupo access`: shows the caller's authenticated identity, and ends sessions.
 
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use output::Cell;
@@ -16,69 +16,69 @@ use wire::v1::{Author, EndLoginsRequest, GetCallerRequest, GetCallerResponse};
 
 /// Subcommands for sessions.
 #[derive(Debug, Subcommand)]
-pub enum Access {
-    #[command(about = say(t!("help-whoami-access-end")))]
+pub enum AccessCommand {
+    #[command(about = localize(t!("help-whoami-access-end")))]
     End {
         #[arg(value_parser = values::author, value_name = "ROLE:N",
-            help = say(t!("help-whoami-end-whose")))]
+            help = localize(t!("help-whoami-end-whose")))]
         whose: Option<Author>,
     },
 }
 
 sheet! {
     /// The caller's identity as the cluster sees it.
-    CALLER caller(found: &GetCallerResponse) {
+    CALLER caller(response: &GetCallerResponse) {
         "author" t!("column-caller-author") => {
-            found.author.as_ref().map_or(Cell::Nothing, |who| Cell::Text(author_text(who)))
+            response.author.as_ref().map_or(Cell::Empty, |author| Cell::Text(author_text(author)))
         };
-        "facility" t!("column-caller-facility") => given(&found.facility);
-        "institution_code" t!("column-caller-institution-code") => given(&found.institution_code);
-        "person" t!("column-caller-person") => tables::person_number(&found.person);
-        "proof" t!("column-caller-proof") => proof(found.proof());
+        "facility" t!("column-caller-facility") => optional_text(&response.facility);
+        "institution_code" t!("column-caller-institution-code") => optional_text(&response.institution_code);
+        "person" t!("column-caller-person") => tables::person_number(&response.person);
+        "proof" t!("column-caller-proof") => proof(response.proof());
         "expire_time" t!("column-caller-expire-time") => {
-            tables::moment(found.expire_time.as_ref(), tables::NO_PLACE)
+            tables::moment(response.expire_time.as_ref(), tables::NO_FACILITY)
         };
         "represents" t!("column-caller-represents") => {
-            let all = found.represents.iter();
-            Cell::List(all.map(|one| tables::person_number(&one.person)).collect())
+            let all = response.represents.iter();
+            Cell::List(all.map(|entry| tables::person_number(&entry.person)).collect())
         };
     }
 }
 
-fn given(text: &str) -> Cell {
-    if text.is_empty() { Cell::Nothing } else { Cell::text(text) }
+fn optional_text(text: &str) -> Cell {
+    if text.is_empty() { Cell::Empty } else { Cell::text(text) }
 }
 
 fn proof(proof: v1::CallerProof) -> Cell {
     let (code, names) = match proof {
-        v1::CallerProof::Unspecified => return Cell::Nothing,
+        v1::CallerProof::Unspecified => return Cell::Empty,
         v1::CallerProof::Nothing => ("nothing", t!("cli-nothing-not-signed")),
         v1::CallerProof::Word => ("word", t!("cli-word")),
         v1::CallerProof::Certificate => ("certificate", t!("cli-certificate")),
         v1::CallerProof::Token => ("token", t!("cli-login")),
     };
-    Cell::Word { code, names }
+    Cell::Label { code, names }
 }
 
 /// Prints the caller's identity as the cluster sees it.
 ///
 /// # Errors
 /// Fails if the call fails.
-pub async fn whoami(context: &Context) -> Result<Exit, Failure> {
-    let found = asked!(context, read, AccessServiceClient::get_caller, GetCallerRequest {})?;
-    context.thing(&CALLER, &caller(&found))?;
-    Ok(Exit::Done)
+pub async fn whoami(context: &Context) -> Result<Exit, CommandError> {
+    let response = rpc!(context, read, AccessServiceClient::get_caller, GetCallerRequest {})?;
+    context.print_record(&CALLER, &caller(&response))?;
+    Ok(Exit::Success)
 }
 
 /// Ends a user's sessions.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn run(context: &Context, about: Access) -> Result<Exit, Failure> {
-    let Access::End { whose } = about;
-    let (author, request_id) = context.said();
-    let wanted = EndLoginsRequest { whose, author, request_id, policy_version: None };
-    let changed = asked!(context, ask, AccessServiceClient::end_logins, wanted)?;
-    let named = whose.or(author).as_ref().map(author_text);
-    context.changed(&named.unwrap_or_default(), changed.revision)
+pub async fn run(context: &Context, command: AccessCommand) -> Result<Exit, CommandError> {
+    let AccessCommand::End { whose } = command;
+    let (author, request_id) = context.author_and_request_id();
+    let request = EndLoginsRequest { whose, author, request_id, policy_version: None };
+    let response = rpc!(context, send, AccessServiceClient::end_logins, request)?;
+    let name = whose.or(author).as_ref().map(author_text);
+    context.print_changed(&name.unwrap_or_default(), response.revision)
 }

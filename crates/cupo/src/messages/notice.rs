@@ -3,7 +3,7 @@
 use i18n::t;
 use i18n::{Language, Texts};
 use ledger::model::Clues;
-use output::tell;
+use output::print_stderr;
 
 /// A message for the user, separate from the command's data.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub enum Notice {
     /// No triage rule matched.
     NothingSuggested,
     /// Recomputing a decision from its recorded inputs gives different costs.
-    DecisionBroken,
+    DecisionMismatch,
     /// A printable list was written.
     SheetWritten {
         /// The file's path.
@@ -27,14 +27,14 @@ pub enum Notice {
         rows: usize,
     },
     /// A printable list could not be refreshed.
-    SheetKept {
+    SheetNotRefreshed {
         /// The file's path.
         file: String,
         /// The cause.
         why: Texts<String>,
     },
     /// An export passed verification.
-    Unchanged {
+    ExportVerified {
         /// Whether it was signed with one of the given keys.
         signer_known: bool,
     },
@@ -46,7 +46,7 @@ pub enum Notice {
         telephone: String,
     },
     /// The patient has another commitment that conflicts with the new one.
-    InTheWay {
+    Conflict {
         /// The resource name of the conflicting commitment.
         name: String,
         /// Its place; empty if not disclosed.
@@ -69,12 +69,12 @@ pub enum Notice {
     /// A booking was not made for a referral.
     NotReferred,
     /// There are more results.
-    More {
+    MoreResults {
         /// The token of the next page.
         token: String,
     },
     /// Earlier events are no longer retained.
-    KeptFrom {
+    RetainedFrom {
         /// The oldest retained revision.
         first: u64,
     },
@@ -88,7 +88,7 @@ pub enum Notice {
         key: String,
     },
     /// A configuration is valid.
-    ConfigurationGood {
+    ConfigurationValid {
         /// The configuration's fingerprint.
         fingerprint: String,
     },
@@ -109,7 +109,7 @@ pub enum Notice {
         nearest: String,
     },
     /// A checkpoint was backed up.
-    Copied {
+    BackedUp {
         /// The address of the source server.
         address: String,
         /// The backup directory.
@@ -147,7 +147,7 @@ pub enum Notice {
     /// A credential was verified with an outdated revocation list.
     RevocationsOverdue,
     /// A cluster was bootstrapped with the default policy.
-    Judged {
+    PolicyInstalled {
         /// The policy's version.
         version: u32,
     },
@@ -179,27 +179,29 @@ impl Notice {
         match self {
             Self::NothingFound => t!("notice-none").into(),
             Self::NoPlace { nowhere } => no_place(*nowhere),
-            Self::Unchanged { signer_known } => unchanged(*signer_known),
-            Self::InTheWay { name, place, starts } => in_the_way(name, place, starts),
+            Self::ExportVerified { signer_known } => export_verified(*signer_known),
+            Self::Conflict { name, place, starts } => conflict(name, place, starts),
             Self::ReferredTwice { others } => referred_twice(others),
             Self::Destination { name, telephone } => destination(name, telephone),
             Self::NothingSuggested => t!("notice-no-rule-applied-not").into(),
-            Self::DecisionBroken => decision_broken(),
+            Self::DecisionMismatch => decision_mismatch(),
             Self::SheetWritten { file, rows } => t!("notice-wards-room", file, rows),
-            Self::SheetKept { file, why } => t!("notice-not-renewed-previous-list", file, why),
+            Self::SheetNotRefreshed { file, why } => {
+                t!("notice-not-renewed-previous-list", file, why)
+            }
             Self::NotReferred => t!("notice-booking-not-belong").into(),
-            Self::More { token } => t!("notice-more-continue-page", token),
-            Self::KeptFrom { first } => t!("notice-events-before-revision-no", first),
+            Self::MoreResults { token } => t!("notice-more-continue-page", token),
+            Self::RetainedFrom { first } => t!("notice-events-before-revision-no", first),
             Self::VerifiedFrom { first, node, key } => verified_from(*first, *node, key),
-            Self::ConfigurationGood { fingerprint } => {
+            Self::ConfigurationValid { fingerprint } => {
                 t!("notice-configuration-valid", fingerprint)
             }
-            Self::Adopted { node, fingerprint, adopted } => adopts(*node, fingerprint, *adopted),
+            Self::Adopted { node, fingerprint, adopted } => adoption(*node, fingerprint, *adopted),
             Self::UnknownVariable { name, nearest } => {
                 t!("notice-warning-no-effect", name, nearest)
             }
-            Self::Copied { address, directory, revision, bytes } => {
-                copied(address, directory, *revision, *bytes)
+            Self::BackedUp { address, directory, revision, bytes } => {
+                backed_up(address, directory, *revision, *bytes)
             }
             Self::NotRead { problem } => not_read(problem),
             Self::Restored { config, first } => restored(config, *first),
@@ -210,7 +212,7 @@ impl Notice {
             Self::Erased => erased(),
             Self::NoRevocations => no_revocations(),
             Self::RevocationsOverdue => revocations_overdue(),
-            Self::Judged { version } => judged(*version),
+            Self::PolicyInstalled { version } => policy_installed(*version),
             Self::Level { level } => {
                 t!("notice-feature-level-force", level)
             }
@@ -222,21 +224,23 @@ impl Notice {
     }
 
     /// Prints the message to stderr in this language.
-    pub fn tell(&self, language: Language) {
-        tell(&self.texts().into_language(language));
+    pub fn print(&self, language: Language) {
+        print_stderr(&self.texts().into_language(language));
     }
 }
 
-fn in_the_way(name: &str, place: &str, starts: &str) -> Texts<String> {
+fn conflict(name: &str, place: &str, starts: &str) -> Texts<String> {
     let number = name.rsplit('/').next().unwrap_or(name);
     let command = if name.starts_with("holds/") { "hold release" } else { "booking cancel" };
-    let at: String =
-        [place, starts].iter().filter(|part| !part.is_empty()).fold(String::new(), |told, part| {
-            if told.is_empty() { (*part).to_owned() } else { format!("{told}, {part}") }
-        });
+    let location: String = [place, starts].iter().filter(|part| !part.is_empty()).fold(
+        String::new(),
+        |joined, part| {
+            if joined.is_empty() { (*part).to_owned() } else { format!("{joined}, {part}") }
+        },
+    );
     // Not every caller may see the location.
-    let at = if at.is_empty() { at } else { format!(" ({at})") };
-    t!("notice-person-also-cannot-both", name, at, command, number)
+    let location = if location.is_empty() { location } else { format!(" ({location})") };
+    t!("notice-person-also-cannot-both", name, at = location, command, number)
 }
 
 fn referred_twice(others: &str) -> Texts<String> {
@@ -254,11 +258,11 @@ fn no_place(nowhere: bool) -> Texts<String> {
     t!("notice-no-place-free-now").into()
 }
 
-fn decision_broken() -> Texts<String> {
+fn decision_mismatch() -> Texts<String> {
     t!("notice-calculation-not-match").into()
 }
 
-fn unchanged(signer_known: bool) -> Texts<String> {
+fn export_verified(signer_known: bool) -> Texts<String> {
     if signer_known {
         return t!("notice-file-whole-unchanged").into();
     }
@@ -272,14 +276,14 @@ fn destination(name: &str, telephone: &str) -> Texts<String> {
     t!("notice-place-telephone", name, telephone)
 }
 
-fn adopts(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
+fn adoption(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
     if adopted {
         return t!("notice-node-accepts-changes", node, fingerprint);
     }
     t!("notice-no-changes-accept-node", node, fingerprint)
 }
 
-fn copied(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
+fn backed_up(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
     t!("notice-copied-revision-bytes", address, revision, bytes, directory)
 }
 
@@ -299,7 +303,7 @@ fn erased() -> Texts<String> {
     t!("notice-bookings-journal-says-stay").into()
 }
 
-fn judged(version: u32) -> Texts<String> {
+fn policy_installed(version: u32) -> Texts<String> {
     t!("notice-force-policy-comes-program", version)
 }
 

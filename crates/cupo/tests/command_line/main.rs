@@ -21,7 +21,7 @@ fn cupo() -> Command {
     command
 }
 
-fn three(file: &str) -> PathBuf {
+fn example_cluster_file(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cluster/three").join(file)
 }
 
@@ -29,15 +29,15 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-fn help(words: &str) -> String {
-    let output = cupo().args(words.split(' ')).output().expect("the binary runs");
-    assert!(output.status.success() && output.stderr.is_empty(), "{words}");
+fn help(command_line: &str) -> String {
+    let output = cupo().args(command_line.split(' ')).output().expect("the binary runs");
+    assert!(output.status.success() && output.stderr.is_empty(), "{command_line}");
     text(&output.stdout)
 }
 
 #[test]
 fn help_goes_to_stdout_in_both_languages() {
-    for words in [
+    for command_line in [
         "--help",
         "place find --help",
         "booking --help",
@@ -45,13 +45,16 @@ fn help_goes_to_stdout_in_both_languages() {
         "person register --help",
         "consent grant --help",
     ] {
-        let name = words.replace(" --help", "").replace("--help", "cupo").replace(' ', "_");
-        insta::assert_snapshot!(format!("{name}_es"), help(&format!("--lang es {words}")));
-        insta::assert_snapshot!(format!("{name}_en"), help(&format!("--lang en {words}")));
+        let name = command_line.replace(" --help", "").replace("--help", "cupo").replace(' ', "_");
+        insta::assert_snapshot!(format!("{name}_es"), help(&format!("--lang es {command_line}")));
+        insta::assert_snapshot!(format!("{name}_en"), help(&format!("--lang en {command_line}")));
     }
-    for words in ["server run --help", "config check --help"] {
+    for command_line in ["server run --help", "config check --help"] {
         for variable in ["CUPO_CLUSTER", "CUPO_LANG", "CUPO_NODE_ADMISSION__IN_FLIGHT"] {
-            assert!(help(words).contains(variable), "{words} does not name {variable}");
+            assert!(
+                help(command_line).contains(variable),
+                "{command_line} does not name {variable}"
+            );
         }
     }
 }
@@ -66,20 +69,20 @@ fn help_and_version_aliases_are_equivalent() {
 
 #[test]
 fn curp_is_read_from_stdin_and_never_echoed() {
-    let ask = |curp: &str| {
-        let words = "--lang en --timeout 1s --cluster 127.0.0.1:9 person show --curp -";
+    let run = |curp: &str| {
+        let command_line = "--lang en --timeout 1s --cluster 127.0.0.1:9 person show --curp -";
         let mut command = cupo();
-        command.args(words.split(' ')).write_stdin(format!("{curp}\n"));
+        command.args(command_line.split(' ')).write_stdin(format!("{curp}\n"));
         let output = command.output().expect("the binary runs");
-        let told = text(&output.stderr);
-        assert!(output.stdout.is_empty() && !told.contains(curp), "{told}");
-        (output.status.code(), told)
+        let stderr = text(&output.stderr);
+        assert!(output.stdout.is_empty() && !stderr.contains(curp), "{stderr}");
+        (output.status.code(), stderr)
     };
-    let (code, told) = ask("HEGG560427MVZRRL04");
-    assert_eq!(code, Some(6), "the cluster is unreachable: {told}");
-    let (code, told) = ask("HEGG560427MVZRRL05");
-    assert_eq!(code, Some(2), "a mistyped CURP is rejected locally: {told}");
-    assert!(told.contains("the last character"), "{told}");
+    let (code, stderr) = run("HEGG560427MVZRRL04");
+    assert_eq!(code, Some(6), "the cluster is unreachable: {stderr}");
+    let (code, stderr) = run("HEGG560427MVZRRL05");
+    assert_eq!(code, Some(2), "a mistyped CURP is rejected locally: {stderr}");
+    assert!(stderr.contains("the last character"), "{stderr}");
 }
 
 /// At a terminal, users end their input with Enter, not with EOF.
@@ -88,12 +91,12 @@ fn typed_curp_ends_at_the_newline() {
     let mut command = process::Command::new(env!("CARGO_BIN_EXE_cupo"));
     command.args("--timeout 1s --cluster 127.0.0.1:9 person show --curp -".split(' '));
     command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
-    let mut asked = command.spawn().expect("the binary runs");
-    let mut typed = asked.stdin.take().expect("stdin is piped");
-    typed.write_all(b"HEGG-560427-MVZRRL-04\n").expect("stdin is writable");
+    let mut child = command.spawn().expect("the binary runs");
+    let mut stdin = child.stdin.take().expect("stdin is piped");
+    stdin.write_all(b"HEGG-560427-MVZRRL-04\n").expect("stdin is writable");
     // Keep stdin open until the process exits.
-    let status = asked.wait().expect("the process exits");
-    drop(typed);
+    let status = child.wait().expect("the process exits");
+    drop(stdin);
     assert_eq!(status.code(), Some(6), "the cluster is unreachable");
 }
 
@@ -116,8 +119,8 @@ fn language_defaults_to_spanish() {
             .output()
             .expect("the binary runs");
         assert_eq!(output.status.code(), Some(2));
-        let said = text(&output.stderr);
-        assert!(said.starts_with(expected), "{said}");
+        let stderr = text(&output.stderr);
+        assert!(stderr.starts_with(expected), "{stderr}");
     }
     check(&[], &[], "error: comando desconocido plaza");
     check(&[], &[("LANG", "C.UTF-8")], "error: comando desconocido");
@@ -137,7 +140,7 @@ fn error_shows_summary_cause_and_remedy() {
         .expect("the binary runs");
     assert_eq!(output.status.code(), Some(6));
     assert!(output.stdout.is_empty());
-    let said = text(&output.stderr);
+    let stderr = text(&output.stderr);
     for part in [
         "error: ningún servidor responde\n",
         "por qué: 127.0.0.1:9 (",
@@ -145,7 +148,7 @@ fn error_shows_summary_cause_and_remedy() {
         "razón: UNREACHABLE\n",
         &format!("solicitud: {id}\n"),
     ] {
-        assert!(said.contains(part), "{part:?} is not in {said}");
+        assert!(stderr.contains(part), "{part:?} is not in {stderr}");
     }
 }
 
@@ -154,12 +157,12 @@ fn config_check_shows_the_origin_of_each_value() {
     let output = cupo()
         .env("CUPO_NODE_STOP_SECONDS", "7")
         .args(["config", "check", "-o", "csv", "--data", "elsewhere", "--config"])
-        .arg(three("node-1.toml"))
+        .arg(example_cluster_file("node-1.toml"))
         .output()
         .expect("the binary runs");
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
     let shown = text(&output.stdout);
-    let folder = three("").display().to_string();
+    let folder = example_cluster_file("").display().to_string();
     for line in [
         "key,value,origin".to_owned(),
         "data,elsewhere,--data".to_owned(),
@@ -175,7 +178,7 @@ fn config_check_shows_the_origin_of_each_value() {
 
 #[test]
 fn misspelt_variable_fails_a_node_and_warns_elsewhere() {
-    let node = three("node-1.toml").display().to_string();
+    let node = example_cluster_file("node-1.toml").display().to_string();
     for command in ["server run", "config check"] {
         let output = cupo()
             .env("CUPO_WORKER_THREADS", "3")
@@ -183,10 +186,10 @@ fn misspelt_variable_fails_a_node_and_warns_elsewhere() {
             .args(["--lang", "en", "--config", &node])
             .output()
             .expect("the binary runs");
-        let said = text(&output.stderr);
-        assert_eq!(output.status.code(), Some(2), "{said}");
-        assert!(said.contains("unknown variable CUPO_WORKER_THREADS"), "{said}");
-        assert!(said.contains("did you mean CUPO_NODE_WORKER_THREADS?"), "{said}");
+        let stderr = text(&output.stderr);
+        assert_eq!(output.status.code(), Some(2), "{stderr}");
+        assert!(stderr.contains("unknown variable CUPO_WORKER_THREADS"), "{stderr}");
+        assert!(stderr.contains("did you mean CUPO_NODE_WORKER_THREADS?"), "{stderr}");
         assert!(output.stdout.is_empty());
     }
     let output = cupo()
@@ -195,8 +198,8 @@ fn misspelt_variable_fails_a_node_and_warns_elsewhere() {
         .output()
         .expect("the binary runs");
     assert_eq!(output.status.code(), Some(0));
-    let said = text(&output.stderr);
-    assert_eq!(said, "warning: CUPO_CLUSTR has no effect; did you mean CUPO_CLUSTER?\n");
+    let stderr = text(&output.stderr);
+    assert_eq!(stderr, "warning: CUPO_CLUSTR has no effect; did you mean CUPO_CLUSTER?\n");
 }
 
 #[test]

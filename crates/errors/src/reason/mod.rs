@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 /// An error's metadata, under its public keys. Message templates refer to the keys in braces.
-pub type Facts = BTreeMap<String, String>;
+pub type Metadata = BTreeMap<String, String>;
 
 /// The catalogue entry for one error reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,11 +24,11 @@ pub struct Reason {
     pub exit: Exit,
     /// The delay after which the same request may be retried. Set only if nothing was decided and a
     /// retry can help.
-    pub again: Option<Duration>,
+    pub retry_after: Option<Duration>,
     /// The template that describes the error.
-    pub what: Message,
+    pub description: Message,
     /// The template that explains how to fix it.
-    pub remedy: Message,
+    pub hint: Message,
     /// The CLI command or options that apply the fix; empty if there are none.
     pub command: &'static str,
 }
@@ -42,75 +42,76 @@ impl Reason {
     /// Returns the reason with this public number, or `UNSPECIFIED` if this version does not know
     /// it.
     #[must_use]
-    pub fn of(number: i32) -> &'static Self {
-        let known = |number| Self::all().find(|reason| reason.number == number);
-        known(number).or_else(|| known(0)).expect("the table has an entry for 0")
+    pub fn from_number(number: i32) -> &'static Self {
+        let find = |number| Self::all().find(|reason| reason.number == number);
+        find(number).or_else(|| find(0)).expect("the table has an entry for 0")
     }
 
     /// Returns whether the error is final, so that the same request would fail again. This covers
     /// ledger rejections and invalid requests.
     #[must_use]
-    pub const fn settles(&self) -> bool {
+    pub const fn is_final(&self) -> bool {
         self.number > 0 && self.number <= 200
     }
 
     /// Returns the full user-facing message: the description, followed by the hint.
     #[must_use]
-    pub fn told(&self, facts: &Facts, language: Language) -> String {
-        let told = sentence(&self.what(facts, language));
+    pub fn message(&self, metadata: &Metadata, language: Language) -> String {
+        let message = sentence(&self.description(metadata, language));
         // A nested problem message already includes its own hint.
-        if self.what.variables(language).contains(&"problem") {
-            return told;
+        if self.description.variables(language).contains(&"problem") {
+            return message;
         }
-        format!("{told} {}", sentence(&self.remedy(facts, language)))
+        format!("{message} {}", sentence(&self.hint(metadata, language)))
     }
 
     /// Returns the description of the error.
     #[must_use]
-    pub fn what(&self, facts: &Facts, language: Language) -> String {
-        localize(self.what, facts, language)
+    pub fn description(&self, metadata: &Metadata, language: Language) -> String {
+        localize(self.description, metadata, language)
     }
 
     /// Returns the hint on how to fix the error.
     #[must_use]
-    pub fn remedy(&self, facts: &Facts, language: Language) -> String {
-        localize(self.remedy, facts, language)
+    pub fn hint(&self, metadata: &Metadata, language: Language) -> String {
+        localize(self.hint, metadata, language)
     }
 
     /// Returns the hint for the command line, including the command to run.
     #[must_use]
-    pub fn remedy_here(&self, facts: &Facts) -> Texts<String> {
-        Texts::each(|language| match (self.remedy(facts, language), self.command) {
-            (remedy, "") => remedy,
-            (remedy, command) => format!("{remedy}: {}", fill(command, facts, language)),
+    pub fn cli_hint(&self, metadata: &Metadata) -> Texts<String> {
+        Texts::each(|language| match (self.hint(metadata, language), self.command) {
+            (hint, "") => hint,
+            (hint, command) => format!("{hint}: {}", fill(command, metadata, language)),
         })
     }
 
-    /// Strips the hint from a server's message, so that [`Reason::remedy_here`] can replace it.
+    /// Strips the hint from a server's message, so that [`Reason::cli_hint`] can replace it.
     #[must_use]
-    pub fn without_remedy<'a>(&self, told: &'a str, facts: &Facts) -> &'a str {
+    pub fn strip_hint<'a>(&self, message: &'a str, metadata: &Metadata) -> &'a str {
         [Language::Es, Language::En]
             .iter()
-            .find_map(|language| told.strip_suffix(&*sentence(&self.remedy(facts, *language))))
-            .map_or(told, str::trim_end)
+            .find_map(|language| message.strip_suffix(&*sentence(&self.hint(metadata, *language))))
+            .map_or(message, str::trim_end)
     }
 }
 
 /// Formats the input problem `name` from `table/problems.rs` in both languages. An unknown name is
 /// returned unchanged.
 #[must_use]
-pub fn problem(name: &str, facts: &[(&str, &str)]) -> Texts<String> {
-    let facts: Facts = facts.iter().map(|(key, fact)| ((*key).into(), (*fact).into())).collect();
-    let text = table::word("problem", name);
+pub fn problem(name: &str, metadata: &[(&str, &str)]) -> Texts<String> {
+    let metadata: Metadata =
+        metadata.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
+    let text = table::phrase("problem", name);
     Texts::each(|language| {
-        text.map_or_else(|| name.to_owned(), |text| localize(text, &facts, language))
+        text.map_or_else(|| name.to_owned(), |text| localize(text, &metadata, language))
     })
 }
 
-/// Formats a message whose variables are keys of `facts`.
-fn localize(message: Message, facts: &Facts, language: Language) -> String {
+/// Formats a message whose variables are keys of `metadata`.
+fn localize(message: Message, metadata: &Metadata, language: Language) -> String {
     let keys = message.variables(language);
-    let values: Vec<_> = keys.iter().map(|key| fact(key, facts, language)).collect();
+    let values: Vec<_> = keys.iter().map(|key| value(key, metadata, language)).collect();
     let arguments: Vec<_> = keys
         .into_iter()
         .zip(&values)
@@ -120,19 +121,19 @@ fn localize(message: Message, facts: &Facts, language: Language) -> String {
 }
 
 /// The value under `key` as it appears in a sentence; empty if there is none.
-fn fact<'a>(key: &str, facts: &'a Facts, language: Language) -> &'a str {
-    let value = facts.get(key).map_or("", String::as_str);
-    table::word(key, value).map_or(value, |word| word.into_language(language))
+fn value<'a>(key: &str, metadata: &'a Metadata, language: Language) -> &'a str {
+    let value = metadata.get(key).map_or("", String::as_str);
+    table::phrase(key, value).map_or(value, |word| word.into_language(language))
 }
 
 /// Replaces the `{keys}` in a template with their values.
-fn fill(text: &str, facts: &Facts, language: Language) -> String {
+fn fill(text: &str, metadata: &Metadata, language: Language) -> String {
     let (mut filled, mut rest) = (String::new(), text);
     while let Some((before, (key, after))) =
         rest.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     {
         filled += before;
-        filled += fact(key, facts, language);
+        filled += value(key, metadata, language);
         rest = after;
     }
     filled + rest
@@ -140,9 +141,9 @@ fn fill(text: &str, facts: &Facts, language: Language) -> String {
 
 /// Capitalises a phrase and appends a full stop.
 fn sentence(phrase: &str) -> String {
-    let mut letters = phrase.chars();
-    let first = letters.next().into_iter().flat_map(char::to_uppercase);
-    first.chain(letters).chain(['.']).collect()
+    let mut characters = phrase.chars();
+    let first = characters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(characters).chain(['.']).collect()
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //! beyond the queue are rejected.
 
 use crate::limits::{BATCH_MAX, CALLERS_MAX, RATE_BURST_SECONDS, RATE_QUEUE_SECONDS};
-use crate::settings::Budget;
+use crate::settings::RateLimit;
 use governor::clock::Clock;
 use governor::middleware::StateInformationMiddleware;
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
@@ -25,7 +25,7 @@ pub(super) struct RetryAfter(pub Duration);
 
 impl<K: Copy + Eq + Hash> Buckets<K> {
     /// A limit that rejects whatever exceeds its burst.
-    pub fn rejecting(budget: Budget) -> Self {
+    pub fn rejecting(budget: RateLimit) -> Self {
         Self::new(budget, 0)
     }
 
@@ -34,7 +34,7 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
         Self::new(with_burst(rate), rate.get().saturating_mul(RATE_QUEUE_SECONDS))
     }
 
-    fn new(Budget { per_second, burst }: Budget, queue: u32) -> Self {
+    fn new(RateLimit { per_second, burst }: RateLimit, queue: u32) -> Self {
         let queue = queue.min(u32::MAX - burst.get());
         let quota = Quota::per_second(per_second).allow_burst(burst.saturating_add(queue));
         Self { rate: per_second, queue, limiter: RateLimiter::keyed(quota).with_middleware() }
@@ -62,7 +62,10 @@ impl<K: Copy + Eq + Hash> Buckets<K> {
 }
 
 /// A rate with its burst: several seconds of a low rate, one second of a high one.
-pub(super) fn with_burst(rate: NonZeroU32) -> Budget {
+pub(super) fn with_burst(rate: NonZeroU32) -> RateLimit {
     let saved = rate.get().saturating_mul(RATE_BURST_SECONDS).min(BATCH_MAX as u32);
-    Budget { per_second: rate, burst: NonZeroU32::new(saved).map_or(rate, |saved| saved.max(rate)) }
+    RateLimit {
+        per_second: rate,
+        burst: NonZeroU32::new(saved).map_or(rate, |saved| saved.max(rate)),
+    }
 }

@@ -3,11 +3,11 @@
 //! Authenticated callers that exceed a limit are slowed down, so that imports and streams finish.
 //! Anonymous callers are rejected. Unauthenticated loopback callers have separate limits.
 
-use super::Proof;
+use super::Authentication;
 use super::bucket::{Buckets, RetryAfter, with_burst};
 use super::origin::Origin;
-use crate::errors::Complaint;
-use crate::limits::CALLERS_TIDY_INTERVAL;
+use crate::errors::ApiError;
+use crate::limits::CALLERS_EVICTION_INTERVAL;
 use crate::settings::Settings;
 use ledger::model::{Author, InstitutionCode, Role};
 use std::net::IpAddr;
@@ -18,8 +18,8 @@ use wire::v1::ErrorReason;
 
 /// The rate-limit identity of a call: the authenticated caller, or else the client address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Payer {
-    pub(super) who: Counted,
+pub(crate) struct RateLimitKey {
+    pub(super) identity: CallerKey,
     institution: Option<InstitutionCode>,
     /// Whether the call is an unauthenticated one from this machine, and trusted as such.
     is_loopback: bool,
@@ -27,60 +27,62 @@ pub(crate) struct Payer {
 
 /// The key that distinguishes callers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Counted {
+pub(super) enum CallerKey {
     Caller(Author),
     Address(IpAddr),
 }
 
-impl Payer {
+impl RateLimitKey {
     /// Returns the rate-limit identity of a call.
-    pub fn of(proof: &Proof, origin: &Origin) -> Self {
+    pub fn of(proof: &Authentication, origin: &Origin) -> Self {
         match proof.caller() {
             Some(caller) => {
                 let by_code = || InstitutionCode::parse(caller.facility?.institution());
                 let institution = caller.institution.or_else(by_code);
-                Self { who: Counted::Caller(caller.author), institution, is_loopback: false }
+                Self { identity: CallerKey::Caller(caller.author), institution, is_loopback: false }
             }
             None => {
-                let (who, is_loopback) =
-                    (Counted::Address(origin.network()), *proof == Proof::Word);
-                Self { who, institution: None, is_loopback }
+                let (identity, is_loopback) = (
+                    CallerKey::Address(origin.network()),
+                    *proof == Authentication::TrustedLoopback,
+                );
+                Self { identity, institution: None, is_loopback }
             }
         }
     }
 }
 
-impl Default for Payer {
+impl Default for RateLimitKey {
     fn default() -> Self {
-        Self::of(&Proof::Nothing, &Origin::default())
+        Self::of(&Authentication::Anonymous, &Origin::default())
     }
 }
 
 /// The rate limits of a node.
-pub(crate) struct Budgets {
-    loopback: Buckets<Counted>,
+pub(crate) struct RateLimiters {
+    loopback: Buckets<CallerKey>,
     loopback_total: Buckets<()>,
-    anonymous: Buckets<Counted>,
-    citizens: Buckets<Counted>,
-    desks: Buckets<Counted>,
-    facilities: Buckets<Counted>,
-    operators: Buckets<Counted>,
+    anonymous: Buckets<CallerKey>,
+    citizens: Buckets<CallerKey>,
+    desks: Buckets<CallerKey>,
+    facilities: Buckets<CallerKey>,
+    operators: Buckets<CallerKey>,
     institutions: Buckets<InstitutionCode>,
     /// Citizens and anonymous callers together: accounts and addresses are cheap, so half of the
     /// node's limit is reserved for staff.
     public: Buckets<()>,
     total: Buckets<()>,
-    tidied: Mutex<Instant>,
+    last_eviction: Mutex<Instant>,
 }
 
-impl Budgets {
+impl RateLimiters {
     /// Creates the rate limiter with full buckets.
     pub fn new(settings: &Settings) -> Self {
         let limits = settings.rate_limits;
         let half = NonZeroU32::new(limits.total.get() / 2).unwrap_or(NonZeroU32::MIN);
         Self {
-            loopback: Buckets::rejecting(settings.budget_per_caller),
-            loopback_total: Buckets::rejecting(settings.budget),
+            loopback: Buckets::rejecting(settings.loopback_limit_per_caller),
+            loopback_total: Buckets::rejecting(settings.loopback_limit),
             anonymous: Buckets::rejecting(with_burst(limits.anonymous)),
             citizens: Buckets::delaying(limits.citizen),
             desks: Buckets::delaying(limits.desk),
@@ -89,27 +91,28 @@ impl Budgets {
             institutions: Buckets::delaying(limits.institution),
             public: Buckets::delaying(half),
             total: Buckets::delaying(limits.total),
-            tidied: Mutex::new(Instant::now()),
+            last_eviction: Mutex::new(Instant::now()),
         }
     }
 
     /// Counts one call, and returns how long it should wait.
-    pub fn admit(&self, payer: Payer) -> Result<Duration, Complaint> {
-        Ok(self.take(payer, NonZeroU32::MIN)?)
+    pub fn admit(&self, key: RateLimitKey) -> Result<Duration, ApiError> {
+        Ok(self.take(key, NonZeroU32::MIN)?)
     }
 
     /// Waits until the commands of one stream message may proceed, however long that takes. Only
     /// the messages of unauthenticated callers are rejected.
-    pub async fn pace(&self, payer: Payer, commands: usize) -> Result<(), Complaint> {
-        let mut left = u32::try_from(commands).unwrap_or(u32::MAX);
-        let waits = matches!(payer.who, Counted::Caller(_));
+    pub async fn throttle(&self, key: RateLimitKey, commands: usize) -> Result<(), ApiError> {
+        let mut remaining = u32::try_from(commands).unwrap_or(u32::MAX);
+        let waits = matches!(key.identity, CallerKey::Caller(_));
         // One second's worth at a time fits every bucket, and lets other callers in between.
-        let lowest = self.of_caller(payer).rate.min(self.institutions.rate).min(self.public.rate);
-        let step = if waits { lowest.get() } else { left };
-        while let Some(part) = NonZeroU32::new(left.min(step)) {
-            let delay = match self.take(payer, part) {
+        let lowest =
+            self.caller_buckets(key).rate.min(self.institutions.rate).min(self.public.rate);
+        let step = if waits { lowest.get() } else { remaining };
+        while let Some(part) = NonZeroU32::new(remaining.min(step)) {
+            let delay = match self.take(key, part) {
                 Ok(delay) => {
-                    left -= part.get();
+                    remaining -= part.get();
                     delay
                 }
                 Err(RetryAfter(delay)) if waits => delay,
@@ -124,25 +127,25 @@ impl Budgets {
 
     /// Counts commands against every limit that applies, and returns the longest delay. The
     /// caller's own limit comes first, so that its rejected commands cost other callers nothing.
-    fn take(&self, payer: Payer, commands: NonZeroU32) -> Result<Duration, RetryAfter> {
-        self.tidy();
-        let mut delay = self.of_caller(payer).take(payer.who, commands)?;
-        if payer.is_loopback {
+    fn take(&self, key: RateLimitKey, commands: NonZeroU32) -> Result<Duration, RetryAfter> {
+        self.evict_idle();
+        let mut delay = self.caller_buckets(key).take(key.identity, commands)?;
+        if key.is_loopback {
             return self.loopback_total.take((), commands);
         }
-        if !matches!(payer.who, Counted::Caller(author) if author.role != Role::Citizen) {
+        if !matches!(key.identity, CallerKey::Caller(author) if author.role != Role::Citizen) {
             delay = delay.max(self.public.take((), commands)?);
-        } else if let Some(institution) = payer.institution {
+        } else if let Some(institution) = key.institution {
             delay = delay.max(self.institutions.take(institution, commands)?);
         }
         Ok(delay.max(self.total.take((), commands)?))
     }
 
-    const fn of_caller(&self, payer: Payer) -> &Buckets<Counted> {
-        match payer.who {
-            Counted::Address(_) if payer.is_loopback => &self.loopback,
-            Counted::Address(_) => &self.anonymous,
-            Counted::Caller(author) => match author.role {
+    const fn caller_buckets(&self, key: RateLimitKey) -> &Buckets<CallerKey> {
+        match key.identity {
+            CallerKey::Address(_) if key.is_loopback => &self.loopback,
+            CallerKey::Address(_) => &self.anonymous,
+            CallerKey::Caller(author) => match author.role {
                 Role::Citizen => &self.citizens,
                 Role::Desk => &self.desks,
                 Role::Facility => &self.facilities,
@@ -152,12 +155,12 @@ impl Budgets {
     }
 
     /// Periodically evicts callers whose buckets have refilled, to bound the tables.
-    fn tidy(&self) {
-        let Ok(mut tidied) = self.tidied.try_lock() else {
+    fn evict_idle(&self) {
+        let Ok(mut last_eviction) = self.last_eviction.try_lock() else {
             return;
         };
-        if tidied.elapsed() >= CALLERS_TIDY_INTERVAL {
-            *tidied = Instant::now();
+        if last_eviction.elapsed() >= CALLERS_EVICTION_INTERVAL {
+            *last_eviction = Instant::now();
             let Self { loopback, anonymous, citizens, desks, facilities, operators, .. } = self;
             for callers in [loopback, anonymous, citizens, desks, facilities, operators] {
                 callers.evict_idle();
@@ -167,9 +170,9 @@ impl Budgets {
     }
 }
 
-impl From<RetryAfter> for Complaint {
+impl From<RetryAfter> for ApiError {
     fn from(RetryAfter(after): RetryAfter) -> Self {
-        Self::until(ErrorReason::RateLimited, after)
+        Self::retry_in(ErrorReason::RateLimited, after)
     }
 }
 
@@ -177,7 +180,7 @@ impl From<RetryAfter> for Complaint {
 mod tests {
     use super::*;
     use crate::limits::{BATCH_MAX, RATE_BURST_SECONDS, RATE_QUEUE_SECONDS};
-    use crate::settings::{Budget, RateLimits};
+    use crate::settings::{RateLimit, RateLimits};
 
     const ONE: NonZeroU32 = NonZeroU32::MIN;
     /// The capacity of an idle bucket at one command per second.
@@ -187,48 +190,63 @@ mod tests {
         NonZeroU32::new(commands).expect("not zero")
     }
 
-    fn limited(rate_limits: RateLimits) -> Budgets {
-        Budgets::new(&Settings { rate_limits, ..Settings::default() })
+    fn limited(rate_limits: RateLimits) -> RateLimiters {
+        RateLimiters::new(&Settings { rate_limits, ..Settings::default() })
     }
 
-    fn login(principal: u64, role: Role, institution: &str) -> Payer {
-        let who = Counted::Caller(Author { principal, role });
-        Payer { who, institution: InstitutionCode::parse(institution), is_loopback: false }
+    fn authenticated(principal: u64, role: Role, institution: &str) -> RateLimitKey {
+        let identity = CallerKey::Caller(Author { principal, role });
+        RateLimitKey {
+            identity,
+            institution: InstitutionCode::parse(institution),
+            is_loopback: false,
+        }
     }
 
-    fn address(last: u8, is_loopback: bool) -> Payer {
-        Payer { who: Counted::Address([127, 0, 0, last].into()), institution: None, is_loopback }
+    fn address(last: u8, is_loopback: bool) -> RateLimitKey {
+        RateLimitKey {
+            identity: CallerKey::Address([127, 0, 0, last].into()),
+            institution: None,
+            is_loopback,
+        }
     }
 
     #[tokio::test]
     async fn loopback_callers_are_rejected_by_their_own_limits_only() {
-        let small = |commands| Budget { per_second: ONE, burst: count(commands) };
-        let budgets = Budgets::new(&Settings {
-            budget: small(1_000),
-            budget_per_caller: small(400),
+        let small = |commands| RateLimit { per_second: ONE, burst: count(commands) };
+        let limiters = RateLimiters::new(&Settings {
+            loopback_limit: small(1_000),
+            loopback_limit_per_caller: small(400),
             rate_limits: RateLimits { total: ONE, anonymous: ONE, ..RateLimits::default() },
             ..Settings::default()
         });
-        let pace = async |last, commands| {
-            budgets.pace(address(last, true), commands).await.map_err(|error| error.reason())
+        let throttle = async |last, commands| {
+            limiters.throttle(address(last, true), commands).await.map_err(|error| error.reason())
         };
-        assert_eq!(pace(1, 400).await, Ok(()));
+        assert_eq!(throttle(1, 400).await, Ok(()));
         for _ in 0..20 {
-            assert_eq!(pace(1, 400).await, Err(ErrorReason::RateLimited));
+            assert_eq!(throttle(1, 400).await, Err(ErrorReason::RateLimited));
         }
-        assert_eq!(pace(2, 400).await, Ok(()));
-        assert_eq!(pace(3, 400).await, Err(ErrorReason::RateLimited), "the total is used up");
-        assert_eq!(pace(1, 0).await, Ok(()));
-        let least = Budget::per_second(ONE);
-        let budgets = Budgets::new(&Settings { budget_per_caller: least, ..Settings::default() });
-        assert_eq!(budgets.pace(address(1, true), BATCH_MAX).await, Ok(()), "one message fits");
+        assert_eq!(throttle(2, 400).await, Ok(()));
+        assert_eq!(throttle(3, 400).await, Err(ErrorReason::RateLimited), "the total is used up");
+        assert_eq!(throttle(1, 0).await, Ok(()));
+        let minimum = RateLimit::per_second(ONE);
+        let limiters = RateLimiters::new(&Settings {
+            loopback_limit_per_caller: minimum,
+            ..Settings::default()
+        });
+        assert_eq!(
+            limiters.throttle(address(1, true), BATCH_MAX).await,
+            Ok(()),
+            "one message fits"
+        );
     }
 
     #[test]
     fn authenticated_caller_is_delayed_then_rejected() {
-        let budgets = limited(RateLimits { desk: ONE, ..RateLimits::default() });
+        let limiters = limited(RateLimits { desk: ONE, ..RateLimits::default() });
         let take = |principal, role, commands| {
-            budgets.take(login(principal, role, "IMS"), count(commands)).ok()
+            limiters.take(authenticated(principal, role, "IMS"), count(commands)).ok()
         };
         assert_eq!(take(1, Role::Desk, RATE_BURST_SECONDS), Some(Duration::ZERO));
         assert_eq!(take(2, Role::Desk, CAPACITY), Some(Duration::from_secs(5)));
@@ -238,20 +256,20 @@ mod tests {
 
     #[test]
     fn callers_of_an_institution_share_one_limit() {
-        let budgets = limited(RateLimits { institution: ONE, ..RateLimits::default() });
-        let fits = |payer| budgets.take(payer, count(CAPACITY)).is_ok();
-        assert!(fits(login(1, Role::Desk, "IMS")));
-        assert!(!fits(login(2, Role::Facility, "IMS")));
-        assert!(fits(login(3, Role::Desk, "IST")));
+        let limiters = limited(RateLimits { institution: ONE, ..RateLimits::default() });
+        let fits = |key| limiters.take(key, count(CAPACITY)).is_ok();
+        assert!(fits(authenticated(1, Role::Desk, "IMS")));
+        assert!(!fits(authenticated(2, Role::Facility, "IMS")));
+        assert!(fits(authenticated(3, Role::Desk, "IST")));
     }
 
     #[test]
     fn public_callers_cannot_exhaust_the_staff_limit() {
-        let budgets = limited(RateLimits { total: count(2), ..RateLimits::default() });
-        let fits = |payer| budgets.take(payer, count(CAPACITY)).is_ok();
+        let limiters = limited(RateLimits { total: count(2), ..RateLimits::default() });
+        let fits = |key| limiters.take(key, count(CAPACITY)).is_ok();
         assert!(fits(address(1, false)));
-        assert!(!fits(address(2, false)) && !fits(login(1, Role::Citizen, "")));
-        assert!(fits(login(1, Role::Desk, "IMS")));
-        assert!(!fits(login(2, Role::Desk, "IST")), "the node's limit is used up");
+        assert!(!fits(address(2, false)) && !fits(authenticated(1, Role::Citizen, "")));
+        assert!(fits(authenticated(1, Role::Desk, "IMS")));
+        assert!(!fits(authenticated(2, Role::Desk, "IST")), "the node's limit is used up");
     }
 }

@@ -1,9 +1,9 @@
 //! A call's deadline and language.
 
-use super::Who;
-use crate::errors::Complaint;
+use super::CallerIdentity;
+use crate::errors::ApiError;
 use crate::language;
-use crate::limits::{WAY_BACK_MAX, WAY_BACK_SHARE};
+use crate::limits::{RESPONSE_MARGIN_DIVISOR, RESPONSE_MARGIN_MAX};
 use crate::settings::Settings;
 use i18n::Language;
 use ledger::model::Moment;
@@ -17,22 +17,22 @@ use wire::v1::ErrorReason;
 
 /// The context of a call, known before its request is read.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Call {
+pub(crate) struct CallContext {
     /// The caller's language.
     pub language: Language,
     /// The deadline for sending the response.
-    pub until: Instant,
+    pub deadline: Instant,
     /// The same deadline in cluster time, for the ledger.
     pub not_after: Moment,
     /// The default deadline, when the call carried none.
     default: Option<Duration>,
     /// The caller.
-    pub who: Who,
+    pub caller: CallerIdentity,
 }
 
 /// How much of a call's deadline has passed before its service runs.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Waited {
+pub(crate) struct AdmissionDelay {
     /// The time in admission, which counts against the default deadline.
     pub queued: Duration,
     /// When the call arrived. A caller's own deadline counts from here, so it includes reading the
@@ -40,63 +40,64 @@ pub(crate) struct Waited {
     pub arrival: Option<Instant>,
 }
 
-impl Call {
+impl CallContext {
     /// Reads a call's metadata.
     pub fn begin(
         metadata: &MetadataMap,
-        Waited { queued, arrival }: Waited,
+        AdmissionDelay { queued, arrival }: AdmissionDelay,
         settings: &Settings,
         clock: &dyn Clock,
     ) -> Result<Self, Status> {
         let text = |key| metadata.get(key).and_then(|value| value.to_str().ok());
-        let language = language::asked(text("accept-language"));
-        let refuse = |complaint: Complaint| complaint.status(language);
-        let given = text("grpc-timeout").and_then(timeout);
-        let default = given.is_none().then_some(settings.deadline_default);
+        let language = language::negotiate(text("accept-language"));
+        let reject = |error: ApiError| error.status(language);
+        let requested = text("grpc-timeout").and_then(parse_grpc_timeout);
+        let default = requested.is_none().then_some(settings.deadline_default);
         let (max, required) = (settings.deadline_max, settings.deadline_required);
-        let length = match given {
-            None if required => return Err(refuse(ErrorReason::DeadlineMissing.into())),
+        let duration = match requested {
+            None if required => return Err(reject(ErrorReason::DeadlineMissing.into())),
             None => settings.deadline_default,
-            Some(length) if length > max => {
-                let facts: [(&str, &dyn Display); 1] = [("maxSeconds", &max.as_secs())];
-                return Err(refuse(Complaint::with(ErrorReason::DeadlineTooLong, &facts)));
+            Some(duration) if duration > max => {
+                let metadata_values: [(&str, &dyn Display); 1] = [("maxSeconds", &max.as_secs())];
+                return Err(reject(ApiError::with(ErrorReason::DeadlineTooLong, &metadata_values)));
             }
-            Some(length) => length,
+            Some(duration) => duration,
         };
-        let waited = given.and(arrival).map_or(queued, |arrival| arrival.elapsed());
-        let length = length.saturating_sub(waited + WAY_BACK_MAX.min(length / WAY_BACK_SHARE));
-        let micros = u64::try_from(length.as_micros()).unwrap_or(u64::MAX);
+        let waited = requested.and(arrival).map_or(queued, |arrival| arrival.elapsed());
+        let duration = duration
+            .saturating_sub(waited + RESPONSE_MARGIN_MAX.min(duration / RESPONSE_MARGIN_DIVISOR));
+        let micros = u64::try_from(duration.as_micros()).unwrap_or(u64::MAX);
         let not_after = clock.now().micros().saturating_add(micros);
         Ok(Self {
             language,
-            until: Instant::now() + length,
+            deadline: Instant::now() + duration,
             not_after: Moment::from_micros(not_after),
             default,
-            who: Who::default(),
+            caller: CallerIdentity::default(),
         })
     }
 
     /// Returns a copy with the given caller.
-    pub const fn made_by(self, who: Who) -> Self {
-        Self { who, ..self }
+    pub const fn with_caller(self, caller: CallerIdentity) -> Self {
+        Self { caller, ..self }
     }
 
     /// Returns a copy with the author that the request message specifies.
-    pub fn by(&self, author: Option<&v1::Author>) -> Result<Self, Complaint> {
-        let author = self.who.author(author)?;
-        Ok(self.made_by(Who { author, ..self.who }))
+    pub fn with_author(&self, author: Option<&v1::Author>) -> Result<Self, ApiError> {
+        let author = self.caller.author(author)?;
+        Ok(self.with_caller(CallerIdentity { author, ..self.caller }))
     }
 
     /// Converts a result to the gRPC response, localizing any error.
-    pub fn answer<T>(&self, result: Result<T, Complaint>) -> Result<Response<T>, Status> {
-        let mut response = Response::new(result.map_err(|wrong| {
-            if wrong.code() == Code::Internal {
-                tracing::error!(?wrong, "request failed with an internal error");
+    pub fn respond<T>(&self, result: Result<T, ApiError>) -> Result<Response<T>, Status> {
+        let mut response = Response::new(result.map_err(|error| {
+            if error.code() == Code::Internal {
+                tracing::error!(?error, "request failed with an internal error");
             }
-            wrong.status(self.language)
+            error.status(self.language)
         })?);
-        if let Some(length) = self.default {
-            let seconds = MetadataValue::from(length.as_secs());
+        if let Some(duration) = self.default {
+            let seconds = MetadataValue::from(duration.as_secs());
             response.metadata_mut().insert("x-cupo-deadline-default", seconds);
         }
         Ok(response)
@@ -104,7 +105,7 @@ impl Call {
 }
 
 /// Parses `grpc-timeout`: at most eight digits and a unit.
-pub(crate) fn timeout(text: &str) -> Option<Duration> {
+pub(crate) fn parse_grpc_timeout(text: &str) -> Option<Duration> {
     let (digits, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
     if digits.is_empty() || digits.len() > 8 || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
@@ -129,20 +130,21 @@ mod tests {
     fn queue_time_counts_against_the_default_deadline() {
         let (settings, clock) = (Settings::default(), replica::SystemClock::default());
         let queued = settings.deadline_default - Duration::from_secs(1);
-        let waited = Waited { queued, arrival: None };
-        let call =
-            Call::begin(&MetadataMap::new(), waited, &settings, &clock).expect("valid metadata");
+        let waited = AdmissionDelay { queued, arrival: None };
+        let call = CallContext::begin(&MetadataMap::new(), waited, &settings, &clock)
+            .expect("valid metadata");
         assert!(call.not_after <= clock.now().plus_seconds(1));
     }
 
     #[tokio::test(start_paused = true)]
     async fn explicit_deadline_counts_from_arrival() {
         let (settings, clock) = (Settings::default(), replica::SystemClock::default());
-        let waited = Waited { queued: Duration::ZERO, arrival: Some(Instant::now()) };
+        let waited = AdmissionDelay { queued: Duration::ZERO, arrival: Some(Instant::now()) };
         tokio::time::advance(Duration::from_secs(4)).await;
         let mut metadata = MetadataMap::new();
         metadata.insert("grpc-timeout", MetadataValue::from_static("5S"));
-        let call = Call::begin(&metadata, waited, &settings, &clock).expect("a valid deadline");
+        let call =
+            CallContext::begin(&metadata, waited, &settings, &clock).expect("a valid deadline");
         assert!(call.not_after <= clock.now().plus_seconds(1));
     }
 
@@ -150,7 +152,7 @@ mod tests {
     fn grpc_timeout_header_is_parsed() {
         #[track_caller]
         fn check(text: &str, expected: Option<Duration>) {
-            assert_eq!(timeout(text), expected, "{text}");
+            assert_eq!(parse_grpc_timeout(text), expected, "{text}");
         }
         check("2H", Some(Duration::from_secs(7_200)));
         check("3M", Some(Duration::from_secs(180)));

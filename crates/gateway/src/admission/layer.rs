@@ -1,12 +1,12 @@
 //! The admission layer that wraps all services.
 
-use super::budget::{Budgets, Payer};
-use super::line::{Line, Turn};
+use super::budget::{RateLimitKey, RateLimiters};
+use super::line::{CallPermit, CallQueue};
 use super::origin::Origin;
-use super::{Proof, ProofSlot, Shares, Waited, timeout};
-use crate::admission::rights::Right;
-use crate::connections::Visitor;
-use crate::errors::Complaint;
+use super::{AdmissionDelay, Authentication, AuthenticationSlot, Quotas, parse_grpc_timeout};
+use crate::admission::rights::AccessRule;
+use crate::connections::ConnectionInfo;
+use crate::errors::ApiError;
 use crate::language;
 use crate::settings::Settings;
 use replica::{Clock, Instant};
@@ -25,10 +25,10 @@ use wire::v1::ErrorReason;
 /// The admission state shared by all services.
 pub(crate) struct Admission {
     /// The rate limits.
-    pub budgets: Budgets,
+    pub rate_limiters: RateLimiters,
     /// The per-caller quotas of places.
-    pub shares: Shares,
-    line: Line,
+    pub quotas: Quotas,
+    queue: CallQueue,
     streams: Arc<Semaphore>,
     settings: Settings,
     clock: Arc<dyn Clock>,
@@ -38,9 +38,9 @@ impl Admission {
     /// Creates the admission state from the settings.
     pub fn new(settings: &Settings, clock: Arc<dyn Clock>) -> Self {
         Self {
-            budgets: Budgets::new(settings),
-            shares: Shares::new(settings),
-            line: Line::new(settings.calls_max),
+            rate_limiters: RateLimiters::new(settings),
+            quotas: Quotas::new(settings),
+            queue: CallQueue::new(settings.calls_max),
             streams: Arc::new(Semaphore::new(settings.streams_max.min(Semaphore::MAX_PERMITS))),
             settings: settings.clone(),
             clock,
@@ -48,7 +48,7 @@ impl Admission {
     }
 
     /// Returns a permit for one more open stream.
-    pub fn stream(&self) -> Result<OwnedSemaphorePermit, Complaint> {
+    pub fn stream_permit(&self) -> Result<OwnedSemaphorePermit, ApiError> {
         Arc::clone(&self.streams)
             .try_acquire_owned()
             .map_err(|_| ErrorReason::TooManyOpenStreams.into())
@@ -56,45 +56,54 @@ impl Admission {
 
     /// Authenticates a call and admits or rejects it before its body is read. The results are
     /// stored in the request's extensions.
-    async fn call<B>(&self, request: &mut Request<B>) -> Result<Turn<'_>, Complaint> {
-        let came = Instant::now();
-        let visitor = request.extensions().get::<Visitor>();
-        if visitor.is_some_and(|visitor| !visitor.seated) {
+    async fn admit<B>(&self, request: &mut Request<B>) -> Result<CallPermit<'_>, ApiError> {
+        let arrival = Instant::now();
+        let connection = request.extensions().get::<ConnectionInfo>();
+        if connection.is_some_and(|connection| !connection.within_limit) {
             return Err(ErrorReason::TooManyConnections.into());
         }
         let (settings, headers) = (&self.settings, request.headers());
-        let origin = Origin::of(visitor, headers, &settings.proxies);
+        let origin = Origin::of(connection, headers, &settings.proxies);
         let target = request.extensions().get();
-        let proof = Proof::of(settings, headers, visitor, &origin, target, self.clock.now()).await;
+        let authentication =
+            Authentication::of(settings, headers, connection, &origin, target, self.clock.now())
+                .await;
         // Charge failed authentications too, to throttle token guessing.
-        let payer = Payer::of(proof.as_ref().unwrap_or(&Proof::Nothing), &origin);
-        let delay = self.budgets.admit(payer)?;
-        let proof = proof?;
-        let given = headers.get("grpc-timeout").and_then(|value| timeout(value.to_str().ok()?));
+        let key = RateLimitKey::of(
+            authentication.as_ref().unwrap_or(&Authentication::Anonymous),
+            &origin,
+        );
+        let delay = self.rate_limiters.admit(key)?;
+        let authentication = authentication?;
+        let requested =
+            headers.get("grpc-timeout").and_then(|value| parse_grpc_timeout(value.to_str().ok()?));
         // Wait at most half the deadline; the rest is for the work.
-        let patience = given.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
-        let right = Right::of(request.uri().path());
-        if let Some(right) = right {
-            if proof != Proof::Word {
-                right.judge(proof.caller())?;
+        let max_wait = requested.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
+        let rule = AccessRule::of(request.uri().path());
+        if let Some(rule) = rule {
+            if authentication != Authentication::TrustedLoopback {
+                rule.authorize(authentication.caller())?;
             }
-            request.extensions_mut().insert(right);
+            request.extensions_mut().insert(rule);
         }
-        if let Some(slot) = request.extensions().get::<ProofSlot>() {
-            slot.get_or_init(|| proof);
+        if let Some(slot) = request.extensions().get::<AuthenticationSlot>() {
+            slot.get_or_init(|| authentication);
         }
         // The call is already counted, so one with a short deadline proceeds early instead of
         // failing.
-        let delay = delay.min(patience);
+        let delay = delay.min(max_wait);
         if !delay.is_zero() {
             tokio::time::sleep(delay).await;
         }
-        request.extensions_mut().insert(proof);
-        request.extensions_mut().insert(payer);
-        let lane = (proof != Proof::Word).then_some(payer.who);
-        let turn = self.line.turn(lane, patience - delay).await?;
-        request.extensions_mut().insert(Waited { queued: came.elapsed(), arrival: Some(came) });
-        Ok(turn)
+        request.extensions_mut().insert(authentication);
+        request.extensions_mut().insert(key);
+        let caller_key =
+            (authentication != Authentication::TrustedLoopback).then_some(key.identity);
+        let permit = self.queue.acquire(caller_key, max_wait - delay).await?;
+        request
+            .extensions_mut()
+            .insert(AdmissionDelay { queued: arrival.elapsed(), arrival: Some(arrival) });
+        Ok(permit)
     }
 }
 
@@ -147,17 +156,17 @@ where
         let AdmissionLayer { admission, bytes_max } = self.layer.clone();
         Box::pin(async move {
             let header = request.headers().get("accept-language");
-            let language = language::asked(header.and_then(|value| value.to_str().ok()));
-            let permit = match admission.call(&mut request).await {
+            let language = language::negotiate(header.and_then(|value| value.to_str().ok()));
+            let permit = match admission.admit(&mut request).await {
                 Ok(permit) => permit,
-                Err(complaint) => return Ok(complaint.status(language).into_http()),
+                Err(error) => return Ok(error.status(language).into_http()),
             };
-            let answer = inner.call(request).await?;
+            let response = inner.call(request).await?;
             drop(permit);
-            Ok(if is_too_large(&answer) {
-                Complaint::message_too_large(bytes_max).status(language).into_http()
+            Ok(if is_too_large(&response) {
+                ApiError::message_too_large(bytes_max).status(language).into_http()
             } else {
-                answer
+                response
             })
         })
     }
@@ -165,7 +174,7 @@ where
 
 /// Returns whether the transport rejected a message for its size. It sends only a code, whereas the
 /// gateway's own errors always have details.
-fn is_too_large(answer: &Response<Body>) -> bool {
-    let code = answer.headers().get("grpc-status").map(|code| Code::from_bytes(code.as_bytes()));
-    code == Some(Code::OutOfRange) && !answer.headers().contains_key("grpc-status-details-bin")
+fn is_too_large(response: &Response<Body>) -> bool {
+    let code = response.headers().get("grpc-status").map(|code| Code::from_bytes(code.as_bytes()));
+    code == Some(Code::OutOfRange) && !response.headers().contains_key("grpc-status-details-bin")
 }

@@ -17,9 +17,9 @@ pub(crate) mod rights;
 mod shares;
 mod who;
 
-pub(crate) use budget::Payer;
-pub(crate) use deadline::{Call, Waited, timeout};
+pub(crate) use budget::RateLimitKey;
+pub(crate) use deadline::{AdmissionDelay, CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
-pub(crate) use proof::{Proof, ProofSlot, unproven};
-pub(crate) use shares::Shares;
-pub(crate) use who::Who;
+pub(crate) use proof::{Authentication, AuthenticationSlot, unauthenticated};
+pub(crate) use shares::Quotas;
+pub(crate) use who::CallerIdentity;

@@ -1,6 +1,6 @@
 //! A call's client address: the connection's peer, or the address that a trusted proxy reports.
 
-use crate::connections::Visitor;
+use crate::connections::ConnectionInfo;
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
 use tonic::codegen::http::HeaderMap;
 
@@ -10,7 +10,7 @@ pub(crate) struct Origin {
     /// The client address, if known.
     address: Option<IpAddr>,
     /// Whether the call came through a proxy or has a forwarding header.
-    passed_on: bool,
+    forwarded_by_proxy: bool,
     /// Whether the call came over a connection, as opposed to from within this process.
     connected: bool,
 }
@@ -21,27 +21,31 @@ const HOPS_MAX: usize = 16;
 impl Origin {
     /// Determines a call's origin. Forwarding headers count only from trusted proxies, because any
     /// client can forge them.
-    pub fn of(visitor: Option<&Visitor>, headers: &HeaderMap, proxies: &[IpAddr]) -> Self {
-        let peer = visitor.and_then(|visitor| visitor.address).map(|address| address.ip());
+    pub fn of(
+        connection: Option<&ConnectionInfo>,
+        headers: &HeaderMap,
+        proxies: &[IpAddr],
+    ) -> Self {
+        let peer = connection.and_then(|connection| connection.address).map(|address| address.ip());
         let peer = peer.map(|peer| peer.to_canonical());
         let trusted = |address: &IpAddr| proxies.contains(address);
-        let passed_on =
+        let forwarded_by_proxy =
             ["x-forwarded-for", "forwarded"].iter().any(|key| headers.contains_key(*key));
         if !peer.is_some_and(|peer| trusted(&peer)) {
-            return Self { address: peer, passed_on, connected: visitor.is_some() };
+            return Self { address: peer, forwarded_by_proxy, connected: connection.is_some() };
         }
         // The proxy itself wrote the last hop; each earlier hop was written by the one after it.
         let hops = hops(headers);
         let caller = hops.iter().rev().find(|hop| !hop.is_some_and(|hop| trusted(&hop)));
-        Self { address: caller.copied().flatten(), passed_on: true, connected: true }
+        Self { address: caller.copied().flatten(), forwarded_by_proxy: true, connected: true }
     }
 
     /// Returns whether the call is from localhost. If authentication is not configured, forwarding
     /// headers are ignored and in-process calls count as local.
-    pub fn is_here(&self, nobody_has_logins: bool) -> bool {
+    pub fn is_local(&self, auth_disabled: bool) -> bool {
         match self.address {
-            Some(address) => address.is_loopback() && (nobody_has_logins || !self.passed_on),
-            None => nobody_has_logins && !self.connected,
+            Some(address) => address.is_loopback() && (auth_disabled || !self.forwarded_by_proxy),
+            None => auth_disabled && !self.connected,
         }
     }
 
@@ -63,20 +67,20 @@ fn hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
         let lines = headers.get_all(key).iter().filter_map(|line| line.to_str().ok());
         lines.flat_map(|line| line.split(',')).map(str::trim).collect::<Vec<_>>()
     };
-    let mut named = lines("x-forwarded-for");
-    if named.is_empty() {
+    let mut entries = lines("x-forwarded-for");
+    if entries.is_empty() {
         let forwarded = lines("forwarded");
-        named = forwarded.into_iter().map(of_forwarded).collect();
+        entries = forwarded.into_iter().map(forwarded_for).collect();
     }
-    let from = named.len().saturating_sub(HOPS_MAX);
-    named[from..].iter().map(|hop| address(hop)).collect()
+    let from = entries.len().saturating_sub(HOPS_MAX);
+    entries[from..].iter().map(|hop| address(hop)).collect()
 }
 
 /// Returns the `for=` value of one element of the `forwarded` header (RFC 7239).
-fn of_forwarded(element: &str) -> &str {
+fn forwarded_for(element: &str) -> &str {
     let pairs = element.split(';').filter_map(|pair| pair.trim().split_once('='));
-    let mut whose = pairs.filter(|(key, _)| key.eq_ignore_ascii_case("for"));
-    whose.next().map_or("", |(_, value)| value.trim_matches('"'))
+    let mut matches = pairs.filter(|(key, _)| key.eq_ignore_ascii_case("for"));
+    matches.next().map_or("", |(_, value)| value.trim_matches('"'))
 }
 
 /// Parses `192.0.2.7`, `192.0.2.7:4711`, `2001:db8::1`, `[2001:db8::1]` or `[2001:db8::1]:4711`.
@@ -91,21 +95,21 @@ mod tests {
     use super::*;
     use tonic::codegen::http::{HeaderName, HeaderValue};
 
-    fn origin(peer: &str, said: &[(&'static str, &'static str)]) -> Origin {
+    fn origin(peer: &str, header_values: &[(&'static str, &'static str)]) -> Origin {
         let address = Some(SocketAddr::new(peer.parse().expect("an address"), 4_711));
-        let visitor = Visitor { address, seated: true, certificate: None };
-        let headers = said
+        let connection = ConnectionInfo { address, within_limit: true, certificate: None };
+        let headers = header_values
             .iter()
             .map(|(key, value)| (HeaderName::from_static(key), HeaderValue::from_static(value)));
         let proxies = ["10.0.0.5", "::1"].map(|proxy| proxy.parse().expect("an address"));
-        Origin::of(Some(&visitor), &headers.collect(), &proxies)
+        Origin::of(Some(&connection), &headers.collect(), &proxies)
     }
 
     #[test]
     fn forwarding_headers_count_only_from_trusted_proxies() {
-        let check = |peer, said: &[(&'static str, &'static str)], expected: &str| {
+        let check = |peer, header_values: &[(&'static str, &'static str)], expected: &str| {
             let expected = expected.parse().ok();
-            assert_eq!(origin(peer, said).address, expected, "{peer} {said:?}");
+            assert_eq!(origin(peer, header_values).address, expected, "{peer} {header_values:?}");
         };
         let xff = "x-forwarded-for";
         check("192.0.2.1", &[], "192.0.2.1");
@@ -120,12 +124,14 @@ mod tests {
 
     #[test]
     fn proxied_call_is_not_local_when_authenticating() {
-        let told = |peer, said: &[_]| [true, false].map(|none| origin(peer, said).is_here(none));
-        assert_eq!(told("127.0.0.1", &[]), [true, true]);
-        assert_eq!(told("127.0.0.1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
-        assert_eq!(told("192.0.2.1", &[]), [false, false]);
-        assert_eq!(told("::1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
-        assert!(!told("::1", &[])[1], "a proxy that sends no forwarding header");
+        let locality = |peer, header_values: &[_]| {
+            [true, false].map(|auth_disabled| origin(peer, header_values).is_local(auth_disabled))
+        };
+        assert_eq!(locality("127.0.0.1", &[]), [true, true]);
+        assert_eq!(locality("127.0.0.1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
+        assert_eq!(locality("192.0.2.1", &[]), [false, false]);
+        assert_eq!(locality("::1", &[("x-forwarded-for", "127.0.0.1")]), [true, false]);
+        assert!(!locality("::1", &[])[1], "a proxy that sends no forwarding header");
         let network = |peer| origin(peer, &[]).network().to_string();
         assert_eq!(network("2001:db8:1:2:3:4:5:6"), "2001:db8:1:2::");
     }

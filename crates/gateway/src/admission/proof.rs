@@ -1,10 +1,10 @@
 //! Authenticates a call by its token or its connection's certificate.
 
 use super::origin::Origin;
-use crate::connections::Visitor;
-use crate::errors::Complaint;
+use crate::connections::ConnectionInfo;
+use crate::errors::ApiError;
 use crate::settings::Settings;
-use auth::{Caller, Certificate, Certified, Target, Unproven};
+use auth::{AuthError, Caller, Certificate, RequestTarget, Subject};
 use ledger::model::{Author, Moment, Role};
 use std::sync::{Arc, OnceLock};
 use tonic::codegen::http::HeaderMap;
@@ -13,12 +13,12 @@ use wire::v1::ErrorReason;
 
 /// How a call is authenticated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Proof {
+pub(crate) enum Authentication {
     /// Unauthenticated, from trusted localhost: the call may claim any identity.
     #[default]
-    Word,
+    TrustedLoopback,
     /// Anonymous: no credentials were presented.
-    Nothing,
+    Anonymous,
     /// Authenticated by the connection's certificate.
     Certificate(Caller),
     /// Authenticated by a token.
@@ -26,18 +26,18 @@ pub(crate) enum Proof {
 }
 
 /// A request extension in which admission leaves the caller for code that runs outside of it.
-pub(crate) type ProofSlot = Arc<OnceLock<Proof>>;
+pub(crate) type AuthenticationSlot = Arc<OnceLock<Authentication>>;
 
 /// The error code for a token and a certificate that belong to different callers.
 const OTHER_CALLER: &str = "otherCaller";
 /// The error code for a revoked token.
-pub(super) const ENDED: &str = "ended";
+pub(super) const REVOKED: &str = "ended";
 
-impl Proof {
+impl Authentication {
     /// Returns the authenticated caller, if any.
     pub const fn caller(&self) -> Option<&Caller> {
         match self {
-            Self::Word | Self::Nothing => None,
+            Self::TrustedLoopback | Self::Anonymous => None,
             Self::Certificate(caller) | Self::Token(caller) => Some(caller),
         }
     }
@@ -47,111 +47,126 @@ impl Proof {
     pub async fn of(
         settings: &Settings,
         headers: &HeaderMap,
-        visitor: Option<&Visitor>,
+        connection: Option<&ConnectionInfo>,
         origin: &Origin,
-        target: Option<&Target>,
+        target: Option<&RequestTarget>,
         now: Moment,
-    ) -> Result<Self, Complaint> {
-        let certificate = visitor.and_then(|visitor| visitor.certificate.as_deref());
-        let certified =
-            certificate.map(|shown| by_certificate(settings, shown, now)).transpose()?;
-        let certified = certified.flatten();
+    ) -> Result<Self, ApiError> {
+        let certificate = connection.and_then(|connection| connection.certificate.as_deref());
+        let certificate_caller = certificate
+            .map(|certificate| caller_from_certificate(settings, certificate, now))
+            .transpose()?;
+        let certificate_caller = certificate_caller.flatten();
         if let Some((token, proof)) = token(headers)? {
             // Without a `callers` file no issuer is trusted.
-            let logins = settings.logins.as_deref().ok_or(Unproven::UnknownIssuer)?;
+            let authenticator =
+                settings.authenticator.as_deref().ok_or(AuthError::UnknownIssuer)?;
             let caller = match proof {
                 Some(proof) => {
-                    logins.check_possession(token, proof, target.ok_or(Unproven::BadProof)?).await?
+                    authenticator
+                        .check_dpop(token, proof, target.ok_or(AuthError::BadProof)?)
+                        .await?
                 }
-                None => logins.check(token, certificate).await?,
+                None => authenticator.check(token, certificate).await?,
             };
-            return Ok(Self::Token(agreed(caller, certified)?));
+            return Ok(Self::Token(combine_credentials(caller, certificate_caller)?));
         }
-        let trusts = settings.logins.as_ref().is_none_or(|logins| logins.trust_loopback());
-        Ok(match certified {
+        let trusts_loopback = settings
+            .authenticator
+            .as_ref()
+            .is_none_or(|authenticator| authenticator.trust_loopback());
+        Ok(match certificate_caller {
             Some(caller) => Self::Certificate(caller),
-            None if trusts && origin.is_here(settings.logins.is_none()) => Self::Word,
-            None => Self::Nothing,
+            None if trusts_loopback && origin.is_local(settings.authenticator.is_none()) => {
+                Self::TrustedLoopback
+            }
+            None => Self::Anonymous,
         })
     }
 }
 
 /// Returns a call's token and DPoP proof. An empty header counts as absent.
-fn token(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, Unproven> {
-    let mut given = headers.get_all(AUTHORIZATION).iter().filter(|given| !given.is_empty());
-    let Some(first) = given.next() else { return Ok(None) };
+fn token(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, AuthError> {
+    let mut values = headers.get_all(AUTHORIZATION).iter().filter(|values| !values.is_empty());
+    let Some(first) = values.next() else { return Ok(None) };
     let (scheme, token) = first
         .to_str()
         .ok()
         .and_then(|text| text.split_once(' '))
-        .filter(|_| given.next().is_none())
-        .ok_or(Unproven::Malformed)?;
+        .filter(|_| values.next().is_none())
+        .ok_or(AuthError::Malformed)?;
     let token = token.trim();
     if scheme.eq_ignore_ascii_case("bearer") && !token.is_empty() {
         Ok(Some((token, None)))
     } else if scheme.eq_ignore_ascii_case("dpop") {
         let mut proofs = headers.get_all("dpop").iter();
         let proof = proofs.next().filter(|_| proofs.next().is_none());
-        let proof = proof.and_then(|proof| proof.to_str().ok()).ok_or(Unproven::BadProof)?;
+        let proof = proof.and_then(|proof| proof.to_str().ok()).ok_or(AuthError::BadProof)?;
         Ok(Some((token, Some(proof))))
     } else {
-        Err(Unproven::Malformed)
+        Err(AuthError::Malformed)
     }
 }
 
 /// Returns the caller that a certificate identifies. A node's certificate identifies no caller.
-fn by_certificate(
+fn caller_from_certificate(
     settings: &Settings,
-    shown: &Certificate,
+    certificate: &Certificate,
     now: Moment,
-) -> Result<Option<Caller>, Unproven> {
-    let (cluster, author, facility) = match &shown.certified {
-        Certified::Node { .. } => return Ok(None),
-        Certified::Facility { cluster, clues } => {
+) -> Result<Option<Caller>, AuthError> {
+    let (cluster, author, facility) = match &certificate.subject {
+        Subject::Node { .. } => return Ok(None),
+        Subject::Facility { cluster, clues } => {
             let principal = auth::principal("cupo", clues.as_str());
             (cluster, Author { principal, role: Role::Facility }, Some(*clues))
         }
-        Certified::Author { cluster, author } => (cluster, *author, None),
+        Subject::Author { cluster, author } => (cluster, *author, None),
     };
-    let own = settings.attestation.as_ref().map(|own| &own.cluster);
-    if own.is_some_and(|own| own != cluster) {
-        return Err(Unproven::OtherAudience);
+    let local = settings.attestation.as_ref().map(|local| &local.cluster);
+    if local.is_some_and(|local| local != cluster) {
+        return Err(AuthError::WrongAudience);
     }
     // A connection may outlive its certificate.
-    if Moment::from_seconds(shown.until) <= now {
-        return Err(Unproven::Expired);
+    if Moment::from_seconds(certificate.expires_at) <= now {
+        return Err(AuthError::Expired);
     }
     let (institution, person, verified) = (None, None, true);
-    let (issued, until) = (0, shown.until);
-    Ok(Some(Caller { author, facility, institution, person, verified, issued, until }))
+    let (issued_at, expires_at) = (0, certificate.expires_at);
+    Ok(Some(Caller { author, facility, institution, person, verified, issued_at, expires_at }))
 }
 
 /// Combines a token with the connection's certificate. A facility's system may forward its staff's
 /// tokens; otherwise both must identify the same caller.
-fn agreed(token: Caller, certified: Option<Caller>) -> Result<Caller, Complaint> {
-    let Some(certified) = certified else { return Ok(token) };
-    let contradicts = match certified.facility {
+fn combine_credentials(
+    token: Caller,
+    certificate_caller: Option<Caller>,
+) -> Result<Caller, ApiError> {
+    let Some(certificate_caller) = certificate_caller else { return Ok(token) };
+    let contradicts = match certificate_caller.facility {
         Some(facility) => token.facility.is_some_and(|other| other != facility),
-        None => token.author != certified.author,
+        None => token.author != certificate_caller.author,
     };
     if contradicts {
-        return Err(unproven(OTHER_CALLER));
+        return Err(unauthenticated(OTHER_CALLER));
     }
     // A facility token that specifies no facility or institution takes the certificate's facility.
-    let is_placeless = token.author.role == Role::Facility && token.institution.is_none();
-    Ok(Caller { facility: token.facility.or(certified.facility.filter(|_| is_placeless)), ..token })
+    let lacks_scope = token.author.role == Role::Facility && token.institution.is_none();
+    Ok(Caller {
+        facility: token.facility.or(certificate_caller.facility.filter(|_| lacks_scope)),
+        ..token
+    })
 }
 
 /// Returns the authentication error with the given code.
-pub(crate) fn unproven(why: &str) -> Complaint {
-    Complaint::with(ErrorReason::LoginUnproven, &[("why", &why)])
+pub(crate) fn unauthenticated(reason: &str) -> ApiError {
+    ApiError::with(ErrorReason::LoginUnproven, &[("why", &reason)])
 }
 
-impl From<Unproven> for Complaint {
-    fn from(why: Unproven) -> Self {
-        match why {
-            Unproven::TooManyProofs => ErrorReason::Overloaded.into(),
-            why => unproven(why.as_str()),
+impl From<AuthError> for ApiError {
+    fn from(reason: AuthError) -> Self {
+        match reason {
+            AuthError::TooManyProofs => ErrorReason::Overloaded.into(),
+            reason => unauthenticated(reason.as_str()),
         }
     }
 }

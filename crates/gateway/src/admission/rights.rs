@@ -5,7 +5,7 @@
 //! decided in one place, `ownership`. The ledger additionally checks what it knows: who owns a
 //! booking, and the legal basis.
 
-use crate::errors::Complaint;
+use crate::errors::ApiError;
 use auth::Caller;
 use ledger::model::{Author, Role, Roles};
 use prost::Message;
@@ -16,7 +16,7 @@ use wire::v1::ErrorReason;
 
 /// The resources on which a role may use a method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reach {
+pub(crate) enum AccessScope {
     /// None.
     Never,
     /// Those of the caller, their facility or their institution, or those in their care.
@@ -30,70 +30,73 @@ const COLUMNS: usize = 6;
 
 /// The access rule of one method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Right {
+pub(crate) struct AccessRule {
     /// The scope for anonymous callers, then for each role by number.
-    reach: [Reach; COLUMNS],
+    scope: [AccessScope; COLUMNS],
     /// The roles that unauthenticated loopback callers may claim.
-    said: Roles,
+    claimable_roles: Roles,
     /// Whether a citizen's account must be verified.
-    verified: bool,
+    needs_verified: bool,
     /// Whether a helper may call it on behalf of the person they help.
-    pub helpers: bool,
+    pub allows_helpers: bool,
 }
 
 /// A group of methods with the same rule.
-type Row = (Right, &'static [&'static str]);
+type Row = (AccessRule, &'static [&'static str]);
 
-use Reach::{All as A, Never as N, Own as O};
+use AccessScope::{All as A, Never as N, Own as O};
 
-const fn row(reach: [Reach; COLUMNS]) -> Right {
-    Right { reach, said: Roles::ANYBODY, verified: false, helpers: true }
+const fn row(scope: [AccessScope; COLUMNS]) -> AccessRule {
+    AccessRule { scope, claimable_roles: Roles::ANY, needs_verified: false, allows_helpers: true }
 }
 
 /// Returns a rule for methods that change the membership or inspect a server.
-const fn servers(reach: [Reach; COLUMNS]) -> Right {
-    Right { said: Roles::of(&[Role::Operator, Role::Auditor]).or_nobody(), ..row(reach) }
+const fn cluster_admin(scope: [AccessScope; COLUMNS]) -> AccessRule {
+    AccessRule {
+        claimable_roles: Roles::of(&[Role::Operator, Role::Auditor]).or_anonymous(),
+        ..row(scope)
+    }
 }
 
 /// Public information about places and rules; needs no authentication.
-const EVERYBODY: Right = row([A; COLUMNS]);
+const PUBLIC: AccessRule = row([A; COLUMNS]);
 /// Information for any authenticated caller.
-const NAMED: Right = row([N, A, A, A, A, A]);
+const AUTHENTICATED: AccessRule = row([N, A, A, A, A, A]);
 /// Administration of the cluster and the catalogue.
-const OPERATORS: Right = row([N, N, N, N, A, N]);
+const OPERATORS: AccessRule = row([N, N, N, N, A, N]);
 /// Exports of data about all people.
-const REGISTER: Right = row([N, N, N, N, A, A]);
+const ALL_PEOPLE: AccessRule = row([N, N, N, N, A, A]);
 /// Reads of a person's records.
-const RECORDS: Right = row([N, O, O, O, A, A]);
+const RECORDS: AccessRule = row([N, O, O, O, A, A]);
 /// Reads of a person's identity.
-const PERSONAL: Right = Right { verified: true, ..RECORDS };
+const PERSONAL: AccessRule = AccessRule { needs_verified: true, ..RECORDS };
 /// Reads of a person's history.
-const HISTORY: Right = Right { helpers: false, ..PERSONAL };
+const HISTORY: AccessRule = AccessRule { allows_helpers: false, ..PERSONAL };
 /// Reports by a facility about itself.
-const FACILITY: Right = row([N, N, O, N, A, N]);
+const FACILITY: AccessRule = row([N, N, O, N, A, N]);
 /// Actions by patients and by the staff who attend them.
-const PATIENTS: Right = row([N, O, O, O, A, N]);
+const PATIENTS: AccessRule = row([N, O, O, O, A, N]);
 /// Actions that legally bind a patient, and so need a verified account.
-const CONSENTING: Right = Right { verified: true, ..PATIENTS };
+const CONSENTING: AccessRule = AccessRule { needs_verified: true, ..PATIENTS };
 /// Actions taken for patients, but not by them.
-const STAFF: Right = row([N, O, O, N, A, N]);
+const STAFF: AccessRule = row([N, O, O, N, A, N]);
 /// Reads of the work assigned to staff.
-const IN_HAND: Right = row([N, O, O, N, A, A]);
+const STAFF_READS: AccessRule = row([N, O, O, N, A, A]);
 
 #[rustfmt::skip]
 const TABLE: &[(&str, &[Row])] = &[
     // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
     ("AccessService", &[
-        (EVERYBODY, &["GetCaller", "GetSignInPage", "SignIn"]),
+        (PUBLIC, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
         (CONSENTING, &["ShareCalendar", "EndCalendar"]),
         // The calendar's secret grants access.
-        (EVERYBODY, &["GetCalendar"]),
+        (PUBLIC, &["GetCalendar"]),
         (RECORDS, &["GetCalendarEntry"]),
     ]),
     ("AuditService", &[
-        (EVERYBODY, &["GetHead", "Prove"]),
-        (REGISTER, &["Export", "SearchEvents"]),
+        (PUBLIC, &["GetHead", "Prove"]),
+        (ALL_PEOPLE, &["Export", "SearchEvents"]),
         (HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BookingService", &[
@@ -110,29 +113,29 @@ const TABLE: &[(&str, &[Row])] = &[
         (STAFF, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
         (RECORDS, &["GetBooking", "GetStrandedBookings"]),
         (HISTORY, &["ListBookingHistory"]),
-        (IN_HAND, &["ListBookings", "GetPractitionerDay"]),
+        (STAFF_READS, &["ListBookings", "GetPractitionerDay"]),
     ]),
     ("CapacityService", &[
-        (EVERYBODY, &["GetCapacity", "ListCapacities", "ListSlots"]),
-        (NAMED, &["WatchCapacity"]),
+        (PUBLIC, &["GetCapacity", "ListCapacities", "ListSlots"]),
+        (AUTHENTICATED, &["WatchCapacity"]),
         (FACILITY, &["StreamCapacity", "ReportCapacity"]),
         (FACILITY, &["PublishAgenda", "BlockSlots", "WithdrawAgenda"]),
         (FACILITY, &["PublishSchedule", "ExceptSchedule", "RecomputeSchedule"]),
-        (EVERYBODY, &["GetSchedules"]),
+        (PUBLIC, &["GetSchedules"]),
     ]),
     ("CatalogueService", &[
-        (EVERYBODY, &["ListFacilities", "GetFacility", "ListInstitutions"]),
+        (PUBLIC, &["ListFacilities", "GetFacility", "ListInstitutions"]),
         (OPERATORS, &["ImportFacilities", "CloseFacility", "MergeFacility", "ReopenFacility"]),
         (OPERATORS, &["CloseFacilityService", "ReopenFacilityService", "ConfirmCapacity"]),
         (OPERATORS, &["PutInstitution"]),
         (FACILITY, &["PublishEnvelopeKey"]),
     ]),
     ("ClusterService", &[
-        (NAMED, &["GetStatus", "ListMembers"]),
-        (servers([N, N, N, N, A, N]), &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]),
-        (servers([N, N, N, N, A, A]), &["VerifySnapshot"]),
+        (AUTHENTICATED, &["GetStatus", "ListMembers"]),
+        (cluster_admin([N, N, N, N, A, N]), &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]),
+        (cluster_admin([N, N, N, N, A, A]), &["VerifySnapshot"]),
         (OPERATORS, &["Upgrade"]),
-        (REGISTER, &["CopySnapshot"]),
+        (ALL_PEOPLE, &["CopySnapshot"]),
         (row([N, N, O, N, A, A]), &["Watch"]),
     ]),
     ("ConsentService", &[
@@ -141,85 +144,86 @@ const TABLE: &[(&str, &[Row])] = &[
         (PERSONAL, &["GetConsent"]),
         (STAFF, &["CountersignConsent"]),
         (CONSENTING, &["DisputeConsent"]),
-        (REGISTER, &["ListConsentDisputes"]),
+        (ALL_PEOPLE, &["ListConsentDisputes"]),
         (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
     ]),
     ("PeopleService", &[
-        (NAMED, &["GetFeeds"]),
+        (AUTHENTICATED, &["GetFeeds"]),
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
         (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
         (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
         (CONSENTING, &["RemoveRepresentative"]),
         // Even an operator may supply only their own institution's feed.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
-        (Right { verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
+        (AccessRule { needs_verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
         (PERSONAL, &["GetPerson"]),
-        (IN_HAND, &["Verify", "VerifyMany"]),
+        (STAFF_READS, &["Verify", "VerifyMany"]),
     ]),
     ("PolicyService", &[
-        (EVERYBODY, &["GetPolicy"]),
+        (PUBLIC, &["GetPolicy"]),
         (OPERATORS, &["PutPolicy"]),
         // The policy names the officers. An auditor may be the second one, but never the first.
         (row([N, A, A, N, A, N]), &["EnterOrder"]),
         (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
         (PATIENTS, &["Justify"]),
-        (REGISTER, &["ListOrders"]),
+        (ALL_PEOPLE, &["ListOrders"]),
         // Callers other than operators and auditors see only the justifications that they owe.
-        (NAMED, &["ListJustifications"]),
+        (AUTHENTICATED, &["ListJustifications"]),
     ]),
     ("ReferralService", &[
-        (EVERYBODY, &["SuggestTriage"]),
+        (PUBLIC, &["SuggestTriage"]),
         (PATIENTS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
         (STAFF, &["TriageReferral", "ReturnReferral"]),
         (FACILITY, &["AnswerOffer", "SetIntake"]),
         (RECORDS, &["GetReferral", "ListReferrals"]),
         (HISTORY, &["ListReferralHistory"]),
-        (IN_HAND, &["ListOffers", "ListReturns"]),
+        (STAFF_READS, &["ListOffers", "ListReturns"]),
     ]),
 ];
 
-impl Right {
+impl AccessRule {
     /// Returns the rule for a gRPC path such as `/cupo.v1.PeopleService/Verify`.
     pub fn of(path: &str) -> Option<Self> {
         let (service, method) = path.strip_prefix("/cupo.v1.")?.split_once('/')?;
         let (_, rows) = TABLE.iter().find(|(name, _)| *name == service)?;
-        rows.iter().find(|(_, methods)| methods.contains(&method)).map(|(right, _)| *right)
+        rows.iter().find(|(_, methods)| methods.contains(&method)).map(|(rule, _)| *rule)
     }
 
     /// Returns the scope for an authenticated author, or for an anonymous caller if `None`.
-    pub fn reach(&self, author: Option<Author>) -> Reach {
-        self.reach[author.map_or(0, |author| usize::from(author.role as u8))]
+    pub fn scope(&self, author: Option<Author>) -> AccessScope {
+        self.scope[author.map_or(0, |author| usize::from(author.role as u8))]
     }
 
     /// Returns whether an unauthenticated loopback caller may claim this author.
-    pub const fn believes(&self, author: Option<Author>) -> bool {
-        self.said.cover(author)
+    pub const fn may_claim(&self, author: Option<Author>) -> bool {
+        self.claimable_roles.allows(author)
     }
 
     /// Rejects a caller who may not call the method at all.
-    pub fn judge(&self, caller: Option<&Caller>) -> Result<(), Complaint> {
+    pub fn authorize(&self, caller: Option<&Caller>) -> Result<(), ApiError> {
         let author = caller.map(|caller| caller.author);
         let verified = caller.is_some_and(|caller| caller.verified);
         match author {
-            Some(Author { role: Role::Citizen, .. }) if self.verified && !verified => {
+            Some(Author { role: Role::Citizen, .. }) if self.needs_verified && !verified => {
                 Err(ErrorReason::AccountUnverified.into())
             }
-            _ if self.reach(author) != Reach::Never => Ok(()),
+            _ if self.scope(author) != AccessScope::Never => Ok(()),
             None => Err(ErrorReason::LoginMissing.into()),
             Some(author) => {
-                let may = Role::ALL.iter();
-                let may = may.filter(|role| self.reach[**role as usize] != Reach::Never);
-                let may: Vec<&str> = may.map(|role| role.as_str()).collect();
+                let allowed = Role::ALL.iter();
+                let allowed =
+                    allowed.filter(|role| self.scope[**role as usize] != AccessScope::Never);
+                let allowed: Vec<&str> = allowed.map(|role| role.as_str()).collect();
                 let facts: [(&str, &dyn Display); 2] =
-                    [("login", &author), ("roles", &may.join(", "))];
-                Err(Complaint::with(ErrorReason::OtherRole, &facts))
+                    [("login", &author), ("roles", &allowed.join(", "))];
+                Err(ApiError::with(ErrorReason::OtherRole, &facts))
             }
         }
     }
 }
 
 /// Returns all served methods, in the form `PeopleService/Verify`.
-fn published() -> Vec<String> {
+fn served_methods() -> Vec<String> {
     let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET)
         .expect("the generated descriptors are valid");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
@@ -231,8 +235,10 @@ fn published() -> Vec<String> {
 }
 
 /// Returns a method that has no row, if any.
-pub(crate) fn unlisted() -> Option<String> {
-    published().into_iter().find(|method| Right::of(&format!("/cupo.v1.{method}")).is_none())
+pub(crate) fn method_without_rule() -> Option<String> {
+    served_methods()
+        .into_iter()
+        .find(|method| AccessRule::of(&format!("/cupo.v1.{method}")).is_none())
 }
 
 #[cfg(test)]
@@ -242,22 +248,22 @@ mod tests {
 
     #[test]
     fn every_method_has_one_row() {
-        assert_eq!(unlisted(), None);
+        assert_eq!(method_without_rule(), None);
         let listed = TABLE.iter().flat_map(|(service, rows)| {
             let methods = rows.iter().flat_map(|(_, methods)| methods.iter());
             methods.map(move |method| format!("{service}/{method}"))
         });
         let listed: Vec<String> = listed.collect();
-        let published: BTreeSet<String> = published().into_iter().collect();
-        assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), published);
-        assert_eq!(listed.len(), published.len(), "no method has two rows");
-        assert_eq!(Right::of("/cupo.v1.PeopleService/Everything"), None);
+        let served_methods: BTreeSet<String> = served_methods().into_iter().collect();
+        assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), served_methods);
+        assert_eq!(listed.len(), served_methods.len(), "no method has two rows");
+        assert_eq!(AccessRule::of("/cupo.v1.PeopleService/Everything"), None);
     }
 
     #[test]
     fn rejection_names_the_caller_and_the_allowed_roles() {
         let desk = Author { principal: 17, role: Role::Desk };
-        let right = Right::of("/cupo.v1.CapacityService/ReportCapacity")
+        let rule = AccessRule::of("/cupo.v1.CapacityService/ReportCapacity")
             .expect("the method has an access rule");
         let caller = Caller {
             author: desk,
@@ -265,23 +271,23 @@ mod tests {
             institution: None,
             person: None,
             verified: true,
-            issued: 0,
-            until: 0,
+            issued_at: 0,
+            expires_at: 0,
         };
-        let refused = right.judge(Some(&caller)).expect_err("a desk may not report capacity");
-        assert_eq!(refused.reason(), ErrorReason::OtherRole);
-        let told = refused.metadata();
-        assert_eq!((&*told["login"], &*told["roles"]), ("desk:17", "facility, operator"));
-        assert_eq!(right.judge(None), Err(ErrorReason::LoginMissing.into()));
+        let error = rule.authorize(Some(&caller)).expect_err("a desk may not report capacity");
+        assert_eq!(error.reason(), ErrorReason::OtherRole);
+        let metadata = error.metadata();
+        assert_eq!((&*metadata["login"], &*metadata["roles"]), ("desk:17", "facility, operator"));
+        assert_eq!(rule.authorize(None), Err(ErrorReason::LoginMissing.into()));
     }
 
     #[test]
     fn loopback_caller_claiming_a_desk_cannot_remove_nodes() {
         let desk = Author { principal: 1, role: Role::Desk };
         let operator = Author { principal: 1, role: Role::Operator };
-        let right =
-            Right::of("/cupo.v1.ClusterService/Remove").expect("the method has an access rule");
-        let covered = [None, Some(desk), Some(operator)].map(|author| right.believes(author));
+        let rule = AccessRule::of("/cupo.v1.ClusterService/Remove")
+            .expect("the method has an access rule");
+        let covered = [None, Some(desk), Some(operator)].map(|author| rule.may_claim(author));
         assert_eq!(covered, [true, false, true]);
     }
 }

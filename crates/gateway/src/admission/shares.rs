@@ -4,12 +4,12 @@
 //! count. Usage is derived from the ledger, so switching nodes or restarting does not reset a
 //! quota. Only commands in flight through other nodes are not counted.
 
-use crate::errors::Complaint;
-use crate::limits::{CALLERS_TIDY_INTERVAL, SHARES_STEP};
+use crate::errors::ApiError;
+use crate::limits::{CALLERS_EVICTION_INTERVAL, QUOTA_SCAN_STEP};
 use crate::settings::Settings;
 use ledger::model::{Author, Commitment, CommitmentId, RequestId, Role, Status};
 use ledger::operations::Terms;
-use ledger::{Act, Command, View};
+use ledger::{Command, Operation, View};
 use replica::{Instant, Replica};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
@@ -18,161 +18,165 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use wire::v1::ErrorReason;
 
 /// The quotas and their usage per caller.
-pub(crate) struct Shares {
+pub(crate) struct Quotas {
     citizen_places_max: usize,
     caller_holds_max: usize,
-    known: Mutex<Known>,
+    usage: Mutex<Usage>,
 }
 
-struct Known {
+struct Usage {
     /// The first commitment not yet scanned. Ids only increase.
     next: CommitmentId,
     /// All commitments that count against a quota, plus some stale ones.
     taken: BTreeSet<(Author, CommitmentId)>,
     /// The position of the sweep that removes stale entries from `taken`.
-    swept: Bound<(Author, CommitmentId)>,
-    asked: BTreeMap<Author, Vec<Asked>>,
-    tidied: Instant,
+    sweep_position: Bound<(Author, CommitmentId)>,
+    pending: BTreeMap<Author, Vec<PendingRequest>>,
+    last_eviction: Instant,
 }
 
 /// Places requested by a command in flight. They count until the ledger has its outcome or its
 /// deadline passes, so disconnecting frees nothing.
-struct Asked {
+struct PendingRequest {
     request: RequestId,
     places: usize,
-    until: Instant,
+    deadline: Instant,
 }
 
-impl Shares {
+impl Quotas {
     /// Creates the quotas from the settings.
     pub fn new(settings: &Settings) -> Self {
-        let known = Known {
+        let usage = Usage {
             next: CommitmentId(0),
             taken: BTreeSet::new(),
-            swept: Bound::Unbounded,
-            asked: BTreeMap::new(),
-            tidied: Instant::now(),
+            sweep_position: Bound::Unbounded,
+            pending: BTreeMap::new(),
+            last_eviction: Instant::now(),
         };
         let Settings { citizen_places_max, caller_holds_max, .. } = *settings;
-        Self { citizen_places_max, caller_holds_max, known: Mutex::new(known) }
+        Self { citizen_places_max, caller_holds_max, usage: Mutex::new(usage) }
     }
 
     /// Returns the number of places that a command adds to its author's usage; `None` if quotas do
     /// not apply.
-    pub fn wanted(command: &Command) -> Option<usize> {
+    pub fn places_requested(command: &Command) -> Option<usize> {
         let is_citizen = command.author.is_some_and(|author| author.role == Role::Citizen);
-        match &command.act {
-            Act::Hold(hold) if is_citizen || hold.terms != Terms::Book => Some(hold.legs.len()),
-            Act::BookSeries(series) if is_citizen => Some(series.starts.len()),
-            Act::JoinWaiting(_) if is_citizen => Some(1),
+        match &command.operation {
+            Operation::Hold(hold) if is_citizen || hold.terms != Terms::Book => {
+                Some(hold.items.len())
+            }
+            Operation::BookSeries(series) if is_citizen => Some(series.starts.len()),
+            Operation::JoinWaiting(_) if is_citizen => Some(1),
             // A waiting list may have created the hold beyond the citizen's quota.
-            Act::Confirm(_) if is_citizen => Some(0),
+            Operation::Confirm(_) if is_citizen => Some(0),
             _ => None,
         }
     }
 
     /// Catches up with the ledger in small steps, so as not to block other calls.
-    pub async fn follow(&self, replica: &Replica) {
-        while !replica.look_up(|view| self.known().follow(view)) {
+    pub async fn catch_up(&self, replica: &Replica) {
+        while !replica.look_up(|view| self.usage().catch_up(view)) {
             tokio::task::yield_now().await;
         }
     }
 
     /// Rejects an author's commands that exceed the quota, and counts the others. `view` must be
     /// the node's newest. A repeated request counts once.
-    pub fn judge(
+    pub fn enforce(
         &self,
         view: &View,
         author: Author,
         commands: &[Command],
-        against: &mut [Option<Complaint>],
-        until: Instant,
+        errors: &mut [Option<ApiError>],
+        deadline: Instant,
     ) {
         let max = match author.role {
             Role::Citizen => self.citizen_places_max,
             _ => self.caller_holds_max,
         };
-        let mut known = self.known();
-        while !known.follow(view) {}
-        let taken = known.count(view, author);
-        let asked = known.asked(view, author);
-        let mut has = taken + asked.iter().map(|one| one.places).sum::<usize>();
-        for (command, against) in commands.iter().zip(against) {
-            let (request, Some(wanted)) = (command.request, Self::wanted(command)) else {
+        let mut usage = self.usage();
+        while !usage.catch_up(view) {}
+        let taken = usage.count(view, author);
+        let pending = usage.pending(view, author);
+        let mut used = taken + pending.iter().map(|entry| entry.places).sum::<usize>();
+        for (command, errors) in commands.iter().zip(errors) {
+            let (request, Some(requested)) = (command.request, Self::places_requested(command))
+            else {
                 continue;
             };
-            if against.is_some() || view.receipt(&request).is_some() {
+            if errors.is_some() || view.cached_outcome(&request).is_some() {
                 continue;
             }
-            let mut places = wanted;
-            for before in asked.iter_mut().filter(|one| one.request == request) {
-                places = places.saturating_sub(before.places);
-                before.until = before.until.max(until);
+            let mut places = requested;
+            for earlier in pending.iter_mut().filter(|entry| entry.request == request) {
+                places = places.saturating_sub(earlier.places);
+                earlier.deadline = earlier.deadline.max(deadline);
             }
-            if (places > 0 || wanted == 0) && has + places > max {
+            if (places > 0 || requested == 0) && used + places > max {
                 let facts: [(&str, &dyn Display); 2] = [("login", &author), ("max", &max)];
-                *against = Some(Complaint::with(ErrorReason::TooManyPlaces, &facts));
+                *errors = Some(ApiError::with(ErrorReason::TooManyPlaces, &facts));
             } else if places > 0 {
-                has += places;
-                asked.push(Asked { request, places, until });
+                used += places;
+                pending.push(PendingRequest { request, places, deadline });
             }
         }
     }
 
-    fn known(&self) -> MutexGuard<'_, Known> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+    fn usage(&self) -> MutexGuard<'_, Usage> {
+        self.usage.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl Known {
+impl Usage {
     /// Scans a batch of new commitments, and returns whether it has caught up.
-    fn follow(&mut self, view: &View) -> bool {
+    fn catch_up(&mut self, view: &View) -> bool {
         let mut seen = 0;
-        for (id, commitment) in view.commitments_from(self.next).take(SHARES_STEP) {
+        for (id, commitment) in view.commitments_from(self.next).take(QUOTA_SCAN_STEP) {
             (self.next, seen) = (CommitmentId(id.0 + 1), seen + 1);
-            if let Some(author) = counted_for(commitment) {
+            if let Some(author) = quota_owner(commitment) {
                 self.taken.insert((author, id));
                 // Sweep two entries per insert, so that eviction keeps up.
                 self.sweep(view);
                 self.sweep(view);
             }
         }
-        seen < SHARES_STEP
+        seen < QUOTA_SCAN_STEP
     }
 
     fn sweep(&mut self, view: &View) {
-        let next = self.taken.range((self.swept, Bound::Unbounded)).next().copied();
-        self.swept = next.map_or(Bound::Unbounded, Bound::Excluded);
-        if let Some(over) = next.filter(|(_, id)| !counts(view, *id)) {
-            self.taken.remove(&over);
+        let next = self.taken.range((self.sweep_position, Bound::Unbounded)).next().copied();
+        self.sweep_position = next.map_or(Bound::Unbounded, Bound::Excluded);
+        if let Some(stale) = next.filter(|(_, id)| !counts(view, *id)) {
+            self.taken.remove(&stale);
         }
     }
 
     fn count(&mut self, view: &View, author: Author) -> usize {
-        let theirs = (author, CommitmentId(0))..=(author, CommitmentId(u64::MAX));
-        self.taken.extract_if(theirs.clone(), |(_, id)| !counts(view, *id)).for_each(drop);
-        self.taken.range(theirs).count()
+        let author_range = (author, CommitmentId(0))..=(author, CommitmentId(u64::MAX));
+        self.taken.extract_if(author_range.clone(), |(_, id)| !counts(view, *id)).for_each(drop);
+        self.taken.range(author_range).count()
     }
 
     /// Returns an author's requests in flight.
-    fn asked(&mut self, view: &View, author: Author) -> &mut Vec<Asked> {
+    fn pending(&mut self, view: &View, author: Author) -> &mut Vec<PendingRequest> {
         let now = Instant::now();
-        if now >= self.tidied + CALLERS_TIDY_INTERVAL {
-            self.tidied = now;
-            self.asked.retain(|_, asked| asked.iter().any(|one| now < one.until));
+        if now >= self.last_eviction + CALLERS_EVICTION_INTERVAL {
+            self.last_eviction = now;
+            self.pending.retain(|_, pending| pending.iter().any(|entry| now < entry.deadline));
         }
-        let asked = self.asked.entry(author).or_default();
-        asked.retain(|one| now < one.until && view.receipt(&one.request).is_none());
-        asked
+        let pending = self.pending.entry(author).or_default();
+        pending
+            .retain(|entry| now < entry.deadline && view.cached_outcome(&entry.request).is_none());
+        pending
     }
 }
 
 fn counts(view: &View, id: CommitmentId) -> bool {
-    view.commitment(id).and_then(counted_for).is_some()
+    view.commitment(id).and_then(quota_owner).is_some()
 }
 
 /// Returns the author whose quota a commitment counts against. Referrals have a separate limit.
-fn counted_for(commitment: &Commitment) -> Option<Author> {
+fn quota_owner(commitment: &Commitment) -> Option<Author> {
     let author = commitment.author.filter(|_| commitment.referral().is_none())?;
     match commitment.status {
         Status::Held => Some(author),

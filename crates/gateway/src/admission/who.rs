@@ -2,14 +2,14 @@
 //! OCIMB000011` and `x-cupo-person:` with a person id. Credentials take precedence, and the headers
 //! must agree with them.
 
-use super::Proof;
-use super::proof::{ENDED, unproven};
-use crate::admission::rights::{Reach, Right};
-use crate::errors::Complaint;
-use auth::Unproven;
+use super::Authentication;
+use super::proof::{REVOKED, unauthenticated};
+use crate::admission::rights::{AccessRule, AccessScope};
+use crate::errors::ApiError;
+use auth::AuthError;
 use i18n::t;
 use ledger::model::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
-use ledger::{Refusal, View};
+use ledger::{Rejection, View};
 use prost::bytes::Bytes;
 use std::fmt::Display;
 use std::num::NonZeroU128;
@@ -21,7 +21,7 @@ use wire::{FieldError, Problem, v1};
 
 /// The caller of a call, independent of its request message.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Who {
+pub(crate) struct CallerIdentity {
     /// The author. For unauthenticated loopback callers, the request message can override it.
     pub author: Option<Author>,
     /// The caller's facility.
@@ -32,44 +32,48 @@ pub(crate) struct Who {
     pub person: Option<PersonId>,
     /// Whether the request carries that person's valid signed credential.
     pub credential_presented: bool,
-    /// The citizen's own person id, when acting for another person. [`Who::holds`] checks that this
+    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`] checks that this
     /// is allowed.
     pub representative: Option<PersonId>,
     /// Whether a helper of that person may make this call.
-    pub helpers: bool,
+    pub allows_helpers: bool,
     /// How the call is authenticated.
-    pub proof: Proof,
+    pub authentication: Authentication,
     /// Whether the caller may use this method only on their own resources.
     pub own_only: bool,
 }
 
-impl Who {
+impl CallerIdentity {
     /// Reads the caller context and checks that the caller may call the method.
-    pub fn read(metadata: &MetadataMap, extensions: &Extensions) -> Result<Self, Complaint> {
-        let said = Self::said(metadata)?;
-        let proof = extensions.get::<Proof>().copied().unwrap_or_default();
-        let right = extensions.get::<Right>().ok_or(Refusal::RoleMissing)?;
-        if proof == Proof::Word {
-            return if right.believes(said.author) {
-                Ok(said)
+    pub fn read(metadata: &MetadataMap, extensions: &Extensions) -> Result<Self, ApiError> {
+        let claimed = Self::from_headers(metadata)?;
+        let authentication = extensions.get::<Authentication>().copied().unwrap_or_default();
+        let rule = extensions.get::<AccessRule>().ok_or(Rejection::RoleMissing)?;
+        if authentication == Authentication::TrustedLoopback {
+            return if rule.may_claim(claimed.author) {
+                Ok(claimed)
             } else {
-                Err(Refusal::RoleMissing.into())
+                Err(Rejection::RoleMissing.into())
             };
         }
-        let who = said.proven_by(proof)?;
-        right.judge(proof.caller())?;
-        Ok(Self { own_only: right.reach(who.author) == Reach::Own, helpers: right.helpers, ..who })
+        let caller = claimed.authenticated_by(authentication)?;
+        rule.authorize(authentication.caller())?;
+        Ok(Self {
+            own_only: rule.scope(caller.author) == AccessScope::Own,
+            allows_helpers: rule.allows_helpers,
+            ..caller
+        })
     }
 
     /// Reads the identity headers.
-    fn said(metadata: &MetadataMap) -> Result<Self, Complaint> {
+    fn from_headers(metadata: &MetadataMap) -> Result<Self, ApiError> {
         let text = |key| metadata.get(key).map(|value| value.to_str().unwrap_or("?"));
         Ok(Self {
             author: text("x-cupo-author").map(author).transpose()?,
             facility: text("x-cupo-facility")
                 .map(|code| {
-                    let wrong = |error| FieldError::new("x-cupo-facility", Problem::Clues(error));
-                    Clues::parse(code).map_err(wrong)
+                    let invalid = |error| FieldError::new("x-cupo-facility", Problem::Clues(error));
+                    Clues::parse(code).map_err(invalid)
                 })
                 .transpose()?,
             person: text("x-cupo-person").map(person).transpose()?,
@@ -79,36 +83,41 @@ impl Who {
 
     /// Checks the headers against the credentials. Staff may specify the patient, and an operator
     /// the facility, so that facilities without credentials can be served by telephone.
-    fn proven_by(self, proof: Proof) -> Result<Self, Complaint> {
-        let Some(caller) = proof.caller() else {
-            let names = self.author.is_some() || self.facility.is_some() || self.person.is_some();
-            return if names {
+    fn authenticated_by(self, authentication: Authentication) -> Result<Self, ApiError> {
+        let Some(caller) = authentication.caller() else {
+            let claims_identity =
+                self.author.is_some() || self.facility.is_some() || self.person.is_some();
+            return if claims_identity {
                 Err(ErrorReason::LoginMissing.into())
             } else {
-                Ok(Self { proof, ..Self::default() })
+                Ok(Self { authentication, ..Self::default() })
             };
         };
-        let mine = caller.author;
-        same_author(mine, self.author)?;
-        let stands_for_others = mine.role == Role::Operator && caller.facility.is_none();
-        if self.facility.is_some() && self.facility != caller.facility && !stands_for_others {
-            let login = caller.facility.map_or_else(|| mine.to_string(), |own| own.to_string());
-            let asked = self.facility.map(|asked| asked.to_string()).unwrap_or_default();
-            let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &asked)];
-            return Err(Complaint::with(ErrorReason::NotYourFacility, &facts));
+        let own_author = caller.author;
+        same_author(own_author, self.author)?;
+        let may_act_for_any_facility =
+            own_author.role == Role::Operator && caller.facility.is_none();
+        if self.facility.is_some() && self.facility != caller.facility && !may_act_for_any_facility
+        {
+            let login =
+                caller.facility.map_or_else(|| own_author.to_string(), |own| own.to_string());
+            let requested =
+                self.facility.map(|requested| requested.to_string()).unwrap_or_default();
+            let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &requested)];
+            return Err(ApiError::with(ErrorReason::NotYourFacility, &facts));
         }
-        let is_citizen = mine.role == Role::Citizen;
+        let is_citizen = own_author.role == Role::Citizen;
         let for_another = is_citizen && self.person.is_some() && self.person != caller.person;
         if for_another && !(caller.verified && caller.person.is_some()) {
-            return Err(Complaint::with(ErrorReason::NotYourself, &[("login", &mine)]));
+            return Err(ApiError::with(ErrorReason::NotYourself, &[("login", &own_author)]));
         }
         Ok(Self {
-            author: Some(mine),
+            author: Some(own_author),
             facility: caller.facility.or(self.facility),
             institution: caller.institution,
             person: if is_citizen { self.person.or(caller.person) } else { self.person },
             representative: caller.person.filter(|_| for_another),
-            proof,
+            authentication,
             ..Self::default()
         })
     }
@@ -117,73 +126,77 @@ impl Who {
     /// outlive it.
     ///
     /// # Errors
-    /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Refusal::OnlyThePerson`]
+    /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Rejection::OnlyThePerson`]
     /// if the caller may not act for the specified person; [`ErrorReason::NotYourFacility`] if the
     /// credentials name a facility of another institution.
-    pub fn holds(&self, view: &View, now: Moment) -> Result<(), Complaint> {
-        let Some(caller) = self.proof.caller() else { return Ok(()) };
-        if Moment::from_seconds(caller.until) <= now {
-            return Err(Unproven::Expired.into());
+    pub fn check_valid(&self, view: &View, now: Moment) -> Result<(), ApiError> {
+        let Some(caller) = self.authentication.caller() else { return Ok(()) };
+        if Moment::from_seconds(caller.expires_at) <= now {
+            return Err(AuthError::Expired.into());
         }
         // An institution's identity provider cannot vouch for another institution's hospitals.
         if let Some((clues, own)) = caller.facility.zip(caller.institution)
-            && let Some(known) = view.resolve(&clues).and_then(|id| view.facility(id))
-            && known.profile.institution != own
+            && let Some(record) = view.resolve(&clues).and_then(|id| view.facility(id))
+            && record.profile.institution != own
         {
             let facts: [(&str, &dyn Display); 2] = [("login", &own), ("asked", &clues)];
-            return Err(Complaint::with(ErrorReason::NotYourFacility, &facts));
+            return Err(ApiError::with(ErrorReason::NotYourFacility, &facts));
         }
         if let Some((person, representative)) = self.person.zip(self.representative) {
-            let none = || Complaint::with(ErrorReason::NotYourself, &[("login", &caller.author)]);
-            let known = view.representation(person, representative, now).ok_or_else(none)?;
-            if known.kind == RepresentationKind::Helper && !self.helpers {
-                return Err(Refusal::OnlyThePerson.into());
+            let not_represented =
+                || ApiError::with(ErrorReason::NotYourself, &[("login", &caller.author)]);
+            let record =
+                view.representation(person, representative, now).ok_or_else(not_represented)?;
+            if record.kind == RepresentationKind::Helper && !self.allows_helpers {
+                return Err(Rejection::OnlyThePerson.into());
             }
         }
-        let is_token = matches!(self.proof, Proof::Token(_));
-        let ended = view.logins_ended(caller.author).filter(|_| is_token);
-        match ended {
-            Some(ended) if Moment::from_seconds(caller.issued) <= ended => Err(unproven(ENDED)),
+        let is_token = matches!(self.authentication, Authentication::Token(_));
+        let revoked_at = view.tokens_revoked_at(caller.author).filter(|_| is_token);
+        match revoked_at {
+            Some(revoked_at) if Moment::from_seconds(caller.issued_at) <= revoked_at => {
+                Err(unauthenticated(REVOKED))
+            }
             _ => Ok(()),
         }
     }
 
     /// Returns the authenticated author; `None` for unauthenticated callers.
-    pub fn proven(&self) -> Option<Author> {
-        self.proof.caller().map(|caller| caller.author)
+    pub fn authenticated(&self) -> Option<Author> {
+        self.authentication.caller().map(|caller| caller.author)
     }
 
     /// Returns the author: from the credentials, or else the message, or else the header.
     ///
     /// # Errors
     /// If the message specifies an author other than the caller.
-    pub fn author(&self, said: Option<&v1::Author>) -> Result<Option<Author>, Complaint> {
-        let said = request::author(said)?;
-        match (self.proof, self.author) {
-            (Proof::Word, mine) => Ok(said.or(mine)),
-            (_, Some(mine)) => same_author(mine, said).map(|()| Some(mine)),
-            (_, None) if said.is_some() => Err(ErrorReason::LoginMissing.into()),
+    pub fn author(&self, specified: Option<&v1::Author>) -> Result<Option<Author>, ApiError> {
+        let specified = request::author(specified)?;
+        match (self.authentication, self.author) {
+            (Authentication::TrustedLoopback, own_author) => Ok(specified.or(own_author)),
+            (_, Some(own_author)) => same_author(own_author, specified).map(|()| Some(own_author)),
+            (_, None) if specified.is_some() => Err(ErrorReason::LoginMissing.into()),
             (_, None) => Ok(None),
         }
     }
 
     /// Returns the patient of a request. For a citizen it defaults to the call's person.
-    pub fn patient(&self, named: Bytes) -> Bytes {
-        match self.proven() {
-            Some(Author { role: Role::Citizen, .. }) if named.is_empty() => {
+    pub fn patient(&self, specified: Bytes) -> Bytes {
+        match self.authenticated() {
+            Some(Author { role: Role::Citizen, .. }) if specified.is_empty() => {
                 request::person_bytes(self.person)
             }
-            _ => named,
+            _ => specified,
         }
     }
 }
 
 /// Rejects a specified author that differs from the authenticated one.
-fn same_author(mine: Author, named: Option<Author>) -> Result<(), Complaint> {
-    match named {
-        Some(other) if other != mine => {
-            let facts: [(&str, &dyn Display); 2] = [("login", &mine), ("asked", &other)];
-            Err(Complaint::with(ErrorReason::OtherAuthor, &facts))
+fn same_author(own_author: Author, specified: Option<Author>) -> Result<(), ApiError> {
+    match specified {
+        Some(other) if other != own_author => {
+            let facts: [(&str, &dyn Display); 2] = [("login", &own_author), ("asked", &other)];
+            Err(ApiError::with(ErrorReason::OtherAuthor, &facts))
         }
         _ => Ok(()),
     }

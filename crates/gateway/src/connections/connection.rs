@@ -19,32 +19,32 @@ const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
 /// The terms on which a connection is accepted.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Welcome {
+pub(super) enum Acceptance {
     /// Within the limit: it stays open if its handshake completes by this time.
-    Until(Instant),
+    WithinLimit(Instant),
     /// Over the limit: its calls get an error, and then it is closed.
-    None {
+    OverLimit {
         /// When the connection is closed.
-        until: Instant,
+        deadline: Instant,
     },
 }
 
-impl Welcome {
+impl Acceptance {
     /// Returns when the connection closes if it is over the limit or its handshake is incomplete.
-    pub fn until(self) -> Instant {
+    pub fn deadline(self) -> Instant {
         match self {
-            Self::Until(until) | Self::None { until } => until,
+            Self::WithinLimit(deadline) | Self::OverLimit { deadline } => deadline,
         }
     }
 }
 
 /// Information about a call's connection.
 #[derive(Clone, Debug)]
-pub struct Visitor {
+pub struct ConnectionInfo {
     /// The peer's address, if known.
     pub address: Option<SocketAddr>,
     /// Whether the connection is within the limit. If not, every call is rejected.
-    pub seated: bool,
+    pub within_limit: bool,
     /// The peer's verified certificate, if it presented one.
     pub certificate: Option<Arc<Certificate>>,
 }
@@ -52,39 +52,40 @@ pub struct Visitor {
 /// A connection and its permit.
 pub struct Connection {
     stream: Stream,
-    visitor: Visitor,
+    info: ConnectionInfo,
     /// The number of preface bytes not yet received.
-    ungreeted: usize,
+    preface_remaining: usize,
     /// The timer that closes the connection; `None` once it is cancelled.
-    end: Option<Pin<Box<Sleep>>>,
+    close_timer: Option<Pin<Box<Sleep>>>,
     /// Whether the task has yielded to other ready tasks before the next write.
-    gathered: bool,
+    yielded: bool,
     /// Whether its first bytes differ from the preface of HTTP/2.
     is_http_1: bool,
     /// Set once its sending side is shut down.
     linger: Option<Linger>,
-    _seat: OwnedSemaphorePermit,
+    _permit: OwnedSemaphorePermit,
 }
 
 impl Connection {
     pub(super) fn new(
         stream: Stream,
         address: Option<SocketAddr>,
-        seat: OwnedSemaphorePermit,
-        welcome: Welcome,
+        permit: OwnedSemaphorePermit,
+        acceptance: Acceptance,
     ) -> Self {
-        let seated = matches!(welcome, Welcome::Until(_));
-        let visitor = Visitor { address, seated, certificate: stream.certificate().cloned() };
-        let end = Some(Box::pin(tokio::time::sleep_until(welcome.until())));
+        let within_limit = matches!(acceptance, Acceptance::WithinLimit(_));
+        let info =
+            ConnectionInfo { address, within_limit, certificate: stream.certificate().cloned() };
+        let close_timer = Some(Box::pin(tokio::time::sleep_until(acceptance.deadline())));
         Self {
             stream,
-            visitor,
-            ungreeted: PREFACE.len(),
-            end,
-            gathered: false,
+            info,
+            preface_remaining: PREFACE.len(),
+            close_timer,
+            yielded: false,
             is_http_1: false,
             linger: None,
-            _seat: seat,
+            _permit: permit,
         }
     }
 }
@@ -92,9 +93,9 @@ impl Connection {
 impl Connection {
     /// Yields once before a burst of writes. The responses to a batch become ready together;
     /// without yielding, each would be sent in its own write.
-    fn poll_gathered(&mut self, context: &Context<'_>) -> Poll<()> {
-        if !self.gathered {
-            self.gathered = true;
+    fn poll_yield(&mut self, context: &Context<'_>) -> Poll<()> {
+        if !self.yielded {
+            self.yielded = true;
             context.waker().wake_by_ref();
             return Poll::Pending;
         }
@@ -103,10 +104,10 @@ impl Connection {
 }
 
 impl Connected for Connection {
-    type ConnectInfo = Visitor;
+    type ConnectInfo = ConnectionInfo;
 
-    fn connect_info(&self) -> Visitor {
-        self.visitor.clone()
+    fn connect_info(&self) -> ConnectionInfo {
+        self.info.clone()
     }
 }
 
@@ -116,7 +117,7 @@ impl AsyncRead for Connection {
         context: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        if let Some(end) = &mut self.end
+        if let Some(end) = &mut self.close_timer
             && end.as_mut().poll(context).is_ready()
         {
             // Report end of stream, as if the peer had closed.
@@ -124,13 +125,13 @@ impl AsyncRead for Connection {
         }
         let before = buffer.filled().len();
         let read = Pin::new(&mut self.stream).poll_read(context, buffer);
-        if self.ungreeted > 0 {
-            let (new, due) =
-                (&buffer.filled()[before..], &PREFACE[PREFACE.len() - self.ungreeted..]);
-            self.is_http_1 |= new.iter().zip(due).any(|(new, due)| new != due);
-            self.ungreeted = self.ungreeted.saturating_sub(new.len());
-            if self.ungreeted == 0 && self.visitor.seated {
-                self.end = None;
+        if self.preface_remaining > 0 {
+            let (new, expected) =
+                (&buffer.filled()[before..], &PREFACE[PREFACE.len() - self.preface_remaining..]);
+            self.is_http_1 |= new.iter().zip(expected).any(|(new, expected)| new != expected);
+            self.preface_remaining = self.preface_remaining.saturating_sub(new.len());
+            if self.preface_remaining == 0 && self.info.within_limit {
+                self.close_timer = None;
             }
         }
         read
@@ -145,12 +146,12 @@ impl AsyncWrite for Connection {
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        ready!(self.poll_gathered(context));
+        ready!(self.poll_yield(context));
         Pin::new(&mut self.stream).poll_write(context, bytes)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        self.gathered = false;
+        self.yielded = false;
         Pin::new(&mut self.stream).poll_flush(context)
     }
 
@@ -158,7 +159,7 @@ impl AsyncWrite for Connection {
         if self.linger.is_none() {
             ready!(Pin::new(&mut self.stream).poll_shutdown(context))?;
             // HTTP/2 rejects a request without closing its connection.
-            let end = self.end.as_ref().map(|end| end.deadline());
+            let end = self.close_timer.as_ref().map(|end| end.deadline());
             self.linger = self.is_http_1.then(|| Linger::new(end));
         }
         let Self { stream, linger, .. } = &mut *self;
@@ -183,9 +184,9 @@ mod tests {
         let address = listener.local_addr().expect("the listener is bound");
         let (_client, accepted) = tokio::join!(TcpStream::connect(address), listener.accept());
         let (stream, _) = accepted.expect("accept a connection");
-        let seat = Arc::new(Semaphore::new(1)).acquire_owned().await.expect("acquire a permit");
-        let welcome = Welcome::Until(Instant::now() + Duration::from_secs(60));
-        let mut connection = Connection::new(stream.into(), None, seat, welcome);
+        let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.expect("acquire a permit");
+        let acceptance = Acceptance::WithinLimit(Instant::now() + Duration::from_secs(60));
+        let mut connection = Connection::new(stream.into(), None, permit, acceptance);
         let mut context = Context::from_waker(Waker::noop());
         for burst in 0..2 {
             for (write, expected) in [false, true, true].into_iter().enumerate() {

@@ -8,11 +8,11 @@
 mod connection;
 mod linger;
 
-pub use connection::{Connection, Visitor};
+pub use connection::{Connection, ConnectionInfo};
 
-use crate::limits::{ACCEPT_PAUSE, GREETING_TIMEOUT, TOLD_CONNECTIONS_MAX, TOLD_TIMEOUT};
+use crate::limits::{ACCEPT_PAUSE, HANDSHAKE_TIMEOUT, OVERFLOW_CONNECTIONS_MAX, OVERFLOW_TIMEOUT};
 use auth::Acceptor;
-use connection::Welcome;
+use connection::Acceptance;
 use futures::{Stream, stream};
 use std::io;
 use std::sync::Arc;
@@ -22,15 +22,15 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 /// A listener with a limit on open connections.
-struct Gate {
+struct LimitedListener {
     listener: TcpListener,
     /// The TLS acceptor; `None` if all connections are plaintext.
     acceptor: Option<Acceptor>,
     /// TLS handshakes in progress, each holding a permit.
-    greeting: JoinSet<Option<Connection>>,
-    seats: Arc<Semaphore>,
+    handshakes: JoinSet<Option<Connection>>,
+    permits: Arc<Semaphore>,
     /// Permits for over-limit connections, which only receive an error.
-    stools: Arc<Semaphore>,
+    overflow_permits: Arc<Semaphore>,
     /// Whether a connection was rejected since a permit was last free, so that this is logged only
     /// once.
     is_full: bool,
@@ -43,21 +43,28 @@ pub fn connections(
     open_max: usize,
     acceptor: Option<Acceptor>,
 ) -> impl Stream<Item = io::Result<Connection>> + Send {
-    let seats = |count: usize| Arc::new(Semaphore::new(count.min(Semaphore::MAX_PERMITS)));
-    let (seats, stools) = (seats(open_max), seats(TOLD_CONNECTIONS_MAX));
-    let greeting = JoinSet::new();
-    let gate = Gate { listener, acceptor, greeting, seats, stools, is_full: false };
-    stream::unfold(gate, |mut gate| async move {
-        let connection = gate.next().await;
-        Some((Ok(connection), gate))
+    let permits = |count: usize| Arc::new(Semaphore::new(count.min(Semaphore::MAX_PERMITS)));
+    let (permits, overflow_permits) = (permits(open_max), permits(OVERFLOW_CONNECTIONS_MAX));
+    let handshakes = JoinSet::new();
+    let state = LimitedListener {
+        listener,
+        acceptor,
+        handshakes,
+        permits,
+        overflow_permits,
+        is_full: false,
+    };
+    stream::unfold(state, |mut state| async move {
+        let connection = state.next().await;
+        Some((Ok(connection), state))
     })
 }
 
-impl Gate {
+impl LimitedListener {
     async fn next(&mut self) -> Connection {
         loop {
             let accepted = tokio::select! {
-                Some(greeted) = self.greeting.join_next() => match greeted {
+                Some(finished) = self.handshakes.join_next() => match finished {
                     Ok(Some(connection)) => return connection,
                     _ => continue,
                 },
@@ -65,17 +72,17 @@ impl Gate {
             };
             match accepted {
                 Ok((stream, _)) => {
-                    let Some((seat, welcome)) = self.seat() else { continue };
+                    let Some((permit, acceptance)) = self.acquire_permit() else { continue };
                     // Otherwise Nagle's algorithm delays small messages.
                     drop(stream.set_nodelay(true));
                     let Some(acceptor) = self.acceptor.clone() else {
                         let address = stream.peer_addr().ok();
-                        return Connection::new(stream.into(), address, seat, welcome);
+                        return Connection::new(stream.into(), address, permit, acceptance);
                     };
-                    self.greeting.spawn(greet(acceptor, stream, seat, welcome));
+                    self.handshakes.spawn(handshake(acceptor, stream, permit, acceptance));
                 }
                 // The client disconnected before the connection was accepted.
-                Err(error) if is_its_own(&error) => {}
+                Err(error) if is_connection_error(&error) => {}
                 Err(error) => {
                     tracing::warn!(%error, "failed to accept a connection; pausing");
                     tokio::time::sleep(ACCEPT_PAUSE).await;
@@ -85,31 +92,31 @@ impl Gate {
     }
 
     /// Takes a regular or an overflow permit. With neither, the connection is closed.
-    fn seat(&mut self) -> Option<(OwnedSemaphorePermit, Welcome)> {
+    fn acquire_permit(&mut self) -> Option<(OwnedSemaphorePermit, Acceptance)> {
         let now = Instant::now();
-        if let Ok(seat) = Arc::clone(&self.seats).try_acquire_owned() {
+        if let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() {
             self.is_full = false;
-            return Some((seat, Welcome::Until(now + GREETING_TIMEOUT)));
+            return Some((permit, Acceptance::WithinLimit(now + HANDSHAKE_TIMEOUT)));
         }
         if !self.is_full {
             self.is_full = true;
             tracing::warn!("connection limit reached; rejecting new connections");
         }
-        let stool = Arc::clone(&self.stools).try_acquire_owned().ok()?;
-        Some((stool, Welcome::None { until: now + TOLD_TIMEOUT }))
+        let overflow_permit = Arc::clone(&self.overflow_permits).try_acquire_owned().ok()?;
+        Some((overflow_permit, Acceptance::OverLimit { deadline: now + OVERFLOW_TIMEOUT }))
     }
 }
 
 /// Performs the TLS handshake within the connection's handshake deadline.
-async fn greet(
+async fn handshake(
     acceptor: Acceptor,
     stream: TcpStream,
-    seat: OwnedSemaphorePermit,
-    welcome: Welcome,
+    permit: OwnedSemaphorePermit,
+    acceptance: Acceptance,
 ) -> Option<Connection> {
     let address = stream.peer_addr().ok();
-    match tokio::time::timeout_at(welcome.until(), acceptor.take(stream)).await {
-        Ok(Ok(stream)) => Some(Connection::new(stream, address, seat, welcome)),
+    match tokio::time::timeout_at(acceptance.deadline(), acceptor.accept(stream)).await {
+        Ok(Ok(stream)) => Some(Connection::new(stream, address, permit, acceptance)),
         Ok(Err(error)) => {
             tracing::debug!(%error, ?address, "TLS handshake failed");
             None
@@ -119,7 +126,7 @@ async fn greet(
 }
 
 /// Returns whether the error affects only one connection, not the listener.
-fn is_its_own(error: &io::Error) -> bool {
+fn is_connection_error(error: &io::Error) -> bool {
     use io::ErrorKind::{ConnectionAborted, ConnectionReset, Interrupted, TimedOut};
     matches!(error.kind(), ConnectionAborted | ConnectionReset | Interrupted | TimedOut)
 }
@@ -127,20 +134,20 @@ fn is_its_own(error: &io::Error) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use auth::{Authority, Certified, Outgoing, Tls, TlsFiles};
+    use auth::{Authority, ClientTls, Subject, Tls, TlsFiles};
     use futures::StreamExt;
     use std::time::Duration;
     use tokio::io::AsyncWriteExt;
     use tonic::transport::server::Connected;
 
     /// The first byte of a TLS handshake.
-    const BEGINS: &[u8] = &[0x16];
+    const HANDSHAKE_START: &[u8] = &[0x16];
 
     #[tokio::test]
     async fn stalled_handshake_blocks_no_other_and_times_out() {
         let folder = tempfile::tempdir().expect("create a temporary directory");
-        let authority = Authority::make(folder.path(), "three").expect("create the CA");
-        let node = Certified::Node { cluster: "three".to_owned(), node: 1 };
+        let authority = Authority::create(folder.path(), "three").expect("create the CA");
+        let node = Subject::Node { cluster: "three".to_owned(), node: 1 };
         let issued = authority.issue(node.clone(), &[], 30).expect("issue a certificate").file;
         let (key, authorities) = (issued.with_extension("key"), authority.file());
         let revoked = authority.revoked_file();
@@ -150,27 +157,31 @@ mod tests {
         let address = listener.local_addr().expect("the listener is bound");
         let mut incoming = Box::pin(connections(listener, 2, Some(acceptor)));
 
-        let mut stalls = TcpStream::connect(address).await.expect("connect to the listener");
-        stalls.write_all(BEGINS).await.expect("send the first byte");
-        let tls = Outgoing::new(Some(&authority.file()), None).expect("a valid CA file");
+        let mut stalled = TcpStream::connect(address).await.expect("connect to the listener");
+        stalled.write_all(HANDSHAKE_START).await.expect("send the first byte");
+        let tls = ClientTls::new(Some(&authority.file()), None).expect("a valid CA file");
         let address = address.to_string();
-        let soon = Duration::from_secs(5);
-        let (called, taken) = tokio::join!(tls.reach(&address), async {
-            tokio::time::timeout(soon, incoming.next()).await
+        let timeout = Duration::from_secs(5);
+        let (client, accepted) = tokio::join!(tls.connect(&address), async {
+            tokio::time::timeout(timeout, incoming.next()).await
         });
-        let _called = called.expect("the stalled handshake does not block this one");
-        let taken = taken
+        let _client = client.expect("the stalled handshake does not block this one");
+        let accepted = accepted
             .expect("the connection is accepted in time")
             .expect("the listener is still open")
             .expect("accept succeeds");
-        assert!(taken.connect_info().seated);
+        assert!(accepted.connect_info().within_limit);
 
         // The stalled handshake times out and releases its permit.
-        let next = tokio::time::timeout(GREETING_TIMEOUT + Duration::from_secs(1), incoming.next());
+        let next =
+            tokio::time::timeout(HANDSHAKE_TIMEOUT + Duration::from_secs(1), incoming.next());
         assert!(next.await.is_err(), "no other connection arrives");
-        let (called, taken) = tokio::join!(tls.reach(&address), incoming.next());
-        called.expect("the handshake succeeds");
-        let taken = taken.expect("the listener is still open").expect("accept succeeds");
-        assert!(taken.connect_info().seated, "the stalled connection's permit was released");
+        let (client, accepted) = tokio::join!(tls.connect(&address), incoming.next());
+        client.expect("the handshake succeeds");
+        let accepted = accepted.expect("the listener is still open").expect("accept succeeds");
+        assert!(
+            accepted.connect_info().within_limit,
+            "the stalled connection's permit was released"
+        );
     }
 }

@@ -1,46 +1,46 @@
 //! Conversions from the errors of lower layers to API errors.
 
-use super::Complaint;
+use super::ApiError;
 use i18n::t;
-use ledger::Refusal;
+use ledger::Rejection;
 use replica::history::HistoryError;
 use replica::{CheckpointError, MembershipError, ProposeError, RaiseError, ReadError, WatchError};
 use tonic::Code;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError};
 
-impl From<ErrorReason> for Complaint {
+impl From<ErrorReason> for ApiError {
     fn from(reason: ErrorReason) -> Self {
         Self::with(reason, &[])
     }
 }
 
-impl From<Refusal> for Complaint {
-    fn from(refusal: Refusal) -> Self {
-        Self::Refused(refusal)
+impl From<Rejection> for ApiError {
+    fn from(rejection: Rejection) -> Self {
+        Self::Rejected(rejection)
     }
 }
 
-impl From<FieldError> for Complaint {
+impl From<FieldError> for ApiError {
     fn from(error: FieldError) -> Self {
         Self::Input(error.into())
     }
 }
 
-impl From<InputError> for Complaint {
+impl From<InputError> for ApiError {
     fn from(error: InputError) -> Self {
         Self::Input(error)
     }
 }
 
-impl From<ProposeError> for Complaint {
+impl From<ProposeError> for ApiError {
     fn from(error: ProposeError) -> Self {
         match error {
             ProposeError::NoQuorum { retry_after } => {
-                Self::until(ErrorReason::NoQuorum, retry_after)
+                Self::retry_in(ErrorReason::NoQuorum, retry_after)
             }
             ProposeError::Overloaded { retry_after } => {
-                Self::until(ErrorReason::Overloaded, retry_after)
+                Self::retry_in(ErrorReason::Overloaded, retry_after)
             }
             ProposeError::Size { given, bound, bytes, bytes_bound } => {
                 if given > bound || bytes <= bytes_bound {
@@ -49,7 +49,7 @@ impl From<ProposeError> for Complaint {
                     Self::message_too_large(bytes_bound)
                 }
             }
-            ProposeError::Level { level } => Refusal::UpgradeUnfinished { level }.into(),
+            ProposeError::Level { level } => Rejection::UpgradeUnfinished { level }.into(),
             ProposeError::NotReady => ErrorReason::NotReady.into(),
             ProposeError::OutcomeUnknown => ErrorReason::OutcomeUnknown.into(),
             ProposeError::Full => ErrorReason::DiskFull.into(),
@@ -59,10 +59,12 @@ impl From<ProposeError> for Complaint {
     }
 }
 
-impl From<ReadError> for Complaint {
+impl From<ReadError> for ApiError {
     fn from(error: ReadError) -> Self {
         match error {
-            ReadError::NoQuorum { retry_after } => Self::until(ErrorReason::NoQuorum, retry_after),
+            ReadError::NoQuorum { retry_after } => {
+                Self::retry_in(ErrorReason::NoQuorum, retry_after)
+            }
             ReadError::NotYet { newest, .. } => Self::ahead(newest),
             ReadError::TooOld { .. } => ErrorReason::TooStale.into(),
             ReadError::Lost { first, .. } => Self::compacted(first),
@@ -70,7 +72,7 @@ impl From<ReadError> for Complaint {
     }
 }
 
-impl From<WatchError> for Complaint {
+impl From<WatchError> for ApiError {
     fn from(error: WatchError) -> Self {
         match error {
             WatchError::Compacted { first } => Self::compacted(first),
@@ -84,26 +86,26 @@ impl From<WatchError> for Complaint {
     }
 }
 
-impl From<RaiseError> for Complaint {
+impl From<RaiseError> for ApiError {
     fn from(error: RaiseError) -> Self {
         match error {
             RaiseError::Propose(error) => error.into(),
-            RaiseError::Refused(refusal) => refusal.into(),
+            RaiseError::Rejected(rejection) => rejection.into(),
             RaiseError::Behind { .. } => Self::failed(ErrorReason::UpgradeRefused, error),
         }
     }
 }
 
-impl From<CheckpointError> for Complaint {
+impl From<CheckpointError> for ApiError {
     fn from(error: CheckpointError) -> Self {
         match error {
             CheckpointError::Stopping => ErrorReason::Stopping.into(),
-            CheckpointError::Late => Self::failed(ErrorReason::SnapshotFailed, error),
+            CheckpointError::TimedOut => Self::failed(ErrorReason::SnapshotFailed, error),
         }
     }
 }
 
-impl From<HistoryError> for Complaint {
+impl From<HistoryError> for ApiError {
     fn from(error: HistoryError) -> Self {
         match error {
             HistoryError::ForeignToken => ErrorReason::PageTokenExpired.into(),
@@ -113,11 +115,11 @@ impl From<HistoryError> for Complaint {
     }
 }
 
-impl From<MembershipError> for Complaint {
+impl From<MembershipError> for ApiError {
     fn from(error: MembershipError) -> Self {
         let (code, problem) = match &error {
             MembershipError::NoQuorum { retry_after } => {
-                return Self::until(ErrorReason::NoQuorum, *retry_after);
+                return Self::retry_in(ErrorReason::NoQuorum, *retry_after);
             }
             MembershipError::Stopping => return ErrorReason::Stopping.into(),
             MembershipError::Initialized => {

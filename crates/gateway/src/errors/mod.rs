@@ -7,10 +7,10 @@ mod from;
 mod tests;
 
 use calendar::{Zone, rfc3339};
-use errors::Facts;
+use errors::Metadata;
 use i18n::{Language, Texts};
 use i18n::{Message, t};
-use ledger::Refusal;
+use ledger::Rejection;
 use ledger::model::Revision;
 use std::collections::HashMap;
 use std::fmt::Display;
@@ -23,11 +23,11 @@ use wire::{FieldError, InputError, Problem, reason, v1};
 
 /// The error with which a call is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Complaint {
+pub(crate) enum ApiError {
     /// A rejection by the ledger.
-    Refused(Refusal),
+    Rejected(Rejection),
     /// A rejection by the ledger, with the facility's time zone for displaying its times.
-    RefusedAt(Refusal, Zone),
+    RejectedAt(Rejection, Zone),
     /// An invalid request.
     Input(InputError),
     /// A rejected membership change.
@@ -38,40 +38,41 @@ pub(crate) enum Complaint {
         problem: Texts<String>,
     },
     /// A rejection by the gateway, without a ledger outcome.
-    Edge {
+    Gateway {
         /// The published reason.
         reason: ErrorReason,
         /// The error metadata.
-        facts: Facts,
+        facts: Metadata,
         /// A retry delay that overrides the reason's default.
         retry_after: Option<Duration>,
     },
 }
 
-impl Complaint {
+impl ApiError {
     /// Creates a gateway error with metadata, keyed as in the reason's description.
     pub fn with(reason: ErrorReason, facts: &[(&str, &dyn Display)]) -> Self {
         let facts = facts.iter().map(|(key, value)| ((*key).to_owned(), value.to_string()));
-        Self::Edge { reason, facts: facts.collect(), retry_after: None }
+        Self::Gateway { reason, facts: facts.collect(), retry_after: None }
     }
 
     /// Creates a gateway error that can be retried after this delay.
-    pub fn until(reason: ErrorReason, retry_after: Duration) -> Self {
-        Self::Edge { reason, facts: Facts::new(), retry_after: Some(retry_after) }
+    pub fn retry_in(reason: ErrorReason, retry_after: Duration) -> Self {
+        Self::Gateway { reason, facts: Metadata::new(), retry_after: Some(retry_after) }
     }
 
     /// Wraps a ledger rejection. Any times in it are displayed in this zone.
-    pub fn refused_at(refusal: Refusal, zone: impl FnOnce() -> Option<Zone>) -> Self {
-        let names_time = reason::metadata(&refusal).values().any(|one| rfc3339::parse(one).is_ok());
+    pub fn rejected_at(rejection: Rejection, zone: impl FnOnce() -> Option<Zone>) -> Self {
+        let names_time =
+            reason::metadata(&rejection).values().any(|value| rfc3339::parse(value).is_ok());
         match names_time.then(zone).flatten() {
-            Some(zone) => Self::RefusedAt(refusal, zone),
-            None => refusal.into(),
+            Some(zone) => Self::RejectedAt(rejection, zone),
+            None => rejection.into(),
         }
     }
 
     /// Creates the error for a message with too many items.
-    pub fn batch_too_large(given: usize, max: usize) -> Self {
-        Self::with(ErrorReason::BatchTooLarge, &[("given", &given), ("max", &max)])
+    pub fn batch_too_large(count: usize, max: usize) -> Self {
+        Self::with(ErrorReason::BatchTooLarge, &[("given", &count), ("max", &max)])
     }
 
     /// Creates the error for a message with too many bytes.
@@ -102,15 +103,17 @@ impl Complaint {
     /// Returns the published reason.
     pub fn reason(&self) -> ErrorReason {
         match self {
-            Self::Refused(refusal)
-            | Self::RefusedAt(refusal, _)
-            | Self::Input(InputError::Unknown { refusal, .. }) => reason::of(refusal),
+            Self::Rejected(rejection)
+            | Self::RejectedAt(rejection, _)
+            | Self::Input(InputError::Unknown { rejection, .. }) => {
+                reason::from_rejection(rejection)
+            }
             Self::Input(InputError::Field(FieldError { problem: Problem::Biometric, .. })) => {
                 ErrorReason::BiometricRefused
             }
             Self::Input(InputError::Field(_)) => ErrorReason::InvalidArgument,
             Self::Membership { .. } => ErrorReason::MembershipRefused,
-            Self::Edge { reason, .. } => *reason,
+            Self::Gateway { reason, .. } => *reason,
         }
     }
 
@@ -118,24 +121,24 @@ impl Complaint {
     pub fn code(&self) -> Code {
         match self {
             Self::Membership { code, .. } => *code,
-            _ => Code::from_i32(reason::row(self.reason()).code as i32),
+            _ => Code::from_i32(reason::catalogue_entry(self.reason()).code as i32),
         }
     }
 
     /// Returns the retry delay, if retrying can help.
     pub fn retry_after(&self) -> Option<Duration> {
         match self {
-            Self::Edge { retry_after: Some(after), .. } => Some(*after),
-            _ => reason::row(self.reason()).again,
+            Self::Gateway { retry_after: Some(after), .. } => Some(*after),
+            _ => reason::catalogue_entry(self.reason()).retry_after,
         }
     }
 
     /// Returns the error metadata, keyed as in the reason's description.
-    pub fn metadata(&self) -> Facts {
+    pub fn metadata(&self) -> Metadata {
         match self {
             // The details name the field or the resource.
-            Self::Input(_) if self.reason() != ErrorReason::BiometricRefused => Facts::new(),
-            Self::RefusedAt(_, zone) => {
+            Self::Input(_) if self.reason() != ErrorReason::BiometricRefused => Metadata::new(),
+            Self::RejectedAt(_, zone) => {
                 let mut facts = self.facts(Language::En);
                 facts.insert("timeZone".to_owned(), zone.to_string());
                 facts
@@ -147,23 +150,23 @@ impl Complaint {
     /// Converts the error to the outcome of one unapplied command in a batch.
     pub fn outcome(&self, sequence: u64) -> v1::Outcome {
         let metadata = self.metadata();
-        v1::Outcome { metadata, ..outcome::unasked(sequence, self.reason()) }
+        v1::Outcome { metadata, ..outcome::rejected_early(sequence, self.reason()) }
     }
 
     /// Returns the user-facing message.
     pub fn text(&self, language: Language) -> String {
-        let mut row = *reason::row(self.reason());
-        if self.unknown().is_some() {
-            row.what = UNKNOWN;
+        let mut row = *reason::catalogue_entry(self.reason());
+        if self.missing_resource().is_some() {
+            row.description = NOT_FOUND;
         }
         let mut facts = self.facts(language);
-        let named = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
-        let zone = if let Self::RefusedAt(_, zone) = self { Some(*zone) } else { named };
+        let metadata_zone = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
+        let zone = if let Self::RejectedAt(_, zone) = self { Some(*zone) } else { metadata_zone };
         let zone = zone.unwrap_or(Zone::CAPITAL);
         for value in facts.values_mut() {
-            *value = rfc3339::shown(value, zone).unwrap_or_else(|| value.clone());
+            *value = rfc3339::display_local(value, zone).unwrap_or_else(|| value.clone());
         }
-        row.told(&facts, language)
+        row.message(&facts, language)
     }
 
     /// Converts the error to a gRPC status: an English message for logs, details for clients
@@ -180,7 +183,7 @@ impl Complaint {
         if let Self::Input(InputError::Field(error)) = self {
             details.add_bad_request_violation(&error.field, error.problem.texts().en);
         }
-        if let Some(name) = self.unknown() {
+        if let Some(name) = self.missing_resource() {
             details.set_resource_info(resource_type(name), name, "", &english);
         }
         details.set_localized_message(language.tag(), self.text(language));
@@ -188,21 +191,21 @@ impl Complaint {
     }
 
     /// Returns the resource name that was not found. Personal identifiers are never echoed.
-    fn unknown(&self) -> Option<&str> {
+    fn missing_resource(&self) -> Option<&str> {
         match self {
-            Self::Input(InputError::Unknown { refusal: Refusal::UnknownPerson, .. }) => None,
+            Self::Input(InputError::Unknown { rejection: Rejection::UnknownPerson, .. }) => None,
             Self::Input(InputError::Unknown { name, .. }) => Some(name),
             _ => None,
         }
     }
 
     /// Returns the values for the message's placeholders, in the given language.
-    fn facts(&self, language: Language) -> Facts {
+    fn facts(&self, language: Language) -> Metadata {
         let pairs = match self {
-            Self::Refused(refusal) | Self::RefusedAt(refusal, _) => {
-                return reason::metadata(refusal);
+            Self::Rejected(rejection) | Self::RejectedAt(rejection, _) => {
+                return reason::metadata(rejection);
             }
-            Self::Edge { facts, .. } => return facts.clone(),
+            Self::Gateway { facts, .. } => return facts.clone(),
             Self::Membership { problem, .. } => {
                 vec![("problem", problem.clone().into_language(language))]
             }
@@ -222,7 +225,7 @@ impl Complaint {
 }
 
 /// The message for a resource that was not found.
-const UNKNOWN: Message = t!("reason-unknown-resource");
+const NOT_FOUND: Message = t!("reason-unknown-resource");
 
 /// Returns the type of a named resource (AIP-123).
 fn resource_type(name: &str) -> &'static str {

@@ -1,9 +1,9 @@
 //! Tests the conversion of API errors to gRPC statuses.
 
-use super::Complaint;
+use super::ApiError;
 use errors::Reason;
 use i18n::Language;
-use ledger::Refusal;
+use ledger::Rejection;
 use replica::{Member, MembershipError, NodeId};
 use std::time::Duration;
 use tonic::Code;
@@ -11,50 +11,51 @@ use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, reason};
 
-fn all() -> Vec<Complaint> {
+fn all() -> Vec<ApiError> {
     let existing = Member { id: NodeId(2), address: "127.0.0.1:7002".to_owned() };
-    let edge = Reason::all().filter_map(|reason| ErrorReason::try_from(reason.number).ok());
+    let gateway_errors =
+        Reason::all().filter_map(|reason| ErrorReason::try_from(reason.number).ok());
     let others = [
-        Complaint::Refused(Refusal::HoldsAnother { hold: None }),
+        ApiError::Rejected(Rejection::HoldsAnother { hold: None }),
         FieldError::new("legs[0].candidates", Problem::Missing).into(),
         FieldError::new("person.iris", Problem::Biometric).into(),
-        InputError::unknown("name", "facilities/OCIMB000010", Refusal::UnknownFacility).into(),
-        InputError::unknown("person", "XEXA400413MOCXXXA", Refusal::UnknownPerson).into(),
+        InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility).into(),
+        InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson).into(),
         MembershipError::Duplicate { existing }.into(),
-        Complaint::until(ErrorReason::RateLimited, Duration::from_secs(7)),
-        Complaint::batch_too_large(501, 500),
+        ApiError::retry_in(ErrorReason::RateLimited, Duration::from_secs(7)),
+        ApiError::batch_too_large(501, 500),
     ];
-    edge.map(Complaint::from).chain(others).collect()
+    gateway_errors.map(ApiError::from).chain(others).collect()
 }
 
 #[test]
 fn status_details_match_the_error() {
-    for complaint in all() {
-        let status = complaint.status(Language::Es);
+    for error in all() {
+        let status = error.status(Language::Es);
         let details = status.get_error_details();
         let info = details.error_info().expect("every status has a reason");
-        let name = reason::name(complaint.reason());
+        let name = reason::name(error.reason());
         assert_eq!((info.reason.as_str(), info.domain.as_str()), (name, "cupo.mx"));
-        let said = details.localized_message().expect("every status has a localized message");
+        let localized = details.localized_message().expect("every status has a localized message");
         assert_eq!(
-            (said.locale.as_str(), &*said.message),
-            ("es-MX", &*complaint.text(Language::Es))
+            (localized.locale.as_str(), &*localized.message),
+            ("es-MX", &*error.text(Language::Es))
         );
-        assert_eq!(status.message(), complaint.text(Language::En));
+        assert_eq!(status.message(), error.text(Language::En));
         let retry = details.retry_info().and_then(|info| info.retry_delay);
-        assert_eq!(retry, complaint.retry_after());
+        assert_eq!(retry, error.retry_after());
         let transient = status.code() == Code::Unavailable && name != "DIVERGED";
-        assert!(!transient || retry.is_some(), "{complaint:?} has no retry delay");
+        assert!(!transient || retry.is_some(), "{error:?} has no retry delay");
     }
 }
 
 #[test]
 fn error_text_names_the_problem() {
     #[track_caller]
-    fn check(complaint: impl Into<Complaint>, code: Code, es: &str, en: &str) {
-        let complaint = complaint.into();
-        let texts = [Language::Es, Language::En].map(|language| complaint.text(language));
-        assert_eq!((complaint.code(), texts), (code, [es.to_owned(), en.to_owned()]));
+    fn check(error: impl Into<ApiError>, code: Code, es: &str, en: &str) {
+        let error = error.into();
+        let texts = [Language::Es, Language::En].map(|language| error.text(language));
+        assert_eq!((error.code(), texts), (code, [es.to_owned(), en.to_owned()]));
     }
     check(
         FieldError::new("legs[0].candidates", Problem::Missing),
@@ -63,13 +64,13 @@ fn error_text_names_the_problem() {
         "The field legs[0].candidates is missing; give it.",
     );
     check(
-        InputError::unknown("name", "facilities/OCIMB000010", Refusal::UnknownFacility),
+        InputError::unknown("name", "facilities/OCIMB000010", Rejection::UnknownFacility),
         Code::NotFound,
         "No existe facilities/OCIMB000010 (campo name). Revisa la CLUES.",
         "There is no facilities/OCIMB000010 (field name). Check the CLUES.",
     );
     check(
-        InputError::unknown("person", "XEXA400413MOCXXXA", Refusal::UnknownPerson),
+        InputError::unknown("person", "XEXA400413MOCXXXA", Rejection::UnknownPerson),
         Code::NotFound,
         "No existe esa persona. Revisa con qué se la nombra o regístrala primero.",
         "There is no such person. Check what they are named by, or register them first.",

@@ -1,13 +1,15 @@
 //! Transcodes one JSON call to an in-process gRPC call and back. Headers and connection information
 //! are passed along, so admission and services see the same call.
 
-use super::paths::Found;
+use super::paths::RouteMatch;
 use super::{HttpServer, events, idempotency, read, refusal, write};
-use crate::admission::{Proof, ProofSlot, timeout};
-use crate::errors::Complaint;
+use crate::admission::{Authentication, AuthenticationSlot, parse_grpc_timeout};
+use crate::errors::ApiError;
 use crate::language;
-use crate::limits::{EVENTS_LENGTH_MAX, JSON_BYTES_MAX, WAY_BACK_MAX, WAY_BACK_SHARE};
-use crate::state::Edge;
+use crate::limits::{
+    EVENT_STREAM_DURATION_MAX, JSON_BYTES_MAX, RESPONSE_MARGIN_DIVISOR, RESPONSE_MARGIN_MAX,
+};
+use crate::state::GatewayState;
 use futures::stream;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use i18n::t;
@@ -31,9 +33,9 @@ use wire::{FieldError, Problem};
 /// A pass-through codec for encoded messages. An invalid request fails when the service reads it,
 /// after admission.
 #[derive(Default)]
-struct Raw;
+struct RawCodec;
 
-impl Codec for Raw {
+impl Codec for RawCodec {
     type Encode = Result<Bytes, Status>;
     type Decode = Bytes;
     type Encoder = Self;
@@ -48,7 +50,7 @@ impl Codec for Raw {
     }
 }
 
-impl Encoder for Raw {
+impl Encoder for RawCodec {
     type Item = Result<Bytes, Status>;
     type Error = Status;
 
@@ -58,7 +60,7 @@ impl Encoder for Raw {
     }
 }
 
-impl Decoder for Raw {
+impl Decoder for RawCodec {
     type Item = Bytes;
     type Error = Status;
 
@@ -68,7 +70,7 @@ impl Decoder for Raw {
 }
 
 /// A JSON request whose body is not yet read.
-struct Asked {
+struct JsonRequest {
     rpc: MethodDescriptor,
     /// The path variables, by field.
     values: Vec<(String, String)>,
@@ -80,45 +82,46 @@ struct Asked {
     /// The `Idempotency-Key`.
     key: Option<HeaderValue>,
     /// The caller, once the request is admitted.
-    caller: ProofSlot,
+    caller: AuthenticationSlot,
     /// The `Last-Event-ID`.
-    seen: Option<String>,
+    last_event_id: Option<String>,
 }
 
 /// Handles a request that matches an HTTP binding.
-pub(super) async fn answer(
+pub(super) async fn handle(
     server: &HttpServer,
-    found: Found<'_>,
+    route: RouteMatch<'_>,
     request: Request<Body>,
 ) -> Response<axum::body::Body> {
     let (mut parts, body) = request.into_parts();
     let text = |name: &str| Some(parts.headers.get(name)?.to_str().ok()?.to_owned());
-    let language = language::asked(text("accept-language").as_deref());
+    let language = language::negotiate(text("accept-language").as_deref());
     // Time out slightly before the transport does, so that the error is sent as JSON.
-    let limit = text("grpc-timeout").and_then(|length| timeout(&length));
-    let limit = limit.map(|length| length - WAY_BACK_MAX.min(length / WAY_BACK_SHARE) / 2);
-    let binding = found.binding;
-    let asked = Asked {
+    let limit = text("grpc-timeout").and_then(|length| parse_grpc_timeout(&length));
+    let limit =
+        limit.map(|length| length - RESPONSE_MARGIN_MAX.min(length / RESPONSE_MARGIN_DIVISOR) / 2);
+    let binding = route.binding;
+    let json_request = JsonRequest {
         rpc: binding.rpc.clone(),
-        values: found.values.into_iter().map(|(field, value)| (field.to_owned(), value)).collect(),
+        values: route.values.into_iter().map(|(field, value)| (field.to_owned(), value)).collect(),
         query: parts.uri.query().unwrap_or_default().to_owned(),
         body: binding.has_body.then_some(body),
         length: text("content-length").and_then(|length| length.parse().ok()).unwrap_or(0),
         key: parts.headers.get("idempotency-key").cloned(),
-        caller: ProofSlot::default(),
-        seen: text("last-event-id").filter(|id| !id.is_empty()),
+        caller: AuthenticationSlot::default(),
+        last_event_id: text("last-event-id").filter(|id| !id.is_empty()),
     };
     // HTTP/2 has keep-alive pings to detect dead readers, so its streams need no time limit.
     let length_max =
-        if parts.version < Version::HTTP_2 { EVENTS_LENGTH_MAX } else { Duration::MAX };
-    parts.extensions.insert(Arc::clone(&asked.caller));
-    let edge = Arc::clone(&server.edge);
+        if parts.version < Version::HTTP_2 { EVENT_STREAM_DURATION_MAX } else { Duration::MAX };
+    parts.extensions.insert(Arc::clone(&json_request.caller));
+    let gateway = Arc::clone(&server.gateway);
     // Keep the parse error, because the transport would replace it with its own.
-    let unread = Arc::new(OnceLock::new());
-    let why = Arc::clone(&unread);
+    let parse_error = Arc::new(OnceLock::new());
+    let error_slot = Arc::clone(&parse_error);
     let message = stream::once(async move {
-        let read = asked.read(&edge).await.map_err(|complaint| complaint.status(language));
-        read.inspect_err(|status| drop(why.set(status.clone())))
+        let read = json_request.read(&gateway).await.map_err(|error| error.status(language));
+        read.inspect_err(|status| drop(error_slot.set(status.clone())))
     });
     for name in [header::CONTENT_LENGTH, header::TRANSFER_ENCODING, header::CONNECTION] {
         parts.headers.remove(name);
@@ -130,99 +133,99 @@ pub(super) async fn answer(
     }
     let metadata = MetadataMap::from_headers(parts.headers);
     let call = Call::from_parts(metadata, parts.extensions, message);
-    let answering = tokio::time::timeout(limit.unwrap_or(Duration::MAX), async {
+    let pending = tokio::time::timeout(limit.unwrap_or(Duration::MAX), async {
         let mut grpc = Grpc::new(server.routes.clone()).max_decoding_message_size(usize::MAX);
         if binding.rpc.is_server_streaming() {
-            let opened = grpc.streaming(call, binding.path.clone(), Raw).await?;
-            return Ok(events::answer(&binding.rpc, opened.into_inner(), length_max));
+            let opened = grpc.streaming(call, binding.path.clone(), RawCodec).await?;
+            return Ok(events::response(&binding.rpc, opened.into_inner(), length_max));
         }
         let (metadata, message, _) =
-            grpc.client_streaming(call, binding.path.clone(), Raw).await?.into_parts();
-        told(&binding.rpc, message, &metadata.into_headers())
+            grpc.client_streaming(call, binding.path.clone(), RawCodec).await?.into_parts();
+        json_response(&binding.rpc, message, &metadata.into_headers())
     });
-    let late = || Err(Complaint::from(ErrorReason::OutcomeUnknown).status(language));
-    let answered = answering.await.unwrap_or_else(|_| late());
-    answered.unwrap_or_else(|status| refusal::answer(unread.get().unwrap_or(&status)))
+    let timed_out = || Err(ApiError::from(ErrorReason::OutcomeUnknown).status(language));
+    let result = pending.await.unwrap_or_else(|_| timed_out());
+    result.unwrap_or_else(|status| refusal::response_for(parse_error.get().unwrap_or(&status)))
 }
 
 /// Converts a response and its `x-cupo-` headers to a JSON response.
-fn told(
+fn json_response(
     rpc: &MethodDescriptor,
     message: Bytes,
-    said: &HeaderMap,
+    headers: &HeaderMap,
 ) -> Result<Response<axum::body::Body>, Status> {
     let message = DynamicMessage::decode(rpc.output(), message);
     let message = message.map_err(|error| Status::internal(error.to_string()))?;
-    let mut answer = super::json(&write::Told(&message));
-    let ours = said.iter().filter(|(name, _)| name.as_str().starts_with("x-cupo-"));
-    answer.headers_mut().extend(ours.map(|(name, value)| (name.clone(), value.clone())));
-    Ok(answer)
+    let mut response = super::json(&write::JsonMessage(&message));
+    let cupo_headers = headers.iter().filter(|(name, _)| name.as_str().starts_with("x-cupo-"));
+    response.headers_mut().extend(cupo_headers.map(|(name, value)| (name.clone(), value.clone())));
+    Ok(response)
 }
 
-impl Asked {
-    async fn read(self, edge: &Edge) -> Result<Bytes, Complaint> {
-        let Self { rpc, values, query, body, length, key, caller, seen } = self;
-        let kind = rpc.input();
+impl JsonRequest {
+    async fn read(self, gateway: &GatewayState) -> Result<Bytes, ApiError> {
+        let Self { rpc, values, query, body, length, key, caller, last_event_id } = self;
+        let descriptor = rpc.input();
         let mut message = match body {
             Some(_) if length > JSON_BYTES_MAX as u64 => {
-                return Err(Complaint::message_too_large(JSON_BYTES_MAX));
+                return Err(ApiError::message_too_large(JSON_BYTES_MAX));
             }
             Some(body) => {
-                let body = tokio::time::timeout(edge.settings.deadline_max, collect(body)).await;
-                read::message(&kind, &parsed(&body.map_err(|_| ErrorReason::TooLate)??)?)?
+                let body = tokio::time::timeout(gateway.settings.deadline_max, collect(body)).await;
+                read::message(&descriptor, &parse_body(&body.map_err(|_| ErrorReason::TooLate)??)?)?
             }
-            None => DynamicMessage::new(kind.clone()),
+            None => DynamicMessage::new(descriptor.clone()),
         };
         for (name, value) in pairs(&query) {
-            read::put_text(&mut message, &name, &value)?;
+            read::set_from_text(&mut message, &name, &value)?;
         }
         for (field, value) in &values {
-            read::put_path(&mut message, field, value)?;
+            read::set_from_path(&mut message, field, value)?;
         }
-        if let Some(seen) = &seen {
-            events::resume(&mut message, seen)?;
+        if let Some(last_event_id) = &last_event_id {
+            events::resume(&mut message, last_event_id)?;
         }
-        let changes = kind.get_field_by_name("request_id").is_some();
-        if changes && !values.iter().any(|(field, _)| field == "request_id") {
-            let caller = caller.get().copied().unwrap_or(Proof::Nothing);
-            identify(edge, &mut message, caller, key).await?;
+        let is_change = descriptor.get_field_by_name("request_id").is_some();
+        if is_change && !values.iter().any(|(field, _)| field == "request_id") {
+            let caller = caller.get().copied().unwrap_or(Authentication::Anonymous);
+            assign_request_id(gateway, &mut message, caller, key).await?;
         }
         Ok(message.encode_to_vec().into())
     }
 }
 
 /// Sets a change's request id: from its idempotency key, or else its own, or else a new one.
-async fn identify(
-    edge: &Edge,
+async fn assign_request_id(
+    gateway: &GatewayState,
     message: &mut DynamicMessage,
-    caller: Proof,
+    caller: Authentication,
     key: Option<HeaderValue>,
-) -> Result<(), Complaint> {
+) -> Result<(), ApiError> {
     let id = match key {
         Some(key) => {
-            let until = Instant::now() + edge.settings.deadline_default;
-            idempotency::request_id(edge, caller, key.as_bytes(), until).await?
+            let deadline = Instant::now() + gateway.settings.deadline_default;
+            idempotency::request_id(gateway, caller, key.as_bytes(), deadline).await?
         }
         None if message.has_field_by_name("request_id") => return Ok(()),
         None => uuid::Uuid::now_v7(),
     };
-    Ok(read::put_path(message, "request_id", &id.to_string())?)
+    Ok(read::set_from_path(message, "request_id", &id.to_string())?)
 }
 
 /// Reads the whole body, up to the size limit.
-async fn collect(body: Body) -> Result<Bytes, Complaint> {
+async fn collect(body: Body) -> Result<Bytes, ApiError> {
     let collected = Limited::new(body, JSON_BYTES_MAX).collect().await;
     collected.map(http_body_util::Collected::to_bytes).map_err(|error| {
         if error.is::<LengthLimitError>() {
-            return Complaint::message_too_large(JSON_BYTES_MAX);
+            return ApiError::message_too_large(JSON_BYTES_MAX);
         }
-        let cut = t!("api-cut-off");
-        FieldError::new("body", Problem::Json(cut.into())).into()
+        let truncated = t!("api-cut-off");
+        FieldError::new("body", Problem::Json(truncated.into())).into()
     })
 }
 
 /// Parses the body as JSON. An empty body is an empty object.
-fn parsed(body: &[u8]) -> Result<Json, FieldError> {
+fn parse_body(body: &[u8]) -> Result<Json, FieldError> {
     if body.iter().all(u8::is_ascii_whitespace) {
         return Ok(Json::Object(serde_json::Map::new()));
     }

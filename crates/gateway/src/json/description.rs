@@ -1,8 +1,8 @@
 //! Generates `/openapi.json` (OpenAPI 3.1) from the proto descriptors and their comments.
 
-use super::paths::{Binding, Paths, Segment};
+use super::paths::{Binding, Bindings, Segment};
 use super::refusal::STATUSES;
-use super::{POOL, identifies};
+use super::{POOL, is_person_id};
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use prost::bytes::Bytes;
 use prost_reflect::{
@@ -17,7 +17,7 @@ const QUERY_DEPTH_MAX: usize = 4;
 
 /// Returns the OpenAPI document.
 pub(super) fn text() -> Bytes {
-    static TEXT: LazyLock<Bytes> = LazyLock::new(|| Bytes::from(description().to_string()));
+    static TEXT: LazyLock<Bytes> = LazyLock::new(|| Bytes::from(document().to_string()));
     TEXT.clone()
 }
 
@@ -29,10 +29,10 @@ impl Comments {
         let mut comments = BTreeMap::new();
         for file in POOL.files() {
             let info = file.file_descriptor_proto().source_code_info.iter();
-            for place in info.flat_map(|info| &info.location) {
-                let lines = place.leading_comments().trim().lines().map(str::trim);
+            for location in info.flat_map(|info| &info.location) {
+                let lines = location.leading_comments().trim().lines().map(str::trim);
                 let text = lines.collect::<Vec<_>>().join("\n");
-                comments.insert((file.name().to_owned(), place.path.clone()), text);
+                comments.insert((file.name().to_owned(), location.path.clone()), text);
             }
         }
         Self(comments)
@@ -43,27 +43,28 @@ impl Comments {
     }
 }
 
-fn description() -> Value {
+fn document() -> Value {
     let comments = Comments::read();
-    let (mut paths, mut schemas) = (Map::new(), Schemas { comments: &comments, made: Map::new() });
+    let (mut paths, mut schemas) =
+        (Map::new(), Schemas { comments: &comments, generated: Map::new() });
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for binding in &Paths::of(&POOL).0 {
+    for binding in &Bindings::of(&POOL).0 {
         let count = counts.entry(binding.rpc.full_name().to_owned()).or_default();
         *count += 1;
         let (path, operation) = operation(binding, *count, &mut schemas);
         let verbs = paths.entry(path).or_insert_with(|| json!({}));
-        verbs[binding.verb.as_str().to_ascii_lowercase()] = operation;
+        verbs[binding.method.as_str().to_ascii_lowercase()] = operation;
     }
     let tags = POOL.services().map(|service| {
-        let said = comments.of(&service.parent_file(), service.path());
-        json!({ "name": service.name(), "description": said })
+        let comment = comments.of(&service.parent_file(), service.path());
+        json!({ "name": service.name(), "description": comment })
     });
     let tags: Vec<Value> = tags.collect();
-    schemas.made.insert("Error".to_owned(), error());
-    let refused = STATUSES.iter().map(|(status, said)| {
+    schemas.generated.insert("Error".to_owned(), error());
+    let error_responses = STATUSES.iter().map(|(status, comment)| {
         let schema = json!({ "$ref": "#/components/schemas/Error" });
         let content = json!({ "application/json": { "schema": schema } });
-        (status.to_string(), json!({ "description": said, "content": content }))
+        (status.to_string(), json!({ "description": comment, "content": content }))
     });
     json!({
         "openapi": "3.1.0",
@@ -80,8 +81,8 @@ fn description() -> Value {
         "security": [{ "token": [] }, { "certificate": [] }, {}],
         "paths": paths,
         "components": {
-            "schemas": schemas.made,
-            "responses": refused.collect::<Map<_, _>>(),
+            "schemas": schemas.generated,
+            "responses": error_responses.collect::<Map<_, _>>(),
             "parameters": headers(),
             "securitySchemes": {
                 "token": { "type": "http", "scheme": "bearer" },
@@ -93,9 +94,9 @@ fn description() -> Value {
 
 /// Returns the header parameters that calls may have.
 fn headers() -> Value {
-    let header = |name: &str, said: &str, pattern: &str| {
+    let header = |name: &str, comment: &str, pattern: &str| {
         let schema = json!({ "type": "string", "pattern": pattern });
-        json!({ "name": name, "in": "header", "description": said, "schema": schema })
+        json!({ "name": name, "in": "header", "description": comment, "schema": schema })
     };
     json!({
         "language": header("accept-language", "The language of error messages: es or en.", "^(es|en)$"),
@@ -115,30 +116,31 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
     let header = |name: &str| json!({ "$ref": format!("#/components/parameters/{name}") });
     parameters.extend(["language", "deadline"].map(header));
     let input = rpc.input();
-    let given: Vec<&str> = binding.variables.iter().map(|given| given.field.as_str()).collect();
-    if input.get_field_by_name("request_id").is_some() && !given.contains(&"request_id") {
+    let bound: Vec<&str> = binding.variables.iter().map(|bound| bound.field.as_str()).collect();
+    if input.get_field_by_name("request_id").is_some() && !bound.contains(&"request_id") {
         parameters.push(header("identity"));
     }
     if input.get_field_by_name("resume_after_revision").is_some() {
         parameters.push(header("seen"));
     }
     if !binding.has_body {
-        schemas.query(&input, "", 1, &given, &mut parameters);
+        schemas.query(&input, "", 1, &bound, &mut parameters);
     }
-    let (kind, said) = if rpc.is_server_streaming() {
+    let (media_type, schema) = if rpc.is_server_streaming() {
         ("text/event-stream", json!({ "type": "string" }))
     } else {
-        ("application/json", schemas.refer(&rpc.output()))
+        ("application/json", schemas.reference_to(&rpc.output()))
     };
     let output = rpc.output();
-    let told = schemas.comments.of(&output.parent_file(), output.path()).to_owned();
-    let done = json!({ "description": told, "content": { kind: { "schema": said } } });
-    let refused = STATUSES.iter().map(|(status, _)| {
+    let description = schemas.comments.of(&output.parent_file(), output.path()).to_owned();
+    let success =
+        json!({ "description": description, "content": { media_type: { "schema": schema } } });
+    let error_responses = STATUSES.iter().map(|(status, _)| {
         let response = format!("#/components/responses/{status}");
         (status.to_string(), json!({ "$ref": response }))
     });
-    let mut responses: Map<String, Value> = refused.collect();
-    responses.insert("200".to_owned(), done);
+    let mut responses: Map<String, Value> = error_responses.collect();
+    responses.insert("200".to_owned(), success);
     let mut operation = json!({
         "operationId": name(rpc, count),
         "tags": [rpc.parent_service().name()],
@@ -147,7 +149,7 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
         "responses": responses,
     });
     if binding.has_body {
-        let content = json!({ "application/json": { "schema": schemas.refer(&input) } });
+        let content = json!({ "application/json": { "schema": schemas.reference_to(&input) } });
         operation["requestBody"] = json!({ "content": content });
     }
     (path, operation)
@@ -155,32 +157,35 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
 
 /// Returns the operation id: the method's name, with a number for each additional binding.
 fn name(rpc: &MethodDescriptor, count: usize) -> String {
-    let further = if count > 1 { format!("_{count}") } else { String::new() };
-    format!("{}_{}{further}", rpc.parent_service().name(), rpc.name())
+    let suffix = if count > 1 { format!("_{count}") } else { String::new() };
+    format!("{}_{}{suffix}", rpc.parent_service().name(), rpc.name())
 }
 
 /// Returns a path template such as `/v1/facilities/{facility}/services/{service}:close`, and its
 /// parameters.
 fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
     let (mut path, mut parameters) = (String::new(), Vec::new());
-    let mut before = "";
-    for (at, segment) in binding.segments.iter().enumerate() {
+    let mut collection = "";
+    for (index, segment) in binding.segments.iter().enumerate() {
         path.push('/');
         match segment {
-            Segment::Text(text) => {
+            Segment::Literal(text) => {
                 path += text;
-                before = text;
+                collection = text;
             }
-            Segment::Any => {
-                let whole = binding.variables.iter().find(|given| given.segments == (at..at + 1));
-                let (name, schema) = match whole {
-                    Some(given) => {
-                        let field = leaf(&binding.rpc.input(), &given.field);
-                        (first(&given.field).to_owned(), schemas.scalar(&field))
+            Segment::Wildcard => {
+                let whole_variable = binding
+                    .variables
+                    .iter()
+                    .find(|variable| variable.segments == (index..index + 1));
+                let (name, schema) = match whole_variable {
+                    Some(variable) => {
+                        let field = leaf(&binding.rpc.input(), &variable.field);
+                        (first(&variable.field).to_owned(), schemas.scalar(&field))
                     }
                     None => {
-                        let schema = json!({ "type": "string", "pattern": identifier(before) });
-                        (singular(before), schema)
+                        let schema = json!({ "type": "string", "pattern": identifier(collection) });
+                        (singular(collection), schema)
                     }
                 };
                 path += &format!("{{{name}}}");
@@ -190,8 +195,8 @@ fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
             }
         }
     }
-    if !binding.action.is_empty() {
-        path += &format!(":{}", binding.action);
+    if !binding.custom_verb.is_empty() {
+        path += &format!(":{}", binding.custom_verb);
     }
     (path, parameters)
 }
@@ -202,9 +207,9 @@ fn first(path: &str) -> &str {
 }
 
 /// Resolves a dotted field path.
-fn leaf(kind: &MessageDescriptor, path: &str) -> FieldDescriptor {
+fn leaf(descriptor: &MessageDescriptor, path: &str) -> FieldDescriptor {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
-    let field = kind.get_field_by_name(name).expect("binding fields exist, as a test checks");
+    let field = descriptor.get_field_by_name(name).expect("binding fields exist, as a test checks");
     match field.kind() {
         Kind::Message(inner) if !rest.is_empty() => leaf(&inner, rest),
         _ => field,
@@ -213,8 +218,8 @@ fn leaf(kind: &MessageDescriptor, path: &str) -> FieldDescriptor {
 
 /// Returns the pattern of an id in a collection: a facility's CLUES (`-` for all), a code or a
 /// number.
-fn identifier(many: &str) -> &'static str {
-    match many {
+fn identifier(collection: &str) -> &'static str {
+    match collection {
         "facilities" => "^([A-Z]{5}[0-9]{6}|-)$",
         "institutions" => "^[A-Z]{3}$",
         "services" => "^[a-z0-9][a-z0-9-]{0,46}[a-z0-9]$",
@@ -222,46 +227,46 @@ fn identifier(many: &str) -> &'static str {
     }
 }
 
-fn singular(many: &str) -> String {
-    let one = many.strip_suffix("ies").map(|stem| format!("{stem}y"));
-    one.unwrap_or_else(|| many.strip_suffix('s').unwrap_or(many).to_owned())
+fn singular(collection: &str) -> String {
+    let item = collection.strip_suffix("ies").map(|stem| format!("{stem}y"));
+    item.unwrap_or_else(|| collection.strip_suffix('s').unwrap_or(collection).to_owned())
 }
 
 /// The schemas of messages and enums, each generated once.
 struct Schemas<'a> {
     comments: &'a Comments,
-    made: Map<String, Value>,
+    generated: Map<String, Value>,
 }
 
 impl Schemas<'_> {
     /// Adds the fields that can be query parameters.
     fn query(
         &self,
-        kind: &MessageDescriptor,
-        within: &str,
+        descriptor: &MessageDescriptor,
+        prefix: &str,
         depth: usize,
-        given: &[&str],
+        bound: &[&str],
         parameters: &mut Vec<Value>,
     ) {
-        for field in kind.fields() {
-            let name = format!("{within}{}", field.name());
-            let is_given = |given: &&str| **given == name || given.starts_with(&format!("{name}."));
-            if given.iter().any(is_given) {
+        for field in descriptor.fields() {
+            let name = format!("{prefix}{}", field.name());
+            let is_bound = |bound: &&str| **bound == name || bound.starts_with(&format!("{name}."));
+            if bound.iter().any(is_bound) {
                 continue;
             }
             match field.kind() {
                 Kind::Message(inner) if !is_text(&inner) => {
                     if !field.is_list() && !field.is_map() && depth < QUERY_DEPTH_MAX {
-                        let within = format!("{name}.");
-                        self.query(&inner, &within, depth + 1, given, parameters);
+                        let prefix = format!("{name}.");
+                        self.query(&inner, &prefix, depth + 1, bound, parameters);
                     }
                 }
                 _ => {
-                    let one = self.scalar(&field);
-                    let schema = if field.is_list() { list(&one) } else { one };
-                    let said = self.comments.of(&kind.parent_file(), field.path());
+                    let item = self.scalar(&field);
+                    let schema = if field.is_list() { list(&item) } else { item };
+                    let comment = self.comments.of(&descriptor.parent_file(), field.path());
                     parameters.push(json!({
-                        "name": name, "in": "query", "description": said, "schema": schema,
+                        "name": name, "in": "query", "description": comment, "schema": schema,
                     }));
                 }
             }
@@ -269,58 +274,60 @@ impl Schemas<'_> {
     }
 
     /// Returns a reference to a message's schema, generating the schema if necessary.
-    fn refer(&mut self, kind: &MessageDescriptor) -> Value {
-        let name = kind.full_name().trim_start_matches("cupo.v1.").to_owned();
+    fn reference_to(&mut self, descriptor: &MessageDescriptor) -> Value {
+        let name = descriptor.full_name().trim_start_matches("cupo.v1.").to_owned();
         let reference = json!({ "$ref": format!("#/components/schemas/{name}") });
-        if self.made.contains_key(&name) {
+        if self.generated.contains_key(&name) {
             return reference;
         }
-        self.made.insert(name.clone(), Value::Null);
+        self.generated.insert(name.clone(), Value::Null);
         let properties: Map<String, Value> =
-            kind.fields().map(|field| self.field(&field)).collect();
-        let said = self.comments.of(&kind.parent_file(), kind.path());
-        let schema = json!({ "type": "object", "description": said, "properties": properties });
-        self.made.insert(name, schema);
+            descriptor.fields().map(|field| self.field(&field)).collect();
+        let comment = self.comments.of(&descriptor.parent_file(), descriptor.path());
+        let schema = json!({ "type": "object", "description": comment, "properties": properties });
+        self.generated.insert(name, schema);
         reference
     }
 
     fn field(&mut self, field: &FieldDescriptor) -> (String, Value) {
-        let one = match field.kind() {
+        let item = match field.kind() {
             Kind::Message(entry) if field.is_map() => {
                 let value = self.field(&entry.map_entry_value_field()).1;
                 json!({ "type": "object", "additionalProperties": value })
             }
-            Kind::Message(inner) if !is_text(&inner) => self.refer(&inner),
+            Kind::Message(inner) if !is_text(&inner) => self.reference_to(&inner),
             _ => self.scalar(field),
         };
-        let mut schema = if field.is_list() { list(&one) } else { one };
-        let said = self.comments.of(&field.parent_message().parent_file(), field.path());
-        if !said.is_empty() {
-            schema["description"] = said.into();
+        let mut schema = if field.is_list() { list(&item) } else { item };
+        let comment = self.comments.of(&field.parent_message().parent_file(), field.path());
+        if !comment.is_empty() {
+            schema["description"] = comment.into();
         }
         (field.json_name().to_owned(), schema)
     }
 
     /// Returns the schema of a scalar field.
     fn scalar(&self, field: &FieldDescriptor) -> Value {
-        let whole =
+        let integer =
             |min: i64, max: i64| json!({ "type": "integer", "minimum": min, "maximum": max });
         match field.kind() {
             Kind::Bool => json!({ "type": "boolean" }),
             Kind::Double | Kind::Float => json!({ "type": "number" }),
-            Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => whole(i32::MIN.into(), i32::MAX.into()),
-            Kind::Uint32 | Kind::Fixed32 => whole(0, u32::MAX.into()),
+            Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => {
+                integer(i32::MIN.into(), i32::MAX.into())
+            }
+            Kind::Uint32 | Kind::Fixed32 => integer(0, u32::MAX.into()),
             Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => {
                 json!({ "type": "string", "format": "int64", "pattern": "^-?[0-9]{1,18}$" })
             }
             Kind::Uint64 | Kind::Fixed64 => {
                 json!({ "type": "string", "format": "uint64", "pattern": "^[0-9]{1,20}$" })
             }
-            Kind::Bytes if identifies(field) => json!({ "type": "string", "format": "uuid" }),
+            Kind::Bytes if is_person_id(field) => json!({ "type": "string", "format": "uuid" }),
             Kind::Bytes => json!({ "type": "string", "contentEncoding": "base64" }),
             Kind::String => json!({ "type": "string" }),
-            Kind::Enum(kind) => self.choice(&kind),
-            Kind::Message(kind) if kind.name() == "Timestamp" => {
+            Kind::Enum(descriptor) => self.enum_schema(&descriptor),
+            Kind::Message(descriptor) if descriptor.name() == "Timestamp" => {
                 json!({ "type": "string", "format": "date-time" })
             }
             Kind::Message(_) => {
@@ -329,15 +336,15 @@ impl Schemas<'_> {
         }
     }
 
-    fn choice(&self, kind: &EnumDescriptor) -> Value {
-        let names: Vec<String> = kind.values().map(|value| value.name().to_owned()).collect();
+    fn enum_schema(&self, descriptor: &EnumDescriptor) -> Value {
+        let names: Vec<String> = descriptor.values().map(|value| value.name().to_owned()).collect();
         json!({ "type": "string", "enum": names })
     }
 }
 
 /// Returns whether a message is represented as a JSON string.
-fn is_text(kind: &MessageDescriptor) -> bool {
-    kind.package_name() == "google.protobuf"
+fn is_text(descriptor: &MessageDescriptor) -> bool {
+    descriptor.package_name() == "google.protobuf"
 }
 
 fn list(items: &Value) -> Value {

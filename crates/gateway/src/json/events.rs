@@ -16,7 +16,7 @@ use tonic_types::StatusExt;
 use wire::FieldError;
 
 /// Converts an RPC's stream to a response that lasts at most `length_max`.
-pub(super) fn answer(
+pub(super) fn response(
     rpc: &MethodDescriptor,
     messages: Streaming<Bytes>,
     length_max: Duration,
@@ -29,7 +29,7 @@ pub(super) fn answer(
         });
         Ok::<_, Infallible>(match decoded {
             Ok(message) => event(&message),
-            Err(status) => last(&status),
+            Err(status) => error_event(&status),
         })
     });
     let events = events.take_until(Box::pin(tokio::time::sleep(length_max)));
@@ -37,7 +37,7 @@ pub(super) fn answer(
 }
 
 fn event(message: &DynamicMessage) -> Event {
-    let event = Event::default().data(super::text(&write::Told(message)));
+    let event = Event::default().data(super::text(&write::JsonMessage(message)));
     match revision(message) {
         Some(revision) => event.id(revision.to_string()),
         None => event,
@@ -45,7 +45,7 @@ fn event(message: &DynamicMessage) -> Event {
 }
 
 /// Returns the error event that ends a stream.
-fn last(status: &Status) -> Event {
+fn error_event(status: &Status) -> Event {
     let event = Event::default().event("error").data(super::text(&refusal::body(status)));
     match status.get_details_retry_info().and_then(|info| info.retry_delay) {
         Some(after) => event.retry(after),
@@ -56,25 +56,28 @@ fn last(status: &Status) -> Event {
 /// Returns the revision up to which this message completes the stream: its own, or that of its
 /// nested message. Of a multi-part message, only the last part has one.
 fn revision(message: &DynamicMessage) -> Option<u64> {
-    let own = |message: &DynamicMessage| {
+    let own_revision = |message: &DynamicMessage| {
         let is_part = |complete: &Value| complete.as_bool() == Some(false);
         if message.get_field_by_name("complete").is_some_and(|complete| is_part(&complete)) {
             return None;
         }
         message.get_field_by_name("revision")?.as_u64()
     };
-    own(message).or_else(|| message.fields().find_map(|(_, value)| own(value.as_message()?)))
+    own_revision(message)
+        .or_else(|| message.fields().find_map(|(_, value)| own_revision(value.as_message()?)))
 }
 
 /// Makes a request resume after the last event that the client received, overriding its URL.
-pub(super) fn resume(message: &mut DynamicMessage, seen: &str) -> Result<(), FieldError> {
+pub(super) fn resume(message: &mut DynamicMessage, last_event_id: &str) -> Result<(), FieldError> {
     let has = |field| message.get_field_by_name(field).is_some();
     if has("resume_after_revision") {
-        return read::put_text(message, "resume_after_revision", seen);
+        return read::set_from_text(message, "resume_after_revision", last_event_id);
     }
     if has("follow") {
-        let next = seen.parse::<u64>().map(|seen| seen.saturating_add(1).to_string());
-        return read::put_text(message, "first", next.as_deref().unwrap_or(seen));
+        let next = last_event_id
+            .parse::<u64>()
+            .map(|last_event_id| last_event_id.saturating_add(1).to_string());
+        return read::set_from_text(message, "first", next.as_deref().unwrap_or(last_event_id));
     }
     Ok(())
 }

@@ -12,14 +12,14 @@
 //!
 //! This adds no state to the ledger and works at every feature level.
 
-use crate::admission::{Proof, Who};
-use crate::errors::Complaint;
+use crate::admission::{Authentication, CallerIdentity};
+use crate::errors::ApiError;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use i18n::t;
 use ledger::limits::{REQUEST_AHEAD_SECONDS, REQUEST_SECONDS};
 use ledger::model::{Author, Moment, RequestId, Role, is_uuid_v7};
-use ledger::{Act, Command, Outcome, Refusal, View};
+use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::{Consistency, Instant};
 use sha2::{Digest, Sha256};
 use uuid::{Builder, Uuid};
@@ -31,27 +31,27 @@ const SLOT_SECONDS: u64 = 60;
 
 /// Returns the request id for an `Idempotency-Key` header value. A UUIDv7 is its own request id.
 pub(super) async fn request_id(
-    edge: &Edge,
-    proof: Proof,
+    gateway: &GatewayState,
+    authentication: Authentication,
     header: &[u8],
-    until: Instant,
-) -> Result<Uuid, Complaint> {
+    deadline: Instant,
+) -> Result<Uuid, ApiError> {
     let key = unquoted(header)?;
     if let Some(id) = Uuid::try_parse_ascii(key).ok().filter(|id| is_uuid_v7(id.as_u128())) {
         return Ok(id);
     }
     // An anonymous caller must not write to the log. It can only sign in, with a single-use code.
-    if proof == Proof::Nothing {
+    if authentication == Authentication::Anonymous {
         return Ok(Uuid::now_v7());
     }
-    edge.holds(&Who { proof, ..Who::default() })?;
-    let key = Key::new(proof.caller().map(|caller| caller.author), key);
-    let applied = edge.replica.propose(vec![key.claim(edge.clock.now())], until).await?;
+    gateway.check_credentials(&CallerIdentity { authentication, ..CallerIdentity::default() })?;
+    let key = Key::new(authentication.caller().map(|caller| caller.author), key);
+    let applied = gateway.replica.propose(vec![key.claim(gateway.clock.now())], deadline).await?;
     let applied = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)?;
-    let view = edge.replica.read(Consistency::AtLeast(applied.revision), until).await?;
+    let view = gateway.replica.read(Consistency::AtLeast(applied.revision), deadline).await?;
     key.resolve(&view).ok_or_else(|| match applied.outcome {
-        Outcome::Refused(refusal) => refusal.into(),
-        Outcome::Done(_) => Refusal::RequestTooOld.into(),
+        Outcome::Rejected(rejection) => rejection.into(),
+        Outcome::Done(_) => Rejection::RequestTooOld.into(),
     })
 }
 
@@ -89,7 +89,7 @@ impl Key {
         // id unpredictable even if the key is not, and video rooms are derived from that id.
         let nonce = Author { principal: Uuid::now_v7().as_u64_pair().1, role: Role::Citizen };
         let request = self.claim_id(now.seconds() / SLOT_SECONDS + 1);
-        Command { request, author: Some(nonce), ..Command::natural(Act::Tick) }
+        Command { request, author: Some(nonce), ..Command::unkeyed(Operation::Tick) }
     }
 
     fn claim_id(&self, slot: u64) -> RequestId {
@@ -101,7 +101,8 @@ impl Key {
         let now = view.moment().seconds();
         let oldest = now.saturating_sub(REQUEST_SECONDS) / SLOT_SECONDS + 1;
         let slots = oldest..=(now + REQUEST_AHEAD_SECONDS) / SLOT_SECONDS + 1;
-        let claims = slots.filter_map(|slot| Some((slot, view.receipt(&self.claim_id(slot))?)));
+        let claims =
+            slots.filter_map(|slot| Some((slot, view.cached_outcome(&self.claim_id(slot))?)));
         let (slot, first) = claims.min_by_key(|(_, receipt)| receipt.revision)?;
         let hash = Sha256::new().chain_update(self.0).chain_update(first.fingerprint.to_be_bytes());
         Some(uuid_at(slot, &hash.finalize().into()))

@@ -1,6 +1,6 @@
 //! Serves gRPC, gRPC-Web and plain JSON on one port, over HTTP/1.1 and HTTP/2.
 //!
-//! Start at [`Front`]. A JSON request is transcoded to gRPC and reaches the same services through
+//! Start at [`ProtocolRouter`]. A JSON request is transcoded to gRPC and reaches the same services through
 //! the same admission, with the same headers and connection (`call`). Routes come from the
 //! `google.api.http` annotations in `proto/` (`paths`), and `openapi` documents them. Streams are
 //! server-sent events (`events`).
@@ -22,16 +22,16 @@ mod refusal;
 mod tests;
 mod write;
 
-use crate::errors::Complaint;
+use crate::errors::ApiError;
 use crate::language;
 use crate::limits::HEADER_BYTES_MAX;
 use crate::site::Site;
-use crate::state::Edge;
-use auth::Target;
+use crate::state::GatewayState;
+use auth::RequestTarget;
 use futures::future::Either;
 use i18n::Language;
 use i18n::t;
-use paths::Paths;
+use paths::Bindings;
 use prost::bytes::Bytes;
 use prost_reflect::{DescriptorPool, FieldDescriptor, Kind};
 use serde::Serialize;
@@ -55,7 +55,7 @@ static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
 
 /// Dispatches all requests on the client port by protocol.
 #[derive(Clone)]
-pub(crate) struct Front {
+pub(crate) struct ProtocolRouter {
     grpc: GrpcWebService<Routes>,
     server: Arc<HttpServer>,
 }
@@ -63,26 +63,28 @@ pub(crate) struct Front {
 /// Serves everything except gRPC: JSON and the web UI.
 struct HttpServer {
     routes: Routes,
-    paths: Paths,
-    edge: Arc<Edge>,
+    paths: Bindings,
+    gateway: Arc<GatewayState>,
     site: Option<Arc<dyn Site>>,
 }
 
-impl Front {
+impl ProtocolRouter {
     /// Wraps the gRPC services with their HTTP bindings.
-    pub fn new(routes: Routes, edge: Arc<Edge>, site: Option<Arc<dyn Site>>) -> Self {
+    pub fn new(routes: Routes, gateway: Arc<GatewayState>, site: Option<Arc<dyn Site>>) -> Self {
         let routes = routes.prepare();
-        let server = HttpServer { routes: routes.clone(), paths: Paths::of(&POOL), edge, site };
+        let server =
+            HttpServer { routes: routes.clone(), paths: Bindings::of(&POOL), gateway, site };
         Self { grpc: GrpcWebLayer::new().layer(routes), server: Arc::new(server) }
     }
 }
 
-type Answering = Pin<Box<dyn Future<Output = Result<Response<Body>, Infallible>> + Send>>;
+type ResponseFuture = Pin<Box<dyn Future<Output = Result<Response<Body>, Infallible>> + Send>>;
 
-impl Service<Request<Body>> for Front {
+impl Service<Request<Body>> for ProtocolRouter {
     type Response = Response<Body>;
     type Error = Infallible;
-    type Future = Either<<GrpcWebService<Routes> as Service<Request<Body>>>::Future, Answering>;
+    type Future =
+        Either<<GrpcWebService<Routes> as Service<Request<Body>>>::Future, ResponseFuture>;
 
     fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
         Service::<Request<Body>>::poll_ready(&mut self.grpc, context)
@@ -104,77 +106,83 @@ impl Service<Request<Body>> for Front {
         }
         let (mut grpc, server) = (self.grpc.clone(), Arc::clone(&self.server));
         Either::Right(Box::pin(async move {
-            let site = server.site.as_ref().filter(|site| site.takes(&request));
+            let site = server.site.as_ref().filter(|site| site.handles(&request));
             if let Some(site) = site.filter(|_| fits) {
-                return Ok(site.answer(server.routes.clone(), request).await);
+                return Ok(site.respond(server.routes.clone(), request).await);
             }
-            let allowed = &server.edge.settings.origins;
-            let origin = match origin::asked(request.headers(), allowed) {
+            let allowed = &server.gateway.settings.origins;
+            let origin = match origin::check_origin(request.headers(), allowed) {
                 Ok(origin) => origin,
                 Err(origin) => {
                     let origin = String::from_utf8_lossy(origin.as_bytes()).into_owned();
                     let facts: [(&str, &dyn Display); 1] = [("origin", &origin)];
-                    let refused = Complaint::with(ErrorReason::OriginRefused, &facts);
-                    return Ok(refuse(&request, &refused).map(Body::new));
+                    let error = ApiError::with(ErrorReason::OriginRefused, &facts);
+                    return Ok(error_response(&request, &error).map(Body::new));
                 }
             };
-            let mut answer = if origin.is_some() && origin::is_question(&request) {
-                origin::permission(&request)
+            let mut response = if origin.is_some() && origin::is_preflight(&request) {
+                origin::preflight_response(&request)
             } else if !fits {
-                refusal::headers_too_large(spoken(&request), is_grpc)
+                refusal::headers_too_large(request_language(&request), is_grpc)
             } else if is_grpc {
                 grpc.call(request).await?
             } else {
-                server.answer(request).await.map(Body::new)
+                server.handle(request).await.map(Body::new)
             };
             if let Some(origin) = origin {
-                origin::show(&mut answer, origin);
+                origin::allow_origin(&mut response, origin);
             }
-            Ok(answer)
+            Ok(response)
         }))
     }
 }
 
 impl HttpServer {
-    async fn answer(&self, request: Request<Body>) -> Response<axum::body::Body> {
+    async fn handle(&self, request: Request<Body>) -> Response<axum::body::Body> {
         // HEAD is handled as GET; the transport omits the body.
-        let verb = match request.method() {
+        let method = match request.method() {
             &Method::HEAD => &Method::GET,
-            verb => verb,
+            method => method,
         };
         let path = request.uri().path();
-        let others = match (self.own(path, &request), self.paths.find(verb, path)) {
-            (Some(own), _) if verb == Method::GET => return own,
-            (Some(_), _) => vec![&Method::GET],
-            (None, Ok(found)) => return call::answer(self, found, request).await,
-            (None, Err(others)) => others,
-        };
-        let shown: String = path.chars().take(PATH_SHOWN_MAX).collect();
-        let facts: [(&str, &dyn Display); 2] = [("method", verb), ("path", &shown)];
-        let mut answer = refuse(&request, &Complaint::with(ErrorReason::UnknownPath, &facts));
-        if !others.is_empty() {
-            *answer.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
-            for other in others {
+        let allowed_methods =
+            match (self.server_endpoint(path, &request), self.paths.find(method, path)) {
+                (Some(endpoint_response), _) if method == Method::GET => return endpoint_response,
+                (Some(_), _) => vec![&Method::GET],
+                (None, Ok(route)) => return call::handle(self, route, request).await,
+                (None, Err(allowed_methods)) => allowed_methods,
+            };
+        let truncated: String = path.chars().take(PATH_CHARS_IN_ERROR_MAX).collect();
+        let facts: [(&str, &dyn Display); 2] = [("method", method), ("path", &truncated)];
+        let mut response =
+            error_response(&request, &ApiError::with(ErrorReason::UnknownPath, &facts));
+        if !allowed_methods.is_empty() {
+            *response.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
+            for other in allowed_methods {
                 let other = HeaderValue::from_bytes(other.as_str().as_bytes());
-                answer.headers_mut().extend(other.map(|other| (header::ALLOW, other)));
+                response.headers_mut().extend(other.map(|other| (header::ALLOW, other)));
             }
         }
-        answer
+        response
     }
 
     /// Serves the server's own endpoints: index, health checks and OpenAPI.
-    fn own(&self, path: &str, request: &Request<Body>) -> Option<Response<axum::body::Body>> {
+    fn server_endpoint(
+        &self,
+        path: &str,
+        request: &Request<Body>,
+    ) -> Option<Response<axum::body::Body>> {
         let text = |status: StatusCode, text: &'static str| {
-            let mut answer = Response::new(axum::body::Body::from(text));
-            *answer.status_mut() = status;
+            let mut response = Response::new(axum::body::Body::from(text));
+            *response.status_mut() = status;
             let kind = HeaderValue::from_static("text/plain; charset=utf-8");
-            answer.headers_mut().insert(header::CONTENT_TYPE, kind);
-            answer
+            response.headers_mut().insert(header::CONTENT_TYPE, kind);
+            response
         };
         Some(match path {
-            "/" => text(StatusCode::OK, greeting(spoken(request))),
+            "/" => text(StatusCode::OK, index_text(request_language(request))),
             "/livez" => text(StatusCode::OK, "ok\n"),
-            "/readyz" if self.edge.is_ready() => text(StatusCode::OK, "ok\n"),
+            "/readyz" if self.gateway.is_ready() => text(StatusCode::OK, "ok\n"),
             "/readyz" => text(StatusCode::SERVICE_UNAVAILABLE, "not ready\n"),
             "/openapi.json" => as_json(description::text()),
             _ => return None,
@@ -183,10 +191,10 @@ impl HttpServer {
 }
 
 /// Returns the request target for DPoP. Admission itself sees only the resulting RPC.
-fn target(request: &Request<Body>) -> Target {
-    let named = || request.headers().get(header::HOST)?.to_str().ok();
-    let host = request.uri().authority().map(|host| host.as_str()).or_else(named);
-    Target {
+fn target(request: &Request<Body>) -> RequestTarget {
+    let host_header = || request.headers().get(header::HOST)?.to_str().ok();
+    let host = request.uri().authority().map(|host| host.as_str()).or_else(host_header);
+    RequestTarget {
         method: request.method().clone(),
         host: host.unwrap_or_default().to_owned(),
         path: request.uri().path().to_owned(),
@@ -199,19 +207,19 @@ fn headers_fit(request: &Request<Body>) -> bool {
 }
 
 /// The maximum characters of an unknown path included in an error.
-const PATH_SHOWN_MAX: usize = 128;
+const PATH_CHARS_IN_ERROR_MAX: usize = 128;
 
-fn greeting(language: Language) -> &'static str {
+fn index_text(language: Language) -> &'static str {
     t!(language, "api-cupo-free-beds")
 }
 
-fn spoken(request: &Request<Body>) -> Language {
+fn request_language(request: &Request<Body>) -> Language {
     let header = request.headers().get(header::ACCEPT_LANGUAGE);
-    language::asked(header.and_then(|value| value.to_str().ok()))
+    language::negotiate(header.and_then(|value| value.to_str().ok()))
 }
 
-fn refuse(request: &Request<Body>, complaint: &Complaint) -> Response<axum::body::Body> {
-    refusal::answer(&complaint.status(spoken(request)))
+fn error_response(request: &Request<Body>, error: &ApiError) -> Response<axum::body::Body> {
+    refusal::response_for(&error.status(request_language(request)))
 }
 
 /// Returns a JSON response.
@@ -220,10 +228,10 @@ fn json(value: &impl Serialize) -> Response<axum::body::Body> {
 }
 
 fn as_json(text: Bytes) -> Response<axum::body::Body> {
-    let mut answer = Response::new(axum::body::Body::from(text));
+    let mut response = Response::new(axum::body::Body::from(text));
     let kind = HeaderValue::from_static("application/json");
-    answer.headers_mut().insert(header::CONTENT_TYPE, kind);
-    answer
+    response.headers_mut().insert(header::CONTENT_TYPE, kind);
+    response
 }
 
 /// Serializes a value as JSON. This should not fail, because all map keys are strings.
@@ -235,7 +243,7 @@ fn text(value: &impl Serialize) -> String {
 }
 
 /// Returns whether a bytes field holds a person id, which JSON represents as a UUID.
-fn identifies(field: &FieldDescriptor) -> bool {
+fn is_person_id(field: &FieldDescriptor) -> bool {
     field.kind() == Kind::Bytes
         && ["person", "number", "into", "merged_from", "representative"].contains(&field.name())
 }

@@ -6,14 +6,14 @@ use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Response, St
 
 /// How long a browser caches a preflight response, in seconds. Two hours is the most that browsers
 /// accept.
-const REMEMBERED_SECONDS: u64 = 7_200;
+const PREFLIGHT_MAX_AGE_SECONDS: u64 = 7_200;
 
 /// The response headers that a page may read.
-const SHOWN: &str = "grpc-status, grpc-message, grpc-status-details-bin, retry-after, \
+const EXPOSED_HEADERS: &str = "grpc-status, grpc-message, grpc-status-details-bin, retry-after, \
                      x-cupo-deadline-default";
 
 /// Returns the request's origin if it is allowed, `Err` if not, and `None` if the request has none.
-pub(super) fn asked(
+pub(super) fn check_origin(
     headers: &HeaderMap,
     allowed: &[String],
 ) -> Result<Option<HeaderValue>, HeaderValue> {
@@ -25,33 +25,34 @@ pub(super) fn asked(
 }
 
 /// Returns whether the request is a CORS preflight.
-pub(super) fn is_question(request: &Request<Body>) -> bool {
-    let asks = request.headers().contains_key(header::ACCESS_CONTROL_REQUEST_METHOD);
-    request.method() == Method::OPTIONS && asks
+pub(super) fn is_preflight(request: &Request<Body>) -> bool {
+    let has_method = request.headers().contains_key(header::ACCESS_CONTROL_REQUEST_METHOD);
+    request.method() == Method::OPTIONS && has_method
 }
 
 /// Returns a preflight response that allows the requested method and headers.
-pub(super) fn permission(request: &Request<Body>) -> Response<Body> {
-    let mut answer = Response::new(Body::empty());
-    *answer.status_mut() = StatusCode::NO_CONTENT;
-    let (asked, to) = (request.headers(), answer.headers_mut());
-    let named = [
+pub(super) fn preflight_response(request: &Request<Body>) -> Response<Body> {
+    let mut response = Response::new(Body::empty());
+    *response.status_mut() = StatusCode::NO_CONTENT;
+    let (request_headers, response_headers) = (request.headers(), response.headers_mut());
+    let mirrored = [
         (header::ACCESS_CONTROL_REQUEST_METHOD, header::ACCESS_CONTROL_ALLOW_METHODS),
         (header::ACCESS_CONTROL_REQUEST_HEADERS, header::ACCESS_CONTROL_ALLOW_HEADERS),
     ];
-    for (from, name) in named {
-        if let Some(value) = asked.get(from) {
-            to.insert(name, value.clone());
+    for (from, name) in mirrored {
+        if let Some(value) = request_headers.get(from) {
+            response_headers.insert(name, value.clone());
         }
     }
-    to.insert(header::ACCESS_CONTROL_MAX_AGE, REMEMBERED_SECONDS.into());
-    answer
+    response_headers.insert(header::ACCESS_CONTROL_MAX_AGE, PREFLIGHT_MAX_AGE_SECONDS.into());
+    response
 }
 
 /// Adds the headers that let the origin read the response.
-pub(super) fn show(answer: &mut Response<Body>, origin: HeaderValue) {
-    let to = answer.headers_mut();
-    to.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
-    to.insert(header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static(SHOWN));
-    to.append(header::VARY, HeaderValue::from_static("origin"));
+pub(super) fn allow_origin(response: &mut Response<Body>, origin: HeaderValue) {
+    let response_headers = response.headers_mut();
+    response_headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
+    response_headers
+        .insert(header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static(EXPOSED_HEADERS));
+    response_headers.append(header::VARY, HeaderValue::from_static("origin"));
 }

@@ -9,11 +9,11 @@ use tonic::codegen::http::uri::PathAndQuery;
 /// One HTTP binding of an RPC.
 pub(super) struct Binding {
     /// The HTTP method.
-    pub verb: Method,
+    pub method: Method,
     /// The path segments.
     pub segments: Vec<Segment>,
     /// The custom verb after a colon at the end of the path; empty if there is none.
-    pub action: String,
+    pub custom_verb: String,
     /// The fields bound to path segments.
     pub variables: Vec<Variable>,
     /// Whether the remaining fields come from the body, as opposed to the query.
@@ -27,9 +27,9 @@ pub(super) struct Binding {
 /// A segment of a path template.
 pub(super) enum Segment {
     /// A literal.
-    Text(String),
+    Literal(String),
     /// A wildcard.
-    Any,
+    Wildcard,
 }
 
 /// A field bound to path segments.
@@ -41,7 +41,7 @@ pub(super) struct Variable {
 }
 
 /// A binding that matches a request, with the values of its variables.
-pub(super) struct Found<'a> {
+pub(super) struct RouteMatch<'a> {
     /// The binding.
     pub binding: &'a Binding,
     /// Fields and their values.
@@ -49,9 +49,9 @@ pub(super) struct Found<'a> {
 }
 
 /// All HTTP bindings.
-pub(super) struct Paths(pub Vec<Binding>);
+pub(super) struct Bindings(pub Vec<Binding>);
 
-impl Paths {
+impl Bindings {
     /// Collects the bindings from the descriptors.
     pub fn of(pool: &DescriptorPool) -> Self {
         let Some(http) = pool.get_extension_by_name("google.api.http") else {
@@ -63,10 +63,11 @@ impl Paths {
                 let options = rpc.options();
                 let rule = options.get_extension(&http);
                 let rule = rule.as_message().expect("the option is a message");
-                let more =
+                let additional =
                     rule.get_field_by_name("additional_bindings").expect("HttpRule has this field");
-                let more = more.as_list().unwrap_or_default().iter().filter_map(Value::as_message);
-                let all = std::iter::once(rule).chain(more);
+                let additional =
+                    additional.as_list().unwrap_or_default().iter().filter_map(Value::as_message);
+                let all = std::iter::once(rule).chain(additional);
                 bindings.extend(all.filter_map(|rule| Binding::of(&rpc, rule)));
             }
         }
@@ -74,13 +75,13 @@ impl Paths {
     }
 
     /// Finds a request's binding. On failure, returns the HTTP methods that would match the path.
-    pub fn find(&self, verb: &Method, path: &str) -> Result<Found<'_>, Vec<&Method>> {
-        let (path, action) = split(path);
+    pub fn find(&self, method: &Method, path: &str) -> Result<RouteMatch<'_>, Vec<&Method>> {
+        let (path, custom_verb) = split(path);
         let parts: Vec<&str> = path.split('/').collect();
-        let mut others = Vec::new();
-        for binding in self.0.iter().filter(|binding| binding.fits(&parts, action)) {
-            if binding.verb != *verb {
-                others.push(&binding.verb);
+        let mut allowed_methods = Vec::new();
+        for binding in self.0.iter().filter(|binding| binding.matches(&parts, custom_verb)) {
+            if binding.method != *method {
+                allowed_methods.push(&binding.method);
                 continue;
             }
             let value = |part: &&str| percent_decode_str(part).decode_utf8_lossy().into_owned();
@@ -89,39 +90,39 @@ impl Paths {
                     parts[variable.segments.clone()].iter().map(value).collect();
                 (variable.field.as_str(), parts.join("/"))
             });
-            return Ok(Found { binding, values: values.collect() });
+            return Ok(RouteMatch { binding, values: values.collect() });
         }
-        Err(others)
+        Err(allowed_methods)
     }
 }
 
 impl Binding {
     fn of(rpc: &MethodDescriptor, rule: &DynamicMessage) -> Option<Self> {
         let verbs = ["get", "put", "post", "delete"];
-        let verb = verbs.into_iter().find(|verb| rule.has_field_by_name(verb))?;
+        let method = verbs.into_iter().find(|method| rule.has_field_by_name(method))?;
         let text = |field| {
             let value = rule.get_field_by_name(field)?;
             value.as_str().map(str::to_owned)
         };
-        let (template, has_body) = (text(verb)?, text("body")? == "*");
+        let (template, has_body) = (text(method)?, text("body")? == "*");
         let (service, name) = (rpc.parent_service().full_name().to_owned(), rpc.name());
         let mut binding = Self {
-            verb: Method::from_bytes(verb.to_ascii_uppercase().as_bytes()).ok()?,
+            method: Method::from_bytes(method.to_ascii_uppercase().as_bytes()).ok()?,
             segments: Vec::new(),
-            action: String::new(),
+            custom_verb: String::new(),
             variables: Vec::new(),
             has_body,
             rpc: rpc.clone(),
             path: format!("/{service}/{name}").parse().ok()?,
         };
-        binding.read(&template);
+        binding.parse_template(&template);
         Some(binding)
     }
 
     /// Parses a template such as `/v1/{name=holds/*}:confirm`.
-    fn read(&mut self, template: &str) {
-        let (mut rest, action) = split(template);
-        action.clone_into(&mut self.action);
+    fn parse_template(&mut self, template: &str) {
+        let (mut rest, custom_verb) = split(template);
+        custom_verb.clone_into(&mut self.custom_verb);
         while !rest.is_empty() {
             let variable = rest.strip_prefix('{').and_then(|inner| inner.split_once('}'));
             let after = if let Some((inner, after)) = variable {
@@ -140,26 +141,26 @@ impl Binding {
         }
     }
 
-    fn fits(&self, parts: &[&str], action: &str) -> bool {
-        let fits = |(segment, part): (&Segment, &&str)| match segment {
-            Segment::Text(text) => text == part,
-            Segment::Any => !part.is_empty(),
+    fn matches(&self, parts: &[&str], custom_verb: &str) -> bool {
+        let segment_matches = |(segment, part): (&Segment, &&str)| match segment {
+            Segment::Literal(text) => text == part,
+            Segment::Wildcard => !part.is_empty(),
         };
         self.segments.len() == parts.len()
-            && self.action == action
-            && self.segments.iter().zip(parts).all(fits)
+            && self.custom_verb == custom_verb
+            && self.segments.iter().zip(parts).all(segment_matches)
     }
 }
 
 impl Segment {
     fn of(text: &str) -> Self {
-        if text == "*" { Self::Any } else { Self::Text(text.to_owned()) }
+        if text == "*" { Self::Wildcard } else { Self::Literal(text.to_owned()) }
     }
 }
 
 /// Strips a path's leading slash and splits off its custom verb.
 fn split(path: &str) -> (&str, &str) {
     let path = path.strip_prefix('/').unwrap_or(path);
-    let is_action = |action: &str| !action.contains(['/', '}']);
-    path.rsplit_once(':').filter(|(_, action)| is_action(action)).unwrap_or((path, ""))
+    let is_action = |custom_verb: &str| !custom_verb.contains(['/', '}']);
+    path.rsplit_once(':').filter(|(_, custom_verb)| is_action(custom_verb)).unwrap_or((path, ""))
 }

@@ -1,6 +1,6 @@
 //! HTTP error responses according to AIP-193, with the same code, texts and details as in gRPC.
 
-use crate::errors::Complaint;
+use crate::errors::ApiError;
 use crate::limits::HEADER_BYTES_MAX;
 use i18n::Language;
 use i18n::t;
@@ -52,12 +52,14 @@ pub(super) const fn http(code: Code) -> (StatusCode, &'static str) {
 
 /// Returns the HTTP status of an error. Oversized requests get 413 or 431, because retrying cannot
 /// help.
-fn spoken(status: &Status) -> (StatusCode, &'static str) {
+fn http_status(status: &Status) -> (StatusCode, &'static str) {
     let (http, name) = http(status.code());
     let info = status.get_details_error_info();
     let is_large = info.is_some_and(|info| info.reason == "MESSAGE_TOO_LARGE");
     match is_large.then(|| status.get_details_bad_request()) {
-        Some(Some(wrong)) if wrong.field_violations.iter().any(|one| one.field == HEADERS) => {
+        Some(Some(violation))
+            if violation.field_violations.iter().any(|item| item.field == HEADERS) =>
+        {
             (StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE, name)
         }
         Some(_) => (StatusCode::PAYLOAD_TOO_LARGE, name),
@@ -72,59 +74,62 @@ const HEADERS: &str = "headers";
 pub(super) fn headers_too_large(language: Language, is_grpc: bool) -> Response<Body> {
     let max = HEADER_BYTES_MAX as usize;
     let texts = t!("api-headers-exceed-bytes", max);
-    let general = Complaint::message_too_large(max).status(language);
+    let general = ApiError::message_too_large(max).status(language);
     let mut details = general.get_error_details();
     details.add_bad_request_violation(HEADERS, &texts.en);
     details.set_localized_message(language.tag(), texts.get(language));
     let status = Status::with_error_details(general.code(), texts.en, details);
-    if is_grpc { status.into_http() } else { answer(&status).map(Body::new) }
+    if is_grpc { status.into_http() } else { response_for(&status).map(Body::new) }
 }
 
 /// Returns the JSON body of an error.
 pub(super) fn body(status: &Status) -> Value {
-    let (http, name) = spoken(status);
-    let told = status.get_error_details();
+    let (http, name) = http_status(status);
+    let source = status.get_error_details();
     let mut details = Vec::new();
-    let mut tell = |kind: &str, mut detail: Value| {
+    let mut add_detail = |kind: &str, mut detail: Value| {
         detail["@type"] = format!("type.googleapis.com/google.rpc.{kind}").into();
         details.push(detail);
     };
-    if let Some(info) = told.error_info() {
+    if let Some(info) = source.error_info() {
         let (reason, domain, metadata) = (&info.reason, &info.domain, &info.metadata);
-        tell("ErrorInfo", json!({ "reason": reason, "domain": domain, "metadata": metadata }));
+        add_detail(
+            "ErrorInfo",
+            json!({ "reason": reason, "domain": domain, "metadata": metadata }),
+        );
     }
-    if let Some(wrong) = told.bad_request() {
-        let fields = wrong.field_violations.iter();
+    if let Some(violation) = source.bad_request() {
+        let fields = violation.field_violations.iter();
         let fields: Vec<_> = fields
-            .map(|wrong| json!({ "field": wrong.field, "description": wrong.description }))
+            .map(|violation| json!({ "field": violation.field, "description": violation.description }))
             .collect();
-        tell("BadRequest", json!({ "fieldViolations": fields }));
+        add_detail("BadRequest", json!({ "fieldViolations": fields }));
     }
-    if let Some(named) = told.resource_info() {
-        let (kind, name) = (&named.resource_type, &named.resource_name);
-        tell("ResourceInfo", json!({ "resourceType": kind, "resourceName": name }));
+    if let Some(resource) = source.resource_info() {
+        let (kind, name) = (&resource.resource_type, &resource.resource_name);
+        add_detail("ResourceInfo", json!({ "resourceType": kind, "resourceName": name }));
     }
-    if let Some(after) = told.retry_info().and_then(|info| info.retry_delay) {
-        tell("RetryInfo", json!({ "retryDelay": format!("{}s", after.as_secs_f64()) }));
+    if let Some(after) = source.retry_info().and_then(|info| info.retry_delay) {
+        add_detail("RetryInfo", json!({ "retryDelay": format!("{}s", after.as_secs_f64()) }));
     }
-    if let Some(text) = told.localized_message() {
-        tell("LocalizedMessage", json!({ "locale": text.locale, "message": text.message }));
+    if let Some(text) = source.localized_message() {
+        add_detail("LocalizedMessage", json!({ "locale": text.locale, "message": text.message }));
     }
     let (code, message) = (http.as_u16(), status.message());
     json!({ "error": { "code": code, "status": name, "message": message, "details": details } })
 }
 
 /// Returns the HTTP response for an error.
-pub(super) fn answer(status: &Status) -> Response<axum::body::Body> {
-    let mut answer = super::json(&body(status));
-    *answer.status_mut() = spoken(status).0;
+pub(super) fn response_for(status: &Status) -> Response<axum::body::Body> {
+    let mut response = super::json(&body(status));
+    *response.status_mut() = http_status(status).0;
     if let Some(after) = status.get_details_retry_info().and_then(|info| info.retry_delay) {
         let seconds = after.as_secs() + u64::from(after.subsec_nanos() > 0);
-        answer.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(seconds));
+        response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(seconds));
     }
     if status.code() == Code::Unauthenticated {
         let scheme = HeaderValue::from_static("Bearer, DPoP");
-        answer.headers_mut().insert(header::WWW_AUTHENTICATE, scheme);
+        response.headers_mut().insert(header::WWW_AUTHENTICATE, scheme);
     }
-    answer
+    response
 }

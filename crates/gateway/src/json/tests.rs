@@ -1,7 +1,7 @@
 //! Table-driven tests of the JSON mapping.
 
-use super::paths::{Binding, Paths, Segment};
-use super::{POOL, description, identifies, read, text, write};
+use super::paths::{Binding, Bindings, Segment};
+use super::{POOL, description, is_person_id, read, text, write};
 use prost_reflect::{DynamicMessage, FieldDescriptor, Kind};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -13,11 +13,11 @@ fn request(name: &str) -> DynamicMessage {
 }
 
 /// Parses a message and serializes it again, or returns the field error.
-fn again(name: &str, given: &Value) -> Result<Value, String> {
+fn round_trip(name: &str, input: &Value) -> Result<Value, String> {
     use prost_reflect::ReflectMessage;
-    let read = read::message(&request(name).descriptor(), given);
+    let read = read::message(&request(name).descriptor(), input);
     let read = read.map_err(|error| error.to_string())?;
-    Ok(serde_json::from_str(&text(&write::Told(&read))).expect("the output is valid JSON"))
+    Ok(serde_json::from_str(&text(&write::JsonMessage(&read))).expect("the output is valid JSON"))
 }
 
 const PERSON: &str = "3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90";
@@ -76,13 +76,14 @@ fn values_round_trip_as_proto3_json() {
             json!({ "metadata": { "a": "1", "b": "2" } }),
         ),
     ];
-    for (name, given, expected) in rows {
-        let told = again(name, &given).map(|told| {
-            let kept = |(key, _): &(&String, &Value)| expected.get(key.as_str()).is_some();
-            let told = told.as_object().expect("a message is an object").iter().filter(kept);
-            Value::Object(told.map(|(key, value)| (key.clone(), value.clone())).collect())
+    for (name, input, expected) in rows {
+        let output = round_trip(name, &input).map(|output| {
+            let is_expected = |(key, _): &(&String, &Value)| expected.get(key.as_str()).is_some();
+            let output =
+                output.as_object().expect("a message is an object").iter().filter(is_expected);
+            Value::Object(output.map(|(key, value)| (key.clone(), value.clone())).collect())
         });
-        assert_eq!(told, Ok(expected), "{name} {given}");
+        assert_eq!(output, Ok(expected), "{name} {input}");
     }
 }
 
@@ -121,16 +122,16 @@ fn invalid_field_or_value_is_rejected_by_name() {
         ("Position", json!({ "latitude": "NaN" }), "latitude: must be a number"),
         ("AttachEnvelopeRequest", json!({ "sealed": "ñ" }), "sealed: must be bytes in base64"),
     ];
-    for (name, given, expected) in rows {
-        let told = again(name, &given).expect_err("the input is invalid");
-        assert!(told.starts_with(expected), "{name} {given}: {told}");
+    for (name, input, expected) in rows {
+        let output = round_trip(name, &input).expect_err("the input is invalid");
+        assert!(output.starts_with(expected), "{name} {input}: {output}");
     }
 }
 
 #[test]
 fn queries_and_paths_set_nested_fields() {
     let mut search = request("SearchPlacesRequest");
-    let given = [
+    let input = [
         ("need.bed.area", "BED_AREA_GENERAL"),
         ("need.bed.isolation", "true"),
         ("need.near.latitude", "17.06"),
@@ -138,41 +139,45 @@ fn queries_and_paths_set_nested_fields() {
         ("need.institutions", "SSA"),
         ("limit", "3"),
     ];
-    for (path, value) in given {
-        read::put_text(&mut search, path, value).unwrap_or_else(|error| panic!("{error}"));
+    for (path, value) in input {
+        read::set_from_text(&mut search, path, value).unwrap_or_else(|error| panic!("{error}"));
     }
-    let told: Value =
-        serde_json::from_str(&text(&write::Told(&search))).expect("the output is valid JSON");
-    assert_eq!(told["need"]["bed"]["area"], "BED_AREA_GENERAL");
-    assert_eq!(told["need"]["bed"]["isolation"], true);
-    assert_eq!(told["need"]["near"]["latitude"], 17.06);
-    assert_eq!(told["need"]["institutions"], json!(["IMS", "SSA"]));
-    assert_eq!(told["limit"], 3);
-    let wrong = [
+    let output: Value = serde_json::from_str(&text(&write::JsonMessage(&search)))
+        .expect("the output is valid JSON");
+    assert_eq!(output["need"]["bed"]["area"], "BED_AREA_GENERAL");
+    assert_eq!(output["need"]["bed"]["isolation"], true);
+    assert_eq!(output["need"]["near"]["latitude"], 17.06);
+    assert_eq!(output["need"]["institutions"], json!(["IMS", "SSA"]));
+    assert_eq!(output["limit"], 3);
+    let invalid = [
         ("need.bed.colour", "1", "need.bed.colour: must be a field"),
         ("need.outpatient.specialty", "1", "need.outpatient: must be the only one"),
         ("need", "1", "need: must be an object"),
         ("limit.x", "1", "limit: must be a simple field"),
         ("limit", "many", "limit: must be a whole number"),
     ];
-    for (path, value, expected) in wrong {
-        let told = read::put_text(&mut search, path, value).expect_err("the input is invalid");
-        assert!(told.to_string().starts_with(expected), "{path}={value}: {told}");
+    for (path, value, expected) in invalid {
+        let output =
+            read::set_from_text(&mut search, path, value).expect_err("the input is invalid");
+        assert!(output.to_string().starts_with(expected), "{path}={value}: {output}");
     }
     let mut hold = request("ConfirmHoldRequest");
-    read::put_text(&mut hold, "name", "holds/1").expect("the field exists");
-    assert!(read::put_path(&mut hold, "name", "holds/1").is_ok(), "the body agrees with the path");
-    let told =
-        read::put_path(&mut hold, "name", "holds/2").expect_err("the body contradicts the path");
-    assert!(told.to_string().starts_with("name: must be the same as in the path"), "{told}");
+    read::set_from_text(&mut hold, "name", "holds/1").expect("the field exists");
+    assert!(
+        read::set_from_path(&mut hold, "name", "holds/1").is_ok(),
+        "the body agrees with the path"
+    );
+    let output = read::set_from_path(&mut hold, "name", "holds/2")
+        .expect_err("the body contradicts the path");
+    assert!(output.to_string().starts_with("name: must be the same as in the path"), "{output}");
 }
 
 #[test]
 fn paths_resolve_to_their_methods() {
-    let paths = Paths::of(&POOL);
+    let paths = Bindings::of(&POOL);
     let find = |verb: Method, path: &str| match paths.find(&verb, path) {
-        Ok(found) => format!("{} {:?}", found.binding.rpc.name(), found.values),
-        Err(others) => format!("{others:?}"),
+        Ok(route) => format!("{} {:?}", route.binding.rpc.name(), route.values),
+        Err(allowed) => format!("{allowed:?}"),
     };
     let rows = [
         (Method::POST, "/v1/bookings", "Book []"),
@@ -198,23 +203,23 @@ fn paths_resolve_to_their_methods() {
 /// A request that matches two bindings would reach only the first.
 #[test]
 fn bindings_are_unambiguous() {
-    let Paths(all) = Paths::of(&POOL);
+    let Bindings(all) = Bindings::of(&POOL);
     let shape = |binding: &Binding| {
         let segment = |segment: &Segment| match segment {
-            Segment::Text(text) => text.clone(),
-            Segment::Any => "*".to_owned(),
+            Segment::Literal(text) => text.clone(),
+            Segment::Wildcard => "*".to_owned(),
         };
         let segments: Vec<String> = binding.segments.iter().map(segment).collect();
-        format!("{} {}:{}", binding.verb, segments.join("/"), binding.action)
+        format!("{} {}:{}", binding.method, segments.join("/"), binding.custom_verb)
     };
     let shapes: BTreeSet<String> = all.iter().map(shape).collect();
     assert_eq!(shapes.len(), all.len());
     for binding in &all {
-        for given in &binding.variables {
+        for input in &binding.variables {
             let mut message = DynamicMessage::new(binding.rpc.input());
-            let read = read::put_text(&mut message, &given.field, PERSON);
-            let known = read.err().is_none_or(|error| !error.to_string().contains("a field of"));
-            assert!(known, "{} has no {}", binding.rpc.full_name(), given.field);
+            let read = read::set_from_text(&mut message, &input.field, PERSON);
+            let exists = read.err().is_none_or(|error| !error.to_string().contains("a field of"));
+            assert!(exists, "{} has no {}", binding.rpc.full_name(), input.field);
         }
     }
 }
@@ -222,28 +227,28 @@ fn bindings_are_unambiguous() {
 /// Covers every method without client streaming, and checks that all schema references resolve.
 #[test]
 fn openapi_document_lists_every_method() {
-    let told: Value =
+    let output: Value =
         serde_json::from_slice(&description::text()).expect("the document is valid JSON");
-    let paths = told["paths"].as_object().expect("the document has paths").values();
+    let paths = output["paths"].as_object().expect("the document has paths").values();
     let operations = paths.flat_map(|path| path.as_object().expect("a path has verbs").values());
-    let told_names: BTreeSet<&str> =
+    let operation_ids: BTreeSet<&str> =
         operations.filter_map(|operation| operation["operationId"].as_str()).collect();
     let services = POOL.services().filter(|service| service.package_name() == "cupo.v1");
     let methods: Vec<_> = services.flat_map(|s| s.methods().collect::<Vec<_>>()).collect();
     for method in &methods {
         let name = format!("{}_{}", method.parent_service().name(), method.name());
-        assert_eq!(told_names.contains(&*name), !method.is_client_streaming(), "{name}");
+        assert_eq!(operation_ids.contains(&*name), !method.is_client_streaming(), "{name}");
     }
     assert_eq!(
-        told_names.len(),
-        Paths::of(&POOL).0.len(),
+        operation_ids.len(),
+        Bindings::of(&POOL).0.len(),
         "each binding has a unique operation id"
     );
-    let text = told.to_string();
+    let text = output.to_string();
     let references = text.split("\"$ref\":\"#").skip(1).filter_map(|rest| rest.split('"').next());
     for reference in references.collect::<BTreeSet<_>>() {
         assert!(
-            told.pointer(reference).is_some_and(Value::is_object),
+            output.pointer(reference).is_some_and(Value::is_object),
             "{reference} does not resolve"
         );
     }
@@ -255,8 +260,8 @@ fn only_person_id_bytes_fields_are_uuids() {
     let messages = POOL.all_messages().filter(|message| message.package_name() == "cupo.v1");
     let fields = messages.flat_map(|message| message.fields().collect::<Vec<FieldDescriptor>>());
     let bytes = fields.filter(|field| field.kind() == Kind::Bytes);
-    let (persons, others): (Vec<_>, Vec<_>) = bytes.partition(identifies);
-    let others: BTreeSet<&str> = others.iter().map(FieldDescriptor::name).collect();
+    let (persons, allowed): (Vec<_>, Vec<_>) = bytes.partition(is_person_id);
+    let allowed: BTreeSet<&str> = allowed.iter().map(FieldDescriptor::name).collect();
     let expected = [
         "chain",
         "consistency",
@@ -273,15 +278,15 @@ fn only_person_id_bytes_fields_are_uuids() {
         "signature",
         "voice",
     ];
-    assert_eq!(others, BTreeSet::from(expected));
+    assert_eq!(allowed, BTreeSet::from(expected));
     assert_eq!(persons.len(), 38);
 }
 
 #[test]
 fn time_without_offset_is_rejected_in_body_and_query() {
     let read_both = |time: &str| {
-        let body = again("SlotWindow", &json!({ "startTime": time })).map(drop);
-        let query = read::put_text(&mut request("SlotWindow"), "startTime", time);
+        let body = round_trip("SlotWindow", &json!({ "startTime": time })).map(drop);
+        let query = read::set_from_text(&mut request("SlotWindow"), "startTime", time);
         [body, query.map_err(|error| error.to_string())]
     };
     for local in

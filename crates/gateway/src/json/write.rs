@@ -1,7 +1,7 @@
 //! Serializes responses as proto3 JSON, with person ids as UUIDs. Numbers, booleans and lists are
 //! always present; other fields only if set.
 
-use super::identifies;
+use super::is_person_id;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, MapKey, ReflectMessage, Value};
@@ -9,32 +9,32 @@ use serde::ser::{Error, Serialize, SerializeMap, Serializer};
 use std::collections::BTreeMap;
 
 /// A message serialized as JSON.
-pub(super) struct Told<'a>(pub &'a DynamicMessage);
+pub(super) struct JsonMessage<'a>(pub &'a DynamicMessage);
 
 /// A field's whole value, which may be a list or map.
 struct Field<'a>(&'a FieldDescriptor, &'a Value);
 
 /// A singular value or one list item.
-struct One<'a>(&'a FieldDescriptor, &'a Value);
+struct SingleValue<'a>(&'a FieldDescriptor, &'a Value);
 
-impl Serialize for Told<'_> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+impl Serialize for JsonMessage<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self(message) = self;
         let kind = message.descriptor();
         match kind.full_name() {
             "google.protobuf.Timestamp" => {
                 let time = message.transcode_to::<prost_types::Timestamp>();
-                return to.collect_str(&time.map_err(Error::custom)?);
+                return serializer.collect_str(&time.map_err(Error::custom)?);
             }
             "google.protobuf.Duration" => {
                 let length = message.transcode_to::<prost_types::Duration>();
-                return to.collect_str(&length.map_err(Error::custom)?);
+                return serializer.collect_str(&length.map_err(Error::custom)?);
             }
             _ => {}
         }
-        let mut object = to.serialize_map(None)?;
+        let mut object = serializer.serialize_map(None)?;
         for field in kind.fields() {
-            if message.has_field(&field) || is_always_told(&field) {
+            if message.has_field(&field) || is_always_written(&field) {
                 let value = message.get_field(&field);
                 object.serialize_entry(field.json_name(), &Field(&field, &value))?;
             }
@@ -44,24 +44,27 @@ impl Serialize for Told<'_> {
 }
 
 /// Returns whether a field is written even if it has its default value.
-fn is_always_told(field: &FieldDescriptor) -> bool {
-    let is_silent =
+fn is_always_written(field: &FieldDescriptor) -> bool {
+    let omits_default =
         matches!(field.kind(), Kind::String | Kind::Bytes | Kind::Enum(_) | Kind::Message(_));
-    !field.supports_presence() && !field.is_map() && (field.is_list() || !is_silent)
+    !field.supports_presence() && !field.is_map() && (field.is_list() || !omits_default)
 }
 
 impl Serialize for Field<'_> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self(field, value) = self;
         match value {
-            Value::List(items) => to.collect_seq(items.iter().map(|item| One(field, item))),
-            Value::Map(entries) => {
-                let Kind::Message(entry) = field.kind() else { return to.serialize_unit() };
-                let kind = entry.map_entry_value_field();
-                let keyed = entries.iter().map(|(key, value)| (key_text(key), One(&kind, value)));
-                to.collect_map(keyed.collect::<BTreeMap<_, _>>())
+            Value::List(items) => {
+                serializer.collect_seq(items.iter().map(|item| SingleValue(field, item)))
             }
-            value => One(field, value).serialize(to),
+            Value::Map(entries) => {
+                let Kind::Message(entry) = field.kind() else { return serializer.serialize_unit() };
+                let kind = entry.map_entry_value_field();
+                let keyed =
+                    entries.iter().map(|(key, value)| (key_text(key), SingleValue(&kind, value)));
+                serializer.collect_map(keyed.collect::<BTreeMap<_, _>>())
+            }
+            value => SingleValue(field, value).serialize(serializer),
         }
     }
 }
@@ -77,32 +80,34 @@ fn key_text(key: &MapKey) -> String {
     }
 }
 
-impl Serialize for One<'_> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+impl Serialize for SingleValue<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self(field, value) = self;
         match value {
-            Value::Bool(flag) => to.serialize_bool(*flag),
-            Value::I32(number) => to.serialize_i32(*number),
-            Value::U32(number) => to.serialize_u32(*number),
+            Value::Bool(flag) => serializer.serialize_bool(*flag),
+            Value::I32(number) => serializer.serialize_i32(*number),
+            Value::U32(number) => serializer.serialize_u32(*number),
             // JavaScript numbers cannot represent 64-bit integers exactly.
-            Value::I64(number) => to.collect_str(number),
-            Value::U64(number) => to.collect_str(number),
-            Value::F32(number) => to.serialize_f32(*number),
-            Value::F64(number) => to.serialize_f64(*number),
-            Value::String(text) => to.serialize_str(text),
+            Value::I64(number) => serializer.collect_str(number),
+            Value::U64(number) => serializer.collect_str(number),
+            Value::F32(number) => serializer.serialize_f32(*number),
+            Value::F64(number) => serializer.serialize_f64(*number),
+            Value::String(text) => serializer.serialize_str(text),
             Value::Bytes(bytes) => match <[u8; 16]>::try_from(bytes.as_ref()) {
-                Ok(person) if identifies(field) => to.collect_str(&uuid::Uuid::from_bytes(person)),
-                _ => to.serialize_str(&STANDARD.encode(bytes)),
+                Ok(person) if is_person_id(field) => {
+                    serializer.collect_str(&uuid::Uuid::from_bytes(person))
+                }
+                _ => serializer.serialize_str(&STANDARD.encode(bytes)),
             },
             Value::EnumNumber(number) => {
                 let kind = field.kind();
                 match kind.as_enum().and_then(|kind| kind.get_value(*number)) {
-                    Some(value) => to.serialize_str(value.name()),
-                    None => to.serialize_i32(*number),
+                    Some(value) => serializer.serialize_str(value.name()),
+                    None => serializer.serialize_i32(*number),
                 }
             }
-            Value::Message(message) => Told(message).serialize(to),
-            Value::List(_) | Value::Map(_) => Field(field, value).serialize(to),
+            Value::Message(message) => JsonMessage(message).serialize(serializer),
+            Value::List(_) | Value::Map(_) => Field(field, value).serialize(serializer),
         }
     }
 }

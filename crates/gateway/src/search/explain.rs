@@ -6,15 +6,15 @@ use ledger::model::Decision;
 use wire::v1;
 
 /// Adds the recomputed costs and the check result to a decision's message.
-pub(crate) fn check(view: &View, decision: &Decision, told: &mut v1::Decision) {
+pub(crate) fn check(view: &View, decision: &Decision, message: &mut v1::Decision) {
     let Some(rows) = router::recompute(view, decision) else {
-        told.check = v1::DecisionCheck::PolicyUnknown.into();
+        message.check = v1::DecisionCheck::PolicyUnknown.into();
         return;
     };
-    let holds = router::is_ordered(decision) && rows.iter().all(|row| row.holds);
-    let check = if holds { v1::DecisionCheck::Holds } else { v1::DecisionCheck::Broken };
-    told.check = check.into();
-    for (row, found) in told.rows.iter_mut().zip(&rows) {
-        row.cost = Some(cost(&found.cost));
+    let is_valid = router::is_ordered(decision) && rows.iter().all(|row| row.matches);
+    let check = if is_valid { v1::DecisionCheck::Holds } else { v1::DecisionCheck::Broken };
+    message.check = check.into();
+    for (row, recomputed) in message.rows.iter_mut().zip(&rows) {
+        row.cost = Some(cost(&recomputed.cost));
     }
 }

@@ -3,94 +3,96 @@
 pub(crate) mod explain;
 pub(crate) mod slots;
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::limits::{CANDIDATES_DEFAULT, DAYS_TOLD_MAX};
-use crate::ownership::relation::Touched;
-use crate::search::slots::Suiting;
-use crate::state::Edge;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{CANDIDATES_DEFAULT, FREE_DAYS_MAX};
+use crate::ownership::relation::Resource;
+use crate::search::slots::HoursFilter;
+use crate::state::GatewayState;
 use calendar::Hours;
 use i18n::t;
-use ledger::model::{Booker, Moment, NeedKind, Place, Purpose, Role, ServiceKind, Triage, Turn};
-use ledger::{Crossroad, Seeker, View};
+use ledger::model::{
+    Booker, Moment, NeedKind, Place, Purpose, QueuePriority, Role, ServiceKind, Triage,
+};
+use ledger::{HoldTarget, Requester, View};
 use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_MAX};
-use router::{Candidate, Cost, Exclusion, Query, Ranking, Suits};
+use router::{Candidate, Cost, Exclusion, Query, Ranking, TimePreference};
 use std::sync::Arc;
 use v1::CandidateView;
 use wire::convert::{capacity, need, place, request, service};
 use wire::{FieldError, Problem, names, time, v1};
 
-impl Edge {
+impl GatewayState {
     /// Searches for the caller or the specified patient. A search by staff for a patient is
     /// audited.
     pub async fn search_for(
         &self,
-        call: &Call,
+        call: &CallContext,
         view: &Arc<View>,
-        mut asked: v1::SearchPlacesRequest,
-    ) -> Result<v1::SearchPlacesResponse, Complaint> {
-        let author = call.who.author(asked.author.as_ref())?;
-        if let Some(proven) = call.who.proven() {
-            asked.author = author.map(request::author_message);
-            asked.person = call.who.patient(asked.person);
-            let person = request::person("person", &asked.person)?;
-            if proven.role != Role::Citizen {
-                let institution = call.who.on_behalf_of(view, None)?;
-                self.told(call, person, institution, Purpose::Availability);
+        mut input: v1::SearchPlacesRequest,
+    ) -> Result<v1::SearchPlacesResponse, ApiError> {
+        let author = call.caller.author(input.author.as_ref())?;
+        if let Some(authenticated) = call.caller.authenticated() {
+            input.author = author.map(request::author_message);
+            input.person = call.caller.patient(input.person);
+            let person = request::person("person", &input.person)?;
+            if authenticated.role != Role::Citizen {
+                let institution = call.caller.on_behalf_of(view, None)?;
+                self.record_disclosure_async(call, person, institution, Purpose::Availability);
             }
         }
-        if let Some(person) = request::person("person", &asked.person)? {
-            self.own(call, view, &Touched::Patient(person))?;
+        if let Some(person) = request::person("person", &input.person)? {
+            self.check_ownership(call, view, &Resource::Patient(person))?;
         }
-        if asked.triage != 0 {
-            self.own(call, view, &Touched::Triage)?;
+        if input.triage != 0 {
+            self.check_ownership(call, view, &Resource::Triage)?;
         }
-        self.search(view, &asked, slots::booker(view, call, author)).await
+        self.search(view, &input, slots::booker(view, call, author)).await
     }
 
     /// Returns the places for a need, lowest cost first.
     pub async fn search(
         &self,
         view: &Arc<View>,
-        asked: &v1::SearchPlacesRequest,
+        input: &v1::SearchPlacesRequest,
         booker: Booker,
-    ) -> Result<v1::SearchPlacesResponse, Complaint> {
+    ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let now = self.now(view);
-        let query = Query { booker, browsing: true, ..query(view, asked, now)? };
-        let detail = detail(asked.view)?;
-        known(view, &query.seeker, now)?;
-        let atlas = self.map.of(view).await;
+        let query = Query { booker, browsing: true, ..query(view, input, now)? };
+        let detail = detail(input.view)?;
+        check_person_exists(view, &query.requester, now)?;
+        let index = self.service_index.get(view).await;
         // The full view counts free slots per day instead.
-        let counts = detail == CandidateView::Basic;
-        let ranking = router::rank(&atlas, view, &Query { counts, ..query.clone() }, now);
+        let count_free_slots = detail == CandidateView::Basic;
+        let ranking = router::rank(&index, view, &Query { count_free_slots, ..query.clone() }, now);
         if detail == CandidateView::Basic {
-            return Ok(response(view, &ranking, |found| brief(view, found)));
+            return Ok(response(view, &ranking, |matched| basic_candidate(view, matched)));
         }
-        let remedies = router::remedies(&atlas, view, &query, now, &ranking);
-        let whole = |found: &Candidate| candidate(view, found, now);
-        let with_days = |found: &Candidate| {
-            let mut with_others = ranking.candidates.iter().zip(&ranking.also);
-            if let Some((_, others)) = with_others.find(|(one, _)| one.place == found.place) {
-                let same_day = others.iter().map(whole).collect();
-                return v1::Candidate { same_day, free: 1, ..whole(found) };
+        let remedies = router::remedies(&index, view, &query, now, &ranking);
+        let full_candidate = |matched: &Candidate| candidate(view, matched, now);
+        let with_days = |matched: &Candidate| {
+            let mut with_others = ranking.candidates.iter().zip(&ranking.extra_visits);
+            if let Some((_, others)) = with_others.find(|(item, _)| item.place == matched.place) {
+                let same_day = others.iter().map(full_candidate).collect();
+                return v1::Candidate { same_day, free: 1, ..full_candidate(matched) };
             }
-            let mut days = days(view, asked, &query, found, now);
+            let mut days = days(view, input, &query, matched, now);
             // For an appointment, report the number of free slots on its day.
-            let free = days.first().map_or(found.free, |first| first.free);
-            days.truncate(usize::try_from(asked.days).unwrap_or_default());
-            v1::Candidate { days, free, ..whole(found) }
+            let free = days.first().map_or(matched.free, |first| first.free);
+            days.truncate(usize::try_from(input.days).unwrap_or_default());
+            v1::Candidate { days, free, ..full_candidate(matched) }
         };
         let waiting_list = remedies.waiting_list.map(|id| names::service_name(view, id));
-        let remedy = |found: Option<Candidate>| found.as_ref().map(whole);
+        let remedy = |matched: Option<Candidate>| matched.as_ref().map(full_candidate);
         Ok(v1::SearchPlacesResponse {
             remedies: Some(v1::Remedies {
-                permitted: remedy(remedies.permitted),
+                permitted: remedy(remedies.with_consent),
                 farther: remedy(remedies.farther),
                 later: remedy(remedies.later),
                 without_isolation: remedy(remedies.without_isolation),
                 without_ventilator: remedy(remedies.without_ventilator),
                 without_both: remedy(remedies.without_both),
-                nowhere: remedies.nowhere,
+                nowhere: remedies.not_offered_anywhere,
                 waiting_list: waiting_list.unwrap_or_default(),
             }),
             ..response(view, &ranking, with_days)
@@ -102,115 +104,116 @@ impl Edge {
 /// least one.
 fn days(
     view: &View,
-    asked: &v1::SearchPlacesRequest,
+    input: &v1::SearchPlacesRequest,
     query: &Query,
-    found: &Candidate,
+    matched: &Candidate,
     now: Moment,
 ) -> Vec<v1::FreeDay> {
     let NeedKind::Slot { earliest, latest, .. } = query.need.kind else { return Vec::new() };
-    let hours = slots::hours(asked.hours.as_ref()).ok().flatten().unwrap_or(Hours::ALL);
-    let limit = usize::try_from(asked.days).unwrap_or_default().max(1);
+    let hours = slots::hours(input.hours.as_ref()).ok().flatten().unwrap_or(Hours::ALL);
+    let limit = usize::try_from(input.days).unwrap_or_default().max(1);
     let window = [earliest.max(now), latest];
-    slots::free_days(view, found.service, &hours, window, limit, (query.booker, now)).0
+    slots::free_days(view, matched.service, &hours, window, limit, (query.booker, now)).0
 }
 
 /// Checks that the patient exists. Otherwise the search would exclude everything without reporting
 /// that the person is unknown.
-fn known(view: &View, seeker: &Seeker, now: Moment) -> Result<(), Complaint> {
-    let Some((institution, _)) = view.institutions().next().filter(|_| seeker.person.is_some())
+fn check_person_exists(view: &View, requester: &Requester, now: Moment) -> Result<(), ApiError> {
+    let Some((institution, _)) = view.institutions().next().filter(|_| requester.person.is_some())
     else {
         return Ok(());
     };
     let (purpose, begins, through) = (Purpose::Booking, now, now);
-    let at = Crossroad { institution, purpose, begins, through, now };
-    match view.may_hold(seeker, &at) {
-        Err(refusal) if refusal.denial().is_none() => Err(refusal.into()),
+    let at = HoldTarget { institution, purpose, begins, through, now };
+    match view.may_hold(requester, &at) {
+        Err(rejection) if rejection.denial().is_none() => Err(rejection.into()),
         _ => Ok(()),
     }
 }
 
-fn query(view: &View, asked: &v1::SearchPlacesRequest, now: Moment) -> Result<Query, Complaint> {
+fn query(view: &View, input: &v1::SearchPlacesRequest, now: Moment) -> Result<Query, ApiError> {
     let missing = || FieldError::new("need", Problem::Missing);
-    let given = asked.need.as_ref().ok_or_else(missing)?;
-    let limit = match usize::try_from(asked.limit) {
+    let need_input = input.need.as_ref().ok_or_else(missing)?;
+    let limit = match usize::try_from(input.limit) {
         Ok(0) => CANDIDATES_DEFAULT,
         Ok(limit) if limit <= CANDIDATES_MAX => limit,
         _ => {
-            let (given, max) = (i64::from(asked.limit), CANDIDATES_MAX as i64);
-            return Err(FieldError::new("limit", Problem::Range { given, min: 0, max }).into());
+            let (actual, max) = (i64::from(input.limit), CANDIDATES_MAX as i64);
+            return Err(FieldError::new("limit", Problem::Range { actual, min: 0, max }).into());
         }
     };
-    if asked.days > DAYS_TOLD_MAX {
+    if input.days > FREE_DAYS_MAX {
         let problem =
-            Problem::Range { given: asked.days.into(), min: 0, max: DAYS_TOLD_MAX.into() };
+            Problem::Range { actual: input.days.into(), min: 0, max: FREE_DAYS_MAX.into() };
         return Err(FieldError::new("days", problem).into());
     }
-    let also = same_day(asked, given)?;
-    let by_day = (!also.is_empty()).then_some(Hours::ALL);
-    let suits = slots::hours(asked.hours.as_ref())?.or(by_day).map(Suiting::new);
+    let extra_visits = same_day(input, need_input)?;
+    let by_day = (!extra_visits.is_empty()).then_some(Hours::ALL);
+    let suits = slots::hours(input.hours.as_ref())?.or(by_day).map(HoursFilter::new);
     let read = || {
-        let count = given.institutions.len();
+        let count = need_input.institutions.len();
         if count > INSTITUTIONS_MAX {
-            let problem = Problem::Count { given: count, max: INSTITUTIONS_MAX };
+            let problem = Problem::Count { actual: count, max: INSTITUTIONS_MAX };
             return Err(FieldError::new("institutions", problem));
         }
-        let institutions = given.institutions.iter();
+        let institutions = need_input.institutions.iter();
         let institutions = institutions.map(|name| names::institution("institutions", name));
-        Ok((need::read(given, now)?, institutions.collect::<Result<_, _>>()?))
+        Ok((need::read(need_input, now)?, institutions.collect::<Result<_, _>>()?))
     };
     let (need, institutions) = read().map_err(|error: FieldError| error.within("need"))?;
-    let author = request::author(asked.author.as_ref())?;
-    let known_at = Some(&asked.known_at).filter(|name| !name.is_empty());
-    let person = request::person("person", &asked.person)?;
+    let author = request::author(input.author.as_ref())?;
+    let known_at = Some(&input.known_at).filter(|name| !name.is_empty());
+    let person = request::person("person", &input.person)?;
     // Only an identified author may declare an emergency.
-    let triage = request::triage("triage", asked.triage)?.filter(|_| author.is_some());
+    let triage = request::triage("triage", input.triage)?.filter(|_| author.is_some());
     // Results must be bookable, so exclude a last place to which another patient is invited.
-    let waits = author.is_none_or(|one| !matches!(one.role, Role::Facility | Role::Operator));
+    let waits = author.is_none_or(|item| !matches!(item.role, Role::Facility | Role::Operator));
     Ok(Query {
-        seeker: Seeker { person, triage, asks: asked.ask },
-        turn: waits.then(|| Turn::of(triage.unwrap_or(Triage::Blue), now)),
-        suits: suits.map(|suits| Arc::new(suits) as Arc<dyn Suits>),
-        also,
-        radius_metres: given.radius_metres,
+        requester: Requester { person, triage, request_consent: input.ask },
+        priority: waits.then(|| QueuePriority::of(triage.unwrap_or(Triage::Blue), now)),
+        time_preference: suits.map(|suits| Arc::new(suits) as Arc<dyn TimePreference>),
+        extra_visits,
+        radius_metres: need_input.radius_metres,
         institutions,
         known_at: known_at.map(|name| names::facility(view, "known_at", name)).transpose()?,
-        ..Query::of(need, limit)
+        ..Query::new(need, limit)
     })
 }
 
 /// Returns the additional appointments requested for the same day.
 fn same_day(
-    asked: &v1::SearchPlacesRequest,
+    input: &v1::SearchPlacesRequest,
     need: &v1::Need,
 ) -> Result<Vec<ServiceKind>, FieldError> {
-    let (given, wrong) = (asked.same_day.len(), |problem| FieldError::new("same_day", problem));
+    let (actual, invalid) = (input.same_day.len(), |problem| FieldError::new("same_day", problem));
     let in_person = matches!(need.kind, Some(v1::need::Kind::Outpatient(_)));
-    if given > SAME_DAY_MAX {
-        return Err(wrong(Problem::Count { given, max: SAME_DAY_MAX }));
-    } else if given > 0 && (!in_person || asked.view() == CandidateView::Basic) {
+    if actual > SAME_DAY_MAX {
+        return Err(invalid(Problem::Count { actual, max: SAME_DAY_MAX }));
+    } else if actual > 0 && (!in_person || input.view() == CandidateView::Basic) {
         let texts = t!("api-consultations-person-full").into();
-        return Err(wrong(Problem::Unfit(texts)));
+        return Err(invalid(Problem::Inconsistent(texts)));
     }
-    let kind = |given: &i32| service::specialty("same_day", *given).map(ServiceKind::Outpatient);
-    asked.same_day.iter().map(kind).collect()
+    let kind = |count: &i32| service::specialty("same_day", *count).map(ServiceKind::Outpatient);
+    input.same_day.iter().map(kind).collect()
 }
 
 /// Parses the requested level of detail.
-fn detail(given: i32) -> Result<CandidateView, FieldError> {
-    CandidateView::try_from(given).map_err(|_| FieldError::new("view", Problem::Choice { given }))
+fn detail(actual: i32) -> Result<CandidateView, FieldError> {
+    CandidateView::try_from(actual)
+        .map_err(|_| FieldError::new("view", Problem::UndefinedEnumValue { actual }))
 }
 
-/// Builds the response, converting each candidate with `tell`.
+/// Builds the response, converting each candidate with `to_message`.
 fn response(
     view: &View,
     ranking: &Ranking,
-    tell: impl Fn(&Candidate) -> v1::Candidate,
+    to_message: impl Fn(&Candidate) -> v1::Candidate,
 ) -> v1::SearchPlacesResponse {
     let exclusions = ranking.excluded.iter();
     v1::SearchPlacesResponse {
-        candidates: ranking.candidates.iter().map(tell).collect(),
+        candidates: ranking.candidates.iter().map(to_message).collect(),
         exclusions: exclusions
-            .map(|(why, count)| v1::Exclusion { reason: exclusion(why).into(), count })
+            .map(|(reason, count)| v1::Exclusion { reason: exclusion(reason).into(), count })
             .collect(),
         revision: view.revision().0,
         remedies: None,
@@ -219,49 +222,49 @@ fn response(
 }
 
 /// Converts a candidate to the basic view: just what a client needs to book it.
-fn brief(view: &View, found: &Candidate) -> v1::Candidate {
-    let start = matches!(found.place, Place::Slot(_)).then(|| view.start_of(found.place));
+fn basic_candidate(view: &View, matched: &Candidate) -> v1::Candidate {
+    let start = matches!(matched.place, Place::Slot(_)).then(|| view.start_of(matched.place));
     v1::Candidate {
-        place_number: place::number(found.place),
-        facility: names::facility_name(view, found.facility),
-        distance_metres: found.distance_metres,
-        free: found.free,
+        place_number: place::number(matched.place),
+        facility: names::facility_name(view, matched.facility),
+        distance_metres: matched.distance_metres,
+        free: matched.free,
         start_time: start.and_then(time::timestamp),
-        cost: Some(v1::Cost { total_seconds: found.cost.total(), ..v1::Cost::default() }),
-        basis: found.basis.map_or(0, |basis| basis as i32),
+        cost: Some(v1::Cost { total_seconds: matched.cost.total(), ..v1::Cost::default() }),
+        basis: matched.basis.map_or(0, |basis| basis as i32),
         ..v1::Candidate::default()
     }
 }
 
-fn candidate(view: &View, found: &Candidate, now: Moment) -> v1::Candidate {
-    let profile = view.facility(found.facility).map(|facility| &facility.profile);
-    let offered = view.service(found.service);
-    let ward = offered.and_then(|offered| offered.ward.as_ref());
-    let slot = match found.place {
+fn candidate(view: &View, matched: &Candidate, now: Moment) -> v1::Candidate {
+    let profile = view.facility(matched.facility).map(|facility| &facility.profile);
+    let service_record = view.service(matched.service);
+    let ward = service_record.and_then(|service_record| service_record.ward.as_ref());
+    let slot = match matched.place {
         Place::Bed(_) => None,
         Place::Slot(slot) => view.agenda(slot.agenda).map(|agenda| (agenda.shape, slot.index)),
     };
     let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
     v1::Candidate {
-        place: names::place_name(view, found.place),
-        place_number: place::number(found.place),
-        facility: names::facility_name(view, found.facility),
+        place: names::place_name(view, matched.place),
+        place_number: place::number(matched.place),
+        facility: names::facility_name(view, matched.facility),
         facility_display_name: text(profile.map(|profile| &*profile.name)),
         institution: profile
             .map_or_else(String::new, |profile| names::institution_name(profile.institution)),
-        service: names::service_name(view, found.service),
-        kind: offered.map(|found| service::kind_message(found.profile.kind)),
-        distance_metres: found.distance_metres,
-        free: found.free,
-        heard_time: found.heard.and_then(time::timestamp),
+        service: names::service_name(view, matched.service),
+        kind: service_record.map(|matched| service::kind_message(matched.profile.kind)),
+        distance_metres: matched.distance_metres,
+        free: matched.free,
+        heard_time: matched.last_report.and_then(time::timestamp),
         freshness: ward.map_or(0, |ward| capacity::freshness(ward, now).into()),
         start_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_start(index))),
         end_time: slot.and_then(|(shape, index)| time::timestamp(shape.slot_end(index))),
         time_zone: text(profile.map(|profile| &*profile.zone)),
         position: profile.map(|profile| place::position_message(profile.position)),
-        cost: Some(cost(&found.cost)),
-        quota: wire::convert::agenda::quota(view, found.place),
-        basis: found.basis.map_or(0, |basis| basis as i32),
+        cost: Some(cost(&matched.cost)),
+        quota: wire::convert::agenda::quota(view, matched.place),
+        basis: matched.basis.map_or(0, |basis| basis as i32),
         ..v1::Candidate::default()
     }
 }
@@ -270,19 +273,19 @@ fn candidate(view: &View, found: &Candidate, now: Moment) -> v1::Candidate {
 pub(crate) fn cost(cost: &Cost) -> v1::Cost {
     v1::Cost {
         total_seconds: cost.total(),
-        way_seconds: cost.way,
+        way_seconds: cost.travel,
         wait_seconds: cost.wait,
         load_seconds: cost.load,
         age_seconds: cost.age,
-        broken_seconds: cost.broken,
+        broken_seconds: cost.unreliability,
         divergence_seconds: cost.divergence,
         crossing_seconds: cost.crossing,
         newcomer_seconds: cost.newcomer,
     }
 }
 
-const fn exclusion(why: Exclusion) -> v1::ExclusionReason {
-    match why {
+const fn exclusion(reason: Exclusion) -> v1::ExclusionReason {
+    match reason {
         Exclusion::Closed => v1::ExclusionReason::Closed,
         Exclusion::OtherInstitution => v1::ExclusionReason::OtherInstitution,
         Exclusion::OtherType => v1::ExclusionReason::OtherType,

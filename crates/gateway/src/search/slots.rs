@@ -1,12 +1,12 @@
 //! Slot filters, and the next days on which a service has free slots.
 
-use crate::admission::Call;
+use crate::admission::CallContext;
 use crate::limits::PAGE_SIZE_MAX;
 use calendar::{DAY_MINUTES, Hours, Weekday, Weekdays, Zone};
 use ledger::View;
 use ledger::model::{Agenda, AgendaId, Author, Booker, Moment, Place, Service, ServiceId, SlotId};
-use router::Suits;
-use router::limits::SLOTS_LOOKED_AT_MAX;
+use router::TimePreference;
+use router::limits::SLOTS_SCANNED_MAX;
 use std::sync::{Arc, Mutex, PoisonError};
 use wire::{FieldError, Problem, names, time, v1};
 
@@ -20,8 +20,8 @@ pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError
 }
 
 /// Returns the caller's role for slot quotas when acting as `author`.
-pub(crate) fn booker(view: &View, call: &Call, author: Option<Author>) -> Booker {
-    view.booker(author, call.who.facility.and_then(|code| view.resolve(&code)))
+pub(crate) fn booker(view: &View, call: &CallContext, author: Option<Author>) -> Booker {
+    view.booker(author, call.caller.facility.and_then(|code| view.resolve(&code)))
 }
 
 /// Returns the start of a service's first slot that `booker` can still book. At the service's own
@@ -30,7 +30,9 @@ pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Mom
     let own = view.service(id).filter(|service| booker.counter == Some(service.facility));
     let begun = own.into_iter().flat_map(|service| service.agendas.iter()).filter_map(|id| {
         let agenda = view.agenda(*id)?;
-        agenda.open(Moment::ZERO, now).find(|(index, ..)| agenda.closes(*index, booker) > now)
+        agenda
+            .available_slots(Moment::ZERO, now)
+            .find(|(index, ..)| agenda.booking_closes_at(*index, booker) > now)
     });
     begun.map(|(_, start, _)| start).min().unwrap_or(now)
 }
@@ -39,19 +41,20 @@ pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Mom
 ///
 /// # Errors
 /// If a weekday is invalid, or the time range is empty or out of bounds.
-pub(crate) fn hours(given: Option<&v1::Hours>) -> Result<Option<Hours>, FieldError> {
-    let Some(given) = given else { return Ok(None) };
+pub(crate) fn hours(input: Option<&v1::Hours>) -> Result<Option<Hours>, FieldError> {
+    let Some(input) = input else { return Ok(None) };
     let read = || {
         let mut days = Weekdays::NONE;
-        for number in &given.weekdays {
+        for number in &input.weekdays {
             let day =
                 usize::try_from(i64::from(*number) - 1).ok().and_then(|at| Weekday::ALL.get(at));
-            let none = || FieldError::new("weekdays", Problem::Choice { given: *number });
-            days = days.with(*day.ok_or_else(none)?);
+            let invalid =
+                || FieldError::new("weekdays", Problem::UndefinedEnumValue { actual: *number });
+            days = days.with(*day.ok_or_else(invalid)?);
         }
         let last = u32::from(DAY_MINUTES);
-        let from = within("from_minute", given.from_minute, 0, last - 1)?;
-        let until = if given.until_minute == 0 { last } else { given.until_minute };
+        let from = within("from_minute", input.from_minute, 0, last - 1)?;
+        let until = if input.until_minute == 0 { last } else { input.until_minute };
         let until = within("until_minute", until, u32::from(from) + 1, last)?;
         let days = if days.is_empty() { Weekdays::ALL } else { days };
         Ok(Some(Hours { days, from_minute: from, until_minute: until }))
@@ -59,42 +62,43 @@ pub(crate) fn hours(given: Option<&v1::Hours>) -> Result<Option<Hours>, FieldErr
     read().map_err(|error: FieldError| error.within("hours"))
 }
 
-fn within(field: &str, given: u32, min: u32, max: u32) -> Result<u16, FieldError> {
-    let problem = Problem::Range { given: given.into(), min: min.into(), max: max.into() };
-    let fits = (min..=max).contains(&given).then_some(given);
+fn within(field: &str, input: u32, min: u32, max: u32) -> Result<u16, FieldError> {
+    let problem = Problem::Range { actual: input.into(), min: min.into(), max: max.into() };
+    let fits = (min..=max).contains(&input).then_some(input);
     let minute = fits.and_then(|minute| u16::try_from(minute).ok());
     minute.ok_or_else(|| FieldError::new(field, problem))
 }
 
 /// A cache entry: a zone, a window, and the acceptable intervals in it.
-type Known = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
+type CacheEntry = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
 
 /// Acceptable hours, with their intervals cached for each zone that a search encounters.
 #[derive(Debug)]
-pub(crate) struct Suiting {
+pub(crate) struct HoursFilter {
     hours: Hours,
-    known: Mutex<Vec<Known>>,
+    cache: Mutex<Vec<CacheEntry>>,
 }
 
-impl Suiting {
+impl HoursFilter {
     /// Creates a filter for these hours.
     pub const fn new(hours: Hours) -> Self {
-        Self { hours, known: Mutex::new(Vec::new()) }
+        Self { hours, cache: Mutex::new(Vec::new()) }
     }
 }
 
-impl Suits for Suiting {
-    fn stretches(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]> {
+impl TimePreference for HoursFilter {
+    fn intervals(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]> {
         let window = [earliest, latest];
-        let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((.., found)) = known.iter().find(|one| one.0 == zone && one.1 == window) {
-            return Arc::clone(found);
+        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((.., result)) = cache.iter().find(|entry| entry.0 == zone && entry.1 == window)
+        {
+            return Arc::clone(result);
         }
-        let found = Zone::parse(zone).map(|zone| self.hours.stretches(zone, earliest, latest));
-        let found: Arc<[_]> =
-            found.into_iter().flatten().map(|one| (one.from, one.until)).collect();
-        known.push((zone.to_owned(), window, Arc::clone(&found)));
-        found
+        let result = Zone::parse(zone).map(|zone| self.hours.intervals(zone, earliest, latest));
+        let result: Arc<[_]> =
+            result.into_iter().flatten().map(|entry| (entry.from, entry.until)).collect();
+        cache.push((zone.to_owned(), window, Arc::clone(&result)));
+        result
     }
 }
 
@@ -105,7 +109,7 @@ pub(crate) fn between(
     from: Moment,
     until: Moment,
 ) -> impl Iterator<Item = (Moment, SlotId)> + '_ {
-    let listed = agenda.between(from, until).filter(|index| !agenda.is_hidden(*index));
+    let listed = agenda.slots_between(from, until).filter(|index| !agenda.is_hidden(*index));
     listed.map(move |index| (agenda.shape.slot_start(index), SlotId { agenda: id, index }))
 }
 
@@ -159,23 +163,23 @@ pub(crate) fn free_days(
 ) -> (Vec<v1::FreeDay>, Option<Moment>) {
     let Some(service) = view.service(id) else { return Default::default() };
     let facility = view.facility(service.facility);
-    let zone = facility.and_then(|found| Zone::parse(&found.profile.zone).ok());
+    let zone = facility.and_then(|result| Zone::parse(&result.profile.zone).ok());
     let Some(zone) = zone else { return Default::default() };
     let agendas = service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)));
     let agendas: Vec<_> = agendas.collect();
     // The service's own counter may have slots earlier than other callers can book.
     let skips = booker.counter != Some(service.facility) && earliest >= now;
-    let earliest = if skips { earliest.max(view.opens(id)) } else { earliest };
-    let (mut days, mut looked_at) = (Vec::new(), 0);
-    for stretch in hours.stretches(zone, earliest, latest) {
-        if days.len() >= limit || looked_at >= SLOTS_LOOKED_AT_MAX {
+    let earliest = if skips { earliest.max(view.earliest_opening(id)) } else { earliest };
+    let (mut days, mut scanned) = (Vec::new(), 0);
+    for stretch in hours.intervals(zone, earliest, latest) {
+        if days.len() >= limit || scanned >= SLOTS_SCANNED_MAX {
             return (days, Some(stretch.from));
         }
         let (mut free, mut first) = (0, None::<(Moment, SlotId)>);
         for (id, agenda) in &agendas {
-            looked_at += agenda.shape.between(stretch.from, stretch.until);
-            for (index, start, _) in agenda.open(stretch.from, stretch.until) {
-                let places @ 1.. = agenda.left_for(index, booker, now) else { continue };
+            scanned += agenda.shape.count_between(stretch.from, stretch.until);
+            for (index, start, _) in agenda.available_slots(stretch.from, stretch.until) {
+                let places @ 1.. = agenda.remaining_for(index, booker, now) else { continue };
                 free += u32::from(places);
                 let slot = (start, SlotId { agenda: *id, index });
                 first = Some(first.map_or(slot, |first| first.min(slot)));
@@ -198,15 +202,15 @@ mod tests {
 
     #[test]
     fn invalid_hours_are_rejected_by_field_name() {
-        let given = |weekdays: &[i32], from_minute, until_minute| {
+        let input = |weekdays: &[i32], from_minute, until_minute| {
             let weekdays = weekdays.to_vec();
             hours(Some(&v1::Hours { weekdays, from_minute, until_minute }))
         };
         assert_eq!(hours(None), Ok(None));
-        assert_eq!(given(&[], 0, 0), Ok(Some(Hours::ALL)));
+        assert_eq!(input(&[], 0, 0), Ok(Some(Hours::ALL)));
         let days = Weekdays::NONE.with(Weekday::Thursday).with(Weekday::Sunday);
         let evening = Hours { days, from_minute: 18 * 60, until_minute: DAY_MINUTES };
-        assert_eq!(given(&[4, 7], 18 * 60, 0), Ok(Some(evening)));
+        assert_eq!(input(&[4, 7], 18 * 60, 0), Ok(Some(evening)));
         for (days, from, until, field) in [
             (&[0][..], 0, 0, "hours.weekdays"),
             (&[8], 0, 0, "hours.weekdays"),
@@ -215,7 +219,7 @@ mod tests {
             (&[], 600, 600, "hours.until_minute"),
             (&[], 0, 1_441, "hours.until_minute"),
         ] {
-            let error = given(days, from, until).expect_err("the hours are invalid");
+            let error = input(days, from, until).expect_err("the hours are invalid");
             assert_eq!(error.field, field, "{days:?} {from} {until}");
         }
     }

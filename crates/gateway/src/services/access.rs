@@ -1,11 +1,11 @@
 //! The access service: caller identity, sign-in and token revocation.
 
 use super::{calendars, sign_in};
-use crate::admission::{Call, Proof};
-use crate::state::Edge;
+use crate::admission::{Authentication, CallContext};
+use crate::state::GatewayState;
 use ledger::model::Moment;
 use ledger::operations::EndLogins;
-use ledger::{Act, View};
+use ledger::{Operation, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::access_service_server::AccessService;
@@ -13,7 +13,7 @@ use wire::convert::request;
 use wire::{FieldError, Problem, time, v1};
 
 /// The access service.
-pub(crate) struct Access(pub Arc<Edge>);
+pub(crate) struct Access(pub Arc<GatewayState>);
 
 impl AccessService for Access {
     unary! {
@@ -29,59 +29,66 @@ impl AccessService for Access {
         request: Request<v1::GetCallerRequest>,
     ) -> Result<Response<v1::GetCallerResponse>, Status> {
         let (call, _) = self.0.begin(request)?;
-        call.answer(Ok(caller(&self.0, &call)))
+        call.respond(Ok(caller(&self.0, &call)))
     }
 
     async fn get_sign_in_page(
         &self,
         request: Request<v1::GetSignInPageRequest>,
     ) -> Result<Response<v1::GetSignInPageResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(sign_in::page(&self.0, &asked))
+        let (call, input) = self.0.begin(request)?;
+        call.respond(sign_in::page(&self.0, &input))
     }
 
     async fn end_logins(
         &self,
         request: Request<v1::EndLoginsRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let ended = async {
-            let own = call.who.author(asked.author.as_ref())?;
-            let whose = request::author(asked.whose.as_ref())?.or(own);
-            let author = whose.ok_or_else(|| FieldError::new("whose", Problem::Missing))?;
-            let act = |_: &View, _: &_| Ok(Act::EndLogins(EndLogins { author }));
-            self.0.plain(&call, &asked, act).await
+        let (call, input) = self.0.begin(request)?;
+        let result = async {
+            let own_value = call.caller.author(input.author.as_ref())?;
+            let target = request::author(input.whose.as_ref())?.or(own_value);
+            let author = target.ok_or_else(|| FieldError::new("whose", Problem::Missing))?;
+            let operation = |_: &View, _: &_| Ok(Operation::EndLogins(EndLogins { author }));
+            self.0.change_without_result(&call, &input, operation).await
         };
-        call.answer(ended.await)
+        call.respond(result.await)
     }
 }
 
-fn caller(edge: &Edge, call: &Call) -> v1::GetCallerResponse {
-    let who = &call.who;
-    let proof = match who.proof {
-        Proof::Word => v1::CallerProof::Word,
-        Proof::Nothing => v1::CallerProof::Nothing,
-        Proof::Certificate(_) => v1::CallerProof::Certificate,
-        Proof::Token(_) => v1::CallerProof::Token,
+fn caller(gateway: &GatewayState, call: &CallContext) -> v1::GetCallerResponse {
+    let context = &call.caller;
+    let proof = match context.authentication {
+        Authentication::TrustedLoopback => v1::CallerProof::Word,
+        Authentication::Anonymous => v1::CallerProof::Nothing,
+        Authentication::Certificate(_) => v1::CallerProof::Certificate,
+        Authentication::Token(_) => v1::CallerProof::Token,
     };
-    let login = who.proof.caller();
+    let credentials = context.authentication.caller();
     let moment = |seconds| time::timestamp(Moment::from_seconds(seconds));
-    let institution = edge.replica.look_up(|view| who.own_institution(view));
-    let own = login.filter(|login| login.verified).and_then(|login| login.person);
-    let represents = own.map(|own| edge.replica.look_up(|v| v.represented(own, edge.now(v))));
+    let institution = gateway.replica.look_up(|view| context.own_institution(view));
+    let own_value = credentials
+        .filter(|credentials| credentials.verified)
+        .and_then(|credentials| credentials.person);
+    let represents = own_value
+        .map(|own_value| gateway.replica.look_up(|v| v.represented(own_value, gateway.now(v))));
     v1::GetCallerResponse {
-        author: who.author.map(request::author_message),
-        facility: who.facility.map_or_else(String::new, |own| format!("facilities/{own}")),
+        author: context.author.map(request::author_message),
+        facility: context
+            .facility
+            .map_or_else(String::new, |own_value| format!("facilities/{own_value}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
-        person: request::person_bytes(who.person),
+        person: request::person_bytes(context.person),
         represents: represents
             .iter()
             .flatten()
             .map(wire::convert::person::representation)
             .collect(),
         proof: proof.into(),
-        verified: login.is_some_and(|login| login.verified),
-        issue_time: login.filter(|login| login.issued > 0).and_then(|login| moment(login.issued)),
-        expire_time: login.and_then(|login| moment(login.until)),
+        verified: credentials.is_some_and(|credentials| credentials.verified),
+        issue_time: credentials
+            .filter(|credentials| credentials.issued_at > 0)
+            .and_then(|credentials| moment(credentials.issued_at)),
+        expire_time: credentials.and_then(|credentials| moment(credentials.expires_at)),
     }
 }

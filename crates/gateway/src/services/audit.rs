@@ -1,18 +1,18 @@
 //! The audit service: signed journal heads, Merkle proofs and access logs.
 
 use super::booking::history;
-use crate::admission::Call;
-use crate::disclosure::Looker;
-use crate::errors::Complaint;
+use crate::admission::CallContext;
+use crate::disclosure::Reader;
+use crate::errors::ApiError;
 use crate::pagination;
-use crate::standing::{OfTree, ahead, end_of};
-use crate::state::Edge;
+use crate::standing::{TreeResult, ahead, head_at};
+use crate::state::GatewayState;
 use crate::streams::audit::{self as streams, Events, Export};
 use ::audit::SignedHead;
 use i18n::t;
-use ledger::model::{Extract, Moment, Revision, Role, Text};
-use ledger::operations::HandOut;
-use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Standing, Trail, Tree};
+use ledger::model::{ExportKind, Moment, Revision, Role, Text};
+use ledger::operations::RecordExport;
+use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Trail, Tree, TreeHead};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::audit_service_server::AuditService;
@@ -22,7 +22,7 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, names, time, v1};
 
 /// The audit service.
-pub(crate) struct Audit(pub Arc<Edge>);
+pub(crate) struct Audit(pub Arc<GatewayState>);
 
 impl AuditService for Audit {
     type ExportStream = Export;
@@ -37,10 +37,10 @@ impl AuditService for Audit {
         &self,
         request: Request<v1::GetHeadRequest>,
     ) -> Result<Response<v1::GetHeadResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let found = self.0.of_tree(move |tree| end_of(tree, asked.revision)).await;
-        call.answer(found.and_then(|at| {
-            let head = self.0.sign(at?)?;
+        let (call, input) = self.0.begin(request)?;
+        let result = self.0.read_tree(move |tree| head_at(tree, input.revision)).await;
+        call.respond(result.and_then(|tree_head| {
+            let head = self.0.sign(tree_head?)?;
             let revision = head.head.revision;
             Ok(v1::GetHeadResponse { head: Some(message(&head)), revision })
         }))
@@ -50,57 +50,59 @@ impl AuditService for Audit {
         &self,
         request: Request<v1::ProveRequest>,
     ) -> Result<Response<v1::ProveResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let found = self.0.of_tree(move |tree| prove(tree, &asked)).await;
-        call.answer(found.and_then(|proof| proof?.message(&self.0)))
+        let (call, input) = self.0.begin(request)?;
+        let result = self.0.read_tree(move |tree| prove(tree, &input)).await;
+        call.respond(result.and_then(|proof| proof?.message(&self.0)))
     }
 
     async fn export(
         &self,
         request: Request<v1::ExportRequest>,
     ) -> Result<Response<Export>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(streams::export(&self.0, &call, asked).await)
+        let (call, input) = self.0.begin(request)?;
+        call.respond(streams::export(&self.0, &call, input).await)
     }
 
     async fn tail_events(
         &self,
         request: Request<v1::TailEventsRequest>,
     ) -> Result<Response<Events>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(streams::events(&self.0, &call, &asked).await)
+        let (call, input) = self.0.begin(request)?;
+        call.respond(streams::events(&self.0, &call, &input).await)
     }
 }
 
 async fn search(
-    edge: &Arc<Edge>,
-    call: &Call,
-    asked: &v1::SearchEventsRequest,
-) -> Result<v1::SearchEventsResponse, Complaint> {
-    let view = edge.replica.view();
-    let trail = match &asked.of {
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
+    input: &v1::SearchEventsRequest,
+) -> Result<v1::SearchEventsResponse, ApiError> {
+    let view = gateway.replica.view();
+    let trail = match &input.of {
         Some(Of::Facility(name)) => Trail::Facility(names::facility(&view, "facility", name)?),
         Some(Of::Staff(author)) => {
-            let staff = request::author(Some(author))?.filter(|one| one.role != Role::Citizen);
+            let staff = request::author(Some(author))?
+                .filter(|staff_author| staff_author.role != Role::Citizen);
             let texts = t!("api-names-citizen").into();
-            Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Unfit(texts)))?)
+            Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Inconsistent(texts)))?)
         }
         Some(Of::Withdrawals(true)) => Trail::Withdrawals,
         _ => return Err(FieldError::new("of", Problem::Missing).into()),
     };
-    let limit = pagination::size(asked.page_size, PAGE_ENTRIES_MAX)?;
-    let (after, last) = (history::after(&asked.page_token)?, Revision(asked.last.unwrap_or(!0)));
-    let (extract, first, to) = (Extract::Events, Revision::ZERO, Text::default());
-    let what = HandOut { extract, first, last: last.min(view.revision()), to };
-    edge.hand_out(call, asked.author.as_ref(), what).await?;
-    history::followed(edge, view.revision()).await;
-    let replica = edge.replica.clone();
+    let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
+    let (after, last) =
+        (history::parse_page_token(&input.page_token)?, Revision(input.last.unwrap_or(!0)));
+    let (kind, first, to) = (ExportKind::Events, Revision::ZERO, Text::default());
+    let export = RecordExport { kind, first, last: last.min(view.revision()), to };
+    gateway.record_export(call, input.author.as_ref(), export).await?;
+    history::wait_for_index(gateway, view.revision()).await;
+    let replica = gateway.replica.clone();
     let read = move || replica.trail(trail, last, after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
-    let view = edge.replica.view();
+    let view = gateway.replica.view();
     let next = page.next.map(|token| audit::hexadecimal(&token.to_bytes()));
     Ok(v1::SearchEventsResponse {
-        events: page.events.iter().map(|happened| event::message(&view, happened)).collect(),
+        events: page.events.iter().map(|record| event::message(&view, record)).collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
         first_revision: page.first.0,
@@ -108,25 +110,26 @@ async fn search(
 }
 
 async fn who_saw(
-    edge: &Arc<Edge>,
-    call: &Call,
-    asked: &v1::WhoSawRequest,
-) -> Result<v1::WhoSawResponse, Complaint> {
-    let person = request::person("person", &asked.person)?
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
+    input: &v1::WhoSawRequest,
+) -> Result<v1::WhoSawResponse, ApiError> {
+    let person = request::person("person", &input.person)?
         .ok_or_else(|| FieldError::new("person", Problem::Missing))?;
-    let limit = pagination::size(asked.page_size, PAGE_ENTRIES_MAX)?;
-    let after = history::after(&asked.page_token)?;
-    let (author, institution_code) = (asked.author.as_ref(), &asked.institution_code);
-    let asked_at = edge.replica.look_up(|view| view.revision());
-    edge.look_back(call, person, Looker { author, institution_code }).await?;
-    history::followed(edge, asked_at).await;
-    let (replica, numbers) = (edge.replica.clone(), edge.replica.view().numbers_of(person));
-    let read = move || replica.seen(numbers[0], &numbers[1..], after.as_ref(), limit);
+    let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
+    let after = history::parse_page_token(&input.page_token)?;
+    let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
+    let request_revision = gateway.replica.look_up(|view| view.revision());
+    gateway.record_history_read(call, person, Reader { author, institution_code }).await?;
+    history::wait_for_index(gateway, request_revision).await;
+    let (replica, person_ids) = (gateway.replica.clone(), gateway.replica.view().ids_of(person));
+    let read =
+        move || replica.person_events(person_ids[0], &person_ids[1..], after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
-    let view = edge.replica.view();
+    let view = gateway.replica.view();
     let next = page.next.map(|token| audit::hexadecimal(&token.to_bytes()));
     Ok(v1::WhoSawResponse {
-        events: page.events.iter().map(|happened| event::message(&view, happened)).collect(),
+        events: page.events.iter().map(|record| event::message(&view, record)).collect(),
         next_page_token: next.unwrap_or_default(),
         revision: page.revision.0,
         first_revision: page.first.0,
@@ -134,39 +137,42 @@ async fn who_saw(
 }
 
 /// A Merkle proof whose heads are not yet signed.
-struct Proof {
+struct UnsignedProof {
     leaf: replica::history::Leaf,
     inclusion: Vec<::audit::Hash>,
-    head: Standing,
-    since: Option<(Standing, Vec<::audit::Hash>)>,
+    head: TreeHead,
+    since: Option<(TreeHead, Vec<::audit::Hash>)>,
 }
 
-fn prove(tree: &Tree<'_>, asked: &v1::ProveRequest) -> Result<OfTree<Proof>, HistoryError> {
-    let revision = Revision(asked.revision.max(1));
-    let (Some(leaf), Some(head)) = (tree.leaf_of(revision)?, tree.standing(tree.size())?) else {
+fn prove(
+    tree: &Tree<'_>,
+    input: &v1::ProveRequest,
+) -> Result<TreeResult<UnsignedProof>, HistoryError> {
+    let revision = Revision(input.revision.max(1));
+    let (Some(leaf), Some(head)) = (tree.leaf_of(revision)?, tree.head_at(tree.size())?) else {
         return ahead(tree).map(Err);
     };
     let inclusion = tree.inclusion(leaf.number, head.batches)?.map(|proof| proof.path);
-    let since = match asked.since_revision {
+    let since = match input.since_revision {
         None => None,
-        Some(revision) => match end_of(tree, Some(revision))? {
-            Err(complaint) => return Ok(Err(complaint)),
+        Some(revision) => match head_at(tree, Some(revision))? {
+            Err(error) => return Ok(Err(error)),
             Ok(since) => {
                 let proof = tree.consistency(since.batches, head.batches)?;
                 Some((since, proof.map(|proof| proof.path).unwrap_or_default()))
             }
         },
     };
-    Ok(Ok(Proof { leaf, inclusion: inclusion.unwrap_or_default(), head, since }))
+    Ok(Ok(UnsignedProof { leaf, inclusion: inclusion.unwrap_or_default(), head, since }))
 }
 
-impl Proof {
-    fn message(self, edge: &Edge) -> Result<v1::ProveResponse, Complaint> {
+impl UnsignedProof {
+    fn message(self, gateway: &GatewayState) -> Result<v1::ProveResponse, ApiError> {
         let bytes =
             |hashes: Vec<::audit::Hash>| hashes.iter().map(|hash| hash.to_vec().into()).collect();
         let (since, consistency) = match self.since {
             None => (None, Vec::new()),
-            Some((at, path)) => (Some(message(&edge.sign(at)?)), bytes(path)),
+            Some((tree_head, path)) => (Some(message(&gateway.sign(tree_head)?)), bytes(path)),
         };
         Ok(v1::ProveResponse {
             first: self.leaf.first.0,
@@ -174,7 +180,7 @@ impl Proof {
             chain: self.leaf.head.to_vec().into(),
             leaf: self.leaf.number,
             inclusion: bytes(self.inclusion),
-            head: Some(message(&edge.sign(self.head)?)),
+            head: Some(message(&gateway.sign(self.head)?)),
             since,
             consistency,
             revision: self.head.revision.0,

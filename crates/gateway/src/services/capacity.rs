@@ -5,20 +5,20 @@ use super::booking::stranded;
 use super::catalogue::{next_page, read_institution};
 use super::counts;
 use super::schedules;
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::limits::{PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
 use crate::pagination;
-use crate::search::slots::{self, Suiting};
-use crate::state::Edge;
+use crate::search::slots::{self, HoursFilter};
+use crate::state::GatewayState;
 use crate::streams;
 use crate::streams::facility::{self, FacilityStream};
 use crate::streams::watch::{self, CapacityWatch};
 use calendar::Hours;
 use ledger::model::{AgendaId, Booker, Moment, Place, ServiceId, SlotId};
 use ledger::operations::{PublishAgenda, WithdrawAgenda};
-use ledger::{Act, Done, Refusal, View};
-use router::Suits;
+use ledger::{Done, Operation, Rejection, View};
+use router::TimePreference;
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::capacity_service_server::CapacityService;
@@ -26,7 +26,7 @@ use wire::convert::{agenda, capacity, place};
 use wire::{InputError, names, time, v1};
 
 /// The capacity service.
-pub(crate) struct Capacity(pub Arc<Edge>);
+pub(crate) struct Capacity(pub Arc<GatewayState>);
 
 impl CapacityService for Capacity {
     type StreamCapacityStream = FacilityStream;
@@ -47,104 +47,105 @@ impl CapacityService for Capacity {
         &self,
         request: Request<Streaming<v1::StreamCapacityRequest>>,
     ) -> Result<Response<Self::StreamCapacityStream>, Status> {
-        let payer = streams::payer(&request);
+        let payer = streams::rate_limit_key(&request);
         let (call, messages) = self.0.begin(request)?;
-        call.answer(facility::open(&self.0, call, payer, messages))
+        call.respond(facility::open(&self.0, call, payer, messages))
     }
 
     async fn get_capacity(
         &self,
         request: Request<v1::GetCapacityRequest>,
     ) -> Result<Response<v1::GetCapacityResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let found = async {
-            let view = self.0.read(&call, asked.consistency.as_ref()).await?;
-            let id = names::service(&view, "name", &asked.name)?;
+        let (call, input) = self.0.begin(request)?;
+        let result = async {
+            let view = self.0.read(&call, input.consistency.as_ref()).await?;
+            let id = names::service(&view, "name", &input.name)?;
             let now = self.0.now(&view);
-            let beds = view.service(id).and_then(|found| capacity::message(&view, id, found, now));
-            let capacity = Some(beds.ok_or(Refusal::WrongKind)?);
+            let beds =
+                view.service(id).and_then(|result| capacity::message(&view, id, result, now));
+            let capacity = Some(beds.ok_or(Rejection::WrongKind)?);
             Ok(v1::GetCapacityResponse { capacity, revision: view.revision().0 })
         };
-        call.answer(found.await)
+        call.respond(result.await)
     }
 
     async fn publish_agenda(
         &self,
         request: Request<v1::PublishAgendaRequest>,
     ) -> Result<Response<v1::PublishAgendaResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let published = async {
-            let act = |view: &View, asked: &v1::PublishAgendaRequest| {
-                let service = names::service(view, "service", &asked.service)?;
-                let shape = agenda::shape("shape", asked.shape.as_ref())?;
-                Ok(Act::PublishAgenda(PublishAgenda { service, shape }))
+            let operation = |view: &View, input: &v1::PublishAgendaRequest| {
+                let service = names::service(view, "service", &input.service)?;
+                let shape = agenda::shape("shape", input.shape.as_ref())?;
+                Ok(Operation::PublishAgenda(PublishAgenda { service, shape }))
             };
-            let changed = self.0.change(&call, &asked, act).await?;
+            let changed = self.0.change(&call, &input, operation).await?;
             match changed.done {
                 Done::Agenda(AgendaId(agenda)) => {
                     Ok(v1::PublishAgendaResponse { agenda, revision: changed.revision.0 })
                 }
-                _ => Err(Refusal::Internal.into()),
+                _ => Err(Rejection::Internal.into()),
             }
         };
-        call.answer(published.await)
+        call.respond(published.await)
     }
 
     async fn withdraw_agenda(
         &self,
         request: Request<v1::WithdrawAgendaRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |_: &View, asked: &v1::WithdrawAgendaRequest| {
-            Ok(Act::WithdrawAgenda(WithdrawAgenda { agenda: AgendaId(asked.agenda) }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |_: &View, input: &v1::WithdrawAgendaRequest| {
+            Ok(Operation::WithdrawAgenda(WithdrawAgenda { agenda: AgendaId(input.agenda) }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn watch_capacity(
         &self,
         request: Request<v1::WatchCapacityRequest>,
     ) -> Result<Response<Self::WatchCapacityStream>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(watch::open_capacity(&self.0, &call, &asked).await)
+        let (call, input) = self.0.begin(request)?;
+        call.respond(watch::open_capacity(&self.0, &call, &input).await)
     }
 }
 
 async fn list_capacities(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListCapacitiesRequest,
-) -> Result<v1::ListCapacitiesResponse, Complaint> {
-    let institution = read_institution(&asked.institution_code)?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListCapacitiesRequest,
+) -> Result<v1::ListCapacitiesResponse, ApiError> {
+    let institution = read_institution(&input.institution_code)?;
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
     let filter = pagination::filter(&v1::ListCapacitiesRequest {
-        parent: asked.parent.clone(),
-        institution_code: asked.institution_code.clone(),
-        state: asked.state.clone(),
+        parent: input.parent.clone(),
+        institution_code: input.institution_code.clone(),
+        state: input.state.clone(),
         ..Default::default()
     });
-    let page = edge.page::<u64>(call, &asked.page_token, filter, consistency);
+    let page = gateway.page::<u64>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
-    let only = match asked.parent.as_str() {
+    let only = match input.parent.as_str() {
         "facilities/-" => None,
         parent => Some(names::facility(&view, "parent", parent)?),
     };
-    let (now, state) = (edge.now(&view), asked.state.as_str());
+    let (now, state) = (gateway.now(&view), input.state.as_str());
     let from = ServiceId(u32::try_from(from).unwrap_or(u32::MAX));
     let (mut capacities, mut next) = (Vec::new(), None);
-    for (looked_at, (id, service)) in view.services_from(from).enumerate() {
-        if capacities.len() >= size || looked_at >= PAGE_LOOKED_AT_MAX {
+    for (scanned, (id, service)) in view.services_from(from).enumerate() {
+        if capacities.len() >= size || scanned >= PAGE_SCANNED_MAX {
             next = Some(id);
             break;
         }
         let facility = view.facility(service.facility);
-        let wanted = only.is_none_or(|id| id == service.facility)
+        let is_match = only.is_none_or(|id| id == service.facility)
             && institution
                 .is_none_or(|code| facility.is_some_and(|f| f.profile.institution == code))
             && (state.is_empty()
                 || facility.is_some_and(|f| f.clues.state().eq_ignore_ascii_case(state)));
-        if wanted {
+        if is_match {
             capacities.extend(capacity::message(&view, id, service, now));
         }
     }
@@ -155,55 +156,55 @@ async fn list_capacities(
 /// Lists a service's slots by time, or its days with free slots. A slot name as parent means its
 /// service.
 async fn list_slots(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListSlotsRequest,
-) -> Result<v1::ListSlotsResponse, Complaint> {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListSlotsRequest,
+) -> Result<v1::ListSlotsResponse, ApiError> {
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let (token, asked) = (
-        asked.page_token.clone(),
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
+    let (token, input) = (
+        input.page_token.clone(),
         v1::ListSlotsRequest {
             page_size: 0,
             page_token: String::new(),
             consistency: None,
-            ..asked
+            ..input
         },
     );
-    let filter = pagination::filter(&asked);
-    let page = edge.page::<[u64; 2]>(call, &token, filter, consistency);
+    let filter = pagination::filter(&input);
+    let page = gateway.page::<[u64; 2]>(call, &token, filter, consistency);
     let (view, from) = page.await?;
-    let service = match names::place(&view, "parent", &asked.parent)? {
+    let service = match names::place(&view, "parent", &input.parent)? {
         Place::Bed(service) => Some(service),
         slot @ Place::Slot(_) => view.service_of(slot).map(|(service, _)| service),
     };
-    let unknown = || InputError::unknown("parent", &asked.parent, Refusal::UnknownAgenda);
+    let unknown = || InputError::unknown("parent", &input.parent, Rejection::UnknownAgenda);
     let service = service.ok_or_else(unknown)?;
-    let earliest = asked.earliest_time.as_ref();
+    let earliest = input.earliest_time.as_ref();
     let earliest = earliest.map(|from| time::moment("earliest_time", from)).transpose()?;
-    let (booker, now) = (slots::booker(&view, call, call.who.author), edge.now(&view));
+    let (booker, now) = (slots::booker(&view, call, call.caller.author), gateway.now(&view));
     let earliest = earliest.unwrap_or_else(|| slots::bookable_from(&view, service, booker, now));
     let earliest = earliest.max(Moment::from_micros(from[0]));
-    let latest = asked.latest_time.as_ref();
+    let latest = input.latest_time.as_ref();
     let latest = latest.map_or(Ok(Moment::MAX), |to| time::moment("latest_time", to))?;
-    let hours = slots::hours(asked.hours.as_ref())?;
+    let hours = slots::hours(input.hours.as_ref())?;
     let revision = view.revision().0;
-    if asked.by_day {
+    if input.by_day {
         let (hours, window) = (hours.unwrap_or(Hours::ALL), [earliest, latest]);
         let (days, next) = slots::free_days(&view, service, &hours, window, size, (booker, now));
         let next_page_token = next_page(&view, next.map(|from| [from.micros(), 0]), filter);
         return Ok(v1::ListSlotsResponse { days, next_page_token, revision, ..Default::default() });
     }
-    let window = Window { hours, earliest, latest, from, show_full: asked.show_full, booker, now };
-    let mut found = window.slots(&view, service, size + 1);
-    let next = found.get(size).map(|(start, slot)| key(*start, *slot));
-    found.truncate(size);
+    let window = Window { hours, earliest, latest, from, show_full: input.show_full, booker, now };
+    let mut listed_slots = window.slots(&view, service, size + 1);
+    let next = listed_slots.get(size).map(|(start, slot)| key(*start, *slot));
+    listed_slots.truncate(size);
     let slot = |slot: &SlotId| {
         let agenda = view.agenda(slot.agenda)?;
-        let available = agenda.left_for(slot.index, booker, now).into();
+        let available = agenda.remaining_for(slot.index, booker, now).into();
         Some(v1::Slot { available, ..agenda::slot_message(&view, slot.agenda, agenda, slot.index) })
     };
-    let slots = found.iter().filter_map(|(_, id)| slot(id)).collect();
+    let slots = listed_slots.iter().filter_map(|(_, id)| slot(id)).collect();
     let next_page_token = next_page(&view, next, filter);
     Ok(v1::ListSlotsResponse { slots, next_page_token, revision, ..Default::default() })
 }
@@ -229,12 +230,14 @@ impl Window {
     pub fn slots(&self, view: &View, service: ServiceId, limit: usize) -> Vec<(Moment, SlotId)> {
         let Some(service) = view.service(service) else { return Vec::new() };
         let stretches = match (&self.hours, view.facility(service.facility)) {
-            (Some(hours), Some(facility)) => {
-                Suiting::new(*hours).stretches(&facility.profile.zone, self.earliest, self.latest)
-            }
+            (Some(hours), Some(facility)) => HoursFilter::new(*hours).intervals(
+                &facility.profile.zone,
+                self.earliest,
+                self.latest,
+            ),
             _ => [(self.earliest, self.latest)].into(),
         };
-        let mut found = Vec::new();
+        let mut matching = Vec::new();
         for id in service.agendas.iter() {
             let Some(agenda) = view.agenda(*id) else { continue };
             let slots = stretches
@@ -242,13 +245,13 @@ impl Window {
                 .flat_map(|(from, until)| slots::between(*id, agenda, *from, *until));
             let listed = slots.filter(|(start, slot)| key(*start, *slot) >= self.from).filter(
                 |(_, slot)| {
-                    self.show_full || agenda.left_for(slot.index, self.booker, self.now) > 0
+                    self.show_full || agenda.remaining_for(slot.index, self.booker, self.now) > 0
                 },
             );
-            found.extend(listed.take(limit));
+            matching.extend(listed.take(limit));
         }
-        found.sort_unstable();
-        found.truncate(limit);
-        found
+        matching.sort_unstable();
+        matching.truncate(limit);
+        matching
     }
 }

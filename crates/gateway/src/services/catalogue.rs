@@ -1,11 +1,11 @@
 //! The catalogue of institutions, facilities and services.
 
 use super::envelopes;
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::limits::{IMPORT_ROWS_MAX, PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
-use crate::pagination::{self, Key, Room, Token};
-use crate::state::Edge;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{IMPORT_ROWS_MAX, PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
+use crate::pagination::{self, PageCapacity, PageKey, PageToken};
+use crate::state::GatewayState;
 use calendar::Zone;
 use ledger::model::{
     Facility, FacilityId, FacilityStatus, Feature, InstitutionCode, RequestId, ServiceKind,
@@ -14,18 +14,18 @@ use ledger::operations::{
     CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PutFacility, ReopenFacility,
     ReopenService,
 };
-use ledger::{Act, Command, View};
+use ledger::{Command, Operation, View};
 use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
-use wire::Changing;
+use wire::MutatingRequest;
 use wire::convert::{catalogue, request};
 use wire::outcome;
 use wire::{FieldError, Problem, names, v1};
 
 /// The catalogue service.
-pub(crate) struct Catalogue(pub Arc<Edge>);
+pub(crate) struct Catalogue(pub Arc<GatewayState>);
 
 impl CatalogueService for Catalogue {
     unary! {
@@ -38,146 +38,146 @@ impl CatalogueService for Catalogue {
         &self,
         request: Request<v1::GetFacilityRequest>,
     ) -> Result<Response<v1::GetFacilityResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let found = async {
-            let view = self.0.read(&call, asked.consistency.as_ref()).await?;
-            let id = names::facility(&view, "name", &asked.name)?;
+        let (call, input) = self.0.begin(request)?;
+        let result = async {
+            let view = self.0.read(&call, input.consistency.as_ref()).await?;
+            let id = names::facility(&view, "name", &input.name)?;
             let facility =
-                view.facility(id).map(|found| catalogue::facility_message(&view, id, found));
+                view.facility(id).map(|result| catalogue::facility_message(&view, id, result));
             Ok(v1::GetFacilityResponse { facility, revision: view.revision().0 })
         };
-        call.answer(found.await)
+        call.respond(result.await)
     }
 
     async fn close_facility(
         &self,
         request: Request<v1::CloseFacilityRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |view: &View, asked: &v1::CloseFacilityRequest| {
-            let facility = names::facility(view, "name", &asked.name)?;
-            Ok(Act::CloseFacility(CloseFacility { facility }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |view: &View, input: &v1::CloseFacilityRequest| {
+            let facility = names::facility(view, "name", &input.name)?;
+            Ok(Operation::CloseFacility(CloseFacility { facility }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn merge_facility(
         &self,
         request: Request<v1::MergeFacilityRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |view: &View, asked: &v1::MergeFacilityRequest| {
-            let into = names::facility(view, "into", &asked.into)?;
-            let duplicate = names::merged(view, "name", &asked.name, into)?;
-            Ok(Act::MergeFacility(MergeFacility { duplicate, into }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |view: &View, input: &v1::MergeFacilityRequest| {
+            let into = names::facility(view, "into", &input.into)?;
+            let duplicate = names::merge_source(view, "name", &input.name, into)?;
+            Ok(Operation::MergeFacility(MergeFacility { duplicate, into }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn close_facility_service(
         &self,
         request: Request<v1::CloseFacilityServiceRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |view: &View, asked: &v1::CloseFacilityServiceRequest| {
-            let service = names::service(view, "name", &asked.name)?;
-            Ok(Act::CloseService(CloseService { service }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |view: &View, input: &v1::CloseFacilityServiceRequest| {
+            let service = names::service(view, "name", &input.name)?;
+            Ok(Operation::CloseService(CloseService { service }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn reopen_facility(
         &self,
         request: Request<v1::ReopenFacilityRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |view: &View, asked: &v1::ReopenFacilityRequest| {
-            let facility = names::facility(view, "name", &asked.name)?;
-            Ok(Act::ReopenFacility(ReopenFacility { facility }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |view: &View, input: &v1::ReopenFacilityRequest| {
+            let facility = names::facility(view, "name", &input.name)?;
+            Ok(Operation::ReopenFacility(ReopenFacility { facility }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn reopen_facility_service(
         &self,
         request: Request<v1::ReopenFacilityServiceRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |view: &View, asked: &v1::ReopenFacilityServiceRequest| {
-            let service = names::service(view, "name", &asked.name)?;
-            Ok(Act::ReopenService(ReopenService { service }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |view: &View, input: &v1::ReopenFacilityServiceRequest| {
+            let service = names::service(view, "name", &input.name)?;
+            Ok(Operation::ReopenService(ReopenService { service }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn confirm_capacity(
         &self,
         request: Request<v1::ConfirmCapacityRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |view: &View, asked: &v1::ConfirmCapacityRequest| {
-            let service = names::service(view, "name", &asked.name)?;
-            Ok(Act::ConfirmCapacity(ConfirmCapacity { service, beds: asked.beds }))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |view: &View, input: &v1::ConfirmCapacityRequest| {
+            let service = names::service(view, "name", &input.name)?;
+            Ok(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: input.beds }))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 
     async fn publish_envelope_key(
         &self,
         request: Request<v1::PublishEnvelopeKeyRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(self.0.plain(&call, &asked, envelopes::publish).await)
+        let (call, input) = self.0.begin(request)?;
+        call.respond(self.0.change_without_result(&call, &input, envelopes::publish).await)
     }
 
     async fn put_institution(
         &self,
         request: Request<v1::PutInstitutionRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |_: &View, asked: &v1::PutInstitutionRequest| {
-            let put = catalogue::put_institution(asked.institution.as_ref())?;
-            Ok(Act::PutInstitution(put))
+        let (call, input) = self.0.begin(request)?;
+        let operation = |_: &View, input: &v1::PutInstitutionRequest| {
+            let put = catalogue::put_institution(input.institution.as_ref())?;
+            Ok(Operation::PutInstitution(put))
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 }
 
 /// Imports rows. Each invalid row gets its own outcome; the valid ones form one proposal.
 async fn import(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::ImportFacilitiesRequest,
-) -> Result<v1::ImportFacilitiesResponse, Complaint> {
-    let given = asked.facilities.len();
-    if given > IMPORT_ROWS_MAX {
-        return Err(Complaint::batch_too_large(given, IMPORT_ROWS_MAX));
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ImportFacilitiesRequest,
+) -> Result<v1::ImportFacilitiesResponse, ApiError> {
+    let count = input.facilities.len();
+    if count > IMPORT_ROWS_MAX {
+        return Err(ApiError::batch_too_large(count, IMPORT_ROWS_MAX));
     }
-    let batch = request::uuid("request_id", asked.request_id())?;
-    let (author, presence) = (call.who.author(asked.author())?, edge.presence(call)?);
-    let policy = request::policy(Changing::policy_version(asked));
-    let level = edge.replica.view().level();
-    let (mut outcomes, mut commands, mut asked_of) = (Vec::new(), Vec::new(), Vec::new());
-    for (row, sequence) in asked.facilities.iter().zip(1_u32..) {
+    let batch = request::uuid("request_id", input.request_id())?;
+    let (author, caller) = (call.caller.author(input.author())?, gateway.presence(call)?);
+    let policy = request::policy(MutatingRequest::policy_version(input));
+    let level = gateway.replica.view().level();
+    let (mut outcomes, mut commands, mut proposed_rows) = (Vec::new(), Vec::new(), Vec::new());
+    for (row, sequence) in input.facilities.iter().zip(1_u32..) {
         match read_row(row) {
-            Err(error) => outcomes.push(outcome::unfit(sequence.into(), &error.into())),
+            Err(error) => outcomes.push(outcome::invalid_input(sequence.into(), &error.into())),
             Ok(mut put) => {
                 // Drop addresses below the required level, so that the same file can be imported
                 // during an upgrade.
                 put.profile.address.0.take_if(|_| !level.supports(Feature::FacilityAddresses));
-                asked_of.push(outcomes.len());
+                proposed_rows.push(outcomes.len());
                 outcomes.push(v1::Outcome { sequence: sequence.into(), ..Default::default() });
                 let request = RequestId::Unique(request::row_uuid(batch, sequence));
-                let act = Act::PutFacility(put);
+                let operation = Operation::PutFacility(put);
                 let not_after = call.not_after;
-                commands.push(Command { request, not_after, author, presence, policy, act });
+                commands.push(Command { request, not_after, author, caller, policy, operation });
             }
         }
     }
-    let mut revision = edge.replica.view().revision().0;
-    if !asked.validate_only && !commands.is_empty() {
-        let applied = edge.propose(&call.who, commands, call.until).await?;
-        for (index, applied) in asked_of.into_iter().zip(applied) {
+    let mut revision = gateway.replica.view().revision().0;
+    if !input.validate_only && !commands.is_empty() {
+        let applied = gateway.propose(&call.caller, commands, call.deadline).await?;
+        for (index, applied) in proposed_rows.into_iter().zip(applied) {
             let applied = applied?;
             outcomes[index] = outcome::message(outcomes[index].sequence, &applied);
             revision = revision.max(applied.revision.0);
@@ -193,34 +193,36 @@ fn read_row(row: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
 }
 
 async fn list_facilities(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListFacilitiesRequest,
-) -> Result<v1::ListFacilitiesResponse, Complaint> {
-    let institution = read_institution(&asked.institution_code)?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListFacilitiesRequest,
+) -> Result<v1::ListFacilitiesResponse, ApiError> {
+    let institution = read_institution(&input.institution_code)?;
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let (text, asked) = (
-        asked.page_token.clone(),
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
+    let (text, input) = (
+        input.page_token.clone(),
         v1::ListFacilitiesRequest {
             page_size: 0,
             page_token: String::new(),
             consistency: None,
-            ..asked
+            ..input
         },
     );
-    let filter = pagination::filter(&asked);
-    let (view, from) = edge.page::<u64>(call, &text, filter, consistency).await?;
+    let filter = pagination::filter(&input);
+    let (view, from) = gateway.page::<u64>(call, &text, filter, consistency).await?;
     let from = FacilityId(u32::try_from(from).unwrap_or(u32::MAX));
-    let (mut facilities, mut next, mut room) = (Vec::new(), None, Room::new(size));
-    for (looked_at, (id, facility)) in view.facilities_from(from).enumerate() {
-        let told = fits(&view, facility, &asked, institution)
+    let (mut facilities, mut next, mut capacity) = (Vec::new(), None, PageCapacity::new(size));
+    for (scanned, (id, facility)) in view.facilities_from(from).enumerate() {
+        let message = matches_filter(&view, facility, &input, institution)
             .then(|| catalogue::facility_message(&view, id, facility));
-        if looked_at >= PAGE_LOOKED_AT_MAX || told.as_ref().is_some_and(|told| !room.takes(told)) {
+        if scanned >= PAGE_SCANNED_MAX
+            || message.as_ref().is_some_and(|message| !capacity.try_add(message))
+        {
             next = Some(u64::from(id.0));
             break;
         }
-        facilities.extend(told);
+        facilities.extend(message);
     }
     let next_page_token = next_page(&view, next, filter);
     Ok(v1::ListFacilitiesResponse { facilities, next_page_token, revision: view.revision().0 })
@@ -231,14 +233,14 @@ pub(super) fn read_institution(code: &str) -> Result<Option<InstitutionCode>, Fi
     if code.is_empty() {
         return Ok(None);
     }
-    let wrong = || FieldError::new("institution_code", Problem::Institution);
-    InstitutionCode::parse(code).map(Some).ok_or_else(wrong)
+    let invalid = || FieldError::new("institution_code", Problem::Institution);
+    InstitutionCode::parse(code).map(Some).ok_or_else(invalid)
 }
 
-fn fits(
+fn matches_filter(
     view: &View,
     facility: &Facility,
-    asked: &v1::ListFacilitiesRequest,
+    input: &v1::ListFacilitiesRequest,
     institution: Option<InstitutionCode>,
 ) -> bool {
     let offers = |filter: v1::ServiceFilter| {
@@ -249,21 +251,21 @@ fn fits(
             ServiceKind::Teleconsultation(_) => filter == v1::ServiceFilter::Teleconsultation,
         })
     };
-    let state = &asked.state;
-    (asked.show_closed || facility.status == FacilityStatus::Open)
+    let state = &input.state;
+    (input.show_closed || facility.status == FacilityStatus::Open)
         && (state.is_empty() || facility.clues.state().eq_ignore_ascii_case(state))
         && institution.is_none_or(|code| code == facility.profile.institution)
-        && (asked.offers == 0 || offers(asked.offers()))
+        && (input.offers == 0 || offers(input.offers()))
 }
 
 async fn list_institutions(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListInstitutionsRequest,
-) -> Result<v1::ListInstitutionsResponse, Complaint> {
-    let size = pagination::size(asked.page_size, PAGE_SIZE_MAX)?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListInstitutionsRequest,
+) -> Result<v1::ListInstitutionsResponse, ApiError> {
+    let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let filter = pagination::filter(&"institutions".to_owned());
-    let page = edge.page::<u64>(call, &asked.page_token, filter, asked.consistency);
+    let page = gateway.page::<u64>(call, &input.page_token, filter, input.consistency);
     let (view, from) = page.await?;
     let key = |code: InstitutionCode| {
         code.as_str().bytes().fold(0, |number, letter| number << 8 | u64::from(letter))
@@ -278,25 +280,25 @@ async fn list_institutions(
     Ok(v1::ListInstitutionsResponse { institutions, next_page_token, revision: view.revision().0 })
 }
 
-impl Edge {
+impl GatewayState {
     /// Returns the view and start key of a page. The view has the requested consistency, and is
     /// never older than the previous page's.
-    pub(super) async fn page<K: Key>(
+    pub(super) async fn page<K: PageKey>(
         &self,
-        call: &Call,
+        call: &CallContext,
         token: &str,
         filter: u64,
         consistency: Option<v1::Consistency>,
-    ) -> Result<(Arc<View>, K), Complaint> {
-        let Some(token) = Token::read(token, filter)? else {
+    ) -> Result<(Arc<View>, K), ApiError> {
+        let Some(token) = PageToken::read(token, filter)? else {
             return Ok((self.read(call, consistency.as_ref()).await?, K::FIRST));
         };
-        let view = self.replica.read(Consistency::AtLeast(token.revision), call.until).await?;
+        let view = self.replica.read(Consistency::AtLeast(token.revision), call.deadline).await?;
         Ok((view, token.key))
     }
 }
 
 /// Returns the token of the page that starts at this key; empty if there is none.
-pub(super) fn next_page(view: &View, next: Option<impl Key>, filter: u64) -> String {
-    next.map_or_else(String::new, |key| Token::new(view.revision(), key, filter).text())
+pub(super) fn next_page(view: &View, next: Option<impl PageKey>, filter: u64) -> String {
+    next.map_or_else(String::new, |key| PageToken::new(view.revision(), key, filter).text())
 }

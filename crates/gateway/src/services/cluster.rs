@@ -1,10 +1,10 @@
 //! The cluster service: status, membership, upgrades and snapshots.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use crate::streams::copy::{self, SnapshotCopy};
 use crate::streams::watch::{self, Watch};
 use i18n::t;
@@ -20,7 +20,7 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, time, v1};
 
 /// The cluster service.
-pub(crate) struct Cluster(pub Arc<Edge>);
+pub(crate) struct Cluster(pub Arc<GatewayState>);
 
 impl ClusterService for Cluster {
     type CopySnapshotStream = SnapshotCopy;
@@ -31,83 +31,83 @@ impl ClusterService for Cluster {
         request: Request<v1::GetStatusRequest>,
     ) -> Result<Response<v1::GetStatusResponse>, Status> {
         let (call, _) = self.0.begin(request)?;
-        call.answer(Ok(status(&self.0)))
+        call.respond(Ok(status(&self.0)))
     }
 
     async fn list_members(
         &self,
         request: Request<v1::ListMembersRequest>,
     ) -> Result<Response<v1::ListMembersResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(list_members(&self.0, &asked))
+        let (call, input) = self.0.begin(request)?;
+        call.respond(list_members(&self.0, &input))
     }
 
     async fn initialize(
         &self,
         request: Request<v1::InitializeRequest>,
     ) -> Result<Response<v1::MembershipResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let read = |(index, member)| {
             read_member(Some(member)).map_err(|error| error.item("members", index))
         };
-        let members: Result<Vec<_>, _> = asked.members.iter().enumerate().map(read).collect();
+        let members: Result<Vec<_>, _> = input.members.iter().enumerate().map(read).collect();
         let change = async { Ok(self.0.replica.initialize(members?).await?) };
-        call.answer(self.changed(&call, change).await)
+        call.respond(self.apply_membership_change(&call, change).await)
     }
 
     async fn join(
         &self,
         request: Request<v1::JoinRequest>,
     ) -> Result<Response<v1::MembershipResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let member = read_member(asked.member.as_ref());
+        let (call, input) = self.0.begin(request)?;
+        let member = read_member(input.member.as_ref());
         let change = async { Ok(self.0.replica.join(member?).await?) };
-        call.answer(self.changed(&call, change).await)
+        call.respond(self.apply_membership_change(&call, change).await)
     }
 
     async fn replace(
         &self,
         request: Request<v1::ReplaceRequest>,
     ) -> Result<Response<v1::MembershipResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let member = read_member(asked.member.as_ref());
-        let dead = NodeId(asked.dead_id);
+        let (call, input) = self.0.begin(request)?;
+        let member = read_member(input.member.as_ref());
+        let dead = NodeId(input.dead_id);
         let change = async {
             let member = member?;
             check_replacement(&self.0.replica.status().members, dead, &member)?;
             Ok(self.0.replica.replace(dead, member).await?)
         };
-        call.answer(self.changed(&call, change).await)
+        call.respond(self.apply_membership_change(&call, change).await)
     }
 
     async fn remove(
         &self,
         request: Request<v1::RemoveRequest>,
     ) -> Result<Response<v1::MembershipResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let change = async {
-            check_removal(&self.0.replica.status().members, NodeId(asked.id))?;
-            Ok(self.0.replica.remove(NodeId(asked.id)).await?)
+            check_removal(&self.0.replica.status().members, NodeId(input.id))?;
+            Ok(self.0.replica.remove(NodeId(input.id)).await?)
         };
-        call.answer(self.changed(&call, change).await)
+        call.respond(self.apply_membership_change(&call, change).await)
     }
 
     async fn upgrade(
         &self,
         request: Request<v1::UpgradeRequest>,
     ) -> Result<Response<v1::UpgradeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let upgraded = async {
             let replica = &self.0.replica;
             let mut level = replica.status().level;
-            if !asked.validate_only {
-                let author = call.who.author(asked.author.as_ref())?;
-                level = replica.raise_level(author, call.until).await?;
+            if !input.validate_only {
+                let author = call.caller.author(input.author.as_ref())?;
+                level = replica.raise_level(author, call.deadline).await?;
             }
             Ok(upgrade(level, &replica.member_levels().await))
         };
-        let upgraded = tokio::time::timeout_at(call.until, upgraded).await;
-        call.answer(upgraded.unwrap_or(Err(ErrorReason::OutcomeUnknown.into())))
+        let upgraded = tokio::time::timeout_at(call.deadline, upgraded).await;
+        call.respond(upgraded.unwrap_or(Err(ErrorReason::OutcomeUnknown.into())))
     }
 
     async fn save_snapshot(
@@ -117,10 +117,11 @@ impl ClusterService for Cluster {
         let (call, _) = self.0.begin(request)?;
         let saved = async {
             let view = self.0.replica.view();
-            let problem = |problem: String| Complaint::failed(ErrorReason::SnapshotFailed, problem);
-            let late = || Complaint::failed(ErrorReason::SnapshotFailed, "it is still in progress");
-            let written = tokio::time::timeout_at(call.until, self.0.replica.checkpoint_now());
-            written.await.map_err(|_| late())??;
+            let problem = |problem: String| ApiError::failed(ErrorReason::SnapshotFailed, problem);
+            let timed_out =
+                || ApiError::failed(ErrorReason::SnapshotFailed, "it is still in progress");
+            let written = tokio::time::timeout_at(call.deadline, self.0.replica.checkpoint_now());
+            written.await.map_err(|_| timed_out())??;
             // The checkpoint may be newer than the view read above. Before the first commit there
             // is no checkpoint.
             let newest = self.0.replica.newest_checkpoint().map_err(problem)?;
@@ -130,15 +131,15 @@ impl ClusterService for Cluster {
             );
             Ok(v1::SaveSnapshotResponse { revision: revision.0, digest: hexadecimal(digest) })
         };
-        call.answer(saved.await)
+        call.respond(saved.await)
     }
 
     async fn copy_snapshot(
         &self,
         request: Request<v1::CopySnapshotRequest>,
     ) -> Result<Response<Self::CopySnapshotStream>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(copy::open(&self.0, &call, &asked).await)
+        let (call, input) = self.0.begin(request)?;
+        call.respond(copy::open(&self.0, &call, &input).await)
     }
 
     async fn verify_snapshot(
@@ -147,15 +148,16 @@ impl ClusterService for Cluster {
     ) -> Result<Response<v1::VerifySnapshotResponse>, Status> {
         let (call, _) = self.0.begin(request)?;
         let replica = self.0.replica.clone();
-        let found = self.0.scan.join(move || replica.look_through(), call.until).await;
-        call.answer(found.map(|found| v1::VerifySnapshotResponse {
-            revision: found.revision.0,
-            digest: hexadecimal(found.digest),
-            recomputed_digest: hexadecimal(found.recomputed),
-            equal: found.digest == found.recomputed,
-            checkpoint_bytes: found.checkpoint_bytes,
-            journal_revision: found.journal_revision.0,
-            damage: found.damage.unwrap_or_default(),
+        let report =
+            self.0.integrity_scan.join(move || replica.check_integrity(), call.deadline).await;
+        call.respond(report.map(|report| v1::VerifySnapshotResponse {
+            revision: report.revision.0,
+            digest: hexadecimal(report.digest),
+            recomputed_digest: hexadecimal(report.recomputed),
+            equal: report.digest == report.recomputed,
+            checkpoint_bytes: report.checkpoint_bytes,
+            journal_revision: report.journal_revision.0,
+            damage: report.corruption.unwrap_or_default(),
         }))
     }
 
@@ -163,20 +165,20 @@ impl ClusterService for Cluster {
         &self,
         request: Request<v1::WatchRequest>,
     ) -> Result<Response<Self::WatchStream>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        call.answer(watch::open(&self.0, &call, &asked).await)
+        let (call, input) = self.0.begin(request)?;
+        call.respond(watch::open(&self.0, &call, &input).await)
     }
 }
 
 impl Cluster {
     /// Applies a membership change and returns the members. The change continues after the caller's
     /// deadline.
-    async fn changed(
+    async fn apply_membership_change(
         &self,
-        call: &Call,
-        change: impl Future<Output = Result<(), Complaint>>,
-    ) -> Result<v1::MembershipResponse, Complaint> {
-        let changed = tokio::time::timeout_at(call.until, change);
+        call: &CallContext,
+        change: impl Future<Output = Result<(), ApiError>>,
+    ) -> Result<v1::MembershipResponse, ApiError> {
+        let changed = tokio::time::timeout_at(call.deadline, change);
         changed.await.map_err(|_| ErrorReason::OutcomeUnknown)??;
         let members = self.0.replica.status().members;
         Ok(v1::MembershipResponse { members: members.iter().map(member).collect() })
@@ -184,19 +186,16 @@ impl Cluster {
 }
 
 /// Rejects reusing a voter's id, and replacing one voter with another existing voter.
-fn check_replacement(
-    members: &[MemberStatus],
-    dead: NodeId,
-    new: &Member,
-) -> Result<(), Complaint> {
+fn check_replacement(members: &[MemberStatus], dead: NodeId, new: &Member) -> Result<(), ApiError> {
     if dead == new.id {
-        return Err(Complaint::membership(
+        return Err(ApiError::membership(
             Code::InvalidArgument,
             t!("api-new-node-needs-number", dead),
         ));
     }
-    let votes = |id: NodeId| members.iter().find(|known| known.member.id == id && known.votes);
-    match (votes(dead), votes(new.id)) {
+    let find_voter =
+        |id: NodeId| members.iter().find(|entry| entry.member.id == id && entry.is_voter);
+    match (find_voter(dead), find_voter(new.id)) {
         (Some(_), Some(existing)) => {
             let existing = existing.member.clone();
             Err(MembershipError::Duplicate { existing }.into())
@@ -206,61 +205,61 @@ fn check_replacement(
 }
 
 /// Rejects removing the last voter.
-fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), Complaint> {
-    let mut voters = members.iter().filter(|known| known.votes);
-    let last = voters.next().is_some_and(|known| known.member.id == id) && voters.next().is_none();
+fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), ApiError> {
+    let mut voters = members.iter().filter(|entry| entry.is_voter);
+    let last = voters.next().is_some_and(|entry| entry.member.id == id) && voters.next().is_none();
     if !last {
         return Ok(());
     }
-    Err(Complaint::membership(Code::FailedPrecondition, t!("api-node-only-votes", id)))
+    Err(ApiError::membership(Code::FailedPrecondition, t!("api-node-only-votes", id)))
 }
 
-fn read_member(given: Option<&v1::Member>) -> Result<Member, FieldError> {
+fn read_member(member_input: Option<&v1::Member>) -> Result<Member, FieldError> {
     let missing = |field: &str| FieldError::new(field, Problem::Missing);
-    let given = given.ok_or_else(|| missing("member"))?;
-    if given.id == 0 {
+    let member_input = member_input.ok_or_else(|| missing("member"))?;
+    if member_input.id == 0 {
         return Err(missing("id"));
     }
-    if given.address.is_empty() {
+    if member_input.address.is_empty() {
         return Err(missing("address"));
     }
-    Ok(Member { id: NodeId(given.id), address: given.address.clone() })
+    Ok(Member { id: NodeId(member_input.id), address: member_input.address.clone() })
 }
 
-fn member(known: &MemberStatus) -> v1::Member {
-    let Member { id, address } = &known.member;
-    v1::Member { id: id.0, address: address.clone(), voter: known.votes }
+fn member(entry: &MemberStatus) -> v1::Member {
+    let Member { id, address } = &entry.member;
+    v1::Member { id: id.0, address: address.clone(), voter: entry.is_voter }
 }
 
 fn upgrade(level: FeatureLevel, members: &[MemberLevel]) -> v1::UpgradeResponse {
-    let newest = members.iter().filter_map(|one| one.known.as_ref().ok()).max();
-    let told = members.iter().map(|MemberLevel { member, known }| v1::MemberLevel {
+    let newest = members.iter().filter_map(|item| item.supported.as_ref().ok()).max();
+    let levels = members.iter().map(|MemberLevel { member, supported }| v1::MemberLevel {
         id: member.id.0,
         address: member.address.clone(),
-        known_level: known.as_ref().map_or(0, |level| level.0.into()),
-        problem: known.as_ref().err().cloned().unwrap_or_default(),
+        known_level: supported.as_ref().map_or(0, |level| level.0.into()),
+        problem: supported.as_ref().err().cloned().unwrap_or_default(),
     });
     v1::UpgradeResponse {
         level: level.0.into(),
         newest_level: newest.map_or(level, |newest| level.max(*newest)).0.into(),
-        members: told.collect(),
+        members: levels.collect(),
     }
 }
 
 fn list_members(
-    edge: &Edge,
-    asked: &v1::ListMembersRequest,
-) -> Result<v1::ListMembersResponse, Complaint> {
-    let status = edge.replica.status();
+    gateway: &GatewayState,
+    input: &v1::ListMembersRequest,
+) -> Result<v1::ListMembersResponse, ApiError> {
+    let status = gateway.replica.status();
     // Members are few and rarely change, so each page uses the current list and reports its
     // revision.
-    let token = pagination::Token::<u64>::read(&asked.page_token, 0)?;
+    let token = pagination::PageToken::<u64>::read(&input.page_token, 0)?;
     let from = token.map_or(0, |token| usize::try_from(token.key).unwrap_or(usize::MAX));
-    let size = pagination::size(asked.page_size, PAGE_SIZE_MAX)?;
+    let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let mut rest = status.members.iter().skip(from);
     let members: Vec<_> = rest.by_ref().take(size).map(member).collect();
     let next = rest.next().map(|_| (from + members.len()) as u64);
-    let token = next.map(|from| pagination::Token::new(status.revision, from, 0).text());
+    let token = next.map(|from| pagination::PageToken::new(status.revision, from, 0).text());
     Ok(v1::ListMembersResponse {
         members,
         next_page_token: token.unwrap_or_default(),
@@ -268,28 +267,28 @@ fn list_members(
     })
 }
 
-fn status(edge: &Edge) -> v1::GetStatusResponse {
-    let (status, view) = (edge.replica.status(), edge.replica.view());
+fn status(gateway: &GatewayState) -> v1::GetStatusResponse {
+    let (status, view) = (gateway.replica.status(), gateway.replica.view());
     let leader = status.leader.as_ref();
     let age = status.age.map_or_else(|| "never".to_owned(), |age| age.as_millis().to_string());
-    let figures = [
+    let metrics = [
         ("log.last", status.log.last.to_string()),
         ("log.applied", status.log.applied.to_string()),
-        ("log.covered", status.log.covered.to_string()),
+        ("log.covered", status.log.checkpointed.to_string()),
         ("log.purged", status.log.purged.to_string()),
         ("age.millis", age),
-        ("commands.waiting", status.waiting.to_string()),
-        ("disk.full", status.full.to_string()),
-        ("clock.off", status.clock_off.to_string()),
+        ("commands.waiting", status.queued.to_string()),
+        ("disk.full", status.disk_full.to_string()),
+        ("clock.off", status.clock_skewed.to_string()),
         ("state.diverged", status.diverged.to_string()),
-        ("tasks.failures", edge.replica.failures().total().to_string()),
+        ("tasks.failures", gateway.replica.failures().total().to_string()),
     ];
-    let mut figures: BTreeMap<String, String> =
-        figures.map(|(name, figure)| (name.to_owned(), figure)).into();
-    if let Some(own) = &edge.settings.attestation {
-        let key = audit::hexadecimal(&own.signer.key());
-        figures.insert("signing.key".to_owned(), key);
-        figures.insert("jurisdiction".to_owned(), own.jurisdiction.to_string());
+    let mut metrics: BTreeMap<String, String> =
+        metrics.map(|(name, value)| (name.to_owned(), value)).into();
+    if let Some(attestation) = &gateway.settings.attestation {
+        let key = audit::hexadecimal(&attestation.signer.key());
+        metrics.insert("signing.key".to_owned(), key);
+        metrics.insert("jurisdiction".to_owned(), attestation.jurisdiction.to_string());
     }
     v1::GetStatusResponse {
         node_id: status.node.0,
@@ -301,21 +300,21 @@ fn status(edge: &Edge) -> v1::GetStatusResponse {
         silent_member_ids: status
             .members
             .iter()
-            .filter(|one| one.silent)
-            .map(|one| one.member.id.0)
+            .filter(|item| item.is_silent)
+            .map(|item| item.member.id.0)
             .collect(),
         revision: status.revision.0,
         moment: time::timestamp(status.moment),
         digest: hexadecimal(status.digest),
         incarnation: view.incarnation(),
-        ready: edge.is_ready(),
+        ready: gateway.is_ready(),
         facility_count: view.facility_count(),
         live_commitment_count: view.live_count(),
         agenda_count: view.agenda_count(),
-        figures,
+        figures: metrics,
         level: status.level.0.into(),
         known_level: FeatureLevel::NEWEST.0.into(),
-        task_failures: edge.replica.failures().recent().into_iter().map(task_failure).collect(),
+        task_failures: gateway.replica.failures().recent().into_iter().map(task_failure).collect(),
     }
 }
 
@@ -348,14 +347,14 @@ mod tests {
     }
 
     fn members(voters: &[u64], learner: u64) -> Vec<MemberStatus> {
-        let known = |id: &u64| MemberStatus {
+        let entry = |id: &u64| MemberStatus {
             member: member(*id),
-            votes: *id != learner,
-            silent: false,
+            is_voter: *id != learner,
+            is_silent: false,
             revision: None,
             level: None,
         };
-        voters.iter().chain([&learner]).map(known).collect()
+        voters.iter().chain([&learner]).map(entry).collect()
     }
 
     #[test]

@@ -1,16 +1,16 @@
 //! Envelopes: encrypted patient identity, attached by a desk and released to the accepting
 //! facility.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::state::Edge;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
 use i18n::t;
 use identity::limits::KEY_BYTES;
 use identity::{Envelope, FacilityPublicKey};
 use ledger::limits::ENVELOPE_BYTES_MAX;
-use ledger::model::{Added, Revision, Sealed};
+use ledger::model::{Revision, Sealed, Since};
 use ledger::operations::{AttachEnvelope, PublishEnvelopeKey, ReleaseEnvelope};
-use ledger::{Act, Happening, Refusal, View};
+use ledger::{EventKind, Operation, Rejection, View};
 use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, v1};
@@ -18,64 +18,66 @@ use wire::{FieldError, InputError, Problem, names, v1};
 /// Builds the operation that publishes a facility's key under the CLUES code in the request.
 pub(super) fn publish(
     view: &View,
-    asked: &v1::PublishEnvelopeKeyRequest,
-) -> Result<Act, InputError> {
-    let facility = names::facility(view, "name", &asked.name)?;
-    let clues = names::clues("name", &asked.name)?;
-    let public = <[u8; KEY_BYTES]>::try_from(&asked.public_key[..]).ok();
+    input: &v1::PublishEnvelopeKeyRequest,
+) -> Result<Operation, InputError> {
+    let facility = names::facility(view, "name", &input.name)?;
+    let clues = names::clues("name", &input.name)?;
+    let public = <[u8; KEY_BYTES]>::try_from(&input.public_key[..]).ok();
     let key = public.and_then(|public| FacilityPublicKey::new(clues, public)).ok_or_else(|| {
         FieldError::new("public_key", Problem::Identifier(t!("api-no-x25519-public-key").into()))
     })?;
     let (public, fingerprint) = (*key.as_bytes(), key.fingerprint());
-    Ok(Act::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
+    Ok(Operation::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
 }
 
 /// Attaches an envelope. Its format and recipient key can be checked; its contents cannot.
 pub(super) async fn attach(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::AttachEnvelopeRequest,
-) -> Result<v1::ChangeResponse, Complaint> {
-    let (sealed, envelope) = read(&asked.sealed)?;
-    let (hash, sealed_to) = (envelope.hash(), Added(Some(envelope.sealed_to())));
-    let act = |_: &View, asked: &v1::AttachEnvelopeRequest| {
-        let (commitment, sealed) = (names::commitment("name", &asked.name)?, sealed.clone());
-        Ok(Act::AttachEnvelope(AttachEnvelope { commitment, hash, sealed, sealed_to }))
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::AttachEnvelopeRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let (sealed, envelope) = read(&input.sealed)?;
+    let (hash, sealed_to) = (envelope.hash(), Since(Some(envelope.sealed_to())));
+    let operation = |_: &View, input: &v1::AttachEnvelopeRequest| {
+        let (commitment, sealed) = (names::commitment("name", &input.name)?, sealed.clone());
+        Ok(Operation::AttachEnvelope(AttachEnvelope { commitment, hash, sealed, sealed_to }))
     };
-    edge.plain(call, asked, act).await
+    gateway.change_without_result(call, input, operation).await
 }
 
 fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
-    let wrong = |problem| FieldError::new("sealed", problem);
-    let given = bytes.len();
-    if given == 0 {
-        return Err(wrong(Problem::Missing));
+    let invalid = |problem| FieldError::new("sealed", problem);
+    let actual = bytes.len();
+    if actual == 0 {
+        return Err(invalid(Problem::Missing));
     }
     let sealed = Sealed::new(bytes);
-    let sealed = sealed.ok_or_else(|| wrong(Problem::Count { given, max: ENVELOPE_BYTES_MAX }))?;
+    let sealed =
+        sealed.ok_or_else(|| invalid(Problem::Count { actual, max: ENVELOPE_BYTES_MAX }))?;
     let envelope = Envelope::from_bytes(bytes)
-        .map_err(|_| wrong(Problem::Identifier(t!("api-no-sealed-envelope").into())))?;
+        .map_err(|_| invalid(Problem::Identifier(t!("api-no-sealed-envelope").into())))?;
     Ok((sealed, envelope))
 }
 
 /// Returns an envelope after its release is committed and journalled. Every call commits a new
 /// release, because consent may have been withdrawn since the last.
 pub(super) async fn release(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::ReleaseEnvelopeRequest,
-) -> Result<v1::ReleaseEnvelopeResponse, Complaint> {
-    let commitment = names::commitment("name", &asked.name)?;
-    request::uuid("request_id", &asked.request_id)?;
-    let author = call.who.author(asked.author.as_ref())?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::ReleaseEnvelopeRequest,
+) -> Result<v1::ReleaseEnvelopeResponse, ApiError> {
+    let commitment = names::commitment("name", &input.name)?;
+    request::uuid("request_id", &input.request_id)?;
+    let author = call.caller.author(input.author.as_ref())?;
     loop {
-        let act = Act::ReleaseEnvelope(ReleaseEnvelope { commitment });
-        let revision = edge.look(call, author, vec![act]).await?;
-        let view = edge.at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
+        let operation = Operation::ReleaseEnvelope(ReleaseEnvelope { commitment });
+        let revision = gateway.record_reads(call, author, vec![operation]).await?;
+        let view =
+            gateway.view_at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
         // It may have just been destroyed.
-        let envelope = view.envelope(commitment).ok_or(Refusal::NoEnvelope)?;
+        let envelope = view.envelope(commitment).ok_or(Rejection::NoEnvelope)?;
         // Or it was replaced, and the new one needs its own release.
-        if released(edge, call, revision).await? == envelope.hash {
+        if released_hash(gateway, call, revision).await? == envelope.hash {
             return Ok(v1::ReleaseEnvelopeResponse {
                 sealed: envelope.sealed.bytes().to_vec().into(),
                 sha256: envelope.hash.to_vec().into(),
@@ -86,11 +88,15 @@ pub(super) async fn release(
 }
 
 /// Returns the hash of the envelope whose release was journalled at a revision.
-async fn released(edge: &Edge, call: &Call, revision: Revision) -> Result<[u8; 32], Complaint> {
+async fn released_hash(
+    gateway: &GatewayState,
+    call: &CallContext,
+    revision: Revision,
+) -> Result<[u8; 32], ApiError> {
     let before = Revision(revision.0.saturating_sub(1));
-    let happened = edge.watch_after(before, call.until).await?.next().await?;
-    let hash = happened.events.iter().find_map(|event| match event.happening {
-        Happening::EnvelopeReleased { hash, .. } if event.revision == revision => Some(hash),
+    let batch = gateway.watch_after(before, call.deadline).await?.next().await?;
+    let hash = batch.events.iter().find_map(|event| match event.kind {
+        EventKind::EnvelopeReleased { hash, .. } if event.revision == revision => Some(hash),
         _ => None,
     });
     hash.ok_or_else(|| ErrorReason::OutcomeUnknown.into())

@@ -19,7 +19,7 @@ macro_rules! unary {
             request: tonic::Request<wire::v1::$request>,
         ) -> Result<tonic::Response<wire::v1::$response>, tonic::Status> {
             let (call, asked) = self.0.begin(request)?;
-            call.answer($answer(&self.0, &call, $($lent)? asked).await)
+            call.respond($answer(&self.0, &call, $($lent)? asked).await)
         }
     };
 }

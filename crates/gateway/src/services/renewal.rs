@@ -1,64 +1,67 @@
 //! Migrates people from an older identity key to the current one.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
 use crate::identify::Identified;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use ledger::model::{Author, Link, PersonId, RequestId};
 use ledger::operations::{LinkPerson, UnlinkPerson};
-use ledger::{Act, Applied, Command, Outcome, Refusal};
+use ledger::{Applied, Command, Operation, Outcome, Rejection};
 use wire::v1;
 use wire::v1::ErrorReason;
 
-impl Edge {
+impl GatewayState {
     /// Replaces people's tokens under older keys with tokens under the current key. Once everyone
     /// is migrated, the old key can be removed, and a leaked copy reveals nothing.
-    pub(super) async fn renew<'a>(
+    pub(super) async fn migrate_tokens<'a>(
         &self,
-        call: &Call,
+        call: &CallContext,
         author: Option<&v1::Author>,
-        named: impl IntoIterator<Item = &'a Identified>,
-    ) -> Result<(), Complaint> {
+        identities: impl IntoIterator<Item = &'a Identified>,
+    ) -> Result<(), ApiError> {
         let view = self.replica.view();
-        let outdated = named.into_iter().filter_map(|known| {
-            let (person, older) = known.outdated(&view)?;
-            Some((person, known.current, older))
+        let outdated = identities.into_iter().filter_map(|identity| {
+            let (person, older) = identity.outdated_links(&view)?;
+            Some((person, identity.current, older))
         });
         let outdated: Vec<_> = outdated.collect();
         if outdated.is_empty() {
             return Ok(());
         }
-        let author = call.who.author(author)?.ok_or(Refusal::RoleMissing)?;
+        let author = call.caller.author(author)?.ok_or(Rejection::RoleMissing)?;
         let link = |(person, link, _): &(PersonId, Link, Vec<Link>)| {
-            Act::LinkPerson(LinkPerson { person: *person, link: *link })
+            Operation::LinkPerson(LinkPerson { person: *person, link: *link })
         };
         let linked = self.relink(call, author, outdated.iter().map(link)).await?;
         // Remove an old token only after the new one is linked.
-        let found = outdated.into_iter().zip(&linked);
-        let found = found.filter(|(_, applied)| matches!(applied.outcome, Outcome::Done(_)));
-        let unlink =
-            found.map(|((person, _, links), _)| Act::UnlinkPerson(UnlinkPerson { person, links }));
+        let migrated = outdated.into_iter().zip(&linked);
+        let migrated = migrated.filter(|(_, applied)| matches!(applied.outcome, Outcome::Done(_)));
+        let unlink = migrated
+            .map(|((person, _, links), _)| Operation::UnlinkPerson(UnlinkPerson { person, links }));
         let unlinked = self.relink(call, author, unlink).await?;
         let last = linked.iter().chain(&unlinked).map(|applied| applied.revision).max();
-        self.at_least(call, last.unwrap_or_default()).await.ok_or(ErrorReason::OutcomeUnknown)?;
+        self.view_at_least(call, last.unwrap_or_default())
+            .await
+            .ok_or(ErrorReason::OutcomeUnknown)?;
         Ok(())
     }
 
     /// Proposes link changes. They are idempotent, so they need no request id.
     async fn relink(
         &self,
-        call: &Call,
+        call: &CallContext,
         author: Author,
-        acts: impl Iterator<Item = Act>,
-    ) -> Result<Vec<Applied>, Complaint> {
+        operations: impl Iterator<Item = Operation>,
+    ) -> Result<Vec<Applied>, ApiError> {
         let (request, not_after, author) = (RequestId::Natural, call.not_after, Some(author));
-        let presence = self.presence(call)?;
-        let command = |act| Command { request, not_after, author, presence, policy: None, act };
-        let commands = acts.map(command);
+        let caller = self.presence(call)?;
+        let command =
+            |operation| Command { request, not_after, author, caller, policy: None, operation };
+        let commands = operations.map(command);
         let commands: Vec<Command> = commands.collect();
         if commands.is_empty() {
             return Ok(Vec::new());
         }
-        Ok(self.replica.propose(commands, call.until).await?)
+        Ok(self.replica.propose(commands, call.deadline).await?)
     }
 }

@@ -1,64 +1,65 @@
 //! Records who may act on behalf of a person.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::state::{Changed, Edge};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::state::{AppliedChange, GatewayState};
 use calendar::LocalDate;
 use i18n::{Message, t};
 use ledger::model::{Day, Representation, RepresentationKind as Kind};
 use ledger::operations::EndRepresentation;
-use ledger::{Act, View};
+use ledger::{Operation, View};
 use wire::{FieldError, Problem, time, v1};
 
 /// The age of majority: Código Civil Federal, art. 646.
 const ADULT_YEARS: i32 = 18;
 
 /// The default duration of a representation, in days.
-const USUAL_DAYS: u16 = 365;
+const DEFAULT_DAYS: u16 = 365;
 
 /// Adds a representative for a person.
 pub(super) async fn add(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::AddRepresentativeRequest,
-) -> Result<Changed, Complaint> {
-    let whom = edge.named("person", asked.person.as_ref())?;
-    let who = edge.named("representative", asked.representative.as_ref())?;
-    let kind = u8::try_from(asked.kind).ok().and_then(Kind::from_number);
-    let kind =
-        kind.ok_or_else(|| FieldError::new("kind", Problem::Choice { given: asked.kind }))?;
-    let today = Day::of(edge.clock.now());
-    if who.born().and_then(adult).is_some_and(|day| today < day) && kind != Kind::Parent {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::AddRepresentativeRequest,
+) -> Result<AppliedChange, ApiError> {
+    let subject = gateway.person_ref("person", input.person.as_ref())?;
+    let agent = gateway.person_ref("representative", input.representative.as_ref())?;
+    let kind = u8::try_from(input.kind).ok().and_then(Kind::from_number);
+    let kind = kind.ok_or_else(|| {
+        FieldError::new("kind", Problem::UndefinedEnumValue { actual: input.kind })
+    })?;
+    let today = Day::of(gateway.clock.now());
+    if agent.birth_month().and_then(adult).is_some_and(|day| today < day) && kind != Kind::Parent {
         let texts = t!("api-names-minor");
-        return Err(unfit("representative", texts).into());
+        return Err(field_error("representative", texts).into());
     }
-    let until = until(kind, whom.born().and_then(adult), &asked.until_date, today)?;
-    let act = |view: &View, _: &_| {
+    let until = until(kind, subject.birth_month().and_then(adult), &input.until_date, today)?;
+    let operation = |view: &View, _: &_| {
         let (person, representative) =
-            (whom.find("person", view)?, who.find("representative", view)?);
-        let has_curp = view.person(person).is_ok_and(|(_, one)| !one.standing.is_temporary());
-        if kind == Kind::Parent && has_curp && whom.born().is_none() {
-            return Err(unfit("person", t!("api-must-child-curp-tells")).into());
+            (subject.find("person", view)?, agent.find("representative", view)?);
+        let has_curp = view.person(person).is_ok_and(|(_, record)| !record.status.is_temporary());
+        if kind == Kind::Parent && has_curp && subject.birth_month().is_none() {
+            return Err(field_error("person", t!("api-must-child-curp-tells")).into());
         }
-        Ok(Act::Represent(Representation { person, representative, kind, until }))
+        Ok(Operation::Represent(Representation { person, representative, kind, until }))
     };
-    edge.change(call, asked, act).await
+    gateway.change(call, input, operation).await
 }
 
 /// Ends a representation.
 pub(super) async fn remove(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::RemoveRepresentativeRequest,
-) -> Result<Changed, Complaint> {
-    let whom = edge.named("person", asked.person.as_ref())?;
-    let who = edge.named("representative", asked.representative.as_ref())?;
-    let act = |view: &View, _: &_| {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::RemoveRepresentativeRequest,
+) -> Result<AppliedChange, ApiError> {
+    let subject = gateway.person_ref("person", input.person.as_ref())?;
+    let agent = gateway.person_ref("representative", input.representative.as_ref())?;
+    let operation = |view: &View, _: &_| {
         let (person, representative) =
-            (whom.find("person", view)?, who.find("representative", view)?);
-        Ok(Act::EndRepresentation(EndRepresentation { person, representative }))
+            (subject.find("person", view)?, agent.find("representative", view)?);
+        Ok(Operation::EndRepresentation(EndRepresentation { person, representative }))
     };
-    edge.change(call, asked, act).await
+    gateway.change(call, input, operation).await
 }
 
 /// Returns the first day of the month in which a person comes of age. The exact day would reveal
@@ -68,18 +69,20 @@ fn adult((year, month): (u16, u8)) -> Option<Day> {
     LocalDate::new(year, month.into(), 1).ok().map(LocalDate::day)
 }
 
-fn until(kind: Kind, adult: Option<Day>, given: &str, today: Day) -> Result<Day, FieldError> {
-    let said = time::day("until_date", given)?;
+fn until(kind: Kind, adult: Option<Day>, requested: &str, today: Day) -> Result<Day, FieldError> {
+    let requested_day = time::day("until_date", requested)?;
     match adult.filter(|_| kind == Kind::Parent) {
-        Some(adult) if adult <= today => Err(unfit("person", t!("api-names-somebody-18-month"))),
-        Some(adult) => Ok(said.min(adult)),
-        None if given.is_empty() => Ok(Day(today.0.saturating_add(USUAL_DAYS))),
-        None => Ok(said),
+        Some(adult) if adult <= today => {
+            Err(field_error("person", t!("api-names-somebody-18-month")))
+        }
+        Some(adult) => Ok(requested_day.min(adult)),
+        None if requested.is_empty() => Ok(Day(today.0.saturating_add(DEFAULT_DAYS))),
+        None => Ok(requested_day),
     }
 }
 
-fn unfit(field: &str, texts: Message) -> FieldError {
-    FieldError::new(field, Problem::Unfit(texts.into()))
+fn field_error(field: &str, texts: Message) -> FieldError {
+    FieldError::new(field, Problem::Inconsistent(texts.into()))
 }
 
 #[cfg(test)]
@@ -89,7 +92,7 @@ mod tests {
     #[test]
     fn parental_representation_ends_when_the_child_is_18() {
         let today = time::day("", "2027-03-10").expect("a day");
-        for (kind, born, given, expected) in [
+        for (kind, born, requested, expected) in [
             (Kind::Parent, Some((2020, 7)), "", Ok("2038-07-01")),
             (Kind::Parent, Some((2020, 7)), "2040-01-01", Ok("2038-07-01")),
             (Kind::Parent, Some((2020, 7)), "2030-01-01", Ok("2030-01-01")),
@@ -99,8 +102,8 @@ mod tests {
             (Kind::Helper, Some((1940, 1)), "", Ok("2028-03-09")),
             (Kind::Guardian, None, "soon", Err("until_date")),
         ] {
-            let found = until(kind, born.and_then(adult), given, today).map(time::day_text);
-            assert_eq!(found.as_deref().map_err(|error| &*error.field), expected);
+            let result = until(kind, born.and_then(adult), requested, today).map(time::day_text);
+            assert_eq!(result.as_deref().map_err(|error| &*error.field), expected);
         }
     }
 }

@@ -2,16 +2,16 @@
 //!
 //! Of the Llave MX data only the CURP is used, and only its pseudonymous tokens are retained.
 
-use crate::admission::{Call, Proof, Who, unproven};
-use crate::errors::Complaint;
-use crate::identify::{Identified, Named, named};
-use crate::state::Edge;
-use auth::{Binding, Caller, Citizens, IssuerError, NotSignedIn};
+use crate::admission::{Authentication, CallContext, CallerIdentity, unauthenticated};
+use crate::errors::ApiError;
+use crate::identify::{Identified, PersonRef, parse_reference};
+use crate::state::GatewayState;
+use auth::{Binding, Caller, CitizenSignIn, CitizenSignInError, IssuerError};
 use i18n::t;
 use identity::{Presented, SignedCredential};
 use ledger::model::{Day, Moment, PersonId, Purpose, Role};
 use ledger::operations::RegisterPerson;
-use ledger::{Act, Done, Refusal, View};
+use ledger::{Done, Operation, Rejection, View};
 use std::sync::Arc;
 use std::time::Duration;
 use v1::person_reference::Person;
@@ -25,161 +25,179 @@ const STATE_MAX: usize = 256;
 
 /// Returns the sign-in URL.
 pub(super) fn page(
-    edge: &Edge,
-    asked: &v1::GetSignInPageRequest,
-) -> Result<v1::GetSignInPageResponse, Complaint> {
-    let length = asked.state.chars().count();
+    gateway: &GatewayState,
+    input: &v1::GetSignInPageRequest,
+) -> Result<v1::GetSignInPageResponse, ApiError> {
+    let length = input.state.chars().count();
     if !(1..=STATE_MAX).contains(&length) {
-        let (given, max) = (length as i64, STATE_MAX as i64);
-        return Err(FieldError::new("state", Problem::Range { given, min: 1, max }).into());
+        let (actual, max) = (length as i64, STATE_MAX as i64);
+        return Err(FieldError::new("state", Problem::Range { actual, min: 1, max }).into());
     }
-    let uri = citizens(edge)?.page(&asked.state).ok_or(ErrorReason::SignInNotOffered)?;
+    let uri = citizens(gateway)?.sign_in_url(&input.state).ok_or(ErrorReason::SignInNotOffered)?;
     Ok(v1::GetSignInPageResponse { uri })
 }
 
 /// Signs a citizen in.
 pub(super) async fn sign_in(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::SignInRequest,
-) -> Result<v1::SignInResponse, Complaint> {
-    let citizens = citizens(edge)?;
-    let key = Binding::of_thumbprint(&asked.dpop_jkt);
-    if key.is_none() && !asked.dpop_jkt.is_empty() {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SignInRequest,
+) -> Result<v1::SignInResponse, ApiError> {
+    let citizens = citizens(gateway)?;
+    let key = Binding::of_thumbprint(&input.dpop_jkt);
+    if key.is_none() && !input.dpop_jkt.is_empty() {
         let texts = t!("api-must-key-sha-256").into();
-        return Err(FieldError::new("dpop_jkt", Problem::Unfit(texts)).into());
+        return Err(FieldError::new("dpop_jkt", Problem::Inconsistent(texts)).into());
     }
-    match &asked.proof {
+    match &input.proof {
         None => Err(FieldError::new("proof", Problem::Missing).into()),
         Some(Shown::LlaveMxCode(code)) => {
             let account = citizens.account(code.clone()).await?;
             let (curp, verified) = (account.curp.as_str(), account.verified);
-            let person = registered(edge, call, asked, curp, verified).await?;
-            Ok(signed_in(edge, citizens.token(person, &account, key)?, person, verified))
+            let person = find_or_register(gateway, call, input, curp, verified).await?;
+            Ok(signed_in(gateway, citizens.token(person, &account, key)?, person, verified))
         }
-        Some(Shown::Credential(shown)) => {
-            let person = at_counter(edge, call, asked, shown).await?;
+        Some(Shown::Credential(credential_input)) => {
+            let person = at_counter(gateway, call, input, credential_input).await?;
             let token = citizens.token_at_counter(person, key)?;
-            Ok(signed_in(edge, token, person, true))
+            Ok(signed_in(gateway, token, person, true))
         }
     }
 }
 
-fn citizens(edge: &Edge) -> Result<Arc<Citizens>, Complaint> {
-    let logins = edge.settings.logins.as_ref();
-    Ok(logins.and_then(|logins| logins.citizens()).ok_or(ErrorReason::SignInNotOffered)?)
+fn citizens(gateway: &GatewayState) -> Result<Arc<CitizenSignIn>, ApiError> {
+    let authenticator = gateway.settings.authenticator.as_ref();
+    Ok(authenticator
+        .and_then(|authenticator| authenticator.citizens())
+        .ok_or(ErrorReason::SignInNotOffered)?)
 }
 
 fn signed_in(
-    edge: &Edge,
-    (token, lasts): (String, Duration),
+    gateway: &GatewayState,
+    (token, lifetime): (String, Duration),
     person: PersonId,
     verified: bool,
 ) -> v1::SignInResponse {
-    let until = edge.clock.now().seconds() + lasts.as_secs();
+    let until = gateway.clock.now().seconds() + lifetime.as_secs();
     let expire_time = time::timestamp(Moment::from_seconds(until));
     v1::SignInResponse { token, expire_time, person: request::person_bytes(Some(person)), verified }
 }
 
 /// Returns the person with this CURP, self-registering them if necessary.
-async fn registered(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::SignInRequest,
+async fn find_or_register(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SignInRequest,
     curp: &str,
     verified: bool,
-) -> Result<PersonId, Complaint> {
-    let given =
+) -> Result<PersonId, ApiError> {
+    let reference =
         v1::PersonReference { person: Some(Person::Curp(curp.to_owned())), ..Default::default() };
-    let keys = edge.settings.identity_keys.as_deref();
-    let Named::Identified(known) = named(keys, "person", Some(&given))? else {
-        return Err(Refusal::UnknownPerson.into());
+    let keys = gateway.settings.identity_keys.as_deref();
+    let PersonRef::Identified(identity) = parse_reference(keys, "person", Some(&reference))? else {
+        return Err(Rejection::UnknownPerson.into());
     };
-    if let Some(person) = edge.replica.look_up(|view| known.find(view)) {
+    if let Some(person) = gateway.replica.look_up(|view| identity.find(view)) {
         return Ok(person);
     }
-    let request = request::uuid("request_id", &asked.request_id)?;
-    let person = edge.replica.look_up(|view| known.number(view, request));
-    let call = call.made_by(themself(person, verified, call.not_after));
-    let act = |view: &View, _: &v1::SignInRequest| Ok(register(&known, view, request));
-    match edge.change(&call, asked, act).await?.done {
+    let request = request::uuid("request_id", &input.request_id)?;
+    let person = gateway.replica.look_up(|view| identity.person_id(view, request));
+    let call = call.with_caller(citizen_context(person, verified, call.not_after));
+    let operation = |view: &View, _: &v1::SignInRequest| Ok(register(&identity, view, request));
+    match gateway.change(&call, input, operation).await?.done {
         Done::Person(person) => Ok(person),
         _ => Err(ErrorReason::OutcomeUnknown.into()),
     }
 }
 
-fn register(known: &Identified, view: &View, request: u128) -> Act {
-    let (person, link) = (known.number(view, request), Some(known.link(view)));
-    Act::RegisterPerson(RegisterPerson { person, standing: known.standing, link })
+fn register(identity: &Identified, view: &View, request: u128) -> Operation {
+    let (person, link) = (identity.person_id(view, request), Some(identity.link(view)));
+    Operation::RegisterPerson(RegisterPerson { person, status: identity.status, link })
 }
 
 /// Returns the caller context of a citizen who has just authenticated.
-fn themself(person: PersonId, verified: bool, until: Moment) -> Who {
-    let (author, until) = (Citizens::author(person), until.seconds());
+fn citizen_context(person: PersonId, verified: bool, until: Moment) -> CallerIdentity {
+    let (author, expires_at) = (CitizenSignIn::author(person), until.seconds());
     let (facility, institution, person) = (None, None, Some(person));
-    let caller = Caller { author, facility, institution, person, verified, issued: 0, until };
-    Who { author: Some(author), person, proof: Proof::Token(caller), ..Who::default() }
+    let caller =
+        Caller { author, facility, institution, person, verified, issued_at: 0, expires_at };
+    CallerIdentity {
+        author: Some(author),
+        person,
+        authentication: Authentication::Token(caller),
+        ..CallerIdentity::default()
+    }
 }
 
 /// Returns the holder of the credential presented to staff, and journals the sign-in.
 async fn at_counter(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::SignInRequest,
-    shown: &v1::ShownCredential,
-) -> Result<PersonId, Complaint> {
-    let call = call.by(asked.author.as_ref())?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SignInRequest,
+    credential_input: &v1::ShownCredential,
+) -> Result<PersonId, ApiError> {
+    let call = call.with_author(input.author.as_ref())?;
     let is_staff = |role| matches!(role, Role::Desk | Role::Facility | Role::Operator);
-    let staff = call.who.author.filter(|author| is_staff(author.role));
+    let staff = call.caller.author.filter(|author| is_staff(author.role));
     let staff = staff.ok_or(ErrorReason::LoginMissing)?;
-    let view = edge.read(&call, None).await?;
-    let person = if shown.code.is_empty() {
-        let keys = edge.settings.identity_keys.as_deref();
-        let whom = named(keys, "credential.person", shown.person.as_ref())?;
-        let person = whom.find("credential.person", &view)?;
-        if call.who.proven().is_some() && staff.role != Role::Operator {
-            call.who.covers(&view, staff, person)?;
+    let view = gateway.read(&call, None).await?;
+    let person = if credential_input.code.is_empty() {
+        let keys = gateway.settings.identity_keys.as_deref();
+        let subject = parse_reference(keys, "credential.person", credential_input.person.as_ref())?;
+        let person = subject.find("credential.person", &view)?;
+        if call.caller.authenticated().is_some() && staff.role != Role::Operator {
+            call.caller.covers(&view, staff, person)?;
         }
-        holder(&view, person, u16::try_from(shown.generation).unwrap_or_default(), edge.now(&view))?
+        holder(
+            &view,
+            person,
+            u16::try_from(credential_input.generation).unwrap_or_default(),
+            gateway.now(&view),
+        )?
     } else {
-        scanned(edge, &view, &shown.code)?
+        scanned_holder(gateway, &view, &credential_input.code)?
     };
-    edge.told(&call, [person], None, Purpose::Booking);
+    gateway.record_disclosure_async(&call, [person], None, Purpose::Booking);
     Ok(person)
 }
 
 /// Returns the person, if this generation of their credential is valid.
-fn holder(view: &View, id: PersonId, generation: u16, now: Moment) -> Result<PersonId, Complaint> {
+fn holder(view: &View, id: PersonId, generation: u16, now: Moment) -> Result<PersonId, ApiError> {
     let (id, person) = view.person(id)?;
     person
-        .credential_holds(generation, Day::of(now))
+        .is_credential_valid(generation, Day::of(now))
         .then_some(id)
-        .ok_or_else(|| unproven("credential"))
+        .ok_or_else(|| unauthenticated("credential"))
 }
 
 /// Returns the holder of a scanned credential, if it is genuine and has not been replaced or
 /// revoked.
-pub(super) fn scanned(edge: &Edge, view: &View, code: &str) -> Result<PersonId, Complaint> {
-    let now = edge.now(view);
-    let verifier = edge.settings.credentials.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
+pub(super) fn scanned_holder(
+    gateway: &GatewayState,
+    view: &View,
+    code: &str,
+) -> Result<PersonId, ApiError> {
+    let now = gateway.now(view);
+    let verifier = gateway.settings.credentials.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
     let presented = Presented { day: Day::of(now).into(), at_seconds: now.seconds() };
-    let card = SignedCredential::from_text(code).map_err(|_| unproven("credential"))?;
-    let said = verifier.verify(&card, presented).map_err(|_| unproven("credential"))?.credential;
-    holder(view, said.person, said.generation, now)
+    let card = SignedCredential::from_text(code).map_err(|_| unauthenticated("credential"))?;
+    let claims =
+        verifier.verify(&card, presented).map_err(|_| unauthenticated("credential"))?.credential;
+    holder(view, claims.person, claims.generation, now)
 }
 
-impl From<NotSignedIn> for Complaint {
-    fn from(why: NotSignedIn) -> Self {
-        match why {
-            NotSignedIn::NotOffered => ErrorReason::SignInNotOffered.into(),
-            NotSignedIn::Silent => ErrorReason::SignInSilent.into(),
-            NotSignedIn::Code => unproven("code"),
-            NotSignedIn::NoCurp => unproven("noCurp"),
+impl From<CitizenSignInError> for ApiError {
+    fn from(error: CitizenSignInError) -> Self {
+        match error {
+            CitizenSignInError::NotConfigured => ErrorReason::SignInNotOffered.into(),
+            CitizenSignInError::Unavailable => ErrorReason::SignInSilent.into(),
+            CitizenSignInError::InvalidCode => unauthenticated("code"),
+            CitizenSignInError::NoCurp => unauthenticated("noCurp"),
         }
     }
 }
 
-impl From<IssuerError> for Complaint {
+impl From<IssuerError> for ApiError {
     fn from(error: IssuerError) -> Self {
         tracing::error!(%error, "failed to issue a citizen token");
         ErrorReason::SignInNotOffered.into()

@@ -1,38 +1,43 @@
 //! The participants of a teleconsultation, and their connection details.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
 use crate::limits::{CONNECT_EARLY_SECONDS, CONNECT_LATE_SECONDS};
-use crate::state::Edge;
+use crate::state::GatewayState;
 use ledger::model::{CommitmentId, Contact, Modality, Moment, Place, Role, Status};
 use ledger::operations::SetModality;
-use ledger::{Act, View};
+use ledger::{Operation, View};
 use sha2::{Digest, Sha256};
 use wire::convert::{agenda, commitment, schedule};
 use wire::{FieldError, Problem, names, time, v1};
 
 /// Sets a teleconsultation's modality.
 pub(super) async fn set_modality(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::SetModalityRequest,
-) -> Result<v1::ChangeResponse, Complaint> {
-    let (commitment, given) = (names::commitment("name", &asked.name)?, asked.modality);
-    let modality = u8::try_from(given).ok().and_then(Modality::from_number);
-    let modality =
-        modality.ok_or_else(|| FieldError::new("modality", Problem::Choice { given }))?;
-    edge.plain(call, asked, |_, _| Ok(Act::SetModality(SetModality { commitment, modality }))).await
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::SetModalityRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let (commitment, actual) = (names::commitment("name", &input.name)?, input.modality);
+    let modality = u8::try_from(actual).ok().and_then(Modality::from_number);
+    let modality = modality
+        .ok_or_else(|| FieldError::new("modality", Problem::UndefinedEnumValue { actual }))?;
+    gateway
+        .change_without_result(call, input, |_, _| {
+            Ok(Operation::SetModality(SetModality { commitment, modality }))
+        })
+        .await
 }
 
 /// Returns the teleconsultation that a commitment is part of, with the details that the caller may
 /// see now.
 pub(super) fn message(
     view: &View,
-    call: &Call,
+    call: &CallContext,
     id: CommitmentId,
     now: Moment,
 ) -> Option<v1::Teleconsultation> {
-    let (specialist, (modality, contact)) = (view.specialist(id)?, commitment::remote(view, id)?);
+    let (specialist, (modality, contact)) =
+        (view.specialist(id)?, commitment::teleconsultation(view, id)?);
     let booking = view.commitment(specialist)?;
     let Place::Slot(slot) = booking.place else { return None };
     let shape = view.agenda(slot.agenda)?.shape;
@@ -42,29 +47,29 @@ pub(super) fn message(
     let closes = shape.slot_end(slot.index).max(booking.granted).plus_seconds(CONNECT_LATE_SECONDS);
     let is_open = (opens..closes).contains(&now)
         && matches!(booking.status, Status::Booked | Status::Arrived)
-        && booking.rare.as_ref().is_none_or(|rare| rare.undecided.is_none())
+        && booking.extras.as_ref().is_none_or(|extras| extras.decision_deadline.is_none())
         && !view.is_stranded(specialist)
-        && call.who.author.is_none_or(|author| author.role != Role::Auditor);
+        && call.caller.author.is_none_or(|author| author.role != Role::Auditor);
     let contact = contact.filter(|contact| match modality {
         Modality::Video => true,
         Modality::Telephone => !contact.telephone.is_empty(),
         Modality::InPerson => false,
     });
-    let told = contact.filter(|_| is_open);
-    let video = told.filter(|_| modality == Modality::Video);
-    let others = view.sides(id).filter(|(one, _)| *one != specialist);
+    let revealed = contact.filter(|_| is_open);
+    let video = revealed.filter(|_| modality == Modality::Video);
+    let others = view.participants(id).filter(|(participant, _)| *participant != specialist);
     let all: Vec<_> = [(specialist, booking)].into_iter().chain(others).collect();
-    let sides = all.iter().filter_map(|(_, one)| {
-        let Place::Slot(slot) = one.place else { return None };
+    let participant_slots = all.iter().filter_map(|(_, participant)| {
+        let Place::Slot(slot) = participant.place else { return None };
         Some(agenda::slot_message(view, slot.agenda, view.agenda(slot.agenda)?, slot.index))
     });
     Some(v1::Teleconsultation {
-        sides: sides.collect(),
+        sides: participant_slots.collect(),
         bookings: all.iter().map(|(id, _)| names::booking_name(*id)).collect(),
         open_time: time::timestamp(opens),
         close_time: time::timestamp(closes),
         video_link: video.map(|contact| link(contact, specialist)).unwrap_or_default(),
-        telephone: told.map(|contact| contact.telephone.to_string()).unwrap_or_default(),
+        telephone: revealed.map(|contact| contact.telephone.to_string()).unwrap_or_default(),
         has_contact: contact.is_some(),
     })
 }
@@ -72,5 +77,5 @@ pub(super) fn message(
 /// Returns a booking's video link, which reveals nothing about this or any other booking.
 fn link(contact: &Contact, booking: CommitmentId) -> String {
     let room = Sha256::digest([contact.salt, booking.0].map(u64::to_be_bytes).concat());
-    contact.link.replace(schedule::ROOM, &audit::hexadecimal(&room[..12]))
+    contact.link.replace(schedule::ROOM_PLACEHOLDER, &audit::hexadecimal(&room[..12]))
 }

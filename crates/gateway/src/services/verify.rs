@@ -4,66 +4,66 @@
 //! For an institution's own patients any node responds, even without a quorum. The same holds for
 //! denying another institution's patient, which is journalled asynchronously.
 
-use crate::admission::Call;
-use crate::disclosure::Looker;
-use crate::errors::Complaint;
-use crate::identify::Named;
+use crate::admission::CallContext;
+use crate::disclosure::Reader;
+use crate::errors::ApiError;
+use crate::identify::PersonRef;
 use crate::limits::VERIFY_MAX;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use ledger::model::{
-    Affiliation, Basis, BasisKind, Consent, ConsentId, Day, Deed, InstitutionCode, Moment, OrderId,
-    PersonId, Purpose, RequestId,
+    Action, Affiliation, Basis, BasisKind, Consent, ConsentId, Day, InstitutionCode, Moment,
+    OrderId, PersonId, Purpose, RequestId,
 };
 use ledger::operations::Disclose;
-use ledger::{Act, Command, Refusal, View};
+use ledger::{Command, Operation, Rejection, View};
 use wire::convert::{person, request};
 use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{reason, time, v1};
 
 /// Verifies one person.
-pub(super) async fn one(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::VerifyRequest,
-) -> Result<v1::VerifyResponse, Complaint> {
-    let view = edge.read(call, asked.consistency.as_ref()).await?;
-    let question = Question::read(edge, call, &view, asked)?;
+pub(super) async fn verify_one(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::VerifyRequest,
+) -> Result<v1::VerifyResponse, ApiError> {
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let check = EligibilityCheck::read(gateway, call, &view, input)?;
     let mut denied = Vec::new();
-    let response = question.ask(edge, call, &view, asked, &mut denied).await?;
-    edge.note(call, denied);
+    let response = check.run(gateway, call, &view, input, &mut denied).await?;
+    gateway.record_reads_async(call, denied);
     Ok(response)
 }
 
 /// Verifies a waiting room of people, all at one revision.
-pub(super) async fn many(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::VerifyManyRequest,
-) -> Result<v1::VerifyManyResponse, Complaint> {
-    let given = asked.requests.len();
-    if given > VERIFY_MAX {
-        return Err(Complaint::batch_too_large(given, VERIFY_MAX));
+pub(super) async fn verify_many(
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::VerifyManyRequest,
+) -> Result<v1::VerifyManyResponse, ApiError> {
+    let count = input.requests.len();
+    if count > VERIFY_MAX {
+        return Err(ApiError::batch_too_large(count, VERIFY_MAX));
     }
-    let view = edge.read(call, asked.consistency.as_ref()).await?;
-    let (mut responses, mut denied) = (Vec::with_capacity(given), Vec::new());
-    for (index, asked) in asked.requests.iter().enumerate() {
-        let answer = match Question::read(edge, call, &view, asked) {
-            Ok(question) => question.ask(edge, call, &view, asked, &mut denied).await,
-            Err(complaint) => Err(complaint),
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let (mut responses, mut denied) = (Vec::with_capacity(count), Vec::new());
+    for (index, input) in input.requests.iter().enumerate() {
+        let result = match EligibilityCheck::read(gateway, call, &view, input) {
+            Ok(check) => check.run(gateway, call, &view, input, &mut denied).await,
+            Err(error) => Err(error),
         };
         // One mistyped CURP must not fail the whole batch.
-        responses.push(answer.unwrap_or_else(|complaint| unanswered(&view, index, complaint)));
+        responses.push(result.unwrap_or_else(|error| error_response(&view, index, error)));
     }
-    edge.note(call, denied);
+    gateway.record_reads_async(call, denied);
     Ok(v1::VerifyManyResponse { responses, revision: view.revision().0 })
 }
 
 /// Returns the response for a batch item that failed.
-fn unanswered(view: &View, index: usize, complaint: Complaint) -> v1::VerifyResponse {
-    let (reason, metadata) = match complaint {
-        Complaint::Input(error) => {
-            let unfit = outcome::unfit(0, &error.item("requests", index));
+fn error_response(view: &View, index: usize, error: ApiError) -> v1::VerifyResponse {
+    let (reason, metadata) = match error {
+        ApiError::Input(error) => {
+            let unfit = outcome::invalid_input(0, &error.item("requests", index));
             (unfit.reason, unfit.metadata)
         }
         other => (other.reason().into(), other.metadata()),
@@ -72,131 +72,142 @@ fn unanswered(view: &View, index: usize, complaint: Complaint) -> v1::VerifyResp
 }
 
 /// A parsed verification request, with its identifier pseudonymized.
-struct Question {
-    whom: Named,
+struct EligibilityCheck {
+    subject: PersonRef,
     institution: InstitutionCode,
     purpose: Purpose,
     generation: u32,
 }
 
-impl Question {
+impl EligibilityCheck {
     fn read(
-        edge: &Edge,
-        call: &Call,
+        gateway: &GatewayState,
+        call: &CallContext,
         view: &View,
-        asked: &v1::VerifyRequest,
-    ) -> Result<Self, Complaint> {
-        let purpose = match asked.purpose {
+        input: &v1::VerifyRequest,
+    ) -> Result<Self, ApiError> {
+        let purpose = match input.purpose {
             0 => Purpose::Availability,
-            given => person::purpose("purpose", given)?,
+            value => person::purpose("purpose", value)?,
         };
         Ok(Self {
-            whom: edge.named("person", asked.person.as_ref())?,
-            institution: institution(call, view, &asked.institution_code)?,
+            subject: gateway.person_ref("person", input.person.as_ref())?,
+            institution: institution(call, view, &input.institution_code)?,
             purpose,
-            generation: asked.generation,
+            generation: input.generation,
         })
     }
 
     /// Returns the verification result. Data disclosed under a legal basis other than affiliation
     /// is returned only after the read is journalled.
-    async fn ask(
+    async fn run(
         &self,
-        edge: &Edge,
-        call: &Call,
+        gateway: &GatewayState,
+        call: &CallContext,
         view: &View,
-        asked: &v1::VerifyRequest,
+        input: &v1::VerifyRequest,
         denied: &mut Vec<Command>,
-    ) -> Result<v1::VerifyResponse, Complaint> {
-        let (answer, institution) = (self.answer(edge, view), Some(self.institution));
-        let author = asked.author.as_ref();
-        if answer.basis.is_none() {
-            let known = self.whom.find("person", view).ok();
-            if answer.permitted {
+    ) -> Result<v1::VerifyResponse, ApiError> {
+        let (result, institution) = (self.evaluate(gateway, view), Some(self.institution));
+        let author = input.author.as_ref();
+        if result.basis.is_none() {
+            let registered = self.subject.find("person", view).ok();
+            if result.permitted {
                 // The person's own institution needs no legal basis, but the read is still
                 // journalled.
-                edge.told(&call.by(author)?, known, institution, self.purpose);
-            } else if let Some(person) = known {
+                gateway.record_disclosure_async(
+                    &call.with_author(author)?,
+                    registered,
+                    institution,
+                    self.purpose,
+                );
+            } else if let Some(person) = registered {
                 let purpose = self.purpose;
                 denied.push(Command {
                     request: RequestId::Natural,
                     not_after: call.not_after,
-                    author: call.who.author(author)?,
-                    presence: edge.presence(call)?,
+                    author: call.caller.author(author)?,
+                    caller: gateway.presence(call)?,
                     policy: None,
-                    act: Act::Disclose(Disclose { person, institution, purpose }),
+                    operation: Operation::Disclose(Disclose { person, institution, purpose }),
                 });
             }
-            return Ok(answer);
+            return Ok(result);
         }
-        let looker = Looker { author, institution_code: self.institution.as_str() };
-        let shown = edge.disclose(call, &self.whom, looker, self.purpose).await?;
-        Ok(self.answer(edge, &shown))
+        let reader = Reader { author, institution_code: self.institution.as_str() };
+        let audited_view = gateway.disclose(call, &self.subject, reader, self.purpose).await?;
+        Ok(self.evaluate(gateway, &audited_view))
     }
 
-    fn answer(&self, edge: &Edge, view: &View) -> v1::VerifyResponse {
-        let heard = edge.replica.age().unwrap_or_default();
+    fn evaluate(&self, gateway: &GatewayState, view: &View) -> v1::VerifyResponse {
+        let staleness = gateway.replica.age().unwrap_or_default();
         let response = v1::VerifyResponse {
             revision: view.revision().0,
-            staleness_milliseconds: u64::try_from(heard.as_millis()).unwrap_or(u64::MAX),
+            staleness_milliseconds: u64::try_from(staleness.as_millis()).unwrap_or(u64::MAX),
             ..Default::default()
         };
-        match self.whom.find("person", view) {
-            Ok(id) => self.judge(view, id, edge.now(view), response),
+        match self.subject.find("person", view) {
+            Ok(id) => self.evaluate_person(view, id, gateway.now(view), response),
             // An unregistered person is a valid result, not a caller error.
-            Err(_) => refused(response, &Refusal::UnknownPerson),
+            Err(_) => denied_response(response, &Rejection::UnknownPerson),
         }
     }
 
-    fn judge(
+    fn evaluate_person(
         &self,
         view: &View,
         id: PersonId,
         now: Moment,
         response: v1::VerifyResponse,
     ) -> v1::VerifyResponse {
-        let deed = match self.purpose {
-            Purpose::Availability => Deed::Disclose,
-            Purpose::Booking | Purpose::Teleconsultation => Deed::Book,
-            Purpose::ReferralDocuments | Purpose::Prescription => Deed::Disclose,
+        let action = match self.purpose {
+            Purpose::Availability => Action::Disclose,
+            Purpose::Booking | Purpose::Teleconsultation => Action::Book,
+            Purpose::ReferralDocuments | Purpose::Prescription => Action::Disclose,
         };
         let (id, person) = match view.person(id) {
-            Ok(known) => known,
-            Err(refusal) => return refused(response, &refusal),
+            Ok(registered) => registered,
+            Err(rejection) => return denied_response(response, &rejection),
         };
-        let said = person.affiliations().find(|said| said.institution == self.institution);
-        let coverage = said.map_or(0, |said| said.coverage as i32);
+        let own_affiliation = person
+            .affiliations()
+            .find(|own_affiliation| own_affiliation.institution == self.institution);
+        let coverage = own_affiliation.map_or(0, |own_affiliation| own_affiliation.coverage as i32);
         let response = v1::VerifyResponse { coverage, ..response };
         // A denied caller gets the reason and no further data.
-        let permitted = |deed| view.permitted(id, self.institution, deed, self.purpose, now);
+        let permitted = |action| view.legal_basis(id, self.institution, action, self.purpose, now);
         let is_statement = |basis: &Option<Basis>| {
             let consent = basis.filter(|basis| basis.kind == BasisKind::Consent);
             let consent = consent.and_then(|basis| view.consent(ConsentId(basis.reference)));
             consent.is_some_and(Consent::is_lone_statement)
         };
         // A staff statement permits no second booking, but its patient is still received.
-        let received = |refusal| permitted(Deed::Receive).ok().filter(is_statement).ok_or(refusal);
-        match permitted(deed).or_else(received) {
-            Err(refusal) => refused(response, &refusal),
+        let received =
+            |rejection| permitted(Action::Receive).ok().filter(is_statement).ok_or(rejection);
+        match permitted(action).or_else(received) {
+            Err(rejection) => denied_response(response, &rejection),
             Ok(basis) => {
                 // One staff member's statement discloses nothing of the person's record.
                 let hidden = is_statement(&basis);
-                let answering =
-                    view.answering(id, now).ok().filter(|_| !hidden).unwrap_or_default();
-                let theirs = answering.iter().find(|(code, _)| *code == self.institution);
-                let affiliation = theirs.and_then(|(_, affiliation)| *affiliation);
+                let covering = view
+                    .covering_institutions(id, now)
+                    .ok()
+                    .filter(|_| !hidden)
+                    .unwrap_or_default();
+                let own_cover = covering.iter().find(|(code, _)| *code == self.institution);
+                let affiliation = own_cover.and_then(|(_, affiliation)| *affiliation);
                 let since = since(view, affiliation, basis.as_ref());
                 let status = person.credential.filter(|_| !hidden).map(|held| held.status);
                 let generation = u16::try_from(self.generation).unwrap_or_default();
                 v1::VerifyResponse {
-                    standing: person.standing as i32,
+                    standing: person.status as i32,
                     number: request::person_bytes(Some(id)),
-                    credential_good: person.credential_holds(generation, Day::of(now)),
+                    credential_good: person.is_credential_valid(generation, Day::of(now)),
                     permitted: true,
                     basis: basis.as_ref().map(request::basis_message),
                     since_date: since.map_or_else(String::new, time::day_text),
                     credential: status.map_or(0, |status| status as i32),
-                    institution_codes: answering.iter().map(|(code, _)| code.to_string()).collect(),
+                    institution_codes: covering.iter().map(|(code, _)| code.to_string()).collect(),
                     ..response
                 }
             }
@@ -205,15 +216,15 @@ impl Question {
 }
 
 /// Returns the institution that the request is for; by default the caller's own.
-fn institution(call: &Call, view: &View, code: &str) -> Result<InstitutionCode, Complaint> {
+fn institution(call: &CallContext, view: &View, code: &str) -> Result<InstitutionCode, ApiError> {
     if code.is_empty()
-        && call.who.proven().is_some()
-        && let Some(own) = call.who.on_behalf_of(view, None)?
+        && call.caller.authenticated().is_some()
+        && let Some(own) = call.caller.on_behalf_of(view, None)?
     {
         return Ok(own);
     }
-    let asked = person::institution("institution_code", code)?;
-    call.who.on_behalf_of(view, Some(asked)).map(|_| asked)
+    let requested = person::institution("institution_code", code)?;
+    call.caller.on_behalf_of(view, Some(requested)).map(|_| requested)
 }
 
 /// Returns the start date of the applicable basis: the affiliation, the consent, or an order that
@@ -221,7 +232,7 @@ fn institution(call: &Call, view: &View, code: &str) -> Result<InstitutionCode, 
 fn since(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Option<Day> {
     let Some(basis) = basis else { return own.map(|own| own.from) };
     let began = match basis.kind {
-        BasisKind::Consent => view.consent(ConsentId(basis.reference)).map(Consent::since),
+        BasisKind::Consent => view.consent(ConsentId(basis.reference)).map(Consent::effective_from),
         BasisKind::JudicialOrder => {
             let order = view.order(OrderId(basis.reference));
             order.map(|order| order.scope.from).filter(|from| *from > Moment::ZERO)
@@ -231,7 +242,11 @@ fn since(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Optio
     began.map(Day::of)
 }
 
-fn refused(response: v1::VerifyResponse, refusal: &Refusal) -> v1::VerifyResponse {
-    let why: ErrorReason = reason::of(refusal);
-    v1::VerifyResponse { reason: why.into(), metadata: reason::metadata(refusal), ..response }
+fn denied_response(response: v1::VerifyResponse, rejection: &Rejection) -> v1::VerifyResponse {
+    let error_reason: ErrorReason = reason::from_rejection(rejection);
+    v1::VerifyResponse {
+        reason: error_reason.into(),
+        metadata: reason::metadata(rejection),
+        ..response
+    }
 }

@@ -1,27 +1,27 @@
 //! The commands of one stream message: parsed individually, proposed together and answered in
 //! order.
 
-use crate::admission::Who;
-use crate::errors::Complaint;
-use crate::state::Edge;
+use crate::admission::CallerIdentity;
+use crate::errors::ApiError;
+use crate::state::GatewayState;
 use ledger::model::CommitmentId;
-use ledger::{Act, Applied, Command, Done, Outcome};
+use ledger::{Applied, Command, Done, Operation, Outcome};
 use replica::Instant;
 use wire::outcome;
 use wire::{InputError, v1};
 
 /// One message's commands.
 pub(super) struct Batch {
-    who: Who,
+    caller: CallerIdentity,
     commands: Vec<Command>,
     /// The outcomes of all items, once one has failed to parse; empty until then.
     outcomes: Vec<v1::Outcome>,
     /// The index in `outcomes` of each command.
-    asked_of: Vec<usize>,
+    command_indices: Vec<usize>,
 }
 
 /// The outcomes of a message's commands.
-pub(super) struct Answered {
+pub(super) struct BatchResult {
     /// The outcome of each item, in order.
     pub outcomes: Vec<v1::Outcome>,
     /// The retry delay in milliseconds, if the whole batch failed.
@@ -30,9 +30,9 @@ pub(super) struct Answered {
 
 impl Batch {
     /// Creates a caller's batch with capacity for `commands` commands.
-    pub fn with_capacity(who: Who, commands: usize) -> Self {
+    pub fn with_capacity(caller: CallerIdentity, commands: usize) -> Self {
         let commands = Vec::with_capacity(commands);
-        Self { who, commands, outcomes: Vec::new(), asked_of: Vec::new() }
+        Self { caller, commands, outcomes: Vec::new(), command_indices: Vec::new() }
     }
 
     /// Adds a command, or the outcome of an item that failed to parse.
@@ -40,7 +40,7 @@ impl Batch {
         match command {
             Ok(command) => {
                 if !self.outcomes.is_empty() {
-                    self.asked_of.push(self.outcomes.len());
+                    self.command_indices.push(self.outcomes.len());
                     self.outcomes.push(v1::Outcome::default());
                 }
                 self.commands.push(command);
@@ -48,78 +48,84 @@ impl Batch {
             Err(error) => {
                 if self.outcomes.is_empty() {
                     let before = self.commands.len();
-                    self.asked_of = (0..before).collect();
+                    self.command_indices = (0..before).collect();
                     self.outcomes = vec![v1::Outcome::default(); before];
                 }
-                self.outcomes.push(outcome::unfit(0, &error));
+                self.outcomes.push(outcome::invalid_input(0, &error));
             }
         }
     }
 
     /// Proposes the commands, unless the message was already rejected, and returns each outcome.
-    pub async fn carry_out(
+    pub async fn propose(
         mut self,
-        edge: &Edge,
-        until: Instant,
-        refused: Option<Complaint>,
-    ) -> Answered {
+        gateway: &GatewayState,
+        deadline: Instant,
+        rejection: Option<ApiError>,
+    ) -> BatchResult {
         let commands = std::mem::take(&mut self.commands);
         let count = commands.len();
-        let confirmed: Vec<_> = commands.iter().map(|command| confirmed(&command.act)).collect();
-        let proposed = match refused {
-            Some(complaint) => Err(complaint),
+        let confirmed: Vec<_> =
+            commands.iter().map(|command| confirmed(&command.operation)).collect();
+        let proposed = match rejection {
+            Some(error) => Err(error),
             None if count == 0 => Ok(Vec::new()),
-            None => edge.propose(&self.who, commands, until).await,
+            None => gateway.propose(&self.caller, commands, deadline).await,
         };
         match proposed {
             Ok(applied) => {
-                let told = applied.iter().zip(confirmed).map(|(one, confirmed)| match one {
-                    Ok(applied) => {
-                        let in_the_way = in_the_way(edge, applied, confirmed);
-                        v1::Outcome { in_the_way, ..outcome::message(0, applied) }
-                    }
-                    Err(complaint) => complaint.outcome(0),
-                });
-                Answered { outcomes: self.merge(told), retry_after_millis: None }
+                let results =
+                    applied.iter().zip(confirmed).map(|(result, confirmed)| match result {
+                        Ok(applied) => {
+                            let conflicts = conflicts(gateway, applied, confirmed);
+                            v1::Outcome { in_the_way: conflicts, ..outcome::message(0, applied) }
+                        }
+                        Err(error) => error.outcome(0),
+                    });
+                BatchResult { outcomes: self.merge(results), retry_after_millis: None }
             }
-            Err(complaint) => {
-                let refused = complaint.outcome(0);
-                let after = complaint.retry_after().unwrap_or_default().as_millis();
-                Answered {
-                    outcomes: self.merge(std::iter::repeat_n(refused, count)),
+            Err(error) => {
+                let rejection = error.outcome(0);
+                let after = error.retry_after().unwrap_or_default().as_millis();
+                BatchResult {
+                    outcomes: self.merge(std::iter::repeat_n(rejection, count)),
                     retry_after_millis: Some(u32::try_from(after).unwrap_or(u32::MAX)),
                 }
             }
         }
     }
 
-    fn merge(mut self, told: impl Iterator<Item = v1::Outcome>) -> Vec<v1::Outcome> {
+    fn merge(mut self, results: impl Iterator<Item = v1::Outcome>) -> Vec<v1::Outcome> {
         if self.outcomes.is_empty() {
-            return told.collect();
+            return results.collect();
         }
-        for (index, told) in self.asked_of.into_iter().zip(told) {
-            self.outcomes[index] = told;
+        for (index, results) in self.command_indices.into_iter().zip(results) {
+            self.outcomes[index] = results;
         }
         self.outcomes
     }
 }
 
 /// Returns the hold that an operation confirms, if any.
-const fn confirmed(act: &Act) -> Option<CommitmentId> {
-    match act {
-        Act::Confirm(confirm) => Some(confirm.commitment),
+const fn confirmed(operation: &Operation) -> Option<CommitmentId> {
+    match operation {
+        Operation::Confirm(confirm) => Some(confirm.commitment),
         _ => None,
     }
 }
 
 /// Returns the person's commitments that conflict with the one granted or confirmed, according to
 /// the local view.
-fn in_the_way(edge: &Edge, applied: &Applied, confirmed: Option<CommitmentId>) -> Vec<u64> {
+fn conflicts(
+    gateway: &GatewayState,
+    applied: &Applied,
+    confirmed: Option<CommitmentId>,
+) -> Vec<u64> {
     let first = match &applied.outcome {
         Outcome::Done(Done::Granted(granted)) => Some(granted.first),
         Outcome::Done(_) => confirmed,
-        Outcome::Refused(_) => None,
+        Outcome::Rejected(_) => None,
     };
     let Some(first) = first else { return Vec::new() };
-    edge.replica.look_up(|view| view.in_the_way(first).into_iter().map(|id| id.0).collect())
+    gateway.replica.look_up(|view| view.conflicts_of(first).into_iter().map(|id| id.0).collect())
 }

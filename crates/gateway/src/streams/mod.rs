@@ -10,10 +10,10 @@ pub(crate) mod facility;
 mod happenings;
 pub(crate) mod watch;
 
-use crate::admission::{Call, Payer};
-use crate::errors::Complaint;
-use crate::limits::LOGIN_LOOK_INTERVAL;
-use crate::state::Edge;
+use crate::admission::{CallContext, RateLimitKey};
+use crate::errors::ApiError;
+use crate::limits::CREDENTIAL_CHECK_INTERVAL;
+use crate::state::GatewayState;
 use ::audit::Jurisdiction;
 use futures::{Stream, StreamExt};
 use i18n::Language;
@@ -27,42 +27,45 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
 
 /// A response stream.
-pub(crate) type Answer<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
+pub(crate) type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
 
 /// Returns the rate-limit identity for a stream's messages.
-pub(crate) fn payer<T>(request: &Request<T>) -> Payer {
+pub(crate) fn rate_limit_key<T>(request: &Request<T>) -> RateLimitKey {
     request.extensions().get().copied().unwrap_or_default()
 }
 
 /// Returns whether the reader is an operator or auditor. Their reads of a facility's events are
 /// journalled as exports, unlike the facility's own continuous reads.
-fn of_register(call: &Call, author: Option<&v1::Author>) -> Result<bool, Complaint> {
-    let author = call.who.author(author)?;
+fn is_operator_or_auditor(
+    call: &CallContext,
+    author: Option<&v1::Author>,
+) -> Result<bool, ApiError> {
+    let author = call.caller.author(author)?;
     Ok(author.is_some_and(|author| matches!(author.role, Role::Operator | Role::Auditor)))
 }
 
 /// Parses an export's destination, which must be an allowed jurisdiction.
-fn destination(edge: &Edge, asked: &str) -> Result<Jurisdiction, Complaint> {
-    if asked.is_empty() {
+fn destination(gateway: &GatewayState, requested: &str) -> Result<Jurisdiction, ApiError> {
+    if requested.is_empty() {
         return Err(FieldError::new("jurisdiction", Problem::Missing).into());
     }
-    let allowed = &edge.attestation()?.allowed;
-    match asked.parse() {
-        Ok(wanted) if allowed.contains(&wanted) => Ok(wanted),
+    let allowed = &gateway.attestation()?.allowed;
+    match requested.parse() {
+        Ok(jurisdiction) if allowed.contains(&jurisdiction) => Ok(jurisdiction),
         _ => {
             let names: Vec<&str> = allowed.iter().map(Jurisdiction::as_str).collect();
-            let wanted: String = asked.chars().take(8).collect();
+            let jurisdiction: String = requested.chars().take(8).collect();
             let facts: [(&str, &dyn Display); 2] =
-                [("jurisdiction", &wanted), ("allowed", &names.join(", "))];
-            Err(Complaint::with(ErrorReason::JurisdictionRefused, &facts))
+                [("jurisdiction", &jurisdiction), ("allowed", &names.join(", "))];
+            Err(ApiError::with(ErrorReason::JurisdictionRefused, &facts))
         }
     }
 }
 
 /// Converts a transport error on an incoming message, giving an oversized one a descriptive error.
-fn broken(status: Status, language: Language, bytes_max: usize) -> Status {
+fn receive_error(status: Status, language: Language, bytes_max: usize) -> Status {
     if status.code() == Code::OutOfRange {
-        return Complaint::message_too_large(bytes_max).status(language);
+        return ApiError::message_too_large(bytes_max).status(language);
     }
     status
 }
@@ -70,33 +73,37 @@ fn broken(status: Status, language: Language, bytes_max: usize) -> Status {
 /// Ends a stream, with the reason as its last item, when the node stops or the caller's credentials
 /// become invalid.
 fn until_closing<T: Send + 'static>(
-    edge: &Arc<Edge>,
-    call: &Call,
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
     stream: impl Stream<Item = Result<T, Status>> + Send + 'static,
-) -> Answer<T> {
-    let (language, who, mut closing) = (call.language, call.who, edge.closing.clone());
-    let (looking, telling) = (Arc::clone(edge), Arc::clone(edge));
+) -> ResponseStream<T> {
+    let (language, caller, mut closing) = (call.language, call.caller, gateway.closing.clone());
+    let (for_polling, for_error) = (Arc::clone(gateway), Arc::clone(gateway));
     let stop = Box::pin(async move {
         // A dropped sender also means that the node has stopped.
         let closed = closing.wait_for(|closing| *closing);
-        if who.proven().is_none() {
+        if caller.authenticated().is_none() {
             drop(closed.await);
             return;
         }
-        let over = async {
-            while looking.holds(&who).is_ok() {
-                tokio::time::sleep(LOGIN_LOOK_INTERVAL).await;
+        let credentials_ended = async {
+            while for_polling.check_credentials(&caller).is_ok() {
+                tokio::time::sleep(CREDENTIAL_CHECK_INTERVAL).await;
             }
         };
         tokio::select! {
             _ = closed => {}
-            () = over => {}
+            () = credentials_ended => {}
         }
     });
-    let farewell = futures::stream::once(async move {
-        let stopping = *telling.closing.borrow();
-        let why = if stopping { Err(ErrorReason::Stopping.into()) } else { telling.holds(&who) };
-        why.err().map(|why: Complaint| Err(why.status(language)))
+    let final_error = futures::stream::once(async move {
+        let stopping = *for_error.closing.borrow();
+        let error = if stopping {
+            Err(ErrorReason::Stopping.into())
+        } else {
+            for_error.check_credentials(&caller)
+        };
+        error.err().map(|error: ApiError| Err(error.status(language)))
     });
-    Box::pin(stream.take_until(stop).chain(farewell.filter_map(ready)))
+    Box::pin(stream.take_until(stop).chain(final_error.filter_map(ready)))
 }

@@ -1,7 +1,7 @@
 //! Attendance confirmation, waiting lists and series.
 
-use crate::callers::{HOSPITAL, Served};
-use crate::schedules::{ROOM, clinic, hour, slots, soon};
+use crate::callers::{AuthenticatedNode, HOSPITAL};
+use crate::schedules::{ROOM, clinic, eventually, hour, slots};
 use crate::tokens::citizen;
 use crate::world::{book, reason, request_id};
 use calendar::Zone;
@@ -11,12 +11,12 @@ use wire::v1::booking_service_client::BookingServiceClient;
 pub const DESK: Option<v1::Author> = Some(v1::Author { principal: 1, role: v1::Role::Desk as i32 });
 
 /// Builds a change request with these fields and a new request id.
-macro_rules! asked {
+macro_rules! change_request {
     ($request:ident { $($field:ident: $value:expr),* }) => {
         v1::$request { $($field: $value,)* request_id: request_id(), ..Default::default() }
     };
 }
-pub(crate) use asked;
+pub(crate) use change_request;
 
 #[tokio::test]
 async fn cancelled_slot_is_offered_down_the_waiting_list() {
@@ -27,41 +27,53 @@ async fn cancelled_slot_is_offered_down_the_waiting_list() {
             .extend(desk.book(book(&slot.name)).await.expect("book the slot").into_inner().grants);
     }
     for person in [1, 2] {
-        let join = asked!(JoinWaitingListRequest {
+        let join = change_request!(JoinWaitingListRequest {
             service: ROOM.into(),
             person: vec![person; 16].into(),
             author: DESK
         });
         desk.join_waiting_list(join).await.expect("join the waiting list");
     }
-    let answer =
-        |said| asked!(ConfirmAttendanceRequest { name: booked[0].name.clone(), attending: said });
-    let refused = desk.confirm_attendance(answer(None)).await.expect_err("attending is required");
-    assert_eq!(reason(&refused), "INVALID_ARGUMENT");
+    let answer = |attending| {
+        change_request!(ConfirmAttendanceRequest {
+            name: booked[0].name.clone(),
+            attending: attending
+        })
+    };
+    let error = desk.confirm_attendance(answer(None)).await.expect_err("attending is required");
+    assert_eq!(reason(&error), "INVALID_ARGUMENT");
     desk.confirm_attendance(answer(Some(false))).await.expect("decline the appointment");
 
     let list = async || {
-        let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        let change_request =
+            v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
         world
             .booking()
             .await
-            .get_waiting_list(asked)
+            .get_waiting_list(change_request)
             .await
             .expect("get the waiting list")
             .into_inner()
             .waiters
     };
-    let first = soon(async || list().await.remove(0).offer).await;
-    let release =
-        asked!(ReleaseHoldRequest { name: first.name, fencing: first.fencing, author: DESK });
+    let first = eventually(async || list().await.remove(0).offer).await;
+    let release = change_request!(ReleaseHoldRequest {
+        name: first.name,
+        fencing: first.fencing,
+        author: DESK
+    });
     desk.release_hold(release).await.expect("release the offer");
-    let second = soon(async || list().await.remove(1).offer).await;
+    let second = eventually(async || list().await.remove(1).offer).await;
     assert_eq!([&first.place, &second.place], [&booked[0].place; 2]);
-    let confirm =
-        asked!(ConfirmHoldRequest { name: second.name, fencing: second.fencing, author: DESK });
+    let confirm = change_request!(ConfirmHoldRequest {
+        name: second.name,
+        fencing: second.fencing,
+        author: DESK
+    });
     desk.confirm_hold(confirm).await.expect("accept the offer");
-    let left: Vec<_> = list().await.iter().map(|one| (one.person[0], one.offers_left)).collect();
-    assert_eq!(left, [(1, 4)]);
+    let remaining: Vec<_> =
+        list().await.iter().map(|entry| (entry.person[0], entry.offers_left)).collect();
+    assert_eq!(remaining, [(1, 4)]);
 }
 
 #[tokio::test]
@@ -69,11 +81,12 @@ async fn rejection_with_a_time_includes_its_time_zone() {
     let (world, _) = clinic("America/Tijuana", 6).await;
     let mut desk = world.booking().await;
     let booked = desk.book(book(&slots(&world).await[0].name)).await.expect("book the slot");
-    let early = asked!(RecordArrivalRequest { name: booked.into_inner().grants.remove(0).name });
-    let refused = desk.record_arrival(early).await.expect_err("the appointment is days ahead");
-    assert!(refused.message().contains("08:00 (America/Tijuana)"), "{refused}");
+    let early =
+        change_request!(RecordArrivalRequest { name: booked.into_inner().grants.remove(0).name });
+    let error = desk.record_arrival(early).await.expect_err("the appointment is days ahead");
+    assert!(error.message().contains("08:00 (America/Tijuana)"), "{error}");
     let info =
-        tonic_types::StatusExt::get_details_error_info(&refused).expect("the error has ErrorInfo");
+        tonic_types::StatusExt::get_details_error_info(&error).expect("the error has ErrorInfo");
     assert_eq!(info.metadata["timeZone"], "America/Tijuana");
 }
 
@@ -82,16 +95,16 @@ async fn series_keeps_local_time_across_dst_and_reports_gaps() {
     let (world, _) = clinic("America/Tijuana", 366).await;
     let (mut desk, slots) = (world.booking().await, slots(&world).await);
     desk.book(book(&slots[2 * 28].name)).await.expect("book the slot");
-    let series = |some| {
-        asked!(BookSeriesRequest {
+    let series = |best_effort| {
+        change_request!(BookSeriesRequest {
             place: slots[0].name.clone(),
             count: 12,
             every_weeks: 4,
-            best_effort: some
+            best_effort: best_effort
         })
     };
-    let refused = desk.book_series(series(false)).await.expect_err("the second slot is taken");
-    assert_eq!(reason(&refused), "SERIES_BROKEN");
+    let error = desk.book_series(series(false)).await.expect_err("the second slot is taken");
+    assert_eq!(reason(&error), "SERIES_BROKEN");
     let done = desk.book_series(series(true)).await.expect("the other slots are free").into_inner();
     assert!(done.visits.iter().all(|visit| hour(&done.time_zone, visit.start_time) == 8));
     let names = [0, 1, 2, 11].map(|visit| done.visits[visit].booking.as_str());
@@ -100,7 +113,7 @@ async fn series_keeps_local_time_across_dst_and_reports_gaps() {
 
 #[tokio::test]
 async fn citizen_manages_only_their_own_appointments() {
-    let served = Served::new().await;
+    let served = AuthenticatedNode::new().await;
     let room = || format!("facilities/{HOSPITAL}/services/room");
     // Tokens need the system clock. Today's slots depend on the hour, so these start later.
     let today = Zone::CAPITAL.local(served.world.nodes[0].replica.view().moment()).date;
@@ -111,7 +124,7 @@ async fn citizen_manages_only_their_own_appointments() {
         on_holidays: true,
         ..Default::default()
     };
-    let hours = asked!(PublishScheduleRequest { service: room(), shifts: vec![shift] });
+    let hours = change_request!(PublishScheduleRequest { service: room(), shifts: vec![shift] });
     served.world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
@@ -121,21 +134,34 @@ async fn citizen_manages_only_their_own_appointments() {
     let listed = v1::ListSlotsRequest { parent: room(), ..Default::default() };
     let listed = served.world.capacity().await.list_slots(listed).await.expect("list the slots");
     let place = || listed.get_ref().slots[0].name.clone();
-    let series = |who: &[u8]| {
-        asked!(BookSeriesRequest { place: place(), count: 2, person: who.to_vec().into() })
+    let series = |person_id: &[u8]| {
+        change_request!(BookSeriesRequest {
+            place: place(),
+            count: 2,
+            person: person_id.to_vec().into()
+        })
     };
-    let attend = |said| {
-        asked!(ConfirmAttendanceRequest { name: "bookings/0".into(), attending: Some(said) })
+    let attend = |attending| {
+        change_request!(ConfirmAttendanceRequest {
+            name: "bookings/0".into(),
+            attending: Some(attending)
+        })
     };
-    let join = |who: &[u8]| {
-        asked!(JoinWaitingListRequest { service: room(), person: who.to_vec().into() })
+    let join = |person_id: &[u8]| {
+        change_request!(JoinWaitingListRequest {
+            service: room(),
+            person: person_id.to_vec().into()
+        })
     };
-    let leave = |who: &[u8]| {
-        asked!(LeaveWaitingListRequest { service: room(), person: who.to_vec().into() })
+    let leave = |person_id: &[u8]| {
+        change_request!(LeaveWaitingListRequest {
+            service: room(),
+            person: person_id.to_vec().into()
+        })
     };
-    let list = |who: &[u8]| v1::GetWaitingListRequest {
+    let list = |person_id: &[u8]| v1::GetWaitingListRequest {
         service: room(),
-        person: who.to_vec().into(),
+        person: person_id.to_vec().into(),
         consistency: None,
     };
     hers.book_series(series(own)).await.expect("book the series");
@@ -149,8 +175,8 @@ async fn citizen_manages_only_their_own_appointments() {
     his.join_waiting_list(join(own)).await.expect("he joins the waiting list");
     let seen =
         his.get_waiting_list(list(own)).await.expect("he reads his own entry").into_inner().waiters;
-    assert_eq!(seen.iter().map(|one| one.position).collect::<Vec<_>>(), [2]);
-    for refused in [
+    assert_eq!(seen.iter().map(|entry| entry.position).collect::<Vec<_>>(), [2]);
+    for error in [
         his.book_series(series(ana)).await.err(),
         his.confirm_attendance(attend(true)).await.err(),
         his.confirm_attendance(attend(false)).await.err(),
@@ -158,7 +184,7 @@ async fn citizen_manages_only_their_own_appointments() {
         his.leave_waiting_list(leave(ana)).await.err(),
         his.get_waiting_list(list(ana)).await.err(),
     ] {
-        assert_eq!(refused.as_ref().map(reason).as_deref(), Some("NOT_YOURSELF"));
+        assert_eq!(error.as_ref().map(reason).as_deref(), Some("NOT_YOURSELF"));
     }
     hers.leave_waiting_list(leave(own)).await.expect("she leaves the waiting list");
 }
@@ -167,26 +193,32 @@ async fn citizen_manages_only_their_own_appointments() {
 async fn next_offer_avoids_a_declined_morning() {
     let (world, _) = clinic("America/Mexico_City", 8).await;
     let mut desk = world.booking().await;
-    let join = asked!(JoinWaitingListRequest {
+    let join = change_request!(JoinWaitingListRequest {
         service: ROOM.into(),
         person: vec![1; 16].into(),
         author: DESK
     });
     desk.join_waiting_list(join).await.expect("join the waiting list");
     let offer = async || {
-        let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
-        let list =
-            world.booking().await.get_waiting_list(asked).await.expect("get the waiting list");
+        let change_request =
+            v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        let list = world
+            .booking()
+            .await
+            .get_waiting_list(change_request)
+            .await
+            .expect("get the waiting list");
         list.into_inner().waiters.remove(0).offer
     };
-    let first = soon(&offer).await;
-    let release = asked!(ReleaseHoldRequest {
+    let first = eventually(&offer).await;
+    let release = change_request!(ReleaseHoldRequest {
         name: first.name.clone(),
         fencing: first.fencing,
         author: DESK
     });
     desk.release_hold(release).await.expect("release the offer");
-    let second = soon(async || offer().await.filter(|one| one.id != first.id)).await;
-    let [first, second] = [first, second].map(|one| one.slot_start_time.expect("a slot").seconds);
+    let second = eventually(async || offer().await.filter(|entry| entry.id != first.id)).await;
+    let [first, second] =
+        [first, second].map(|entry| entry.slot_start_time.expect("a slot").seconds);
     assert!(second - first > 12 * 3_600, "{first}, {second}");
 }

@@ -30,7 +30,7 @@ pub fn signing() -> Settings {
 
 /// Starts a signing node with two hospitals.
 async fn ready() -> (World, AuditServiceClient<Channel>) {
-    let world = World::tuned(1, signing()).await;
+    let world = World::with_settings(1, signing()).await;
     for clues in [HOSPITAL, OTHER] {
         world.hospital(clues, 4).await;
         world.report(clues, 1, 4).await;
@@ -40,7 +40,7 @@ async fn ready() -> (World, AuditServiceClient<Channel>) {
 }
 
 /// Books a bed for a person and returns the revision.
-async fn taken(world: &World, clues: &str, person: u8) -> u64 {
+async fn book_for(world: &World, clues: &str, person: u8) -> u64 {
     let request = v1::BookRequest { person: vec![person; 16].into(), ..book(&ward(clues)) };
     let granted = world.booking().await.book(request).await.expect("book a bed");
     granted.into_inner().revision
@@ -50,7 +50,7 @@ async fn taken(world: &World, clues: &str, person: u8) -> u64 {
 async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::SignedHead {
     for _ in 0..100 {
         match auditor.get_head(v1::GetHeadRequest { revision: Some(revision) }).await {
-            Ok(answer) => return answer.into_inner().head.expect("a head"),
+            Ok(response) => return response.into_inner().head.expect("a head"),
             Err(status) if reason(&status) == "REVISION_AHEAD" => {}
             Err(status) if reason(&status) == "HISTORY_UNAVAILABLE" => {}
             Err(status) => panic!("{status}"),
@@ -63,44 +63,44 @@ async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::S
 #[tokio::test]
 async fn signed_head_and_inclusion_proof_verify() {
     let (world, mut auditor) = ready().await;
-    let revision = taken(&world, HOSPITAL, 7).await;
-    let told = head(&mut auditor, revision).await;
-    let signed = SignedHead::parse(&told.text).expect("parse the signed head");
-    assert!(signed.holds());
-    assert_eq!((signed.key, signed.head.revision), (signer().key(), told.revision));
-    let asked = v1::ProveRequest { revision, since_revision: Some(1) };
-    let proof = auditor.prove(asked).await.expect("the revision is in the tree").into_inner();
+    let revision = book_for(&world, HOSPITAL, 7).await;
+    let received = head(&mut auditor, revision).await;
+    let signed = SignedHead::parse(&received.text).expect("parse the signed head");
+    assert!(signed.is_valid());
+    assert_eq!((signed.key, signed.head.revision), (signer().key(), received.revision));
+    let request = v1::ProveRequest { revision, since_revision: Some(1) };
+    let proof = auditor.prove(request).await.expect("the revision is in the tree").into_inner();
     let newest =
         SignedHead::parse(&proof.head.expect("a head").text).expect("parse the signed head");
     let path = proof.inclusion.iter().map(|hash| hash[..].try_into().expect("32 bytes"));
     let (index, size) = (proof.leaf, newest.head.batches);
     let inclusion = Inclusion { index, size, path: path.collect() };
-    let own = leaf(proof.first, proof.last, &proof.chain[..].try_into().expect("32 bytes"));
-    assert_eq!(inclusion.root(&own), Some(newest.head.root));
-    assert!(newest.holds() && (proof.first..=proof.last).contains(&revision));
+    let leaf_hash = leaf(proof.first, proof.last, &proof.chain[..].try_into().expect("32 bytes"));
+    assert_eq!(inclusion.root(&leaf_hash), Some(newest.head.root));
+    assert!(newest.is_valid() && (proof.first..=proof.last).contains(&revision));
 }
 
 #[tokio::test]
 async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
     let (world, mut auditor) = ready().await;
-    let revision = taken(&world, HOSPITAL, 7).await;
+    let revision = book_for(&world, HOSPITAL, 7).await;
     head(&mut auditor, revision).await;
     for first in [0, 2, revision] {
-        let asked = v1::ExportRequest { first, last: revision, jurisdiction: "MX".to_owned() };
-        let mut pieces = auditor.export(asked).await.expect("open the export").into_inner();
+        let request = v1::ExportRequest { first, last: revision, jurisdiction: "MX".to_owned() };
+        let mut chunks = auditor.export(request).await.expect("open the export").into_inner();
         let mut file = Vec::new();
-        while let Some(piece) = pieces.message().await.expect("the stream has no error") {
-            file.extend_from_slice(&piece.content);
+        while let Some(chunk) = chunks.message().await.expect("the stream has no error") {
+            file.extend_from_slice(&chunk.content);
         }
         let report = verify(&file[..], &[signer().key()]).expect("the export verifies");
         assert_eq!(report.head.head.revision, revision);
         assert_eq!(report.header.base.revision + 1, first.max(1));
     }
     for (jurisdiction, code) in [("US", Code::FailedPrecondition), ("", Code::InvalidArgument)] {
-        let asked =
+        let request =
             v1::ExportRequest { jurisdiction: jurisdiction.to_owned(), ..Default::default() };
         assert_eq!(
-            auditor.export(asked).await.expect_err("the jurisdiction is not allowed").code(),
+            auditor.export(request).await.expect_err("the jurisdiction is not allowed").code(),
             code
         );
     }
@@ -109,33 +109,34 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
 #[tokio::test]
 async fn event_stream_follows_and_filters() {
     let (world, mut auditor) = ready().await;
-    let first = taken(&world, HOSPITAL, 7).await;
-    taken(&world, OTHER, 8).await;
-    let follow = |asked: v1::TailEventsRequest| v1::TailEventsRequest { follow: true, ..asked };
+    let first = book_for(&world, HOSPITAL, 7).await;
+    book_for(&world, OTHER, 8).await;
+    let follow = |request: v1::TailEventsRequest| v1::TailEventsRequest { follow: true, ..request };
     let of_person = v1::TailEventsRequest { person: vec![7; 16].into(), ..Default::default() };
     let of_facility =
         v1::TailEventsRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
     let mut person =
         auditor.tail_events(follow(of_person)).await.expect("open the stream").into_inner();
     let mut next = async || loop {
-        let told = person
+        let received = person
             .message()
             .await
             .expect("the stream has no error")
             .expect("the stream is still open");
-        if !told.events.is_empty() {
-            return told.events.iter().map(|event| event.revision).collect::<Vec<_>>();
+        if !received.events.is_empty() {
+            return received.events.iter().map(|event| event.revision).collect::<Vec<_>>();
         }
     };
     assert_eq!(next().await, [first]);
-    taken(&world, HOSPITAL, 9).await;
-    let again = taken(&world, OTHER, 7).await;
+    book_for(&world, HOSPITAL, 9).await;
+    let again = book_for(&world, OTHER, 7).await;
     assert_eq!(next().await, [again]);
     head(&mut auditor, again).await;
-    let mut there = auditor.tail_events(of_facility).await.expect("open the stream").into_inner();
+    let mut facility_stream =
+        auditor.tail_events(of_facility).await.expect("open the stream").into_inner();
     let mut events = Vec::new();
-    while let Some(told) = there.message().await.expect("the stream has no error") {
-        events.extend(told.events);
+    while let Some(received) = facility_stream.message().await.expect("the stream has no error") {
+        events.extend(received.events);
     }
     assert!(events.iter().all(|event| event.facility.ends_with(OTHER)), "{events:?}");
     assert_eq!(events.last().map(|event| event.revision), Some(again));
@@ -144,15 +145,15 @@ async fn event_stream_follows_and_filters() {
 #[tokio::test]
 async fn access_log_of_a_person_is_paginated() {
     let (world, mut auditor) = ready().await;
-    let one = taken(&world, HOSPITAL, 7).await;
-    taken(&world, HOSPITAL, 8).await;
-    let two = taken(&world, OTHER, 7).await;
+    let one = book_for(&world, HOSPITAL, 7).await;
+    book_for(&world, HOSPITAL, 8).await;
+    let two = book_for(&world, OTHER, 7).await;
     head(&mut auditor, two).await;
     let (mut seen, mut page_token) = (Vec::new(), String::new());
     loop {
         let person = vec![7; 16].into();
-        let asked = v1::WhoSawRequest { person, page_size: 1, page_token, ..Default::default() };
-        let page = auditor.who_saw(asked).await.expect("the index is open").into_inner();
+        let request = v1::WhoSawRequest { person, page_size: 1, page_token, ..Default::default() };
+        let page = auditor.who_saw(request).await.expect("the index is open").into_inner();
         seen.extend(page.events.iter().map(|event| event.revision));
         page_token = page.next_page_token;
         if page_token.is_empty() {
@@ -166,9 +167,9 @@ async fn access_log_of_a_person_is_paginated() {
 async fn node_without_a_key_returns_no_head() {
     let world = World::new(1).await;
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
-    let refused = auditor
+    let error = auditor
         .get_head(v1::GetHeadRequest::default())
         .await
         .expect_err("the node has no signing key");
-    assert_eq!(reason(&refused), "HISTORY_UNAVAILABLE");
+    assert_eq!(reason(&error), "HISTORY_UNAVAILABLE");
 }

@@ -26,8 +26,9 @@ async fn bed_is_found_held_confirmed_and_discharged() {
         ..Default::default()
     };
     let search = v1::SearchPlacesRequest { need: Some(need), ..Default::default() };
-    let found = desk.search_places(search.clone()).await.expect("search for places").into_inner();
-    let place = &found.candidates[0];
+    let response =
+        desk.search_places(search.clone()).await.expect("search for places").into_inner();
+    let place = &response.candidates[0];
     assert_eq!((place.place.as_str(), place.free), (ward(HOSPITAL).as_str(), 2));
     assert_eq!(place.freshness(), v1::Freshness::Fresh);
     assert!(place.distance_metres.is_some_and(|metres| (6_000..8_000).contains(&metres)));
@@ -39,8 +40,8 @@ async fn bed_is_found_held_confirmed_and_discharged() {
     assert_eq!((&same.facility, same.distance_metres), (&place.facility, place.distance_metres));
     assert!(same.place.is_empty() && brief.remedies.is_none());
     let wrong = v1::SearchPlacesRequest { view: 9, ..search };
-    let refused = desk.search_places(wrong).await.expect_err("the view is invalid");
-    assert!(refused.message().contains("view"), "{refused}");
+    let error = desk.search_places(wrong).await.expect_err("the view is invalid");
+    assert!(error.message().contains("view"), "{error}");
 
     let hold = v1::CreateHoldRequest {
         legs: vec![leg(&place.place)],
@@ -65,16 +66,19 @@ async fn bed_is_found_held_confirmed_and_discharged() {
     let wrong = desk.confirm_hold(confirm(held.fencing + 1, request_id())).await;
     let wrong = wrong.expect_err("the fencing token is wrong");
     assert_eq!(reason(&wrong), "FENCING_MISMATCH");
-    let told = format!("{:?}", wrong.get_error_details());
-    assert!(!told.contains(&held.fencing.to_string()), "the error leaks the fencing token: {told}");
+    let details = format!("{:?}", wrong.get_error_details());
+    assert!(
+        !details.contains(&held.fencing.to_string()),
+        "the error leaks the fencing token: {details}"
+    );
     desk.confirm_hold(confirm(held.fencing, request_id())).await.expect("confirm the hold");
 
     let booking = name.replace("holds", "bookings");
     let get = v1::GetBookingRequest { name: booking.clone(), ..Default::default() };
-    let stands = desk.get_booking(get.clone()).await.expect("get the booking").into_inner();
-    let stands = stands.commitment.expect("the response has the booking");
-    assert_eq!(stands.status(), v1::CommitmentStatus::Booked);
-    assert_eq!((stands.name, stands.time_zone), (booking.clone(), "America/Mexico_City".into()));
+    let current = desk.get_booking(get.clone()).await.expect("get the booking").into_inner();
+    let current = current.commitment.expect("the response has the booking");
+    assert_eq!(current.status(), v1::CommitmentStatus::Booked);
+    assert_eq!((current.name, current.time_zone), (booking.clone(), "America/Mexico_City".into()));
 
     let name = booking.clone();
     let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
@@ -83,9 +87,9 @@ async fn bed_is_found_held_confirmed_and_discharged() {
     let discharge =
         v1::RecordDischargeRequest { name, request_id: request_id(), ..Default::default() };
     desk.record_discharge(discharge).await.expect("record the discharge");
-    let stands = desk.get_booking(get).await.expect("the ended booking is retained").into_inner();
-    let stands = stands.commitment.expect("the response has the booking");
-    assert_eq!(stands.status(), v1::CommitmentStatus::Fulfilled);
+    let current = desk.get_booking(get).await.expect("the ended booking is retained").into_inner();
+    let current = current.commitment.expect("the response has the booking");
+    assert_eq!(current.status(), v1::CommitmentStatus::Fulfilled);
 }
 
 #[tokio::test]
@@ -95,8 +99,8 @@ async fn last_place_is_granted_only_once() {
     for _ in 0..2 {
         desk.book(book(&ward(HOSPITAL))).await.expect("book a bed");
     }
-    let refused = desk.book(book(&ward(HOSPITAL))).await.expect_err("the ward is full");
-    assert_eq!((refused.code(), reason(&refused).as_str()), (tonic::Code::Aborted, "TAKEN"));
+    let error = desk.book(book(&ward(HOSPITAL))).await.expect_err("the ward is full");
+    assert_eq!((error.code(), reason(&error).as_str()), (tonic::Code::Aborted, "TAKEN"));
 }
 
 #[tokio::test]
@@ -108,8 +112,9 @@ async fn request_outcome_can_be_looked_up() {
     let unknown = desk.look_up_request(look_up(asked.request_id.clone())).await;
     assert_eq!(reason(&unknown.expect_err("the request was not sent yet")), "UNKNOWN_REQUEST");
     let booked = desk.book(asked.clone()).await.expect("book a bed").into_inner();
-    let known = desk.look_up_request(look_up(asked.request_id)).await.expect("look up the request");
-    let outcome = known.into_inner().outcome.expect("the response has an outcome");
+    let looked_up =
+        desk.look_up_request(look_up(asked.request_id)).await.expect("look up the request");
+    let outcome = looked_up.into_inner().outcome.expect("the response has an outcome");
     assert_eq!(outcome.commitment, Some(booked.grants[0].id));
     assert_eq!(outcome.revision, booked.revision);
 }
@@ -166,8 +171,8 @@ async fn transfer_moves_a_booking_atomically() {
     let moved = desk.transfer_booking(transfer).await.expect("transfer the booking").into_inner();
     assert_eq!(moved.grants[0].place, ward(OTHER));
     let get = v1::GetBookingRequest { name: moved.grants[0].name.clone(), ..Default::default() };
-    let found = desk.get_booking(get).await.expect("get the booking").into_inner();
-    let from = found.commitment.expect("the response has the booking").transferred_from;
+    let response = desk.get_booking(get).await.expect("get the booking").into_inner();
+    let from = response.commitment.expect("the response has the booking").transferred_from;
     assert_eq!(from, booked.grants[0].name);
 }
 
@@ -182,9 +187,9 @@ async fn second_bed_needs_opt_in_and_reports_the_conflict() {
     };
     let first = desk.book(asked(false)).await.expect("book a bed").into_inner();
     assert!(first.in_the_way.is_empty());
-    let refused = desk.book(asked(false)).await.expect_err("the patient already has a bed");
-    assert_eq!(reason(&refused), "HAS_ANOTHER");
-    assert!(refused.message().contains(&first.grants[0].id.to_string()), "{refused}");
+    let error = desk.book(asked(false)).await.expect_err("the patient already has a bed");
+    assert_eq!(reason(&error), "HAS_ANOTHER");
+    assert!(error.message().contains(&first.grants[0].id.to_string()), "{error}");
     let second =
         desk.book(asked(true)).await.expect("a second bed is requested explicitly").into_inner();
     assert_eq!(second.in_the_way, [first.grants[0].name.clone()]);
@@ -216,8 +221,8 @@ async fn patients_in_full_wards_can_be_exchanged() {
     desk.exchange_bookings(exchange).await.expect("exchange the bookings");
     for (name, clues) in names.iter().zip([OTHER, HOSPITAL]) {
         let get = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-        let found = desk.get_booking(get).await.expect("get the booking").into_inner();
-        assert_eq!(found.commitment.expect("the response has the booking").place, ward(clues));
+        let response = desk.get_booking(get).await.expect("get the booking").into_inner();
+        assert_eq!(response.commitment.expect("the response has the booking").place, ward(clues));
     }
 }
 
@@ -252,6 +257,6 @@ async fn early_arrival_error_shows_the_clinics_local_time() {
     let name =
         desk.book(book(&slot)).await.expect("book the slot").into_inner().grants.remove(0).name;
     let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
-    let refused = desk.record_arrival(arrival).await.expect_err("the appointment is days ahead");
-    assert!(refused.message().contains("09:00 (America/Hermosillo)"), "{refused:?}");
+    let error = desk.record_arrival(arrival).await.expect_err("the appointment is days ahead");
+    assert!(error.message().contains("09:00 (America/Hermosillo)"), "{error:?}");
 }

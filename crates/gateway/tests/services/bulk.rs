@@ -36,12 +36,12 @@ async fn send(
     messages: Vec<v1::StreamBookingsRequest>,
 ) -> Result<Vec<v1::StreamBookingsResponse>, tonic::Status> {
     let mut desk = world.booking().await;
-    let mut down = desk.stream_bookings(tokio_stream::iter(messages)).await?.into_inner();
-    let mut answers = Vec::new();
-    while let Some(answer) = down.message().await? {
-        answers.push(answer);
+    let mut incoming = desk.stream_bookings(tokio_stream::iter(messages)).await?.into_inner();
+    let mut responses = Vec::new();
+    while let Some(response) = incoming.message().await? {
+        responses.push(response);
     }
-    Ok(answers)
+    Ok(responses)
 }
 
 #[tokio::test]
@@ -50,18 +50,18 @@ async fn messages_are_answered_in_order_and_applied_once() {
     let stream = request_id();
     let messages: Vec<_> =
         (0..40).map(|n| message(&stream, 1 + 3 * n, vec![book(WARD); 3])).collect();
-    let answers = send(&world, messages.clone()).await.expect("the stream has no error");
-    assert_eq!(answers.len(), 40);
-    let outcomes: Vec<_> = answers.iter().flat_map(|answer| &answer.outcomes).collect();
+    let responses = send(&world, messages.clone()).await.expect("the stream has no error");
+    assert_eq!(responses.len(), 40);
+    let outcomes: Vec<_> = responses.iter().flat_map(|response| &response.outcomes).collect();
     let granted: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.commitment).collect();
     assert_eq!(granted, (granted[0]..granted[0] + 100).collect::<Vec<_>>());
     let taken = outcomes.iter().filter(|o| o.reason() == v1::ErrorReason::Taken).count();
     assert_eq!(taken, 20);
-    let firsts: Vec<_> = answers.iter().map(|answer| answer.first_sequence).collect();
+    let firsts: Vec<_> = responses.iter().map(|response| response.first_sequence).collect();
     assert!(firsts.is_sorted());
 
     let again = send(&world, messages).await.expect("the repeated stream has no error");
-    assert_eq!(again, answers);
+    assert_eq!(again, responses);
 }
 
 #[tokio::test]
@@ -74,8 +74,8 @@ async fn invalid_operation_gets_its_own_outcome() {
         v1::Operation { operation: Some(Asked::Cancel(999)) },
         book(WARD),
     ];
-    let answers = send(&world, vec![message(&request_id(), 1, operations)]).await;
-    let outcomes = &answers.expect("the stream has no error")[0].outcomes;
+    let responses = send(&world, vec![message(&request_id(), 1, operations)]).await;
+    let outcomes = &responses.expect("the stream has no error")[0].outcomes;
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     use v1::ErrorReason::{InvalidArgument, UnknownCommitment, Unspecified};
     assert_eq!(
@@ -112,21 +112,24 @@ async fn invalid_message_ends_the_stream() {
 #[tokio::test]
 async fn streams_end_first_when_the_node_stops() {
     let mut world = ready(1).await;
-    let (up, messages) = tokio::sync::mpsc::channel(1);
+    let (sender, messages) = tokio::sync::mpsc::channel(1);
     let mut desk = world.booking().await;
     let stream = request_id();
-    up.send(message(&stream, 1, vec![book(WARD)])).await.expect("the stream is open");
-    let down = desk.stream_bookings(ReceiverStream::new(messages)).await;
-    let mut down = down.expect("open the stream").into_inner();
-    let first = down
+    sender.send(message(&stream, 1, vec![book(WARD)])).await.expect("the stream is open");
+    let incoming = desk.stream_bookings(ReceiverStream::new(messages)).await;
+    let mut incoming = incoming.expect("open the stream").into_inner();
+    let first = incoming
         .message()
         .await
         .expect("the stream has no error")
         .expect("the message gets a response");
     assert_eq!(first.outcomes.len(), 1);
-    let begun = std::time::Instant::now();
+    let started = std::time::Instant::now();
     world.stop(0).await;
-    let ended = down.message().await.expect_err("the stream ends");
+    let ended = incoming.message().await.expect_err("the stream ends");
     assert_eq!(reason(&ended), "STOPPING");
-    assert!(begun.elapsed() < std::time::Duration::from_secs(4), "shutdown waited for the stream");
+    assert!(
+        started.elapsed() < std::time::Duration::from_secs(4),
+        "shutdown waited for the stream"
+    );
 }

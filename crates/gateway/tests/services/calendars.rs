@@ -1,10 +1,10 @@
 //! Calendar subscriptions: ownership and revocation.
 
-use crate::callers::{Asked, HOSPITAL, Served};
+use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::reads::readers;
-use crate::tokens::{citizen, login};
+use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
-use auth::Login;
+use auth::TokenClaims;
 use ledger::model::{Clues, Role};
 use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient as Access;
@@ -13,25 +13,25 @@ use wire::v1::people_service_client::PeopleServiceClient;
 
 const ROOM: &str = "facilities/OCIMB000010/services/room";
 
-fn of(service: &str, person: &[u8]) -> v1::ShareCalendarRequest {
+fn share_request(service: &str, person: &[u8]) -> v1::ShareCalendarRequest {
     let (service, person, request_id) = (service.into(), person.to_vec().into(), request_id());
     v1::ShareCalendarRequest { service, person, request_id, ..Default::default() }
 }
 
-async fn share(by: &Asked, asked: v1::ShareCalendarRequest) -> Result<String, String> {
-    let shared = Access::new(by.clone()).share_calendar(asked).await;
+async fn share(caller: &Connection, request: v1::ShareCalendarRequest) -> Result<String, String> {
+    let shared = Access::new(caller.clone()).share_calendar(request).await;
     shared.map(|shared| shared.into_inner().secret).map_err(|status| reason(&status))
 }
 
 /// Returns the number of entries that an anonymous caller gets with this secret.
-async fn shown(served: &Served, secret: &str) -> Result<usize, String> {
-    let asked = v1::GetCalendarRequest { secret: secret.into() };
-    let found = Access::new(served.nobody()).get_calendar(asked).await;
-    found.map(|found| found.into_inner().entries.len()).map_err(|status| reason(&status))
+async fn entry_count(served: &AuthenticatedNode, secret: &str) -> Result<usize, String> {
+    let request = v1::GetCalendarRequest { secret: secret.into() };
+    let response = Access::new(served.anonymous()).get_calendar(request).await;
+    response.map(|response| response.into_inner().entries.len()).map_err(|status| reason(&status))
 }
 
 /// Books a bed, a visit tomorrow, and one nine days later. Returns the prefix of the slots' names.
-async fn booked(served: &Served, by: &Asked) -> String {
+async fn booked(served: &AuthenticatedNode, caller: &Connection) -> String {
     let tomorrow = served.world.nodes[0].replica.view().moment().plus_seconds(86_400);
     let shape = Some(v1::AgendaShape {
         start_time: wire::time::timestamp(tomorrow),
@@ -43,54 +43,58 @@ async fn booked(served: &Served, by: &Asked) -> String {
         capacity: 1,
     });
     let (service, request_id) = (ROOM.into(), request_id());
-    let asked = v1::PublishAgendaRequest { service, shape, request_id, ..Default::default() };
+    let request = v1::PublishAgendaRequest { service, shape, request_id, ..Default::default() };
     let agenda =
-        served.world.capacity().await.publish_agenda(asked).await.expect("publish the agenda");
+        served.world.capacity().await.publish_agenda(request).await.expect("publish the agenda");
     let slots = format!("facilities/{HOSPITAL}/slots/{}", agenda.get_ref().agenda);
     let slot = |index| format!("{slots}-{index}");
     for place in [ward(HOSPITAL), slot(0), slot(9)] {
-        BookingServiceClient::new(by.clone()).book(book(&place)).await.expect("book the place");
+        BookingServiceClient::new(caller.clone()).book(book(&place)).await.expect("book the place");
     }
     slots
 }
 
 #[tokio::test]
 async fn personal_calendar_url_ends_on_replacement_or_erasure() {
-    let served = Served::new().await;
+    let served = AuthenticatedNode::new().await;
     let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
     booked(&served, &hers).await;
-    let desk = served.signed_in(&login(17, Role::Desk));
-    for (other, why) in [(&his, "NOT_YOURSELF"), (&desk, "ROLE_MISSING")] {
-        assert_eq!(share(other, of("", ana.as_bytes())).await, Err(why.into()));
+    let desk = served.signed_in(&token_claims(17, Role::Desk));
+    for (other, expected) in [(&his, "NOT_YOURSELF"), (&desk, "ROLE_MISSING")] {
+        assert_eq!(share(other, share_request("", ana.as_bytes())).await, Err(expected.into()));
     }
-    let asked = of("", &[]);
-    let first = share(&hers, asked.clone()).await.expect("she shares her own calendar");
-    assert_eq!(share(&hers, asked).await.as_ref(), Ok(&first), "a retry returns the same secret");
-    assert_eq!(shown(&served, &first).await, Ok(2));
-    let second = share(&hers, of("", &[])).await.expect("she shares her own calendar");
-    assert_eq!(shown(&served, &first).await, Err("UNKNOWN_CALENDAR".into()));
-    assert_eq!(shown(&served, &second).await, Ok(2));
+    let request = share_request("", &[]);
+    let first = share(&hers, request.clone()).await.expect("she shares her own calendar");
+    assert_eq!(share(&hers, request).await.as_ref(), Ok(&first), "a retry returns the same secret");
+    assert_eq!(entry_count(&served, &first).await, Ok(2));
+    let second = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
+    assert_eq!(entry_count(&served, &first).await, Err("UNKNOWN_CALENDAR".into()));
+    assert_eq!(entry_count(&served, &second).await, Ok(2));
 
     let person = Some(v1::person_reference::Person::Number(ana.as_bytes().to_vec().into()));
     let person = Some(v1::PersonReference { person, ..Default::default() });
     let erase = v1::ErasePersonRequest { person, request_id: request_id(), ..Default::default() };
     PeopleServiceClient::new(hers).erase_person(erase).await.expect("she erases her own record");
-    assert_eq!(shown(&served, &second).await, Err("UNKNOWN_CALENDAR".into()));
+    assert_eq!(entry_count(&served, &second).await, Err("UNKNOWN_CALENDAR".into()));
 }
 
 #[tokio::test]
 async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
-    let served = Served::new().await;
-    let at = |clues| {
-        served.signed_in(&Login { facility: Clues::parse(clues).ok(), ..login(4, Role::Facility) })
+    let served = AuthenticatedNode::new().await;
+    let index = |clues| {
+        served.signed_in(&TokenClaims {
+            facility: Clues::parse(clues).ok(),
+            ..token_claims(4, Role::Facility)
+        })
     };
-    let (own, other) = (at(HOSPITAL), at("OCIMB000020"));
+    let (own, other) = (index(HOSPITAL), index("OCIMB000020"));
     booked(&served, &own).await;
-    assert_eq!(share(&other, of(ROOM, &[])).await, Err("NOT_YOUR_FACILITY".into()));
-    assert_eq!(share(&own, of("", &[])).await, Err("INVALID_ARGUMENT".into()));
-    let secret = share(&own, of(ROOM, &[])).await.expect("the clinic shares its own calendar");
-    assert_eq!(shown(&served, &secret).await, Ok(1));
+    assert_eq!(share(&other, share_request(ROOM, &[])).await, Err("NOT_YOUR_FACILITY".into()));
+    assert_eq!(share(&own, share_request("", &[])).await, Err("INVALID_ARGUMENT".into()));
+    let secret =
+        share(&own, share_request(ROOM, &[])).await.expect("the clinic shares its own calendar");
+    assert_eq!(entry_count(&served, &secret).await, Ok(1));
     assert_eq!(readers(&served.world, 1).await, [4]);
     let end = v1::EndCalendarRequest {
         service: ROOM.into(),
@@ -98,28 +102,28 @@ async fn clinic_calendar_is_audited_under_its_creator_until_revoked() {
         ..Default::default()
     };
     Access::new(own).end_calendar(end).await.expect("the clinic revokes its own calendar");
-    assert_eq!(shown(&served, &secret).await, Err("UNKNOWN_CALENDAR".into()));
+    assert_eq!(entry_count(&served, &secret).await, Err("UNKNOWN_CALENDAR".into()));
 }
 
-async fn entries(served: &Served, secret: &str) -> Vec<v1::CalendarEntry> {
+async fn entries(served: &AuthenticatedNode, secret: &str) -> Vec<v1::CalendarEntry> {
     let request = v1::GetCalendarRequest { secret: secret.into() };
-    let found = Access::new(served.nobody()).get_calendar(request).await;
-    found.expect("the secret is valid").into_inner().entries
+    let response = Access::new(served.anonymous()).get_calendar(request).await;
+    response.expect("the secret is valid").into_inner().entries
 }
 
-async fn entry(by: &Asked, id: u64) -> Result<Option<v1::CalendarEntry>, String> {
+async fn entry(caller: &Connection, id: u64) -> Result<Option<v1::CalendarEntry>, String> {
     let request = v1::GetCalendarEntryRequest { name: format!("bookings/{id}") };
-    let found = Access::new(by.clone()).get_calendar_entry(request).await;
-    found.map(|found| found.into_inner().entry).map_err(|status| reason(&status))
+    let response = Access::new(caller.clone()).get_calendar_entry(request).await;
+    response.map(|response| response.into_inner().entry).map_err(|status| reason(&status))
 }
 
 #[tokio::test]
 async fn moved_entry_keeps_its_uid_in_the_feed_and_the_download() {
-    let served = Served::new().await;
+    let served = AuthenticatedNode::new().await;
     let (_, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
     let slots = booked(&served, &hers).await;
-    let secret = share(&hers, of("", &[])).await.expect("she shares her own calendar");
+    let secret = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
     let mut before = entries(&served, &secret).await.remove(0);
     let granted = wire::time::moment("", &before.grant_time.expect("a time")).expect("a time");
     assert_eq!(
@@ -150,15 +154,17 @@ async fn moved_entry_keeps_its_uid_in_the_feed_and_the_download() {
 
 #[tokio::test]
 async fn fulfilled_visit_stays_in_both_feeds_and_a_cancelled_one_leaves() {
-    let served = Served::new().await;
+    let served = AuthenticatedNode::new().await;
     let (_, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
-    let clinic = Login { facility: Clues::parse(HOSPITAL).ok(), ..login(4, Role::Facility) };
+    let clinic =
+        TokenClaims { facility: Clues::parse(HOSPITAL).ok(), ..token_claims(4, Role::Facility) };
     let clinic = served.signed_in(&clinic);
     booked(&served, &hers).await;
-    let personal = share(&hers, of("", &[])).await.expect("she shares her own calendar");
-    let service = share(&clinic, of(ROOM, &[])).await.expect("the clinic shares its own calendar");
+    let personal = share(&hers, share_request("", &[])).await.expect("she shares her own calendar");
+    let service =
+        share(&clinic, share_request(ROOM, &[])).await.expect("the clinic shares its own calendar");
     let before = entries(&served, &personal).await;
-    let [first, second] = [0, 1].map(|at| format!("bookings/{}", before[at].id));
+    let [first, second] = [0, 1].map(|index| format!("bookings/{}", before[index].id));
     let mut bookings = BookingServiceClient::new(clinic);
     let name = first.clone();
     let arrive = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };

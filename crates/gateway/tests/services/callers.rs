@@ -1,10 +1,10 @@
 //! Authenticated callers against the access table: every method with every role.
 
-use crate::tokens::login;
+use crate::tokens::token_claims;
 use crate::world::{World, book, reason, report, request_id, ward};
-use auth::{Certificate, Certified, Issuer, Login, Logins};
+use auth::{Authenticator, Certificate, Subject, TokenClaims, TrustedIssuer};
 use futures::StreamExt;
-use gateway::{Gateway, Settings, Visitor};
+use gateway::{ConnectionInfo, Gateway, Settings};
 use ledger::model::{Author, Clues, Role};
 use prost::Message;
 use prost_types::FileDescriptorSet;
@@ -34,18 +34,18 @@ pub const HOSPITAL: &str = "OCIMB000010";
 const NEIGHBOUR: &str = "OCIMB000020";
 
 /// The gateway's services, as seen from a remote connection.
-pub type Asked = BoxCloneService<http::Request<Body>, http::Response<Body>, Infallible>;
+pub type Connection = BoxCloneService<http::Request<Body>, http::Response<Body>, Infallible>;
 
 /// A node with two hospitals that requires authentication.
-pub struct Served {
+pub struct AuthenticatedNode {
     pub world: World,
     routes: Routes,
-    issuer: Issuer,
+    issuer: TrustedIssuer,
     /// Kept alive, because dropping it counts as the node stopping.
     _gateway: Gateway,
 }
 
-impl Served {
+impl AuthenticatedNode {
     pub async fn new() -> Self {
         Self::with("").await
     }
@@ -58,16 +58,18 @@ impl Served {
             world.hospital(clues, 4).await;
             world.report(clues, 1, 4).await;
         }
-        let issuer = Issuer::generate("three").expect("a valid cluster name");
+        let issuer = TrustedIssuer::generate("three").expect("a valid cluster name");
         let folder = tempfile::tempdir().expect("create a temporary directory");
         let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
-        std::fs::write(&keys, issuer.published()).expect("write the key file");
+        std::fs::write(&keys, issuer.public_keys()).expect("write the key file");
         let mut file = format!("[[issuer]]\nissuer = {:?}\nkeys = {keys:?}\n", issuer.name());
         file += &citizens(folder.path(), llave_mx);
         std::fs::write(&callers, file).expect("write the callers file");
-        let logins = Logins::open(&callers, "three").expect("a valid callers file");
-        let (logins, credentials) = (Some(Arc::new(logins)), Some(crate::citizens::verifier()));
-        let settings = Settings { logins, credentials, dispatch: false, ..crate::people::keys(1) };
+        let authenticator = Authenticator::open(&callers, "three").expect("a valid callers file");
+        let (authenticator, credentials) =
+            (Some(Arc::new(authenticator)), Some(crate::citizens::verifier()));
+        let settings =
+            Settings { authenticator, credentials, dispatch: false, ..crate::people::keys(1) };
         let (replica, clock) = (world.nodes[0].replica.clone(), Arc::new(SystemClock::default()));
         let gateway = Gateway::new(replica, clock, settings);
         let (routes, _) = gateway.routes().expect("every method has an access rule");
@@ -75,73 +77,75 @@ impl Served {
     }
 
     /// Returns the services for a caller with a token for these claims.
-    pub fn signed_in(&self, login: &Login) -> Asked {
-        self.bearing(&self.issuer.issue(login).expect("issue a token"))
+    pub fn signed_in(&self, claims: &TokenClaims) -> Connection {
+        self.with_token(&self.issuer.issue(claims).expect("issue a token"))
     }
 
     /// Returns the services for an anonymous caller.
-    pub fn nobody(&self) -> Asked {
-        self.by("nobody")
+    pub fn anonymous(&self) -> Connection {
+        self.as_role("nobody")
     }
 
     /// Returns the services for a caller with this token.
-    pub fn bearing(&self, token: &str) -> Asked {
+    pub fn with_token(&self, token: &str) -> Connection {
         let value = format!("Bearer {token}").parse::<http::HeaderValue>().expect("plain text");
         let sign = move |mut request: http::Request<Body>| {
             request.headers_mut().insert("authorization", value.clone());
             request
         };
-        BoxCloneService::new(self.by("nobody").map_request(sign))
+        BoxCloneService::new(self.as_role("nobody").map_request(sign))
     }
 
     /// Returns the services for a caller with this certificate, which expires in `seconds` seconds.
-    fn shown(&self, certified: Option<Certified>, seconds: u64) -> Asked {
+    fn with_certificate(&self, subject: Option<Subject>, seconds: u64) -> Connection {
         let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
-        let certificate = certified.map(|certified| {
-            Arc::new(Certificate { certified, thumbprint: [7; 32], until: now + seconds })
+        let certificate = subject.map(|subject| {
+            Arc::new(Certificate { subject, thumbprint: [7; 32], expires_at: now + seconds })
         });
         let address = Some(SocketAddr::from((Ipv4Addr::new(192, 0, 2, 7), 4_711)));
-        let visitor = Visitor { address, seated: true, certificate };
-        let come = move |mut request: http::Request<Body>| {
-            request.extensions_mut().insert(visitor.clone());
+        let info = ConnectionInfo { address, within_limit: true, certificate };
+        let attach = move |mut request: http::Request<Body>| {
+            request.extensions_mut().insert(info.clone());
             request
         };
-        BoxCloneService::new(self.routes.clone().map_request(come))
+        BoxCloneService::new(self.routes.clone().map_request(attach))
     }
 
-    fn by(&self, who: &str) -> Asked {
-        let certified = match who {
+    fn as_role(&self, caller_name: &str) -> Connection {
+        let subject = match caller_name {
             "nobody" => None,
             "facility" => Some(facility(HOSPITAL)),
             role => Some(format!("cupo://three/{role}/17").parse().expect("a valid subject")),
         };
-        self.shown(certified, 3_600)
+        self.with_certificate(subject, 3_600)
     }
 }
 
 /// Writes the citizen sign-in files and returns the matching part of the `callers` file.
 fn citizens(folder: &Path, llave_mx: &str) -> String {
-    let [own, published, asked] =
+    let [own, published, llave_mx_file] =
         ["own.toml", "own.json", "llave-mx.toml"].map(|name| folder.join(name));
-    let issuer = Issuer::generate("three").expect("a valid cluster name");
-    for (file, text) in
-        [(&own, &**issuer.to_text()), (&published, &*issuer.published()), (&asked, llave_mx)]
-    {
+    let issuer = TrustedIssuer::generate("three").expect("a valid cluster name");
+    for (file, text) in [
+        (&own, &**issuer.to_text()),
+        (&published, &*issuer.public_keys()),
+        (&llave_mx_file, llave_mx),
+    ] {
         std::fs::write(file, text).expect("write the file");
         std::fs::set_permissions(file, Permissions::from_mode(0o600))
             .expect("set the file's permissions");
     }
     let llave_mx =
-        if llave_mx.is_empty() { String::new() } else { format!("llave_mx = {asked:?}\n") };
+        if llave_mx.is_empty() { String::new() } else { format!("llave_mx = {llave_mx_file:?}\n") };
     format!(
         "[[issuer]]\nissuer = \"cupo://three/citizens\"\nkeys = {published:?}\n\
          [citizens]\nkeys = {own:?}\n{llave_mx}"
     )
 }
 
-fn facility(clues: &str) -> Certified {
+fn facility(clues: &str) -> Subject {
     let clues = Clues::parse(clues).expect("a CLUES");
-    Certified::Facility { cluster: "three".into(), clues }
+    Subject::Facility { cluster: "three".into(), clues }
 }
 
 /// Returns the path of every published method.
@@ -158,15 +162,15 @@ fn methods() -> Vec<String> {
 }
 
 /// Sends an empty message and returns whether the caller passed authorization.
-async fn is_let_in(asked: &Asked, path: &str) -> bool {
+async fn is_authorized(connection: &Connection, path: &str) -> bool {
     let empty = http::Request::post(format!("http://cupo{path}"))
         .header("content-type", "application/grpc")
         .header("te", "trailers")
         .header("grpc-timeout", "200m")
         .body(Body::new("\0".repeat(5)))
         .expect("a request");
-    let answer = asked.clone().oneshot(empty).await.expect("routes do not fail");
-    let Some(status) = tonic::Status::from_header_map(answer.headers()) else { return true };
+    let response = connection.clone().oneshot(empty).await.expect("routes do not fail");
+    let Some(status) = tonic::Status::from_header_map(response.headers()) else { return true };
     !matches!(&*reason(&status), "LOGIN_MISSING" | "OTHER_ROLE")
 }
 
@@ -174,62 +178,67 @@ async fn is_let_in(asked: &Asked, path: &str) -> bool {
 #[tokio::test]
 async fn each_role_can_call_only_its_own_methods() {
     const CALLERS: [&str; 6] = ["nobody", "desk", "facility", "citizen", "operator", "auditor"];
-    let served = Served::new().await;
+    let node = AuthenticatedNode::new().await;
     let mut table = String::new();
     for path in methods() {
-        let mut may = Vec::new();
-        for who in CALLERS {
-            if is_let_in(&served.by(who), &path).await {
-                may.push(who);
+        let mut allowed = Vec::new();
+        for caller_name in CALLERS {
+            if is_authorized(&node.as_role(caller_name), &path).await {
+                allowed.push(caller_name);
             }
         }
-        let may = if may.len() == CALLERS.len() { "everybody".into() } else { may.join(" ") };
-        writeln!(table, "{:<42} {may}", path.trim_start_matches("/cupo.v1.")).expect("text");
+        let allowed =
+            if allowed.len() == CALLERS.len() { "everybody".into() } else { allowed.join(" ") };
+        writeln!(table, "{:<42} {allowed}", path.trim_start_matches("/cupo.v1.")).expect("text");
     }
     insta::assert_snapshot!(table);
 }
 
 #[tokio::test]
 async fn facility_cannot_act_for_another_facility() {
-    let served = Served::new().await;
-    let mut ward_clerk = CapacityServiceClient::new(served.by("facility"));
+    let node = AuthenticatedNode::new().await;
+    let mut ward_clerk = CapacityServiceClient::new(node.as_role("facility"));
     let count = |clues: &str| v1::WardCount {
         name: ward(clues),
         beds: Some(v1::BedCount { free: 2, ..Default::default() }),
         ..Default::default()
     };
     let counts = vec![count(HOSPITAL), count(NEIGHBOUR)];
-    let asked = v1::ReportCapacityRequest { counts, ..Default::default() };
+    let request = v1::ReportCapacityRequest { counts, ..Default::default() };
     let wards =
-        ward_clerk.report_capacity(asked).await.expect("report the capacity").into_inner().wards;
-    let said: Vec<_> = wards.iter().filter_map(|ward| ward.outcome.as_ref()).collect();
-    assert_eq!(said[0].reason(), v1::ErrorReason::Unspecified, "{said:?}");
-    assert_eq!(said[1].reason(), v1::ErrorReason::NotYourFacility);
-    assert_eq!((&*said[1].metadata["login"], &*said[1].metadata["asked"]), (HOSPITAL, NEIGHBOUR));
+        ward_clerk.report_capacity(request).await.expect("report the capacity").into_inner().wards;
+    let reported: Vec<_> = wards.iter().filter_map(|ward| ward.outcome.as_ref()).collect();
+    assert_eq!(reported[0].reason(), v1::ErrorReason::Unspecified, "{reported:?}");
+    assert_eq!(reported[1].reason(), v1::ErrorReason::NotYourFacility);
+    assert_eq!(
+        (&*reported[1].metadata["login"], &*reported[1].metadata["asked"]),
+        (HOSPITAL, NEIGHBOUR)
+    );
 
     let items = vec![report(HOSPITAL, 2, 3), report(NEIGHBOUR, 2, 3)];
     let items = items.into_iter().zip(1..);
     let items = items.map(|(item, sequence)| v1::CapacityItem { sequence, ..item }).collect();
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
-    let down =
+    let incoming =
         ward_clerk.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
-    let outcomes = down.into_inner().filter_map(async |message| match message.ok()?.message? {
-        v1::stream_capacity_response::Message::Outcomes(said) => Some(said.outcomes),
-        _ => None,
-    });
+    let outcomes =
+        incoming.into_inner().filter_map(async |message| match message.ok()?.message? {
+            v1::stream_capacity_response::Message::Outcomes(reported) => Some(reported.outcomes),
+            _ => None,
+        });
     let outcomes: Vec<_> = outcomes.concat().await;
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
     assert_eq!(reasons, [v1::ErrorReason::Unspecified, v1::ErrorReason::NotYourFacility]);
 
-    let mut bookings = BookingServiceClient::new(served.by("facility"));
-    let mut referrals = ReferralServiceClient::new(served.by("facility"));
-    let mut cluster = ClusterServiceClient::new(served.by("facility"));
+    let mut bookings = BookingServiceClient::new(node.as_role("facility"));
+    let mut referrals = ReferralServiceClient::new(node.as_role("facility"));
+    let mut cluster = ClusterServiceClient::new(node.as_role("facility"));
     for (clues, expected) in [(HOSPITAL, ""), (NEIGHBOUR, "NOT_YOUR_FACILITY")] {
         let parent = format!("facilities/{clues}");
         let list = v1::ListBookingsRequest { parent: parent.clone(), ..Default::default() };
         let list = bookings.list_bookings(list).await.map(drop);
-        let taken = bookings.book(book(&ward(clues))).await.map(drop);
+        let booked = bookings.book(book(&ward(clues))).await.map(drop);
         let stranded =
             v1::GetStrandedBookingsRequest { parent: parent.clone(), ..Default::default() };
         let stranded = bookings.get_stranded_bookings(stranded).await.map(drop);
@@ -237,100 +246,109 @@ async fn facility_cannot_act_for_another_facility() {
         let offers = referrals.list_offers(offers).await.map(drop);
         let watch = v1::WatchRequest { facility: parent, ..Default::default() };
         let watch = cluster.watch(watch).await.map(drop);
-        for answer in [list, taken, stranded, offers, watch] {
-            assert_eq!(answer.err().map(|status| reason(&status)).unwrap_or_default(), expected);
+        for response in [list, booked, stranded, offers, watch] {
+            assert_eq!(response.err().map(|status| reason(&status)).unwrap_or_default(), expected);
         }
     }
 }
 
 #[tokio::test]
 async fn authenticated_author_is_recorded_and_cannot_be_spoofed() {
-    let served = Served::new().await;
-    let mut desk = BookingServiceClient::new(served.by("desk"));
+    let node = AuthenticatedNode::new().await;
+    let mut desk = BookingServiceClient::new(node.as_role("desk"));
     let booked = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let name = booked.grants[0].name.clone();
     let get = || v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-    let found = desk
+    let result = desk
         .get_booking(get())
         .await
         .expect("the desk reads its own booking")
         .into_inner()
         .commitment;
-    let author = found.and_then(|found| found.author).expect("the booking has an author");
+    let author = result.and_then(|result| result.author).expect("the booking has an author");
     assert_eq!((author.principal, author.role()), (17, v1::Role::Desk));
 
     let other = Some(v1::Author { principal: 18, role: v1::Role::Desk.into() });
     let named = v1::BookRequest { author: other, ..book(&ward(HOSPITAL)) };
-    let refused = desk.book(named).await.expect_err("the author differs from the credentials");
-    assert_eq!((refused.code(), &*reason(&refused)), (Code::PermissionDenied, "OTHER_AUTHOR"));
-    let another = Certified::Author {
+    let error = desk.book(named).await.expect_err("the author differs from the credentials");
+    assert_eq!((error.code(), &*reason(&error)), (Code::PermissionDenied, "OTHER_AUTHOR"));
+    let another = Subject::Author {
         cluster: "three".into(),
         author: Author { principal: 18, role: Role::Desk },
     };
-    let mut another = BookingServiceClient::new(served.shown(Some(another), 3_600));
-    let refused = another.get_booking(get()).await.expect_err("another desk made the booking");
-    assert_eq!(reason(&refused), "NOT_YOURS");
-    let mut citizen = BookingServiceClient::new(served.by("citizen"));
-    let refused = citizen.get_booking(get()).await.expect_err("the booking is not the citizen's");
-    assert_eq!(reason(&refused), "NOT_YOURSELF");
+    let mut another = BookingServiceClient::new(node.with_certificate(Some(another), 3_600));
+    let error = another.get_booking(get()).await.expect_err("another desk made the booking");
+    assert_eq!(reason(&error), "NOT_YOURS");
+    let mut citizen = BookingServiceClient::new(node.as_role("citizen"));
+    let error = citizen.get_booking(get()).await.expect_err("the booking is not the citizen's");
+    assert_eq!(reason(&error), "NOT_YOURSELF");
 }
 
 #[tokio::test]
 async fn invalid_credentials_are_rejected_on_public_methods() {
-    let served = Served::new().await;
-    let caller = async |asked: Asked, token: Option<&str>| {
+    let node = AuthenticatedNode::new().await;
+    let caller = async |asked: Connection, token: Option<&str>| {
         let mut request = Request::new(v1::GetCallerRequest {});
         if let Some(token) = token {
             request.metadata_mut().insert("authorization", token.parse().expect("plain text"));
         }
-        let answer = AccessServiceClient::new(asked).get_caller(request).await;
-        answer.map(tonic::Response::into_inner).map_err(|status| {
+        let response = AccessServiceClient::new(asked).get_caller(request).await;
+        response.map(tonic::Response::into_inner).map_err(|status| {
             let info = tonic_types::StatusExt::get_details_error_info(&status);
-            let why = info.and_then(|mut info| info.metadata.remove("why"));
-            (status.code(), why.unwrap_or_default())
+            let code = info.and_then(|mut info| info.metadata.remove("why"));
+            (status.code(), code.unwrap_or_default())
         })
     };
-    let wrong = |why: &str| Err((Code::Unauthenticated, why.to_owned()));
-    let another = Issuer::generate("another").expect("a valid cluster name");
-    let desk = Certified::Author {
+    let unauthenticated = |code: &str| Err((Code::Unauthenticated, code.to_owned()));
+    let another = TrustedIssuer::generate("another").expect("a valid cluster name");
+    let desk = Subject::Author {
         cluster: "three".into(),
         author: Author { principal: 17, role: Role::Desk },
     };
-    let token = |issuer: &Issuer, principal| {
-        let login = login(principal, Role::Desk);
-        format!("Bearer {}", issuer.issue(&login).expect("issue a token"))
+    let token = |issuer: &TrustedIssuer, principal| {
+        let claims = token_claims(principal, Role::Desk);
+        format!("Bearer {}", issuer.issue(&claims).expect("issue a token"))
     };
     let foreign = token(&another, 17);
-    assert_eq!(caller(served.by("nobody"), Some(&foreign)).await, wrong("unknownIssuer"));
-    let (own, other) = (token(&served.issuer, 17), token(&served.issuer, 18));
-    let certified = || served.shown(Some(desk.clone()), 3_600);
-    let found = caller(certified(), Some(&own)).await.expect("the token and the certificate agree");
-    assert_eq!(found.proof(), v1::CallerProof::Token);
-    assert_eq!(caller(certified(), Some(&other)).await, wrong("otherCaller"));
-    assert_eq!(caller(served.by("nobody"), Some("Basic eDp5")).await, wrong("malformed"));
-    assert_eq!(caller(served.shown(Some(facility(HOSPITAL)), 0), None).await, wrong("expired"));
-    let found = caller(served.by("nobody"), Some("")).await.expect("the method is public");
-    assert_eq!((found.proof(), found.author), (v1::CallerProof::Nothing, None));
-    let found = caller(served.by("facility"), None).await.expect("the certificate is valid");
-    assert_eq!(found.proof(), v1::CallerProof::Certificate);
-    assert_eq!((&*found.facility, &*found.institution_code), ("facilities/OCIMB000010", "IMB"));
-    assert!(found.expire_time.is_some());
+    assert_eq!(
+        caller(node.as_role("nobody"), Some(&foreign)).await,
+        unauthenticated("unknownIssuer")
+    );
+    let (own, other) = (token(&node.issuer, 17), token(&node.issuer, 18));
+    let subject = || node.with_certificate(Some(desk.clone()), 3_600);
+    let result = caller(subject(), Some(&own)).await.expect("the token and the certificate agree");
+    assert_eq!(result.proof(), v1::CallerProof::Token);
+    assert_eq!(caller(subject(), Some(&other)).await, unauthenticated("otherCaller"));
+    assert_eq!(
+        caller(node.as_role("nobody"), Some("Basic eDp5")).await,
+        unauthenticated("malformed")
+    );
+    assert_eq!(
+        caller(node.with_certificate(Some(facility(HOSPITAL)), 0), None).await,
+        unauthenticated("expired")
+    );
+    let result = caller(node.as_role("nobody"), Some("")).await.expect("the method is public");
+    assert_eq!((result.proof(), result.author), (v1::CallerProof::Nothing, None));
+    let result = caller(node.as_role("facility"), None).await.expect("the certificate is valid");
+    assert_eq!(result.proof(), v1::CallerProof::Certificate);
+    assert_eq!((&*result.facility, &*result.institution_code), ("facilities/OCIMB000010", "IMB"));
+    assert!(result.expire_time.is_some());
     // Localhost callers are trusted without authentication.
-    let channel = served.world.channel(0).await;
+    let channel = node.world.channel(0).await;
     let here = AccessServiceClient::new(channel).get_caller(v1::GetCallerRequest {}).await;
     assert_eq!(here.expect("get the caller").into_inner().proof(), v1::CallerProof::Word);
 }
 
 #[tokio::test]
 async fn stream_ends_with_an_error_when_credentials_expire() {
-    let served = Served::new().await;
-    let mut cluster = ClusterServiceClient::new(served.shown(Some(facility(HOSPITAL)), 2));
+    let node = AuthenticatedNode::new().await;
+    let mut cluster = ClusterServiceClient::new(node.with_certificate(Some(facility(HOSPITAL)), 2));
     let watch =
         v1::WatchRequest { facility: format!("facilities/{HOSPITAL}"), ..Default::default() };
-    let mut told = cluster.watch(watch).await.expect("the facility watches itself").into_inner();
+    let mut events = cluster.watch(watch).await.expect("the facility watches itself").into_inner();
     let ended = async {
         loop {
-            match told.message().await {
+            match events.message().await {
                 Ok(Some(_)) => {}
                 Ok(None) => panic!("the stream ended without an error"),
                 Err(status) => return status,

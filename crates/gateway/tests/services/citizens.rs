@@ -1,10 +1,10 @@
 //! Citizen sign-in, through Llave MX or at a counter.
 
-use crate::callers::Served;
+use crate::callers::AuthenticatedNode;
 use crate::people::{by_curp, curp, register};
-use crate::tokens::login;
+use crate::tokens::token_claims;
 use crate::world::{reason, request_id};
-use identity::{Credential, Day, Fresh, Issuer, PublishedKey, PublishedKeys, Verifier};
+use identity::{Credential, Day, Issuer, PublishedKey, PublishedKeys, RandomBytes, Verifier};
 use ledger::model::{Moment, Role};
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -25,8 +25,8 @@ fn llave_mx(curp: &str, level: &str) -> String {
         format!(r#"{{"accessToken":"a","idUsuario":1,"curp":"{curp}","level":"{level}"}}"#);
     std::thread::spawn(move || {
         while let Ok((mut stream, _)) = listener.accept() {
-            let mut asked = [0; 4_096];
-            let _ = stream.read(&mut asked);
+            let mut buffer = [0; 4_096];
+            let _ = stream.read(&mut buffer);
             let head = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n", person.len());
             let _ = write!(stream, "{head}connection: close\r\n\r\n{person}");
             // Closing with part of the request unread would reset the connection.
@@ -50,7 +50,7 @@ fn day(ahead: i32) -> Day {
 }
 
 fn signer(seed: u8) -> Issuer {
-    Issuer::generate(&Fresh::new([seed; 32]))
+    Issuer::generate(&RandomBytes::new([seed; 32]))
 }
 
 /// Returns a verifier that trusts signer 1.
@@ -74,65 +74,71 @@ fn sign_in(proof: Proof) -> v1::SignInRequest {
 
 #[tokio::test]
 async fn signed_in_citizen_needs_a_verified_account_to_consent() {
-    for (level, refusal) in [("full", None), ("basic", Some("ACCOUNT_UNVERIFIED"))] {
-        let served = Served::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
-        let mut anybody = AccessServiceClient::new(served.nobody());
+    for (level, expected_error) in [("full", None), ("basic", Some("ACCOUNT_UNVERIFIED"))] {
+        let node = AuthenticatedNode::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
+        let mut anonymous = AccessServiceClient::new(node.anonymous());
         let page = v1::GetSignInPageRequest { state: "s 1".into() };
-        let page =
-            anybody.get_sign_in_page(page).await.expect("Llave MX is configured").into_inner().uri;
+        let page = anonymous
+            .get_sign_in_page(page)
+            .await
+            .expect("Llave MX is configured")
+            .into_inner()
+            .uri;
         assert!(page.ends_with("response_type=code&state=s%201"), "{page}");
 
         let code = || sign_in(Proof::LlaveMxCode("code".into()));
-        let first = anybody.sign_in(code()).await.expect("the first sign-in succeeds").into_inner();
+        let first =
+            anonymous.sign_in(code()).await.expect("the first sign-in succeeds").into_inner();
         let again =
-            anybody.sign_in(code()).await.expect("the second sign-in succeeds").into_inner();
+            anonymous.sign_in(code()).await.expect("the second sign-in succeeds").into_inner();
         assert_eq!((&first.person, first.verified), (&again.person, level == "full"));
 
-        let mut own = AccessServiceClient::new(served.bearing(&first.token));
+        let mut own = AccessServiceClient::new(node.with_token(&first.token));
         let caller =
             own.get_caller(v1::GetCallerRequest {}).await.expect("the token is valid").into_inner();
         let role = caller.author.map(|author| author.role());
         assert_eq!((caller.person, role), (first.person, Some(v1::Role::Citizen)));
 
-        let mut consents = ConsentServiceClient::new(served.bearing(&first.token));
+        let mut consents = ConsentServiceClient::new(node.with_token(&first.token));
         let grant = v1::GrantConsentRequest { request_id: request_id(), ..Default::default() };
-        let refused = consents.grant_consent(grant).await.expect_err("the request has no purpose");
-        assert_eq!(reason(&refused) == "ACCOUNT_UNVERIFIED", refusal.is_some(), "{refused:?}");
+        let error = consents.grant_consent(grant).await.expect_err("the request has no purpose");
+        assert_eq!(reason(&error) == "ACCOUNT_UNVERIFIED", expected_error.is_some(), "{error:?}");
 
-        let mut people = PeopleServiceClient::new(served.bearing(&first.token));
+        let mut people = PeopleServiceClient::new(node.with_token(&first.token));
         let person = by_curp(&curp("XEXA400413MOCXXXA"));
         let record = people.get_person(v1::GetPersonRequest { person, ..Default::default() }).await;
-        assert_eq!(record.err().map(|refused| reason(&refused)).as_deref(), refusal);
+        assert_eq!(record.err().map(|error| reason(&error)).as_deref(), expected_error);
     }
 }
 
 #[tokio::test]
 async fn counter_sign_in_needs_staff_and_a_valid_credential() {
-    let served = Served::new().await;
+    let node = AuthenticatedNode::new().await;
     let person = by_curp(&curp("XEXA400413MOCXXXA"));
-    let desk = login(17, Role::Desk);
-    let mut register_people = PeopleServiceClient::new(served.signed_in(&desk));
-    let asked = v1::RegisterPersonRequest { author: None, ..register(&curp("XEXA400413MOCXXXA")) };
-    register_people.register_person(asked).await.expect("register the person");
+    let desk = token_claims(17, Role::Desk);
+    let mut register_people = PeopleServiceClient::new(node.signed_in(&desk));
+    let request =
+        v1::RegisterPersonRequest { author: None, ..register(&curp("XEXA400413MOCXXXA")) };
+    register_people.register_person(request).await.expect("register the person");
 
-    let shown = || {
+    let present = || {
         let (person, generation, code) = (person.clone(), 1, String::new());
         sign_in(Proof::Credential(v1::ShownCredential { person, generation, code }))
     };
-    let mut anybody = AccessServiceClient::new(served.nobody());
-    let refused = anybody.sign_in(shown()).await.expect_err("the caller is not staff");
-    assert_eq!((refused.code(), &*reason(&refused)), (Code::Unauthenticated, "LOGIN_MISSING"));
-    let mut counter = AccessServiceClient::new(served.signed_in(&desk));
-    let refused = counter.sign_in(shown()).await.expect_err("the person has no credential");
-    assert_eq!(&*reason(&refused), "LOGIN_UNPROVEN");
+    let mut anonymous = AccessServiceClient::new(node.anonymous());
+    let error = anonymous.sign_in(present()).await.expect_err("the caller is not staff");
+    assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_MISSING"));
+    let mut counter = AccessServiceClient::new(node.signed_in(&desk));
+    let error = counter.sign_in(present()).await.expect_err("the person has no credential");
+    assert_eq!(&*reason(&error), "LOGIN_UNPROVEN");
     let code = sign_in(Proof::LlaveMxCode("code".into()));
-    let refused = anybody.sign_in(code).await.expect_err("Llave MX is not configured");
-    assert_eq!(&*reason(&refused), "SIGN_IN_NOT_OFFERED");
+    let error = anonymous.sign_in(code).await.expect_err("Llave MX is not configured");
+    assert_eq!(&*reason(&error), "SIGN_IN_NOT_OFFERED");
 }
 
 #[tokio::test]
 async fn signed_credential_signs_in_and_a_forged_one_does_not() {
-    let served = Served::new().await;
+    let node = AuthenticatedNode::new().await;
     let open_time = Some(crate::permission::later(-60));
     let cohorts = vec![v1::Cohort { born_from: 1900, born_through: 2100, open_time }];
     let put = v1::PutPolicyRequest {
@@ -141,12 +147,12 @@ async fn signed_credential_signs_in_and_a_forged_one_does_not() {
         request_id: request_id(),
         ..Default::default()
     };
-    served.world.policies().await.put_policy(put).await.expect("open enrolment to all cohorts");
+    node.world.policies().await.put_policy(put).await.expect("open enrolment to all cohorts");
     let holder = curp("XEXA400413MOCXXXA");
-    let mut people = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
-    let asked = v1::RegisterPersonRequest { author: None, ..register(&holder) };
+    let mut people = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let request = v1::RegisterPersonRequest { author: None, ..register(&holder) };
     let number =
-        people.register_person(asked).await.expect("register the person").into_inner().number;
+        people.register_person(request).await.expect("register the person").into_inner().number;
     let issue = v1::ChangeCredentialRequest {
         person: by_curp(&holder),
         change: v1::change_credential_request::Change::Issue.into(),
@@ -156,13 +162,18 @@ async fn signed_credential_signs_in_and_a_forged_one_does_not() {
     people.change_credential(issue).await.expect("issue the first credential");
 
     let person = uuid::Uuid::from_slice(&number).expect("a valid person id");
-    let shown = async |seed, generation| {
+    let present = async |seed, generation| {
         let code = credential_code(seed, person, generation);
-        let asked = sign_in(Proof::Credential(v1::ShownCredential { code, ..Default::default() }));
-        let mut counter = AccessServiceClient::new(served.signed_in(&login(17, Role::Desk)));
-        counter.sign_in(asked).await.map(|done| done.into_inner().person).map_err(|no| reason(&no))
+        let request =
+            sign_in(Proof::Credential(v1::ShownCredential { code, ..Default::default() }));
+        let mut counter = AccessServiceClient::new(node.signed_in(&token_claims(17, Role::Desk)));
+        counter
+            .sign_in(request)
+            .await
+            .map(|done| done.into_inner().person)
+            .map_err(|status| reason(&status))
     };
-    assert_eq!(shown(1, 1).await, Ok(number.clone()));
-    assert_eq!(shown(2, 1).await, Err("LOGIN_UNPROVEN".into()), "the signing key is not trusted");
-    assert_eq!(shown(1, 2).await, Err("LOGIN_UNPROVEN".into()), "generation 2 was never issued");
+    assert_eq!(present(1, 1).await, Ok(number.clone()));
+    assert_eq!(present(2, 1).await, Err("LOGIN_UNPROVEN".into()), "the signing key is not trusted");
+    assert_eq!(present(1, 2).await, Err("LOGIN_UNPROVEN".into()), "generation 2 was never issued");
 }

@@ -13,7 +13,7 @@ const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 
 const FACILITY: v1::Author = v1::Author { principal: 6, role: v1::Role::Facility as i32 };
 
 async fn ready(free: u32) -> (World, Client) {
-    let world = World::tuned(1, Settings::default()).await;
+    let world = World::with_settings(1, Settings::default()).await;
     world.hospital("OCIMB000022", 4).await;
     world.report("OCIMB000022", 1, free).await;
     let client = ReferralServiceClient::new(world.channel(0).await);
@@ -39,20 +39,20 @@ async fn refer(client: &mut Client, triage: v1::Triage) -> String {
 }
 
 /// Returns a referral's history, once the index includes its acceptance.
-async fn story(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
+async fn history(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
     for _ in 0..200 {
-        let asked = v1::ListReferralHistoryRequest {
+        let request = v1::ListReferralHistoryRequest {
             name: name.into(),
             page_size: 100,
             page_token: String::new(),
         };
-        let told = client
-            .list_referral_history(asked)
+        let response = client
+            .list_referral_history(request)
             .await
             .expect("list the referral history")
             .into_inner();
-        assert!(told.next_page_token.is_empty());
-        let changes = told.events.into_iter().filter_map(|event| match event.happening {
+        assert!(response.next_page_token.is_empty());
+        let changes = response.events.into_iter().filter_map(|event| match event.happening {
             Some(v1::event::Happening::Referral(change)) => Some(change),
             _ => None,
         });
@@ -66,13 +66,13 @@ async fn story(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
 }
 
 /// Waits for a referral to reach this stage and returns it.
-async fn at(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Referral {
+async fn wait_for_stage(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Referral {
     for _ in 0..200 {
-        let asked = v1::GetReferralRequest { name: name.into(), consistency: None };
-        let found = client.get_referral(asked).await.expect("get the referral").into_inner();
-        let found = found.referral.expect("the response has the referral");
-        if found.stage == stage as i32 {
-            return found;
+        let request = v1::GetReferralRequest { name: name.into(), consistency: None };
+        let referral = client.get_referral(request).await.expect("get the referral").into_inner();
+        let referral = referral.referral.expect("the response has the referral");
+        if referral.stage == stage as i32 {
+            return referral;
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
@@ -83,13 +83,13 @@ async fn at(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Re
 async fn referral_gets_an_offer_with_an_explained_decision() {
     let (_world, mut client) = ready(2).await;
     let name = refer(&mut client, v1::Triage::Green).await;
-    let offered = at(&mut client, &name, v1::ReferralStage::Offered).await;
+    let offered = wait_for_stage(&mut client, &name, v1::ReferralStage::Offered).await;
     assert_eq!(offered.offers.len(), 1, "one offer at a time");
-    let why = offered.decision.expect("the referral has a decision");
-    assert_eq!(why.check, v1::DecisionCheck::Holds as i32);
-    assert_eq!(why.rows.len(), 1);
-    let cost = why.rows[0].cost.expect("the cost is recomputed");
-    assert_eq!(cost.total_seconds, why.rows[0].total_seconds);
+    let decision = offered.decision.expect("the referral has a decision");
+    assert_eq!(decision.check, v1::DecisionCheck::Holds as i32);
+    assert_eq!(decision.rows.len(), 1);
+    let cost = decision.rows[0].cost.expect("the cost is recomputed");
+    assert_eq!(cost.total_seconds, decision.rows[0].total_seconds);
 
     let answer = v1::AnswerOfferRequest {
         name: name.clone(),
@@ -100,36 +100,37 @@ async fn referral_gets_an_offer_with_an_explained_decision() {
         ..Default::default()
     };
     client.answer_offer(answer).await.expect("accept the offer");
-    at(&mut client, &name, v1::ReferralStage::Accepted).await;
-    let story = story(&mut client, &name).await;
-    let kinds: Vec<_> = story.iter().map(v1::ReferralChange::kind).collect();
+    wait_for_stage(&mut client, &name, v1::ReferralStage::Accepted).await;
+    let history = history(&mut client, &name).await;
+    let kinds: Vec<_> = history.iter().map(v1::ReferralChange::kind).collect();
     use v1::referral_change::Kind;
     let expected = [Kind::Requested, Kind::Triaged, Kind::Decided, Kind::Offered, Kind::Accepted];
     assert_eq!(kinds, expected);
-    let why = story[2].decision.clone().expect("the event has a decision");
-    assert_eq!(why.check, v1::DecisionCheck::Holds as i32);
-    assert!(why.rows.iter().all(|row| row.cost.is_some()), "every cost is recomputed");
+    let decision = history[2].decision.clone().expect("the event has a decision");
+    assert_eq!(decision.check, v1::DecisionCheck::Holds as i32);
+    assert!(decision.rows.iter().all(|row| row.cost.is_some()), "every cost is recomputed");
 }
 
 #[tokio::test]
 async fn emergency_gets_a_bed_at_once_and_others_wait() {
     let (world, mut client) = ready(1).await;
     let red = refer(&mut client, v1::Triage::Red).await;
-    at(&mut client, &red, v1::ReferralStage::Accepted).await;
+    wait_for_stage(&mut client, &red, v1::ReferralStage::Accepted).await;
     let green = refer(&mut client, v1::Triage::Green).await;
     // No bed is left: the referral waits, and its decision records why.
     let waiting = loop {
-        let found = at(&mut client, &green, v1::ReferralStage::Searching).await;
-        if found.decision.is_some() {
-            break found;
+        let referral = wait_for_stage(&mut client, &green, v1::ReferralStage::Searching).await;
+        if referral.decision.is_some() {
+            break referral;
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     };
-    let why = waiting.decision.expect("the loop ended on a decision");
-    assert_eq!(why.rows, []);
-    let reasons: Vec<_> = why.exclusions.iter().map(|left| (left.reason, left.count)).collect();
+    let decision = waiting.decision.expect("the loop ended on a decision");
+    assert_eq!(decision.rows, []);
+    let reasons: Vec<_> =
+        decision.exclusions.iter().map(|exclusion| (exclusion.reason, exclusion.count)).collect();
     assert_eq!(reasons, [(v1::ExclusionReason::Full as i32, 1)]);
     // A freed bed is offered to the waiting referral immediately.
     world.report("OCIMB000022", 2, 3).await;
-    at(&mut client, &green, v1::ReferralStage::Offered).await;
+    wait_for_stage(&mut client, &green, v1::ReferralStage::Offered).await;
 }

@@ -13,10 +13,10 @@ const HOSPITAL: &str = "OCIMB000010";
 const OTHER: &str = "OCIMB000022";
 
 struct Facility {
-    up: mpsc::Sender<v1::StreamCapacityRequest>,
-    down: Streaming<v1::StreamCapacityResponse>,
+    sender: mpsc::Sender<v1::StreamCapacityRequest>,
+    incoming: Streaming<v1::StreamCapacityResponse>,
     /// Changes received but not yet consumed.
-    heard: VecDeque<Change>,
+    received: VecDeque<Change>,
 }
 
 /// A commitment change, with the revision from which the stream can resume.
@@ -24,39 +24,43 @@ type Change = (v1::commitment_change::Kind, v1::CommitmentChange, u64);
 
 impl Facility {
     async fn open(world: &World, resume_after_revision: Option<u64>) -> Self {
-        let (up, messages) = mpsc::channel(8);
+        let (sender, messages) = mpsc::channel(8);
         let first = v1::StreamCapacityRequest {
             facility: format!("facilities/{HOSPITAL}"),
             stream_id: request_id(),
             resume_after_revision,
             ..Default::default()
         };
-        up.send(first).await.expect("the receiver is alive");
+        sender.send(first).await.expect("the receiver is alive");
         let mut capacity = world.capacity().await;
-        let down = capacity.stream_capacity(ReceiverStream::new(messages)).await;
-        Self { up, down: down.expect("open the stream").into_inner(), heard: VecDeque::new() }
+        let incoming = capacity.stream_capacity(ReceiverStream::new(messages)).await;
+        Self {
+            sender,
+            incoming: incoming.expect("open the stream").into_inner(),
+            received: VecDeque::new(),
+        }
     }
 
-    async fn say(&self, items: Vec<v1::CapacityItem>) {
+    async fn send(&self, items: Vec<v1::CapacityItem>) {
         let message = v1::StreamCapacityRequest { items, ..Default::default() };
-        self.up.send(message).await.expect("the stream is open");
+        self.sender.send(message).await.expect("the stream is open");
     }
 
-    async fn hear(&mut self) -> Down {
-        let message = self.down.message().await.expect("the stream has no error");
+    async fn receive(&mut self) -> Down {
+        let message = self.incoming.message().await.expect("the stream has no error");
         message.expect("the stream is still open").message.expect("the response has a message")
     }
 
     /// Returns the next commitment change, skipping other messages.
     async fn change(&mut self) -> Change {
         loop {
-            if let Some(change) = self.heard.pop_front() {
+            if let Some(change) = self.received.pop_front() {
                 return change;
             }
-            if let Down::Events(events) = self.hear().await {
+            if let Down::Events(events) = self.receive().await {
                 for event in events.events {
                     if let Some(v1::event::Happening::Commitment(change)) = event.happening {
-                        self.heard.push_back((change.kind(), change, events.revision));
+                        self.received.push_back((change.kind(), change, events.revision));
                     }
                 }
             }
@@ -65,7 +69,7 @@ impl Facility {
 
     async fn outcomes(&mut self) -> Vec<v1::Outcome> {
         loop {
-            if let Down::Outcomes(outcomes) = self.hear().await {
+            if let Down::Outcomes(outcomes) = self.receive().await {
                 return outcomes.outcomes;
             }
         }
@@ -83,14 +87,16 @@ async fn ready() -> World {
 async fn stream_accepts_reports_and_delivers_commitments() {
     let world = ready().await;
     let mut facility = Facility::open(&world, None).await;
-    let Down::Opened(opened) = facility.hear().await else {
+    let Down::Opened(opened) = facility.receive().await else {
         panic!("expected the opening message")
     };
     assert_eq!((opened.incarnation, opened.capacities.len()), (1, 1));
-    let Down::Live(live) = facility.hear().await else { panic!("expected the live commitments") };
+    let Down::Live(live) = facility.receive().await else {
+        panic!("expected the live commitments")
+    };
     assert!(live.complete && live.commitments.is_empty());
 
-    facility.say(vec![report(HOSPITAL, 1, 3)]).await;
+    facility.send(vec![report(HOSPITAL, 1, 3)]).await;
     let outcomes = facility.outcomes().await;
     assert_eq!((outcomes[0].sequence, outcomes[0].reason()), (1, v1::ErrorReason::Unspecified));
 
@@ -103,7 +109,7 @@ async fn stream_accepts_reports_and_delivers_commitments() {
 
     let item = |sequence, item| v1::CapacityItem { sequence, item: Some(item) };
     facility
-        .say(vec![item(2, Item::Arrived(change.id)), item(3, Item::Discharged(change.id))])
+        .send(vec![item(2, Item::Arrived(change.id)), item(3, Item::Discharged(change.id))])
         .await;
     let mut kinds = Vec::new();
     while kinds.len() < 2 {
@@ -114,7 +120,7 @@ async fn stream_accepts_reports_and_delivers_commitments() {
 
     // A facility that was disconnected before the outcomes arrived can resend on any stream.
     let mut again = Facility::open(&world, None).await;
-    again.say(vec![item(1, Item::Discharged(change.id))]).await;
+    again.send(vec![item(1, Item::Discharged(change.id))]).await;
     assert_eq!(again.outcomes().await[0].reason(), v1::ErrorReason::Unspecified);
 }
 
@@ -134,8 +140,10 @@ async fn disconnected_stream_resumes_at_its_revision() {
     assert_eq!(change.id, second.grants[0].id, "no change is lost or repeated");
 
     let mut facility = Facility::open(&world, None).await;
-    facility.hear().await;
-    let Down::Live(live) = facility.hear().await else { panic!("expected the live commitments") };
+    facility.receive().await;
+    let Down::Live(live) = facility.receive().await else {
+        panic!("expected the live commitments")
+    };
     assert_eq!(live.commitments.len(), 2);
 }
 
@@ -147,7 +155,7 @@ async fn items_about_another_facility_are_rejected() {
     let heartbeat = v1::CapacityItem { sequence: 3, item: Some(Item::Heartbeat(heartbeat)) };
     let none = v1::CapacityItem { sequence: 4, item: None };
     let back = report(HOSPITAL, 2, 1);
-    facility.say(vec![report(HOSPITAL, 1, 1), report(OTHER, 2, 1), heartbeat, none, back]).await;
+    facility.send(vec![report(HOSPITAL, 1, 1), report(OTHER, 2, 1), heartbeat, none, back]).await;
     let outcomes = facility.outcomes().await;
     use v1::ErrorReason::{InvalidArgument, Unspecified};
     let reasons: Vec<_> = outcomes.iter().map(v1::Outcome::reason).collect();
@@ -167,15 +175,15 @@ async fn multi_facility_stream_gets_no_commitments() {
     let message =
         v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
     let mut capacity = world.capacity().await;
-    let down =
+    let incoming =
         capacity.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
-    let mut down = down.into_inner();
-    let mut heard = Vec::new();
-    while let Some(message) = down.message().await.expect("the stream has no error") {
-        heard.push(message.message.expect("the response has a message"));
+    let mut incoming = incoming.into_inner();
+    let mut received = Vec::new();
+    while let Some(message) = incoming.message().await.expect("the stream has no error") {
+        received.push(message.message.expect("the response has a message"));
     }
     assert!(
-        matches!(&heard[..], [Down::Opened(_), Down::Outcomes(said)] if said.outcomes.len() == 2)
+        matches!(&received[..], [Down::Opened(_), Down::Outcomes(result)] if result.outcomes.len() == 2)
     );
 }
 
@@ -188,10 +196,10 @@ async fn stream_for_an_unknown_facility_is_rejected() {
         ..Default::default()
     };
     let mut capacity = world.capacity().await;
-    let down =
+    let incoming =
         capacity.stream_capacity(tokio_stream::once(message)).await.expect("open the stream");
-    let refused = down.into_inner().message().await.expect_err("the facility does not exist");
-    assert_eq!(reason(&refused), "UNKNOWN_FACILITY");
+    let error = incoming.into_inner().message().await.expect_err("the facility does not exist");
+    assert_eq!(reason(&error), "UNKNOWN_FACILITY");
 }
 
 #[tokio::test]
@@ -203,30 +211,30 @@ async fn bed_counts_need_no_sequence_numbers() {
     let mut capacity = world.capacity().await;
     let mut count = async |counts: Vec<v1::WardCount>| {
         let request = v1::ReportCapacityRequest { counts, ..Default::default() };
-        capacity.report_capacity(request).await.map(|answer| answer.into_inner().wards)
+        capacity.report_capacity(request).await.map(|response| response.into_inner().wards)
     };
     let beds = |free, occupied| v1::WardCount {
         name: ward(HOSPITAL),
         beds: Some(v1::BedCount { free, occupied, ..Default::default() }),
         ..Default::default()
     };
-    let refused = count(vec![beds(3, 1)]).await.expect_err("the feature level is too low");
-    assert_eq!(reason(&refused), "UPGRADE_UNFINISHED");
+    let error = count(vec![beds(3, 1)]).await.expect_err("the feature level is too low");
+    assert_eq!(reason(&error), "UPGRADE_UNFINISHED");
     world.newest_level().await;
 
     let [nowhere, all] = ["facilities/OCIMB000099/services/ward", HOSPITAL]
         .map(|name| v1::WardCount { name: name.into(), as_before: true, ..Default::default() });
     let all = v1::WardCount { name: format!("facilities/{}", all.name), ..all };
     let wards = count(vec![beds(3, 1), nowhere, beds(5, 1), all]).await.expect("report the counts");
-    let told = |ward: &v1::CountedWard| {
+    let summary = |ward: &v1::CountedWard| {
         let free = ward.capacity.as_ref().map(|beds| beds.available);
         (ward.outcome.as_ref().map(v1::Outcome::reason), free)
     };
     use v1::ErrorReason::{UnknownFacility, Unspecified};
     // Six beds are two more than registered, and one is held for the expected patient.
     let [known, unknown] = [(Some(Unspecified), Some(2)), (Some(UnknownFacility), None)];
-    assert_eq!(wards.iter().map(told).collect::<Vec<_>>(), [known, unknown, known, known]);
-    assert_eq!(wards[2].outcome.as_ref().and_then(|said| said.claim_held_above), Some(4));
+    assert_eq!(wards.iter().map(summary).collect::<Vec<_>>(), [known, unknown, known, known]);
+    assert_eq!(wards[2].outcome.as_ref().and_then(|result| result.claim_held_above), Some(4));
     assert_eq!(wards[3].name, ward(HOSPITAL));
     // The hospital's own system continues with its sequence numbers.
     assert_eq!(world.report(HOSPITAL, 8, 2).await.newest_sequence, None);

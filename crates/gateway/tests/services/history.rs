@@ -8,7 +8,7 @@ use wire::v1::list_booking_history_request::By;
 const HOSPITAL: &str = "OCIMB000010";
 const PERSON: [u8; 16] = [7; 16];
 
-fn ask(by: By) -> v1::ListBookingHistoryRequest {
+fn history_request(by: By) -> v1::ListBookingHistoryRequest {
     v1::ListBookingHistoryRequest { by: Some(by), ..Default::default() }
 }
 
@@ -20,28 +20,28 @@ async fn history_is_listed_by_person_facility_and_booking() {
     let mut desk = world.booking().await;
     let mut last = None;
     for _ in 0..3 {
-        let asked = v1::BookRequest { person: PERSON.to_vec().into(), ..book(&ward(HOSPITAL)) };
-        last = Some(desk.book(asked).await.expect("book a bed").into_inner());
+        let request = v1::BookRequest { person: PERSON.to_vec().into(), ..book(&ward(HOSPITAL)) };
+        last = Some(desk.book(request).await.expect("book a bed").into_inner());
     }
     let last = last.expect("three beds were booked");
     let name = last.grants[0].name.clone();
     let cancel = v1::CancelBookingRequest { name, request_id: request_id(), ..Default::default() };
     let cancelled = desk.cancel_booking(cancel).await.expect("cancel the booking").into_inner();
 
-    let by_name = ask(By::Name(last.grants[0].name.clone()));
-    let begun = Instant::now();
+    let by_name = history_request(By::Name(last.grants[0].name.clone()));
+    let started = Instant::now();
     let page = loop {
         let page = desk.list_booking_history(by_name.clone()).await.expect("a page").into_inner();
         if page.revision >= cancelled.revision {
             break page;
         }
-        assert!(begun.elapsed() < Duration::from_secs(10), "the index did not catch up");
+        assert!(started.elapsed() < Duration::from_secs(10), "the index did not catch up");
         tokio::time::sleep(Duration::from_millis(20)).await;
     };
     assert_eq!(page.histories.len(), 1);
     assert_eq!(page.histories[0].events.len(), 2, "granted and cancelled");
 
-    let mut by_person = ask(By::Person(PERSON.to_vec().into()));
+    let mut by_person = history_request(By::Person(PERSON.to_vec().into()));
     by_person.page_size = 2;
     let first = desk.list_booking_history(by_person.clone()).await.expect("a page").into_inner();
     assert_eq!(first.histories.len(), 2);
@@ -56,14 +56,16 @@ async fn history_is_listed_by_person_facility_and_booking() {
         start_time: Some((now - Duration::from_secs(3_600)).into()),
         end_time: Some((now + Duration::from_secs(3_600)).into()),
     };
-    let by_facility = ask(By::FacilityTimes(times));
-    let found = desk.list_booking_history(by_facility.clone()).await.expect("a page").into_inner();
-    assert_eq!(found.histories.len(), 3);
+    let by_facility = history_request(By::FacilityTimes(times));
+    let response =
+        desk.list_booking_history(by_facility.clone()).await.expect("a page").into_inner();
+    assert_eq!(response.histories.len(), 3);
 
     let foreign = v1::ListBookingHistoryRequest { page_token: token, ..by_facility };
-    let refused =
+    let error =
         desk.list_booking_history(foreign).await.expect_err("the token is for another query");
-    assert_eq!(reason(&refused), "PAGE_TOKEN_EXPIRED");
-    let nobody = desk.list_booking_history(ask(By::Person(Vec::new().into()))).await;
-    assert_eq!(reason(&nobody.expect_err("the person id is empty")), "INVALID_ARGUMENT");
+    assert_eq!(reason(&error), "PAGE_TOKEN_EXPIRED");
+    let empty_person =
+        desk.list_booking_history(history_request(By::Person(Vec::new().into()))).await;
+    assert_eq!(reason(&empty_person.expect_err("the person id is empty")), "INVALID_ARGUMENT");
 }

@@ -1,9 +1,9 @@
 //! Clients without gRPC: JSON over HTTP/1.1 and HTTP/2, server-sent events and browsers.
 
-use crate::tokens::{accepting, login};
+use crate::tokens::{accepting, token_claims};
 use crate::world::{World, reason, request_id, ward};
-use auth::Issuer;
-use gateway::{Budget, Settings};
+use auth::TrustedIssuer;
+use gateway::{RateLimit, Settings};
 use ledger::model::Role;
 use serde_json::{Value, json};
 use std::net::SocketAddr;
@@ -19,13 +19,13 @@ use wire::v1;
 const CLUES: &str = "OCIMB000011";
 
 /// An HTTP response: status, raw headers and body.
-struct Answer {
+struct HttpResponse {
     status: u16,
     head: String,
     body: Vec<u8>,
 }
 
-impl Answer {
+impl HttpResponse {
     fn json(&self) -> Value {
         serde_json::from_slice(&self.body).unwrap_or_else(|_| panic!("not JSON: {}", self.text()))
     }
@@ -36,8 +36,8 @@ impl Answer {
 
     /// Returns the error detail of this type.
     fn detail(&self, kind: &str) -> Value {
-        let (told, kind) = (self.json(), format!("type.googleapis.com/google.rpc.{kind}"));
-        let mut details = told["error"]["details"].as_array().into_iter().flatten();
+        let (reply, kind) = (self.json(), format!("type.googleapis.com/google.rpc.{kind}"));
+        let mut details = reply["error"]["details"].as_array().into_iter().flatten();
         details.find(|detail| detail["@type"] == *kind).cloned().unwrap_or_default()
     }
 }
@@ -57,11 +57,11 @@ async fn open_at(node: SocketAddr, line: &str, headers: &str, body: &[u8]) -> Bu
     BufReader::new(stream)
 }
 
-async fn ask_with(world: &World, line: &str, headers: &str, body: &[u8]) -> Answer {
+async fn send_raw(world: &World, line: &str, headers: &str, body: &[u8]) -> HttpResponse {
     response(open(world, line, headers, body).await).await
 }
 
-async fn response(mut stream: BufReader<TcpStream>) -> Answer {
+async fn response(mut stream: BufReader<TcpStream>) -> HttpResponse {
     let mut all = Vec::new();
     stream.read_to_end(&mut all).await.expect("read the response");
     let end = all
@@ -70,20 +70,20 @@ async fn response(mut stream: BufReader<TcpStream>) -> Answer {
         .expect("the response has a header section");
     let head = String::from_utf8_lossy(&all[..end]).to_lowercase();
     let status = head.split(' ').nth(1).and_then(|status| status.parse().ok());
-    Answer {
+    HttpResponse {
         status: status.expect("the response has a status"),
         head,
         body: all[end + 4..].to_vec(),
     }
 }
 
-async fn ask(world: &World, line: &str, body: &Value) -> Answer {
+async fn send_json(world: &World, line: &str, body: &Value) -> HttpResponse {
     let body = if body.is_null() { String::new() } else { body.to_string() };
-    ask_with(world, line, "accept-language: en\r\n", body.as_bytes()).await
+    send_raw(world, line, "accept-language: en\r\n", body.as_bytes()).await
 }
 
 async fn with_beds(settings: Settings) -> World {
-    let world = World::tuned(1, Settings { dispatch: false, ..settings }).await;
+    let world = World::with_settings(1, Settings { dispatch: false, ..settings }).await;
     world.hospital(CLUES, 2).await;
     world.report(CLUES, 1, 2).await;
     world
@@ -94,31 +94,31 @@ async fn place_is_found_and_booked_over_json() {
     let world = with_beds(Settings::default()).await;
     let search = "GET /v1/places:search?need.bed.area=BED_AREA_GENERAL\
                   &need.near.latitude=17.06&need.near.longitude=-96.72";
-    let found = ask(&world, search, &Value::Null).await;
-    assert_eq!(found.status, 200, "{}", found.text());
-    let place = found.json()["candidates"][0]["place"].clone();
+    let search_response = send_json(&world, search, &Value::Null).await;
+    assert_eq!(search_response.status, 200, "{}", search_response.text());
+    let place = search_response.json()["candidates"][0]["place"].clone();
     assert_eq!(place, ward(CLUES));
     let book = json!({ "legs": [{ "candidates": [{ "name": place }] }] });
     let key = format!("accept-language: en\r\nidempotency-key: {}\r\n", request_id());
     let text = book.to_string();
-    let first = ask_with(&world, "POST /v1/bookings", &key, text.as_bytes()).await;
-    let again = ask_with(&world, "POST /v1/bookings", &key, text.as_bytes()).await;
+    let first = send_raw(&world, "POST /v1/bookings", &key, text.as_bytes()).await;
+    let again = send_raw(&world, "POST /v1/bookings", &key, text.as_bytes()).await;
     assert_eq!((first.status, first.text()), (200, again.text()), "one request, one booking");
     let name = first.json()["grants"][0]["name"]
         .as_str()
         .expect("the response has a booking name")
         .to_owned();
-    let asked = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-    world.booking().await.get_booking(asked).await.expect("the booking is visible over gRPC");
-    let other = ask(&world, "POST /v1/bookings", &book).await;
+    let request = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
+    world.booking().await.get_booking(request).await.expect("the booking is visible over gRPC");
+    let other = send_json(&world, "POST /v1/bookings", &book).await;
     assert_ne!(
         other.json()["grants"][0]["name"],
         name,
         "a request without a key makes a new booking"
     );
-    let full = ask(&world, "POST /v1/bookings", &book).await;
+    let full = send_json(&world, "POST /v1/bookings", &book).await;
     assert_eq!((full.status, full.detail("ErrorInfo")["reason"].clone()), (409, "TAKEN".into()));
-    let cancelled = ask(&world, &format!("POST /v1/{name}:cancel"), &Value::Null).await;
+    let cancelled = send_json(&world, &format!("POST /v1/{name}:cancel"), &Value::Null).await;
     assert_eq!(cancelled.status, 200, "{}", cancelled.text());
 }
 
@@ -136,53 +136,57 @@ async fn errors_have_a_status_reason_and_localized_message() {
         ("POST /v1/bookings", json!({ "requestId": "x" }), 400, "INVALID_ARGUMENT"),
     ];
     for (line, body, status, reason) in rows {
-        let refused = ask(&world, line, &body).await;
-        let given = (refused.status, refused.detail("ErrorInfo")["reason"].clone());
-        assert_eq!(given, (status, reason.into()), "{line}: {}", refused.text());
-        assert_eq!(refused.detail("LocalizedMessage")["locale"], "en");
+        let rejected = send_json(&world, line, &body).await;
+        let actual = (rejected.status, rejected.detail("ErrorInfo")["reason"].clone());
+        assert_eq!(actual, (status, reason.into()), "{line}: {}", rejected.text());
+        assert_eq!(rejected.detail("LocalizedMessage")["locale"], "en");
     }
-    let wrong = ask(&world, "POST /v1/bookings", &json!({ "legs": [{ "place": 1 }] })).await;
-    assert_eq!(wrong.detail("BadRequest")["fieldViolations"][0]["field"], "legs[0].place");
-    let cut = ask_with(&world, "POST /v1/bookings", "", b"{").await;
+    let invalid =
+        send_json(&world, "POST /v1/bookings", &json!({ "legs": [{ "place": 1 }] })).await;
+    assert_eq!(invalid.detail("BadRequest")["fieldViolations"][0]["field"], "legs[0].place");
+    let truncated = send_raw(&world, "POST /v1/bookings", "", b"{").await;
     assert!(
-        cut.detail("LocalizedMessage")["message"].as_str().expect("a text").contains("línea 1")
+        truncated.detail("LocalizedMessage")["message"]
+            .as_str()
+            .expect("a text")
+            .contains("línea 1")
     );
     let large = vec![b' '; (4 << 20) + 1];
-    let large = ask_with(&world, "POST /v1/bookings", "", &large).await;
+    let large = send_raw(&world, "POST /v1/bookings", "", &large).await;
     assert_eq!(large.detail("ErrorInfo")["reason"], "MESSAGE_TOO_LARGE");
-    let late = ask_with(&world, "GET /v1/facilities", "grpc-timeout: 121S\r\n", b"").await;
+    let late = send_raw(&world, "GET /v1/facilities", "grpc-timeout: 121S\r\n", b"").await;
     assert_eq!(late.detail("ErrorInfo")["reason"], "DEADLINE_TOO_LONG");
 }
 
 /// JSON shares gRPC's rate limit, and reports the retry delay.
 #[tokio::test]
 async fn json_shares_the_grpc_rate_limit() {
-    let one = Budget { per_second: NonZeroU32::MIN, burst: NonZeroU32::MIN };
-    let settings = Settings { budget_per_caller: one, ..Settings::default() };
-    let world = World::unfounded(1, settings).await;
-    let asked = v1::GetStatusRequest {};
-    world.cluster().await.get_status(asked).await.expect("the first call is within the limit");
-    let refused = ask(&world, "GET /v1/cluster", &Value::Null).await;
-    assert_eq!(refused.status, 429, "{}", refused.text());
-    assert!(refused.head.contains("retry-after: 1"), "{}", refused.head);
+    let one = RateLimit { per_second: NonZeroU32::MIN, burst: NonZeroU32::MIN };
+    let settings = Settings { loopback_limit_per_caller: one, ..Settings::default() };
+    let world = World::uninitialized(1, settings).await;
+    let request = v1::GetStatusRequest {};
+    world.cluster().await.get_status(request).await.expect("the first call is within the limit");
+    let rejected = send_json(&world, "GET /v1/cluster", &Value::Null).await;
+    assert_eq!(rejected.status, 429, "{}", rejected.text());
+    assert!(rejected.head.contains("retry-after: 1"), "{}", rejected.head);
 }
 
 #[tokio::test]
 async fn server_endpoints_respond_before_bootstrap() {
-    let world = World::unfounded(1, Settings::default()).await;
+    let world = World::uninitialized(1, Settings::default()).await;
     for (path, status) in [("/", 200), ("/livez", 200), ("/readyz", 503), ("/openapi.json", 200)] {
-        let told = ask(&world, &format!("GET {path}"), &Value::Null).await;
-        assert_eq!(told.status, status, "{path}");
+        let reply = send_json(&world, &format!("GET {path}"), &Value::Null).await;
+        assert_eq!(reply.status, status, "{path}");
     }
-    let head = ask(&world, "HEAD /livez", &Value::Null).await;
+    let head = send_json(&world, "HEAD /livez", &Value::Null).await;
     assert_eq!((head.status, head.body.len()), (200, 0));
     let world = World::new(1).await;
-    assert_eq!(ask(&world, "GET /readyz", &Value::Null).await.status, 200);
+    assert_eq!(send_json(&world, "GET /readyz", &Value::Null).await.status, 200);
 }
 
 /// Returns the id and data of a stream's next event.
 async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
-    let (mut id, mut said) = (String::new(), Value::Null);
+    let (mut id, mut data) = (String::new(), Value::Null);
     loop {
         let mut line = String::new();
         let read = tokio::time::timeout(Duration::from_secs(15), stream.read_line(&mut line));
@@ -193,9 +197,9 @@ async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
         match line.trim_end().split_once(": ") {
             Some(("id", value)) => id = value.to_owned(),
             Some(("data", value)) => {
-                said = serde_json::from_str(value).expect("the event data is JSON")
+                data = serde_json::from_str(value).expect("the event data is JSON")
             }
-            _ if line.trim().is_empty() && !said.is_null() => return (id, said),
+            _ if line.trim().is_empty() && !data.is_null() => return (id, data),
             _ => {}
         }
     }
@@ -206,15 +210,15 @@ async fn watch_streams_resumable_server_sent_events() {
     let mut world = with_beds(Settings::default()).await;
     let line = "GET /v1/capacities:watch";
     let mut watch = open(&world, line, "", b"").await;
-    let (seen, first) = event(&mut watch).await;
+    let (last_id, first) = event(&mut watch).await;
     assert_eq!(first["current"]["complete"], true, "{first}");
     drop(watch);
     let outcome = world.report(CLUES, 2, 1).await;
     assert_eq!(outcome.reason(), v1::ErrorReason::Unspecified);
-    let mut resumed = open(&world, line, &format!("last-event-id: {seen}\r\n"), b"").await;
+    let mut resumed = open(&world, line, &format!("last-event-id: {last_id}\r\n"), b"").await;
     let (next, missed) = event(&mut resumed).await;
     assert!(!missed["events"]["events"].as_array().expect("events").is_empty(), "{missed}");
-    assert!(next.parse::<u64>().expect("a revision") > seen.parse::<u64>().expect("a revision"));
+    assert!(next.parse::<u64>().expect("a revision") > last_id.parse::<u64>().expect("a revision"));
     world.stop(0).await;
     let mut rest = String::new();
     resumed.read_to_string(&mut rest).await.expect("the stream ends cleanly");
@@ -225,33 +229,34 @@ async fn watch_streams_resumable_server_sent_events() {
 async fn cors_allows_only_configured_origins() {
     let site = "https://citas.example.mx";
     let settings = Settings { origins: vec![site.to_owned()], ..Settings::default() };
-    let world = World::tuned(1, Settings { dispatch: false, ..settings }).await;
-    let ours = format!("origin: {site}\r\n");
-    let asks = format!(
-        "{ours}access-control-request-method: POST\r\naccess-control-request-headers: x-grpc-web\r\n"
+    let world = World::with_settings(1, Settings { dispatch: false, ..settings }).await;
+    let origin_header = format!("origin: {site}\r\n");
+    let preflight_headers = format!(
+        "{origin_header}access-control-request-method: POST\r\naccess-control-request-headers: x-grpc-web\r\n"
     );
-    let allowed = ask_with(&world, "OPTIONS /v1/bookings", &asks, b"").await;
+    let allowed = send_raw(&world, "OPTIONS /v1/bookings", &preflight_headers, b"").await;
     assert_eq!(allowed.status, 204);
     assert!(allowed.head.contains("access-control-allow-headers: x-grpc-web"), "{}", allowed.head);
-    let told = ask_with(&world, "GET /v1/institutions", &ours, b"").await;
-    assert!(told.head.contains(&format!("access-control-allow-origin: {site}")), "{}", told.head);
+    let reply = send_raw(&world, "GET /v1/institutions", &origin_header, b"").await;
+    assert!(reply.head.contains(&format!("access-control-allow-origin: {site}")), "{}", reply.head);
     for line in ["OPTIONS /v1/bookings", "POST /v1/bookings", "GET /livez"] {
-        let other = asks.replace("citas", "otras");
-        let refused = ask_with(&world, line, &other, b"").await;
-        assert_eq!(refused.status, 403, "{line}");
-        assert!(!refused.head.contains("access-control"), "{}", refused.head);
+        let other = preflight_headers.replace("citas", "otras");
+        let rejected = send_raw(&world, line, &other, b"").await;
+        assert_eq!(rejected.status, 403, "{line}");
+        assert!(!rejected.head.contains("access-control"), "{}", rejected.head);
     }
     // gRPC-Web framing: a flag, a length and a message. Trailers are a separate frame.
-    let frames = format!("{ours}content-type: application/grpc-web+proto\r\nx-grpc-web: 1\r\n");
+    let frames =
+        format!("{origin_header}content-type: application/grpc-web+proto\r\nx-grpc-web: 1\r\n");
     let path = "POST /cupo.v1.CatalogueService/ListInstitutions";
-    let told = ask_with(&world, path, &frames, &[0; 5]).await;
-    assert_eq!(told.status, 200, "{}", told.head);
+    let reply = send_raw(&world, path, &frames, &[0; 5]).await;
+    assert_eq!(reply.status, 200, "{}", reply.head);
     assert!(
-        told.text().contains("IMB") && told.text().contains("grpc-status:0"),
+        reply.text().contains("IMB") && reply.text().contains("grpc-status:0"),
         "{}",
-        told.text()
+        reply.text()
     );
-    assert!(told.head.contains("access-control-expose-headers: grpc-status"), "{}", told.head);
+    assert!(reply.head.contains("access-control-expose-headers: grpc-status"), "{}", reply.head);
 }
 
 #[tokio::test]
@@ -263,22 +268,22 @@ async fn json_is_served_over_http_2() {
     std::future::poll_fn(|context| channel.poll_ready(context))
         .await
         .expect("the channel is ready");
-    let told = channel.call(request).await.expect("the node responds");
+    let reply = channel.call(request).await.expect("the node responds");
     assert_eq!(
-        (told.status().as_u16(), told.headers()["content-type"].as_bytes()),
+        (reply.status().as_u16(), reply.headers()["content-type"].as_bytes()),
         (200, &b"application/json"[..])
     );
 }
 
 /// Books `beds` beds at a node with an idempotency key and extra headers.
-async fn book_with_key(node: SocketAddr, key: &str, headers: &str, beds: usize) -> Answer {
+async fn book_with_key(node: SocketAddr, key: &str, headers: &str, beds: usize) -> HttpResponse {
     let legs = vec![json!({ "candidates": [{ "name": ward(CLUES) }] }); beds];
     let body = json!({ "legs": legs }).to_string();
     let headers = format!("{headers}idempotency-key: {key}\r\n");
     response(open_at(node, "POST /v1/bookings", &headers, body.as_bytes()).await).await
 }
 
-fn booking_name(booked: &Answer) -> String {
+fn booking_name(booked: &HttpResponse) -> String {
     assert_eq!(booked.status, 200, "{}", booked.text());
     booked.json()["grants"][0]["name"].as_str().expect("a name").to_owned()
 }
@@ -307,12 +312,12 @@ async fn any_idempotency_key_books_once_across_nodes() {
 
 #[tokio::test]
 async fn idempotency_keys_are_scoped_to_their_caller() {
-    let issuer = Issuer::generate("three").expect("an issuer");
+    let issuer = TrustedIssuer::generate("three").expect("an issuer");
     let world = with_beds(accepting(&issuer)).await;
     let node = world.nodes[0].address;
     let mut names = Vec::new();
     for desk in [1, 2, 1] {
-        let token = issuer.issue(&login(desk, Role::Desk)).expect("a token");
+        let token = issuer.issue(&token_claims(desk, Role::Desk)).expect("a token");
         let header = format!("authorization: Bearer {token}\r\n");
         names.push(booking_name(&book_with_key(node, "1", &header, 1).await));
     }
@@ -323,7 +328,7 @@ async fn idempotency_keys_are_scoped_to_their_caller() {
     let requests = || world.nodes[0].replica.view().request_counts();
     let before = requests();
     for line in ["POST /v1/bookings", "POST /v1/caller:signIn"] {
-        assert_ne!(ask_with(&world, line, anonymous, b"{}").await.status, 200);
+        assert_ne!(send_raw(&world, line, anonymous, b"{}").await.status, 200);
     }
     assert_eq!(requests(), before, "an anonymous key is not written to the log");
 }
@@ -333,16 +338,16 @@ async fn idempotency_keys_are_scoped_to_their_caller() {
 async fn oversized_requests_get_a_readable_response() {
     let world = World::new(1).await;
     let body = vec![b' '; 32 << 20];
-    let large = ask_with(&world, "POST /v1/bookings", "", &body).await;
+    let large = send_raw(&world, "POST /v1/bookings", "", &body).await;
     assert_eq!(large.status, 413);
     assert_eq!(large.detail("ErrorInfo")["metadata"]["maxBytes"], "4194304");
-    assert_eq!(ask_with(&world, "POST /v1/nothing", "", &body).await.status, 404);
+    assert_eq!(send_raw(&world, "POST /v1/nothing", "", &body).await.status, 404);
 
     let cookie = |bytes| format!("cookie: {}\r\n", "x".repeat(bytes));
-    let large = ask_with(&world, "GET /v1/facilities", &cookie(20_000), b"").await;
+    let large = send_raw(&world, "GET /v1/facilities", &cookie(20_000), b"").await;
     assert_eq!((large.status, &large.json()["error"]["code"]), (431, &json!(431)));
     assert!(large.text().contains("the headers exceed 16384 bytes"), "{}", large.text());
-    assert_eq!(ask_with(&world, "GET /v1/facilities", &cookie(32 << 20), b"").await.status, 431);
+    assert_eq!(send_raw(&world, "GET /v1/facilities", &cookie(32 << 20), b"").await.status, 431);
 }
 
 #[tokio::test]

@@ -9,7 +9,7 @@ fn codes(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("OCIMB{number:05}0")).collect()
 }
 
-async fn nation(count: usize) -> World {
+async fn country(count: usize) -> World {
     let world = World::new(1).await;
     let rows = codes(count).iter().map(|clues| hospital(clues, 3)).collect();
     let outcomes = world.import(rows).await;
@@ -27,20 +27,23 @@ async fn import_reports_each_row_and_supports_dry_runs() {
         v1::FacilityRecord { institution_code: "XYZ".into(), ..hospital("OCIMB000034", 3) },
         hospital("OCIMB000046", 3),
     ];
-    let trial = v1::ImportFacilitiesRequest {
+    let dry_run = v1::ImportFacilitiesRequest {
         facilities: rows.clone(),
         validate_only: true,
         request_id: request_id(),
         ..Default::default()
     };
     let mut catalogue = world.catalogue().await;
-    let tried =
-        catalogue.import_facilities(trial.clone()).await.expect("validate the import").into_inner();
+    let validated = catalogue
+        .import_facilities(dry_run.clone())
+        .await
+        .expect("validate the import")
+        .into_inner();
     let fields = |outcomes: &[v1::Outcome]| -> Vec<String> {
         outcomes.iter().map(|o| o.metadata.get("field").cloned().unwrap_or_default()).collect()
     };
-    assert_eq!(fields(&tried.outcomes), ["", "clues", "time_zone", "", ""]);
-    let real = v1::ImportFacilitiesRequest { validate_only: false, ..trial };
+    assert_eq!(fields(&validated.outcomes), ["", "clues", "time_zone", "", ""]);
+    let real = v1::ImportFacilitiesRequest { validate_only: false, ..dry_run };
     let done = catalogue.import_facilities(real.clone()).await.expect("apply the import");
     let done = done.into_inner();
     let reasons: Vec<_> = done.outcomes.iter().map(v1::Outcome::reason).collect();
@@ -58,26 +61,26 @@ async fn import_reports_each_row_and_supports_dry_runs() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = catalogue.import_facilities(many).await.expect_err("the batch is too large");
-    assert_eq!(reason(&refused), "BATCH_TOO_LARGE");
+    let error = catalogue.import_facilities(many).await.expect_err("the batch is too large");
+    assert_eq!(reason(&error), "BATCH_TOO_LARGE");
 }
 
 #[tokio::test]
 async fn pagination_survives_concurrent_readers_and_changes() {
-    let world = nation(25).await;
+    let world = country(25).await;
     let mut catalogue = world.catalogue().await;
-    let asked = v1::ListFacilitiesRequest { page_size: 10, ..Default::default() };
+    let request = v1::ListFacilitiesRequest { page_size: 10, ..Default::default() };
     // Each reader starts at a different revision.
     let mut readers = Vec::new();
     for number in 0..40 {
-        let page = catalogue.list_facilities(asked.clone()).await.expect("a page").into_inner();
+        let page = catalogue.list_facilities(request.clone()).await.expect("a page").into_inner();
         readers.push((page.next_page_token, page.facilities));
         world.hospital(&format!("OCIMB{:05}0", 100 + number), 1).await;
     }
     let expected: Vec<_> = codes(25).iter().map(|clues| format!("facilities/{clues}")).collect();
     for (mut token, mut listed) in readers {
         while !token.is_empty() {
-            let next = v1::ListFacilitiesRequest { page_token: token, ..asked.clone() };
+            let next = v1::ListFacilitiesRequest { page_token: token, ..request.clone() };
             let page =
                 catalogue.list_facilities(next).await.expect("get the next page").into_inner();
             (token, _) = (page.next_page_token, listed.extend(page.facilities));
@@ -85,20 +88,20 @@ async fn pagination_survives_concurrent_readers_and_changes() {
         let names: Vec<_> = listed.into_iter().map(|facility| facility.name).collect();
         assert_eq!((&names[..25], names.len()), (&expected[..], 65));
     }
-    let first = catalogue.list_facilities(asked.clone()).await.expect("a page").into_inner();
+    let first = catalogue.list_facilities(request.clone()).await.expect("a page").into_inner();
     let (page_token, state) = (first.next_page_token, "OC".to_owned());
-    let other = v1::ListFacilitiesRequest { page_token, state, ..asked };
-    let refused =
+    let other = v1::ListFacilitiesRequest { page_token, state, ..request };
+    let error =
         catalogue.list_facilities(other).await.expect_err("the token is for another filter");
-    assert_eq!(reason(&refused), "PAGE_TOKEN_EXPIRED");
+    assert_eq!(reason(&error), "PAGE_TOKEN_EXPIRED");
 }
 
 #[tokio::test]
 async fn facilities_are_filtered_and_found_by_alias() {
-    let world = nation(3).await;
+    let world = country(3).await;
     let mut catalogue = world.catalogue().await;
-    let mut count = async |asked: v1::ListFacilitiesRequest| {
-        let page = catalogue.list_facilities(asked).await.expect("a page").into_inner();
+    let mut count = async |request: v1::ListFacilitiesRequest| {
+        let page = catalogue.list_facilities(request).await.expect("a page").into_inner();
         page.facilities.len()
     };
     let any = v1::ListFacilitiesRequest::default;
@@ -117,15 +120,15 @@ async fn facilities_are_filtered_and_found_by_alias() {
     world.import(vec![renamed]).await;
     let get =
         v1::GetFacilityRequest { name: "facilities/OCSSA000999".into(), ..Default::default() };
-    let found = world.catalogue().await.get_facility(get).await.expect("the alias resolves");
-    let found = found.into_inner().facility.expect("the response has the facility");
-    assert_eq!(found.name, format!("facilities/{}", codes(1)[0]));
-    assert_eq!(found.services.len(), 2);
+    let response = world.catalogue().await.get_facility(get).await.expect("the alias resolves");
+    let response = response.into_inner().facility.expect("the response has the facility");
+    assert_eq!(response.name, format!("facilities/{}", codes(1)[0]));
+    assert_eq!(response.services.len(), 2);
 }
 
 #[tokio::test]
 async fn beds_slots_and_bookings_are_listed() {
-    let world = nation(3).await;
+    let world = country(3).await;
     let clues = &codes(3)[1];
     world.report(clues, 1, 3).await;
     let mut capacity = world.capacity().await;
@@ -154,11 +157,11 @@ async fn beds_slots_and_bookings_are_listed() {
         };
         capacity.publish_agenda(publish).await.expect("publish the agenda");
     }
-    let mut asked =
+    let mut request =
         v1::ListSlotsRequest { parent: service.clone(), page_size: 3, ..Default::default() };
     let mut starts = Vec::new();
     loop {
-        let page = capacity.list_slots(asked.clone()).await.expect("a page").into_inner();
+        let page = capacity.list_slots(request.clone()).await.expect("a page").into_inner();
         starts.extend(
             page.slots
                 .iter()
@@ -167,25 +170,25 @@ async fn beds_slots_and_bookings_are_listed() {
         if page.next_page_token.is_empty() {
             break;
         }
-        asked.page_token = page.next_page_token;
+        request.page_token = page.next_page_token;
     }
     let since: Vec<_> = starts.iter().map(|start| start - starts[0]).collect();
     let day = [0, 1_800, 7_200, 9_000];
     let expected: Vec<_> = [0, 86_400].iter().flat_map(|d| day.map(|at| d + at)).collect();
     assert_eq!(since, expected, "slots of both agendas are sorted by time");
-    days_are_chosen(&world, &service).await;
+    check_listing_by_day(&world, &service).await;
 
     let mut desk = world.booking().await;
     for _ in 0..3 {
         desk.book(book(&ward(clues))).await.expect("book a bed");
     }
-    let mut asked = v1::ListBookingsRequest {
+    let mut request = v1::ListBookingsRequest {
         parent: format!("facilities/{clues}"),
         page_size: 2,
         ..Default::default()
     };
-    let first = desk.list_bookings(asked.clone()).await.expect("a page").into_inner();
-    asked.page_token = first.next_page_token;
+    let first = desk.list_bookings(request.clone()).await.expect("a page").into_inner();
+    request.page_token = first.next_page_token;
     // Removing an earlier entry does not make the next page skip one.
     let cancel = v1::CancelBookingRequest {
         name: first.commitments[0].name.clone(),
@@ -193,30 +196,30 @@ async fn beds_slots_and_bookings_are_listed() {
         ..Default::default()
     };
     desk.cancel_booking(cancel).await.expect("cancel the booking");
-    let second = desk.list_bookings(asked).await.expect("a page").into_inner();
+    let second = desk.list_bookings(request).await.expect("a page").into_inner();
     let numbers = |page: &[v1::Commitment]| page.iter().map(|c| c.number).collect::<Vec<_>>();
     assert_eq!(numbers(&first.commitments), [1, 2]);
     assert_eq!((numbers(&second.commitments), second.next_page_token), (vec![3], String::new()));
 }
 
 /// Lists the days with free slots, then one day's slots, using a slot name to identify the service.
-async fn days_are_chosen(world: &World, service: &str) {
+async fn check_listing_by_day(world: &World, service: &str) {
     let mut capacity = world.capacity().await;
     let mut days = Vec::new();
-    let mut asked = v1::ListSlotsRequest {
+    let mut request = v1::ListSlotsRequest {
         parent: service.to_owned(),
         page_size: 1,
         by_day: true,
         ..Default::default()
     };
     loop {
-        let page = capacity.list_slots(asked.clone()).await.expect("a page").into_inner();
+        let page = capacity.list_slots(request.clone()).await.expect("a page").into_inner();
         assert!(page.slots.is_empty() && page.days.len() <= 1);
         days.extend(page.days);
         if page.next_page_token.is_empty() {
             break;
         }
-        asked.page_token = page.next_page_token;
+        request.page_token = page.next_page_token;
     }
     assert_eq!(days.iter().map(|day| day.free).sum::<u32>(), 8);
     assert!(days.windows(2).all(|pair| pair[0].date < pair[1].date), "{days:?}");
@@ -224,7 +227,7 @@ async fn days_are_chosen(world: &World, service: &str) {
     let weekday = LocalDate::parse(&last.date).expect("a day").weekday() as i32 + 1;
     let hours = v1::Hours { weekdays: vec![weekday], ..Default::default() };
     let chosen =
-        v1::ListSlotsRequest { parent: last.place.clone(), hours: Some(hours.clone()), ..asked };
+        v1::ListSlotsRequest { parent: last.place.clone(), hours: Some(hours.clone()), ..request };
     let chosen = v1::ListSlotsRequest { by_day: false, page_size: 0, ..chosen };
     let chosen = v1::ListSlotsRequest { page_token: String::new(), ..chosen };
     let page = capacity.list_slots(chosen).await.expect("a page").into_inner();
@@ -241,10 +244,13 @@ async fn days_are_chosen(world: &World, service: &str) {
         ..Default::default()
     };
     let mut desk = world.booking().await;
-    let found = desk.search_places(search.clone()).await.expect("search for places").into_inner();
-    let [only] = &found.candidates[..] else { panic!("expected exactly one candidate: {found:?}") };
+    let response =
+        desk.search_places(search.clone()).await.expect("search for places").into_inner();
+    let [only] = &response.candidates[..] else {
+        panic!("expected exactly one candidate: {response:?}")
+    };
     assert_eq!((&only.place, only.free), (&last.place, last.free));
     assert_eq!(only.days, std::slice::from_ref(last));
-    let refused = desk.search_places(v1::SearchPlacesRequest { days: 15, ..search }).await;
-    assert_eq!(reason(&refused.expect_err("too many days")), "INVALID_ARGUMENT");
+    let error = desk.search_places(v1::SearchPlacesRequest { days: 15, ..search }).await;
+    assert_eq!(reason(&error.expect_err("too many days")), "INVALID_ARGUMENT");
 }

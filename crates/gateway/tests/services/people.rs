@@ -10,7 +10,7 @@ use wire::v1;
 use wire::v1::person_reference::Person as Named;
 
 /// An operator of the registry.
-const ASKER: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
+const REGISTRAR: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
 
 /// Completes a fictitious CURP with its check digit.
 pub fn curp(first: &str) -> String {
@@ -41,12 +41,12 @@ fn secret(version: u8) -> String {
 
 pub fn register(curp: &str) -> v1::RegisterPersonRequest {
     let person = by_curp(curp);
-    let (author, request_id) = (Some(ASKER), request_id());
+    let (author, request_id) = (Some(REGISTRAR), request_id());
     v1::RegisterPersonRequest { person, author, request_id, ..Default::default() }
 }
 
-fn show(person: Option<v1::PersonReference>) -> v1::GetPersonRequest {
-    v1::GetPersonRequest { person, author: Some(ASKER), ..Default::default() }
+fn get_request(person: Option<v1::PersonReference>) -> v1::GetPersonRequest {
+    v1::GetPersonRequest { person, author: Some(REGISTRAR), ..Default::default() }
 }
 
 /// Returns a feed part without lines.
@@ -54,7 +54,7 @@ fn feed(sequence: u64) -> v1::FeedAffiliationsRequest {
     v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
         sequence,
-        author: Some(ASKER),
+        author: Some(REGISTRAR),
         request_id: request_id(),
         ..Default::default()
     }
@@ -77,17 +77,18 @@ fn field(status: &Status) -> String {
 
 #[tokio::test]
 async fn identifier_always_resolves_to_the_same_person() {
-    let world = World::tuned(1, keys(1)).await;
+    let world = World::with_settings(1, keys(1)).await;
     let mut people = world.people().await;
     let ana = curp("XEXA400413MOCXXXA");
-    let nobodys = v1::RegisterPersonRequest { author: None, ..register(&ana) };
-    let refused = people.register_person(nobodys).await.expect_err("the request has no author");
-    assert_eq!(reason(&refused), "ROLE_MISSING");
-    let asked = register(&ana);
+    let anonymous = v1::RegisterPersonRequest { author: None, ..register(&ana) };
+    let error = people.register_person(anonymous).await.expect_err("the request has no author");
+    assert_eq!(reason(&error), "ROLE_MISSING");
+    let request = register(&ana);
     let first =
-        people.register_person(asked.clone()).await.expect("register the person").into_inner();
+        people.register_person(request.clone()).await.expect("register the person").into_inner();
     assert_eq!(first.number.len(), 16);
-    let retried = people.register_person(asked).await.expect("retry the registration").into_inner();
+    let retried =
+        people.register_person(request).await.expect("retry the registration").into_inner();
     assert_eq!(retried, first);
     let again = people
         .register_person(register(&ana))
@@ -98,9 +99,9 @@ async fn identifier_always_resolves_to_the_same_person() {
     let other = people.register_person(register(&curp("XEXA400413HOCXXXB"))).await;
     assert_ne!(other.expect("register another person").into_inner().number, first.number);
 
-    let get = show(by_curp(&ana));
-    let found = people.get_person(get).await.expect("get the person").into_inner();
-    let person = found.person.expect("the response has the person");
+    let get = get_request(by_curp(&ana));
+    let response = people.get_person(get).await.expect("get the person").into_inner();
+    let person = response.person.expect("the response has the person");
     assert_eq!((person.standing(), person.links), (v1::Standing::Registered, 1));
 }
 
@@ -108,30 +109,30 @@ async fn identifier_always_resolves_to_the_same_person() {
 /// registered again or appear in a feed.
 #[tokio::test]
 async fn key_rotation_migrates_people_to_the_new_key() {
-    let old = World::tuned(1, keys(1)).await;
-    let edge = async |settings| World::of(serve(old.nodes[0].replica.clone(), settings).await);
-    let (both, new) = (edge(keys(2)).await, edge(keys_since(2, 2)).await);
+    let old = World::with_settings(1, keys(1)).await;
+    let gateway = async |settings| World::of(serve(old.nodes[0].replica.clone(), settings).await);
+    let (both, new) = (gateway(keys(2)).await, gateway(keys_since(2, 2)).await);
     let all = [curp("XEXA400413MOCXXXA"), curp("XEXA400413HOCXXXB")];
     let number = async |world: &World, curp: &str| {
-        let found = world.people().await.register_person(register(curp)).await;
-        found.expect("register the CURP").into_inner().number
+        let response = world.people().await.register_person(register(curp)).await;
+        response.expect("register the CURP").into_inner().number
     };
-    let known = [number(&old, &all[0]).await, number(&old, &all[1]).await];
+    let ids = [number(&old, &all[0]).await, number(&old, &all[1]).await];
 
-    assert_eq!(number(&both, &all[0]).await, known[0]);
-    let spoken_of = v1::FeedAffiliationsRequest { lines: vec![line(&all[1])], ..feed(1) };
+    assert_eq!(number(&both, &all[0]).await, ids[0]);
+    let feed_part = v1::FeedAffiliationsRequest { lines: vec![line(&all[1])], ..feed(1) };
     let fed =
-        both.people().await.feed_affiliations(spoken_of.clone()).await.expect("apply the feed");
+        both.people().await.feed_affiliations(feed_part.clone()).await.expect("apply the feed");
     assert_eq!((fed.get_ref().changed, fed.get_ref().unknown), (1, 0));
-    let again = both.people().await.feed_affiliations(spoken_of).await.expect("retry the feed");
+    let again = both.people().await.feed_affiliations(feed_part).await.expect("retry the feed");
     assert_eq!(again.into_inner(), fed.into_inner());
 
-    assert_eq!([number(&new, &all[0]).await, number(&new, &all[1]).await], known);
+    assert_eq!([number(&new, &all[0]).await, number(&new, &all[1]).await], ids);
     for curp in &all {
-        let get = show(by_curp(curp));
-        let found =
+        let get = get_request(by_curp(curp));
+        let response =
             new.people().await.get_person(get.clone()).await.expect("the new key finds the person");
-        assert_eq!(found.into_inner().person.expect("the response has the person").links, 1);
+        assert_eq!(response.into_inner().person.expect("the response has the person").links, 1);
         let lost = old
             .people()
             .await
@@ -140,8 +141,8 @@ async fn key_rotation_migrates_people_to_the_new_key() {
             .expect_err("the old key no longer finds the person");
         assert_eq!(reason(&lost), "UNKNOWN_PERSON");
         let details = lost.get_error_details();
-        let said = details.localized_message().expect("the error has a localized message");
-        assert!(said.message.starts_with("No existe esa persona"), "{said:?}");
+        let message = details.localized_message().expect("the error has a localized message");
+        assert!(message.message.starts_with("No existe esa persona"), "{message:?}");
         assert!(details.resource_info().is_none(), "the identifier is not echoed");
     }
 }
@@ -149,7 +150,7 @@ async fn key_rotation_migrates_people_to_the_new_key() {
 /// An identifier that was linked to the wrong person is unlinked again.
 #[tokio::test]
 async fn wrong_link_can_be_undone() {
-    let world = World::tuned(1, keys(1)).await;
+    let world = World::with_settings(1, keys(1)).await;
     let mut people = world.people().await;
     let (ana, eva) = (curp("XEXA400413MOCXXXA"), curp("XEXA400413MOCXXXB"));
     let anas =
@@ -161,7 +162,7 @@ async fn wrong_link_can_be_undone() {
     let link = v1::LinkPersonRequest {
         person: person(),
         identifier: by_curp(&eva),
-        author: Some(ASKER),
+        author: Some(REGISTRAR),
         request_id: request_id(),
         ..Default::default()
     };
@@ -169,7 +170,7 @@ async fn wrong_link_can_be_undone() {
     let unlink = v1::UnlinkPersonRequest {
         person: person(),
         identifier: by_curp(&eva),
-        author: Some(ASKER),
+        author: Some(REGISTRAR),
         request_id: request_id(),
         ..Default::default()
     };
@@ -184,16 +185,16 @@ async fn wrong_link_can_be_undone() {
 
 #[tokio::test]
 async fn invalid_curp_is_rejected_without_being_echoed() {
-    let world = World::tuned(1, keys(1)).await;
+    let world = World::with_settings(1, keys(1)).await;
     let mut people = world.people().await;
     let good = curp("XEXA400413MOCXXXA");
-    let mut check = async |text: &str, said: &str| {
+    let mut check = async |text: &str, message: &str| {
         let status = people.register_person(register(text)).await.expect_err("the CURP is invalid");
         assert_eq!(reason(&status), "INVALID_ARGUMENT", "{status:?}");
         assert!(field(&status).starts_with("person.curp"), "{status:?}");
         let all = format!("{status:?}");
         assert!(text.len() < 4 || !all.contains(text), "the error echoes the CURP: {all}");
-        assert!(status.message().contains(said), "{}", status.message());
+        assert!(status.message().contains(message), "{}", status.message());
     };
     check("", "18").await;
     check(&good[..17], "18").await;
@@ -205,12 +206,12 @@ async fn invalid_curp_is_rejected_without_being_echoed() {
 
 #[tokio::test]
 async fn biometric_data_is_rejected_by_field_name() {
-    let world = World::tuned(1, keys(1)).await;
+    let world = World::with_settings(1, keys(1)).await;
     let mut people = world.people().await;
-    let mut asked = register(&curp("XEXA400413MOCXXXA"));
-    let person = asked.person.as_mut().expect("the request has a person");
+    let mut request = register(&curp("XEXA400413MOCXXXA"));
+    let person = request.person.as_mut().expect("the request has a person");
     person.iris = vec![1, 2, 3].into();
-    let status = people.register_person(asked).await.expect_err("biometric data is not accepted");
+    let status = people.register_person(request).await.expect_err("biometric data is not accepted");
     assert_eq!(
         (reason(&status), field(&status)),
         ("BIOMETRIC_REFUSED".into(), "person.iris".into())
@@ -221,21 +222,22 @@ async fn biometric_data_is_rejected_by_field_name() {
 async fn without_identity_keys_only_person_ids_work() {
     let world = World::new(1).await;
     let mut people = world.people().await;
-    let asked = register(&curp("XEXA400413MOCXXXA"));
-    let status = people.register_person(asked).await.expect_err("no identity keys are configured");
+    let request = register(&curp("XEXA400413MOCXXXA"));
+    let status =
+        people.register_person(request).await.expect_err("no identity keys are configured");
     assert_eq!(reason(&status), "IDENTITY_KEYS_MISSING");
     let person = Some(v1::PersonReference {
         person: Some(Named::Number(vec![7; 16].into())),
         ..Default::default()
     });
-    let get = show(person);
+    let get = get_request(person);
     let status = people.get_person(get).await.expect_err("the person id is unknown");
     assert_eq!(reason(&status), "UNKNOWN_PERSON");
 }
 
 #[tokio::test]
 async fn feed_parts_are_applied_in_sequence() {
-    let world = World::tuned(1, keys(1)).await;
+    let world = World::with_settings(1, keys(1)).await;
     let mut people = world.people().await;
     let feed = |sequence: u64, coverage: v1::Coverage| {
         let line = line(&curp("XEXA400413MOCXXXA"));
@@ -257,9 +259,9 @@ async fn feed_parts_are_applied_in_sequence() {
     let feeds = people.get_feeds(v1::GetFeedsRequest::default()).await.expect("get the feeds");
     assert_eq!(feeds.into_inner().feeds[0].sequence, 2);
 
-    let mut wrong = feed(3, v1::Coverage::Active);
-    wrong.lines[0].from_date = "13/04/2026".into();
-    let status = people.feed_affiliations(wrong).await.expect_err("the date is invalid");
+    let mut invalid = feed(3, v1::Coverage::Active);
+    invalid.lines[0].from_date = "13/04/2026".into();
+    let status = people.feed_affiliations(invalid).await.expect_err("the date is invalid");
     assert_eq!(field(&status), "lines[0].from_date");
     let mut many = feed(3, v1::Coverage::Active);
     many.lines = vec![many.lines[0].clone(); 257];
@@ -273,10 +275,10 @@ async fn feed_parts_are_applied_in_sequence() {
 /// by the old person id reports the erasure.
 #[tokio::test]
 async fn erased_person_is_unknown_at_a_counter() {
-    let world = World::tuned(1, keys(1)).await;
+    let world = World::with_settings(1, keys(1)).await;
     world.put_institution("IMS").await;
     let mut people = world.people().await;
-    let (ana, nobody) = (curp("XEXA400413MOCXXXA"), curp("XEXA400413HOCXXXB"));
+    let (ana, unregistered) = (curp("XEXA400413MOCXXXA"), curp("XEXA400413HOCXXXB"));
     let number = people
         .register_person(register(&ana))
         .await
@@ -285,16 +287,16 @@ async fn erased_person_is_unknown_at_a_counter() {
         .number;
     let erase = v1::ErasePersonRequest {
         person: by_curp(&ana),
-        author: Some(ASKER),
+        author: Some(REGISTRAR),
         request_id: request_id(),
         ..Default::default()
     };
     people.erase_person(erase).await.expect("no booking depends on her consent");
-    let mut ask = async |person: Option<v1::PersonReference>| {
-        let asked =
+    let mut verify = async |person: Option<v1::PersonReference>| {
+        let request =
             v1::VerifyRequest { person, institution_code: "IMS".into(), ..Default::default() };
-        let told = people.verify(asked).await.expect("verify the person").into_inner();
-        v1::VerifyResponse { staleness_milliseconds: 0, ..told }
+        let verified = people.verify(request).await.expect("verify the person").into_inner();
+        v1::VerifyResponse { staleness_milliseconds: 0, ..verified }
     };
     let by_number = |bytes: Vec<u8>| {
         Some(v1::PersonReference {
@@ -302,12 +304,12 @@ async fn erased_person_is_unknown_at_a_counter() {
             ..Default::default()
         })
     };
-    let unknown = ask(by_curp(&nobody)).await;
+    let unknown = verify(by_curp(&unregistered)).await;
     assert_eq!(unknown.reason(), v1::ErrorReason::UnknownPerson);
     assert!(unknown.number.is_empty() && !unknown.permitted && unknown.standing == 0);
-    assert_eq!(ask(by_curp(&ana)).await, unknown);
-    assert_eq!(ask(by_number(vec![7; 16])).await, unknown);
-    let erased = ask(by_number(number.to_vec())).await;
+    assert_eq!(verify(by_curp(&ana)).await, unknown);
+    assert_eq!(verify(by_number(vec![7; 16])).await, unknown);
+    let erased = verify(by_number(number.to_vec())).await;
     assert_eq!(erased.reason(), v1::ErrorReason::PersonErased);
     assert!(erased.number.is_empty() && !erased.permitted && erased.standing == 0);
 }

@@ -11,7 +11,7 @@ use wire::v1::audit_service_client::AuditServiceClient;
 
 pub const HOSPITAL: &str = "OCIMB000010";
 /// Time allowed for the index to catch up.
-const PATIENCE: std::time::Duration = std::time::Duration::from_secs(10);
+const INDEX_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(10);
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
 pub const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 };
@@ -21,9 +21,9 @@ pub const FACILITY: v1::Author = v1::Author { principal: 6, role: v1::Role::Faci
 /// and an emergency permits booking.
 pub fn policy() -> v1::Policy {
     use v1::{BasisKind, Deed, Purpose};
-    let rule = |basis: BasisKind, deeds: &[Deed], purposes: &[Purpose]| v1::Rule {
+    let rule = |basis: BasisKind, actions: &[Deed], purposes: &[Purpose]| v1::Rule {
         basis: basis.into(),
-        deeds: deeds.iter().map(|deed| *deed as i32).collect(),
+        deeds: actions.iter().map(|action| *action as i32).collect(),
         purposes: purposes.iter().map(|purpose| *purpose as i32).collect(),
         ..Default::default()
     };
@@ -49,14 +49,14 @@ pub fn policy() -> v1::Policy {
 }
 
 /// An IMB hospital with four free beds, and Ana, who is covered by IMS.
-pub struct Story {
+pub struct Scenario {
     pub world: World,
     ana: String,
     pub number: Bytes,
 }
 
-pub async fn story() -> Story {
-    let world = World::tuned(1, keys(1)).await;
+pub async fn scenario() -> Scenario {
+    let world = World::with_settings(1, keys(1)).await;
     world.put_institution("IMS").await;
     world.hospital(HOSPITAL, 8).await;
     world.report(HOSPITAL, 1, 4).await;
@@ -91,10 +91,10 @@ pub async fn story() -> Story {
         ..Default::default()
     };
     people.feed_affiliations(feed).await.expect("apply the feed");
-    Story { world, ana, number }
+    Scenario { world, ana, number }
 }
 
-impl Story {
+impl Scenario {
     /// Returns a reference to Ana by person id.
     pub fn by_number(&self) -> Option<v1::PersonReference> {
         let person = Some(v1::person_reference::Person::Number(self.number.clone()));
@@ -112,18 +112,18 @@ impl Story {
     }
 
     async fn verify(&self, institution: &str) -> v1::VerifyResponse {
-        let asked = v1::VerifyRequest {
+        let request = v1::VerifyRequest {
             person: by_curp(&self.ana),
             institution_code: institution.into(),
             ..Default::default()
         };
-        self.world.people().await.verify(asked).await.expect("verify the person").into_inner()
+        self.world.people().await.verify(request).await.expect("verify the person").into_inner()
     }
 
     pub async fn permissions(&self) -> v1::GetPermissionsResponse {
         let (person, author) = (by_curp(&self.ana), Some(CITIZEN));
-        let asked = v1::GetPermissionsRequest { person, author, ..Default::default() };
-        let consents = self.world.consents().await.get_permissions(asked).await;
+        let request = v1::GetPermissionsRequest { person, author, ..Default::default() };
+        let consents = self.world.consents().await.get_permissions(request).await;
         consents.expect("get the permissions").into_inner()
     }
 
@@ -139,7 +139,7 @@ impl Story {
     }
 
     /// Grants Ana's consent for the hospital to read her documents, and returns its id.
-    pub async fn shows_her_documents(&self) -> u64 {
+    pub async fn grant_document_consent(&self) -> u64 {
         let grant = v1::GrantConsentRequest {
             person: by_curp(&self.ana),
             scope: Some(v1::Scope {
@@ -158,32 +158,35 @@ impl Story {
     }
 
     /// Waits for the first matching person event in the journal.
-    pub async fn event(&self, wanted: impl Fn(&v1::Event) -> bool) -> v1::PersonChange {
+    pub async fn event(&self, is_match: impl Fn(&v1::Event) -> bool) -> v1::PersonChange {
         let mut auditor = AuditServiceClient::new(self.world.channel(0).await);
-        let asked = v1::TailEventsRequest { follow: true, ..Default::default() };
-        let mut told = auditor.tail_events(asked).await.expect("open the stream").into_inner();
-        let found = async {
+        let request = v1::TailEventsRequest { follow: true, ..Default::default() };
+        let mut received =
+            auditor.tail_events(request).await.expect("open the stream").into_inner();
+        let matching = async {
             loop {
-                let events = told
+                let events = received
                     .message()
                     .await
                     .expect("the stream has no error")
                     .expect("the stream is still open")
                     .events;
-                let found = events.into_iter().filter(|event| wanted(event));
-                let mut found = found.filter_map(|event| match event.happening {
+                let matching = events.into_iter().filter(|event| is_match(event));
+                let mut matching = matching.filter_map(|event| match event.happening {
                     Some(v1::event::Happening::Person(change)) => Some(change),
                     _ => None,
                 });
-                if let Some(change) = found.next() {
+                if let Some(change) = matching.next() {
                     return change;
                 }
             }
         };
-        tokio::time::timeout(PATIENCE, found).await.expect("the event is journalled in time")
+        tokio::time::timeout(INDEX_TIMEOUT, matching)
+            .await
+            .expect("the event is journalled in time")
     }
 
-    pub async fn withdraws(&self, consent: u64) {
+    pub async fn revoke(&self, consent: u64) {
         let revoke = v1::RevokeConsentRequest {
             id: consent,
             given: Some(app()),
@@ -195,18 +198,18 @@ impl Story {
     }
 
     /// Holds a place with a consent request, which Ana then grants.
-    pub async fn permitted(&self) -> v1::GrantResponse {
-        let asking = v1::CreateHoldRequest { ask_person: true, ..self.hold() };
+    pub async fn hold_with_consent(&self) -> v1::GrantResponse {
+        let with_consent_request = v1::CreateHoldRequest { ask_person: true, ..self.hold() };
         let held = self
             .world
             .booking()
             .await
-            .create_hold(asking)
+            .create_hold(with_consent_request)
             .await
             .expect("hold the place pending consent");
-        let asked = self.permissions().await.requests.remove(0);
+        let request = self.permissions().await.requests.remove(0);
         let yes = v1::AnswerConsentRequestRequest {
-            id: asked.id,
+            id: request.id,
             granted: true,
             until_time: Some(later(86_400)),
             given: Some(app()),
@@ -235,14 +238,14 @@ pub fn later(seconds: i64) -> Timestamp {
 
 #[tokio::test]
 async fn verification_discloses_nothing_without_a_legal_basis() {
-    let story = story().await;
-    let own = story.verify("IMS").await;
+    let scenario = scenario().await;
+    let own = scenario.verify("IMS").await;
     assert!(own.permitted && own.basis.is_none());
     assert_eq!(
         (own.since_date.as_str(), &own.institution_codes[..]),
         ("2020-01-01", &["IMS".into()][..])
     );
-    let other = story.verify("IMB").await;
+    let other = scenario.verify("IMB").await;
     assert_eq!(other.reason(), v1::ErrorReason::NeedsPermission);
     let nothing = v1::VerifyResponse {
         reason: other.reason,
@@ -257,90 +260,100 @@ async fn verification_discloses_nothing_without_a_legal_basis() {
 /// With consent, the start date is the day on which it was given.
 #[tokio::test]
 async fn verification_reports_the_start_date_of_a_consent() {
-    let story = story().await;
+    let scenario = scenario().await;
     let today = || {
         let now = u64::try_from(later(0).seconds).expect("the clock is after 1970");
         wire::time::day_text(Day::of(Moment::from_seconds(now)))
     };
     let before = today();
-    story.permitted().await;
-    let asked = v1::VerifyRequest {
-        person: by_curp(&story.ana),
+    scenario.hold_with_consent().await;
+    let request = v1::VerifyRequest {
+        person: by_curp(&scenario.ana),
         institution_code: "IMB".into(),
         purpose: v1::Purpose::Booking.into(),
         author: Some(DESK),
         ..Default::default()
     };
-    let told =
-        story.world.people().await.verify(asked).await.expect("verify the person").into_inner();
-    let kind = told.basis.as_ref().map(v1::Basis::kind);
-    assert_eq!((told.permitted, kind), (true, Some(v1::BasisKind::Consent)), "{told:?}");
-    assert!([before, today()].contains(&told.since_date), "{told:?}");
+    let received = scenario
+        .world
+        .people()
+        .await
+        .verify(request)
+        .await
+        .expect("verify the person")
+        .into_inner();
+    let kind = received.basis.as_ref().map(v1::Basis::kind);
+    assert_eq!((received.permitted, kind), (true, Some(v1::BasisKind::Consent)), "{received:?}");
+    assert!([before, today()].contains(&received.since_date), "{received:?}");
 }
 
 /// In a batch, a mistyped CURP and a read that needs an author each get their own error, without
 /// failing the others.
 #[tokio::test]
 async fn failed_verification_does_not_fail_the_batch() {
-    let story = story().await;
-    let consent = story.permitted().await;
+    let scenario = scenario().await;
+    let consent = scenario.hold_with_consent().await;
     assert!(!consent.grants.is_empty());
-    let ask = |curp: &str, institution: &str| v1::VerifyRequest {
+    let verify_request = |curp: &str, institution: &str| v1::VerifyRequest {
         person: by_curp(curp),
         institution_code: institution.into(),
         purpose: v1::Purpose::Booking.into(),
         ..Default::default()
     };
     let requests = vec![
-        ask("XEXA40", "IMS"),
-        ask(&story.ana, "IMB"),
-        ask(&curp("XEXA400413HOCXXXB"), "IMS"),
-        ask(&story.ana, "IMS"),
+        verify_request("XEXA40", "IMS"),
+        verify_request(&scenario.ana, "IMB"),
+        verify_request(&curp("XEXA400413HOCXXXB"), "IMS"),
+        verify_request(&scenario.ana, "IMS"),
     ];
-    let asked = v1::VerifyManyRequest { requests, consistency: None };
-    let room = story.world.people().await.verify_many(asked).await.expect("verify the batch");
-    let room = room.into_inner().responses;
-    let why: Vec<_> = room.iter().map(|one| (one.permitted, one.reason())).collect();
+    let request = v1::VerifyManyRequest { requests, consistency: None };
+    let batch = scenario.world.people().await.verify_many(request).await.expect("verify the batch");
+    let batch = batch.into_inner().responses;
+    let reasons: Vec<_> = batch.iter().map(|item| (item.permitted, item.reason())).collect();
     use v1::ErrorReason::{InvalidArgument, RoleMissing, UnknownPerson, Unspecified};
-    let told = [
+    let received = [
         (false, InvalidArgument),
         (false, RoleMissing),
         (false, UnknownPerson),
         (true, Unspecified),
     ];
-    assert_eq!(why, told);
-    assert_eq!(room[0].metadata["field"], "requests[0].person.curp");
+    assert_eq!(reasons, received);
+    assert_eq!(batch[0].metadata["field"], "requests[0].person.curp");
 }
 
 #[tokio::test]
 async fn cross_institution_hold_waits_for_consent() {
-    let story = story().await;
-    let mut desk = story.world.booking().await;
-    let refused = desk.create_hold(story.hold()).await.expect_err("there is no legal basis");
-    assert_eq!(reason(&refused), "NEEDS_PERMISSION");
+    let scenario = scenario().await;
+    let mut desk = scenario.world.booking().await;
+    let error = desk.create_hold(scenario.hold()).await.expect_err("there is no legal basis");
+    assert_eq!(reason(&error), "NEEDS_PERMISSION");
 
-    let asking = v1::CreateHoldRequest { ask_person: true, ..story.hold() };
-    let held = desk.create_hold(asking).await.expect("hold the place pending consent").into_inner();
-    let waiting = story.confirm(&held).await.expect_err("the consent request is unanswered");
+    let with_consent_request = v1::CreateHoldRequest { ask_person: true, ..scenario.hold() };
+    let held = desk
+        .create_hold(with_consent_request)
+        .await
+        .expect("hold the place pending consent")
+        .into_inner();
+    let waiting = scenario.confirm(&held).await.expect_err("the consent request is unanswered");
     assert_eq!(reason(&waiting), "AWAITING_ANSWER");
-    let asked = story.permissions().await.requests.remove(0);
-    assert_eq!(asked.holds, [held.grants[0].name.clone()]);
+    let request = scenario.permissions().await.requests.remove(0);
+    assert_eq!(request.holds, [held.grants[0].name.clone()]);
     let no = v1::AnswerConsentRequestRequest {
-        id: asked.id,
+        id: request.id,
         given: Some(app()),
         author: Some(CITIZEN),
         request_id: request_id(),
         ..Default::default()
     };
-    let answered = story.world.consents().await.answer_consent_request(no).await;
+    let answered = scenario.world.consents().await.answer_consent_request(no).await;
     assert_eq!(answered.expect("decline the consent request").into_inner().released, 1);
     assert_eq!(
-        reason(&story.confirm(&held).await.expect_err("the hold was released")),
+        reason(&scenario.confirm(&held).await.expect_err("the hold was released")),
         "ALREADY_ENDED"
     );
 
-    let held = story.permitted().await;
-    story.confirm(&held).await.expect("confirm after consent");
+    let held = scenario.hold_with_consent().await;
+    scenario.confirm(&held).await.expect("confirm after consent");
     let name = held.grants[0].name.replace("holds", "bookings");
     let get = v1::GetBookingRequest { name, consistency: None };
     let booked = desk.get_booking(get).await.expect("get the booking").into_inner();
@@ -354,10 +367,10 @@ async fn cross_institution_hold_waits_for_consent() {
 
 #[tokio::test]
 async fn revoked_consent_applies_at_once_and_needs_a_decision() {
-    let story = story().await;
-    let held = story.permitted().await;
-    story.confirm(&held).await.expect("confirm after consent");
-    let consent = story.permissions().await.consents.remove(0);
+    let scenario = scenario().await;
+    let held = scenario.hold_with_consent().await;
+    scenario.confirm(&held).await.expect("confirm after consent");
+    let consent = scenario.permissions().await.consents.remove(0);
     assert_eq!(consent.commitments.len(), 1);
     let revoke = v1::RevokeConsentRequest {
         id: consent.id,
@@ -366,17 +379,17 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
         request_id: request_id(),
         ..Default::default()
     };
-    let mut consents = story.world.consents().await;
+    let mut consents = scenario.world.consents().await;
     let withdrawn =
         consents.revoke_consent(revoke.clone()).await.expect("revoke the consent").into_inner();
     assert_eq!((withdrawn.kept, withdrawn.released, withdrawn.undecided), (0, 0, 1));
     let again = v1::RevokeConsentRequest { request_id: request_id(), ..revoke };
     assert_eq!(reason(&consents.revoke_consent(again).await.expect_err("once")), "CONSENT_OVER");
-    let mut desk = story.world.booking().await;
-    let refused = desk.create_hold(story.hold()).await.expect_err("the consent is revoked");
-    assert_eq!(reason(&refused), "NEEDS_PERMISSION");
+    let mut desk = scenario.world.booking().await;
+    let error = desk.create_hold(scenario.hold()).await.expect_err("the consent is revoked");
+    assert_eq!(reason(&error), "NEEDS_PERMISSION");
 
-    let waiting = story.permissions().await.undecided.remove(0);
+    let waiting = scenario.permissions().await.undecided.remove(0);
     assert!(waiting.undecided_time.is_some());
     let decide = v1::DecideBookingRequest {
         name: waiting.name,
@@ -389,32 +402,32 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
     let decided =
         consents.decide_booking(decide).await.expect("decide on the booking").into_inner();
     assert_eq!((decided.kept, decided.released), (1, 0));
-    assert!(story.permissions().await.undecided.is_empty());
+    assert!(scenario.permissions().await.undecided.is_empty());
 }
 
 #[tokio::test]
 async fn emergency_crosses_institutions_and_needs_justification() {
-    let story = story().await;
-    let mut desk = story.world.booking().await;
-    let yellow = v1::CreateHoldRequest { triage: v1::Triage::Yellow.into(), ..story.hold() };
+    let scenario = scenario().await;
+    let mut desk = scenario.world.booking().await;
+    let yellow = v1::CreateHoldRequest { triage: v1::Triage::Yellow.into(), ..scenario.hold() };
     assert_eq!(
         reason(&desk.create_hold(yellow).await.expect_err("yellow is not an emergency")),
         "NEEDS_PERMISSION"
     );
-    let nobody =
-        v1::CreateHoldRequest { triage: v1::Triage::Red.into(), author: None, ..story.hold() };
-    let refused = desk.create_hold(nobody).await.expect_err("an emergency needs an author");
-    assert_eq!(reason(&refused), "NEEDS_PERMISSION");
-    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..story.hold() };
+    let anonymous =
+        v1::CreateHoldRequest { triage: v1::Triage::Red.into(), author: None, ..scenario.hold() };
+    let error = desk.create_hold(anonymous).await.expect_err("an emergency needs an author");
+    assert_eq!(reason(&error), "NEEDS_PERMISSION");
+    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold() };
     let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
-    story.confirm(&held).await.expect("confirm the emergency hold");
+    scenario.confirm(&held).await.expect("confirm the emergency hold");
 
-    let mut policies = story.world.policies().await;
+    let mut policies = scenario.world.policies().await;
     let list = v1::ListJustificationsRequest { author: Some(DESK), ..Default::default() };
-    let nobodys = v1::ListJustificationsRequest::default();
-    let refused =
-        policies.list_justifications(nobodys).await.expect_err("the request has no author");
-    assert_eq!(reason(&refused), "ROLE_MISSING");
+    let anonymous = v1::ListJustificationsRequest::default();
+    let error =
+        policies.list_justifications(anonymous).await.expect_err("the request has no author");
+    assert_eq!(reason(&error), "ROLE_MISSING");
     let owed = policies
         .list_justifications(list.clone())
         .await
@@ -438,18 +451,18 @@ async fn emergency_crosses_institutions_and_needs_justification() {
     assert!(owed.justifications.is_empty());
 
     // After an emergency declared in error, the patient decides on the booking.
-    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..story.hold() };
+    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold() };
     let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
-    story.confirm(&held).await.expect("confirm the emergency hold");
+    scenario.confirm(&held).await.expect("confirm the emergency hold");
     let owed =
         policies.list_justifications(list).await.expect("list the justifications").into_inner();
     let reason = v1::JustificationReason::DeclaredInError.into();
     let id = owed.justifications[0].id;
     let error = v1::JustifyRequest { id, reason, request_id: request_id(), ..justify };
     policies.justify(error).await.expect("report the declaration as an error");
-    let waiting = story.permissions().await.undecided;
+    let waiting = scenario.permissions().await.undecided;
     let waiting: Vec<_> =
-        waiting.iter().map(|one| (one.id, one.undecided_time.is_some())).collect();
+        waiting.iter().map(|item| (item.id, item.undecided_time.is_some())).collect();
     assert_eq!(waiting, [(held.grants[0].id, true)]);
 }
 
@@ -457,43 +470,48 @@ async fn emergency_crosses_institutions_and_needs_justification() {
 /// person.
 #[tokio::test]
 async fn read_of_a_persons_history_is_journalled() {
-    let story = story().await;
-    let by = v1::list_booking_history_request::By::Person(story.number.clone());
+    let scenario = scenario().await;
+    let by = v1::list_booking_history_request::By::Person(scenario.number.clone());
     let history = |author, institution: &str| v1::ListBookingHistoryRequest {
         by: Some(by.clone()),
         author,
         institution_code: institution.to_owned(),
         ..Default::default()
     };
-    let mut desk = story.world.booking().await;
-    let refused =
+    let mut desk = scenario.world.booking().await;
+    let error =
         desk.list_booking_history(history(None, "")).await.expect_err("the request has no author");
-    assert_eq!(reason(&refused), "ROLE_MISSING");
-    for (institution, why) in [("", "ROLE_MISSING"), ("IMB", "NEEDS_PERMISSION")] {
-        let asked = history(Some(DESK), institution);
-        let refused =
-            desk.list_booking_history(asked).await.expect_err("the desk has no legal basis");
-        assert_eq!(reason(&refused), why);
+    assert_eq!(reason(&error), "ROLE_MISSING");
+    for (institution, reasons) in [("", "ROLE_MISSING"), ("IMB", "NEEDS_PERMISSION")] {
+        let request = history(Some(DESK), institution);
+        let error =
+            desk.list_booking_history(request).await.expect_err("the desk has no legal basis");
+        assert_eq!(reason(&error), reasons);
     }
     desk.list_booking_history(history(Some(DESK), "IMS"))
         .await
         .expect("her own institution may read");
 
-    let seen =
-        |author| v1::WhoSawRequest { person: story.number.clone(), author, ..Default::default() };
-    let mut auditor = AuditServiceClient::new(story.world.channel(0).await);
-    let refused = auditor.who_saw(seen(None)).await.expect_err("the request has no author");
-    assert_eq!(reason(&refused), "ROLE_MISSING");
-    let told = v1::TailEventsRequest { person: story.number.clone(), ..Default::default() };
-    let refused = auditor.tail_events(told).await.expect_err("the request has no author");
-    assert_eq!(reason(&refused), "ROLE_MISSING");
-    let begun = Instant::now();
+    let access_log_request = |author| v1::WhoSawRequest {
+        person: scenario.number.clone(),
+        author,
+        ..Default::default()
+    };
+    let mut auditor = AuditServiceClient::new(scenario.world.channel(0).await);
+    let error =
+        auditor.who_saw(access_log_request(None)).await.expect_err("the request has no author");
+    assert_eq!(reason(&error), "ROLE_MISSING");
+    let received = v1::TailEventsRequest { person: scenario.number.clone(), ..Default::default() };
+    let error = auditor.tail_events(received).await.expect_err("the request has no author");
+    assert_eq!(reason(&error), "ROLE_MISSING");
+    let started = Instant::now();
     loop {
-        let told = auditor.who_saw(seen(Some(CITIZEN))).await.expect("the index is open");
-        if told.into_inner().events.iter().any(|event| event.author == Some(DESK)) {
+        let received =
+            auditor.who_saw(access_log_request(Some(CITIZEN))).await.expect("the index is open");
+        if received.into_inner().events.iter().any(|event| event.author == Some(DESK)) {
             break;
         }
-        assert!(begun.elapsed() < PATIENCE, "the index did not catch up");
+        assert!(started.elapsed() < INDEX_TIMEOUT, "the index did not catch up");
         tokio::time::sleep(std::time::Duration::from_millis(20)).await;
     }
 }
@@ -501,15 +519,15 @@ async fn read_of_a_persons_history_is_journalled() {
 /// An institution is denied immediately, and the person can later see the attempt.
 #[tokio::test]
 async fn denied_verification_is_journalled() {
-    let story = story().await;
-    assert!(!story.verify("IMB").await.permitted);
+    let scenario = scenario().await;
+    assert!(!scenario.verify("IMB").await.permitted);
     let denied = |event: &v1::Event| match &event.happening {
         Some(v1::event::Happening::Person(change)) => {
             change.kind() == v1::person_change::Kind::Denied
         }
         _ => false,
     };
-    let tried = story.event(denied).await;
+    let tried = scenario.event(denied).await;
     assert_eq!((tried.institution_code.as_str(), tried.deed()), ("IMB", v1::Deed::Disclose));
-    assert_eq!(tried.person, story.number);
+    assert_eq!(tried.person, scenario.number);
 }

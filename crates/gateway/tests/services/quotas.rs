@@ -1,7 +1,7 @@
 //! The slots that each caller can see, and when a teleconsultation's link is revealed.
 
-use crate::appointments::{DESK, asked};
-use crate::schedules::{ROOM, clinic, hour, soon};
+use crate::appointments::{DESK, change_request};
+use crate::schedules::{ROOM, clinic, eventually, hour};
 use crate::world::{World, book, hospital, leg, reason, request_id};
 use calendar::Zone;
 use tonic::Request;
@@ -11,7 +11,7 @@ const ZONE: &str = "America/Tijuana";
 const REMOTE: &str = "facilities/OCIMB000010/services/room";
 
 /// Wraps a message in a request from a desk at this service's facility.
-fn at<T>(service: &str, message: T) -> Request<T> {
+fn at_counter<T>(service: &str, message: T) -> Request<T> {
     let mut request = Request::new(message);
     let clues = service.split('/').nth(1).expect("the service name includes a facility");
     for (key, value) in [("x-cupo-author", "desk:1"), ("x-cupo-facility", clues)] {
@@ -23,7 +23,14 @@ fn at<T>(service: &str, message: T) -> Request<T> {
 /// Returns the slots listed at a service's own counter.
 async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
     let asked = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
-    world.capacity().await.list_slots(at(service, asked)).await.expect("a list").into_inner().slots
+    world
+        .capacity()
+        .await
+        .list_slots(at_counter(service, asked))
+        .await
+        .expect("a list")
+        .into_inner()
+        .slots
 }
 
 #[tokio::test]
@@ -42,24 +49,27 @@ async fn reserved_slots_are_hidden_from_other_callers() {
     for (author, expected) in [(None, (10, 1)), (DESK, (9, 2))] {
         let asked =
             v1::SearchPlacesRequest { need: Some(need.clone()), author, ..Default::default() };
-        let found = booking.search_places(asked).await.expect("a search").into_inner().candidates;
-        assert_eq!((hour(ZONE, found[0].start_time), found[0].free), expected);
+        let response =
+            booking.search_places(asked).await.expect("a search").into_inner().candidates;
+        assert_eq!((hour(ZONE, response[0].start_time), response[0].free), expected);
     }
-    let kept = listed(&world, ROOM).await.remove(0);
-    assert_eq!(kept.quota(), v1::Quota::Desk);
+    let reserved = listed(&world, ROOM).await.remove(0);
+    assert_eq!(reserved.quota(), v1::Quota::Desk);
     assert_eq!(
-        reason(&booking.book(book(&kept.name)).await.expect_err("the slot is reserved for desks")),
+        reason(
+            &booking.book(book(&reserved.name)).await.expect_err("the slot is reserved for desks")
+        ),
         "OTHER_QUOTA"
     );
 
     let citizen = Some(v1::Author { principal: 2, role: v1::Role::Citizen.into() });
-    let join = asked!(JoinWaitingListRequest {
+    let join = change_request!(JoinWaitingListRequest {
         service: ROOM.into(),
         person: vec![1; 16].into(),
         author: citizen
     });
     booking.join_waiting_list(join).await.expect("join the waiting list");
-    let offer = soon(async || {
+    let offer = eventually(async || {
         let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
         booking.get_waiting_list(asked).await.expect("a list").into_inner().waiters.remove(0).offer
     });
@@ -80,11 +90,12 @@ async fn counter_sees_slots_of_the_current_session() {
         capacity: 1,
         ..Default::default()
     };
-    let publish = asked!(PublishAgendaRequest { service: ROOM.into(), shape: Some(shape) });
+    let publish =
+        change_request!(PublishAgendaRequest { service: ROOM.into(), shape: Some(shape) });
     world.capacity().await.publish_agenda(publish).await.expect("the agenda has not ended");
     let own = listed(&world, ROOM).await;
     assert_eq!(own[2..], crate::schedules::slots(&world).await);
-    world.booking().await.book(at(ROOM, book(&own[0].name))).await.expect("book the slot");
+    world.booking().await.book(at_counter(ROOM, book(&own[0].name))).await.expect("book the slot");
 }
 
 /// Sets up a clinic and, in another time zone, a specialist whose day-long slots start in ten
@@ -106,7 +117,7 @@ async fn remote() -> (World, v1::PublishScheduleRequest) {
         on_holidays: true,
         ..Default::default()
     };
-    let hours = asked!(PublishScheduleRequest {
+    let hours = change_request!(PublishScheduleRequest {
         service: REMOTE.into(),
         shifts: vec![shift],
         video_link: Some("https://video.example/{room}".into()),
@@ -124,33 +135,34 @@ async fn video_link_is_unique_and_revealed_only_on_time() {
     let start = |slot: &v1::Slot| slot.start_time.map(|time| time.seconds);
     let then =
         slots.iter().rfind(|slot| start(slot) <= start(&room)).expect("every day has a slot");
-    let both = asked!(BookRequest { legs: vec![leg(&room.name), leg(&then.name)] });
+    let both = change_request!(BookRequest { legs: vec![leg(&room.name), leg(&then.name)] });
     for asked in [book(&slots[0].name), book(&slots[0].name), both] {
         desk.book(asked).await.expect("book the slots");
     }
-    let told = async |id: u64| {
+    let teleconsultation = async |id: u64| {
         let asked = v1::GetBookingRequest { name: format!("bookings/{id}"), consistency: None };
-        let found = world.booking().await.get_booking(asked).await.expect("get the booking");
-        found.into_inner().teleconsultation.expect("the booking is a teleconsultation")
+        let response = world.booking().await.get_booking(asked).await.expect("get the booking");
+        response.into_inner().teleconsultation.expect("the booking is a teleconsultation")
     };
-    let (one, other, later) = (told(0).await, told(1).await, told(2).await);
+    let (one, other, later) =
+        (teleconsultation(0).await, teleconsultation(1).await, teleconsultation(2).await);
     assert!(
         one.video_link.starts_with("https://video.example/") && one.video_link != other.video_link
     );
     assert_eq!((&*later.video_link, &*later.telephone, later.has_contact), ("", "", true));
-    let zones: Vec<_> = later.sides.iter().map(|side| &*side.time_zone).collect();
+    let zones: Vec<_> = later.sides.iter().map(|participant| &*participant.time_zone).collect();
     assert_eq!(zones, ["America/Mexico_City", ZONE]);
 
-    let by_telephone = asked!(SetModalityRequest {
+    let by_telephone = change_request!(SetModalityRequest {
         name: "bookings/0".into(),
         modality: v1::Modality::Telephone.into(),
         author: DESK
     });
     desk.set_modality(by_telephone).await.expect("switch to telephone");
-    desk.cancel_booking(asked!(CancelBookingRequest { name: "bookings/1".into() }))
+    desk.cancel_booking(change_request!(CancelBookingRequest { name: "bookings/1".into() }))
         .await
         .expect("cancel the booking");
-    let (one, other) = (told(0).await, told(1).await);
+    let (one, other) = (teleconsultation(0).await, teleconsultation(1).await);
     assert_eq!([one.video_link, one.telephone, other.video_link], ["", "951 555 0100", ""]);
 }
 
@@ -158,17 +170,17 @@ async fn video_link_is_unique_and_revealed_only_on_time() {
 async fn invalid_contact_or_overbooking_is_rejected_by_field() {
     type Edit = fn(&mut v1::PublishScheduleRequest);
     let (world, hours) = remote().await;
-    let wrong: [(&str, Edit); 5] = [
-        ("video_link", |it| it.video_link = Some("http://video.example/{room}".into())),
-        ("video_link", |it| it.video_link = Some("https://video.example/all".into())),
-        ("video_link", |it| it.service = ROOM.into()),
-        ("telephone", |it| it.telephone = Some("555".into())),
-        ("overbooking_max_percent", |it| it.overbooking_max_percent = Some(21)),
+    let invalid: [(&str, Edit); 5] = [
+        ("video_link", |schedule| schedule.video_link = Some("http://video.example/{room}".into())),
+        ("video_link", |schedule| schedule.video_link = Some("https://video.example/all".into())),
+        ("video_link", |schedule| schedule.service = ROOM.into()),
+        ("telephone", |schedule| schedule.telephone = Some("555".into())),
+        ("overbooking_max_percent", |schedule| schedule.overbooking_max_percent = Some(21)),
     ];
-    for (field, edit) in wrong {
+    for (field, edit) in invalid {
         let mut asked = v1::PublishScheduleRequest { request_id: request_id(), ..hours.clone() };
         edit(&mut asked);
-        let refused = world.capacity().await.publish_schedule(asked).await.expect_err(field);
-        assert!(refused.message().contains(field), "{refused}");
+        let error = world.capacity().await.publish_schedule(asked).await.expect_err(field);
+        assert!(error.message().contains(field), "{error}");
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::callers::HOSPITAL;
 use crate::people::{curp, keys, register};
-use crate::rights::{by, seen};
-use crate::schedules::soon;
+use crate::rights::{wait_for_disclosure, with_headers};
+use crate::schedules::eventually;
 use crate::world::{World, book, ward};
 use futures::TryStreamExt;
 use gateway::Settings;
@@ -21,12 +21,14 @@ pub async fn readers(world: &World, count: usize) -> Vec<u64> {
         }
         _ => None,
     };
-    soon(async || {
-        let asked = by(&[("x-cupo-author", "auditor:1")], v1::TailEventsRequest::default());
-        let told = AuditServiceClient::new(world.channel(0).await).tail_events(asked).await.ok()?;
-        let told: Vec<_> = told.into_inner().try_collect().await.ok()?;
+    eventually(async || {
+        let request =
+            with_headers(&[("x-cupo-author", "auditor:1")], v1::TailEventsRequest::default());
+        let received =
+            AuditServiceClient::new(world.channel(0).await).tail_events(request).await.ok()?;
+        let received: Vec<_> = received.into_inner().try_collect().await.ok()?;
         let all: Vec<_> =
-            told.into_iter().flat_map(|part| part.events).filter_map(reader).collect();
+            received.into_iter().flat_map(|part| part.events).filter_map(reader).collect();
         (all.len() >= count).then_some(all)
     })
     .await
@@ -35,7 +37,7 @@ pub async fn readers(world: &World, count: usize) -> Vec<u64> {
 #[tokio::test]
 async fn read_without_quorum_is_journalled_once_after_recovery() {
     let staleness_default = Duration::from_secs(2);
-    let world = World::tuned(3, Settings { staleness_default, ..keys(1) }).await;
+    let world = World::with_settings(3, Settings { staleness_default, ..keys(1) }).await;
     world.newest_level().await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
@@ -45,28 +47,33 @@ async fn read_without_quorum_is_journalled_once_after_recovery() {
     world.booking().await.book(booking).await.expect("book a bed");
     let list = async |author: &str| {
         let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
-        let asked = v1::ListBookingsRequest {
+        let request = v1::ListBookingsRequest {
             parent: format!("facilities/{HOSPITAL}"),
             consistency: Some(v1::Consistency {
                 want: Some(v1::consistency::Want::MaxStaleness(hour)),
             }),
             ..Default::default()
         };
-        let found =
-            world.booking().await.list_bookings(by(&[("x-cupo-author", author)], asked)).await;
-        assert_eq!(found.expect("list the bookings").into_inner().commitments.len(), 1);
+        let response = world
+            .booking()
+            .await
+            .list_bookings(with_headers(&[("x-cupo-author", author)], request))
+            .await;
+        assert_eq!(response.expect("list the bookings").into_inner().commitments.len(), 1);
     };
     list("facility:1").await;
     assert_eq!(readers(&world, 1).await, [1]);
 
-    (1..=3).for_each(|node| world.cut(node));
+    (1..=3).for_each(|node| world.disconnect(node));
     let is_alone = || world.nodes[0].replica.age().is_none_or(|age| age > staleness_default);
-    soon(async || is_alone().then_some(())).await;
+    eventually(async || is_alone().then_some(())).await;
     for author in ["facility:1", "facility:2", "facility:2", "desk:3"] {
         list(author).await;
     }
-    (1..=3).for_each(|node| world.mend(node));
+    (1..=3).for_each(|node| world.reconnect(node));
     assert_eq!(readers(&world, 2).await, [1, 2]);
-    let looked = seen(&world, Uuid::from_slice(&ana).expect("16 bytes"), v1::Role::Desk).await;
-    assert_eq!(looked.author.map(|author| author.principal), Some(3));
+    let read_event =
+        wait_for_disclosure(&world, Uuid::from_slice(&ana).expect("16 bytes"), v1::Role::Desk)
+            .await;
+    assert_eq!(read_event.author.map(|author| author.principal), Some(3));
 }

@@ -2,11 +2,11 @@
 
 use crate::world::{World, book, reason, request_id, ward};
 use ledger::model::{
-    Added, Clues, Decision, Excluded, Moment, Place, ReferralId, RequestId, Row, ServiceCode,
-    ServiceId,
+    Clues, Decision, Excluded, Moment, Place, RankedCandidate, ReferralId, RequestId, ServiceCode,
+    ServiceId, Since,
 };
 use ledger::operations::{MakeOffers, OfferMode, Offering};
-use ledger::{Act, Applied, Command, Outcome};
+use ledger::{Applied, Command, Operation, Outcome};
 use prost_types::Timestamp;
 use std::sync::Arc;
 use std::time::Duration;
@@ -78,12 +78,12 @@ pub(crate) fn triage(name: &str) -> v1::TriageReferralRequest {
     }
 }
 
-fn answer(name: &str, offer: u32, refusal: v1::OfferRefusal) -> v1::AnswerOfferRequest {
+fn answer(name: &str, offer: u32, decline_reason: v1::OfferRefusal) -> v1::AnswerOfferRequest {
     v1::AnswerOfferRequest {
         name: name.into(),
         offer,
-        accepted: refusal == v1::OfferRefusal::Unspecified,
-        refusal: refusal.into(),
+        accepted: decline_reason == v1::OfferRefusal::Unspecified,
+        refusal: decline_reason.into(),
         author: Some(FACILITY),
         request_id: request_id(),
         ..Default::default()
@@ -102,7 +102,7 @@ fn advance(name: &str, stage: v1::ReferralStage) -> v1::AdvanceReferralRequest {
     }
 }
 
-fn back(name: &str) -> v1::ReturnReferralRequest {
+fn return_request(name: &str) -> v1::ReturnReferralRequest {
     v1::ReturnReferralRequest {
         name: name.into(),
         author: Some(FACILITY),
@@ -112,13 +112,13 @@ fn back(name: &str) -> v1::ReturnReferralRequest {
 }
 
 pub(crate) async fn get(client: &mut Client, name: &str) -> v1::Referral {
-    let asked = v1::GetReferralRequest { name: name.into(), consistency: None };
-    let found = client.get_referral(asked).await.expect("get the referral").into_inner();
-    found.referral.expect("the response has the referral")
+    let request = v1::GetReferralRequest { name: name.into(), consistency: None };
+    let fetched = client.get_referral(request).await.expect("get the referral").into_inner();
+    fetched.referral.expect("the response has the referral")
 }
 
-async fn list(client: &mut Client, asked: v1::ListReferralsRequest) -> Vec<u64> {
-    let page = client.list_referrals(asked).await.expect("list the referrals").into_inner();
+async fn list(client: &mut Client, request: v1::ListReferralsRequest) -> Vec<u64> {
+    let page = client.list_referrals(request).await.expect("list the referrals").into_inner();
     page.referrals.iter().map(|referral| referral.id).collect()
 }
 
@@ -134,17 +134,17 @@ fn service_of(world: &World, clues: &str) -> ServiceId {
 /// Proposes an offer of a bed at a hospital, as the dispatcher would.
 async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str) -> Applied {
     let service = service_of(world, clues);
-    let row = Row {
+    let row = RankedCandidate {
         service,
         metres: 1_200,
-        way_seconds: 195,
+        travel_seconds: 195,
         wait_seconds: 0,
         load_permille: 250,
-        heard_seconds: 4,
-        broken: 0,
+        report_age_seconds: 4,
+        unreliability: 0,
         divergence: 0,
         crossing: false,
-        known: false,
+        patient_known: false,
         cost: 346,
     };
     let decision = Decision {
@@ -154,9 +154,9 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
         policy: None,
         rows: vec![row],
         excluded: vec![Excluded { reason: 7, count: 37 }],
-        within_seconds: Added(None),
+        radius_seconds: Since(None),
     };
-    let act = Act::MakeOffers(MakeOffers {
+    let operation = Operation::MakeOffers(MakeOffers {
         referral: ReferralId(id),
         round,
         offering: Offering {
@@ -170,7 +170,7 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
         },
     });
     let request = RequestId::Unique(uuid::Uuid::now_v7().as_u128());
-    let command = Command { request, ..Command::natural(act) };
+    let command = Command { request, ..Command::unkeyed(operation) };
     let until = tokio::time::Instant::now() + Duration::from_secs(5);
     let applied =
         world.nodes[0].replica.propose(vec![command], until).await.expect("propose the offer");
@@ -191,22 +191,23 @@ async fn agenda(world: &World) -> String {
         rows: 1,
         capacity: 1,
     };
-    let asked = v1::PublishAgendaRequest {
+    let request = v1::PublishAgendaRequest {
         service: service.clone(),
         shape: Some(shape),
         request_id: request_id(),
         ..Default::default()
     };
     let mut capacity = world.capacity().await;
-    let published = capacity.publish_agenda(asked).await.expect("publish the agenda").into_inner();
+    let published =
+        capacity.publish_agenda(request).await.expect("publish the agenda").into_inner();
     format!("{}/slots/{}-0", facility(ORIGIN), published.agenda)
 }
 
 /// Creates a searching referral. It is triaged in a second step, so that no place is assigned
 /// immediately.
 async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
-    let made = client.create_referral(create()).await.expect("create the referral").into_inner();
-    let triaged = client.triage_referral(triage(&made.name)).await.expect("triage the referral");
+    let created = client.create_referral(create()).await.expect("create the referral").into_inner();
+    let triaged = client.triage_referral(triage(&created.name)).await.expect("triage the referral");
     let triaged = triaged.into_inner();
     assert_eq!(triaged.stage(), v1::ReferralStage::Searching);
     triaged
@@ -216,24 +217,27 @@ async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
 async fn referral_created_with_triage_gets_a_place_at_once() {
     use v1::{ReferralStage as Stage, Triage};
     let (world, mut client) = ready().await;
-    let asked = |triage: Triage| v1::CreateReferralRequest {
+    let request = |triage: Triage| v1::CreateReferralRequest {
         triage: triage.into(),
         person: Vec::new().into(),
         ..create()
     };
     let mut stages = Vec::new();
-    for (triage, kept) in
+    for (triage, expected) in
         [(Triage::Red, "bookings/"), (Triage::Yellow, ""), (Triage::Green, "holds/")]
     {
-        let asked = asked(triage);
-        let made = client.create_referral(asked.clone()).await.expect("create the referral");
-        let made = made.into_inner();
-        assert!(made.commitment.starts_with(kept) && made.commitment.is_empty() == kept.is_empty());
-        stages.push(made.stage());
+        let request = request(triage);
+        let created = client.create_referral(request.clone()).await.expect("create the referral");
+        let created = created.into_inner();
+        assert!(
+            created.commitment.starts_with(expected)
+                && created.commitment.is_empty() == expected.is_empty()
+        );
+        stages.push(created.stage());
         // The best place has changed, but a retry must still get the original response.
-        world.report(HOSPITAL, 2 + u64::from(made.id as u32), 1).await;
-        let again = client.create_referral(asked).await.expect("retry the request").into_inner();
-        assert_eq!(again, made);
+        world.report(HOSPITAL, 2 + u64::from(created.id as u32), 1).await;
+        let again = client.create_referral(request).await.expect("retry the request").into_inner();
+        assert_eq!(again, created);
     }
     assert_eq!(stages, [Stage::Accepted, Stage::Offered, Stage::Offered]);
 }
@@ -242,32 +246,35 @@ async fn referral_created_with_triage_gets_a_place_at_once() {
 async fn referral_is_tracked_through_the_counter_referral() {
     use v1::{ReferralOwner as Owner, ReferralStage as Stage};
     let (world, mut client) = ready().await;
-    let made = client.create_referral(create()).await.expect("create the referral").into_inner();
-    let name = made.name.clone();
-    assert_eq!((made.stage(), made.round), (Stage::Requested, 0));
+    let created = client.create_referral(create()).await.expect("create the referral").into_inner();
+    let name = created.name.clone();
+    assert_eq!((created.stage(), created.round), (Stage::Requested, 0));
     let raised = v1::Suggestion {
         triage: v1::Triage::Orange.into(),
         rules_version: 1,
         rules: vec![0, 5, 63],
         ..Default::default()
     };
-    let asked = v1::TriageReferralRequest { suggestion: Some(raised.clone()), ..triage(&name) };
-    client.triage_referral(asked).await.expect("triage the referral");
-    let found = get(&mut client, &name).await;
-    assert_eq!((found.stage(), found.owner()), (Stage::Searching, Owner::Search));
-    assert_eq!((found.triage(), found.urgency()), (v1::Triage::Yellow, v1::Triage::Orange));
-    assert_eq!((found.suggestion, found.queue_position), (Some(raised), Some(0)));
-    assert_eq!((found.origin, found.person), (facility(ORIGIN), ANA.to_vec().into()));
-    assert!(found.deadline_time.is_some() && found.turn_time.is_some());
+    let request = v1::TriageReferralRequest { suggestion: Some(raised.clone()), ..triage(&name) };
+    client.triage_referral(request).await.expect("triage the referral");
+    let fetched = get(&mut client, &name).await;
+    assert_eq!((fetched.stage(), fetched.owner()), (Stage::Searching, Owner::Search));
+    assert_eq!((fetched.triage(), fetched.urgency()), (v1::Triage::Yellow, v1::Triage::Orange));
+    assert_eq!((fetched.suggestion, fetched.queue_position), (Some(raised), Some(0)));
+    assert_eq!((fetched.origin, fetched.person), (facility(ORIGIN), ANA.to_vec().into()));
+    assert!(fetched.deadline_time.is_some() && fetched.turn_time.is_some());
 
-    offer(&world, made.id, found.round, OfferMode::Held, HOSPITAL).await;
-    let found = get(&mut client, &name).await;
-    assert_eq!((found.stage(), found.owner()), (Stage::Offered, Owner::Asked));
-    assert_eq!((found.owner_facility, found.queue_position), (facility(HOSPITAL), None));
-    let why = found.decision.expect("the referral has a decision");
-    assert_eq!((why.rows[0].service.clone(), why.rows[0].total_seconds), (ward(HOSPITAL), 346));
+    offer(&world, created.id, fetched.round, OfferMode::Held, HOSPITAL).await;
+    let fetched = get(&mut client, &name).await;
+    assert_eq!((fetched.stage(), fetched.owner()), (Stage::Offered, Owner::Asked));
+    assert_eq!((fetched.owner_facility, fetched.queue_position), (facility(HOSPITAL), None));
+    let decision = fetched.decision.expect("the referral has a decision");
+    assert_eq!(
+        (decision.rows[0].service.clone(), decision.rows[0].total_seconds),
+        (ward(HOSPITAL), 346)
+    );
     let full = v1::Exclusion { reason: v1::ExclusionReason::Full.into(), count: 37 };
-    assert_eq!(why.exclusions, [full]);
+    assert_eq!(decision.exclusions, [full]);
     let of = |clues: &str| v1::ListOffersRequest { parent: facility(clues), ..Default::default() };
     let open = client.list_offers(of(HOSPITAL)).await.expect("list the offers").into_inner().offers;
     assert_eq!(
@@ -286,11 +293,11 @@ async fn referral_is_tracked_through_the_counter_referral() {
     );
 
     let yes = answer(&name, 1, v1::OfferRefusal::Unspecified);
-    let taken = client.answer_offer(yes.clone()).await.expect("accept the offer").into_inner();
-    assert_eq!((taken.stage(), &taken.commitment[..9]), (Stage::Accepted, "bookings/"));
+    let accepted = client.answer_offer(yes.clone()).await.expect("accept the offer").into_inner();
+    assert_eq!((accepted.stage(), &accepted.commitment[..9]), (Stage::Accepted, "bookings/"));
     let again =
         client.answer_offer(yes).await.expect("a retry returns the original response").into_inner();
-    assert_eq!(again, taken);
+    assert_eq!(again, accepted);
     for stage in [Stage::TransportArranged, Stage::Departed] {
         let moved = client
             .advance_referral(advance(&name, stage))
@@ -298,34 +305,34 @@ async fn referral_is_tracked_through_the_counter_referral() {
             .expect("advance to the next stage");
         assert_eq!(moved.into_inner().stage(), stage);
     }
-    let asked = v1::ListReferralsRequest { asked: facility(HOSPITAL), ..Default::default() };
-    assert_eq!(list(&mut client, asked).await, [made.id]);
+    let request = v1::ListReferralsRequest { asked: facility(HOSPITAL), ..Default::default() };
+    assert_eq!(list(&mut client, request).await, [created.id]);
 
     let mut desk = world.booking().await;
     let arrival = v1::RecordArrivalRequest {
-        name: taken.commitment.clone(),
+        name: accepted.commitment.clone(),
         author: Some(FACILITY),
         request_id: request_id(),
         ..Default::default()
     };
     desk.record_arrival(arrival).await.expect("record the arrival");
-    let found = get(&mut client, &name).await;
-    assert_eq!((found.stage(), found.owner_facility), (Stage::Arrived, facility(HOSPITAL)));
+    let fetched = get(&mut client, &name).await;
+    assert_eq!((fetched.stage(), fetched.owner_facility), (Stage::Arrived, facility(HOSPITAL)));
     client.advance_referral(advance(&name, Stage::Admitted)).await.expect("record the admission");
     let discharge = v1::RecordDischargeRequest {
-        name: taken.commitment,
+        name: accepted.commitment,
         author: Some(FACILITY),
         request_id: request_id(),
         ..Default::default()
     };
     desk.record_discharge(discharge).await.expect("record the discharge");
-    returned(&world, &mut client, &name).await;
-    told(&world, made.id).await;
+    check_counter_referral(&world, &mut client, &name).await;
+    check_journal(&world, created.id).await;
 }
 
 /// Checks that the counter-referral is due, then books it, cancels it, and finally closes it with a
 /// reason.
-async fn returned(world: &World, client: &mut Client, name: &str) {
+async fn check_counter_referral(world: &World, client: &mut Client, name: &str) {
     use v1::ReferralStage as Stage;
     let owed = |parent: &str, origin: &str| v1::ListReturnsRequest {
         parent: facility(parent),
@@ -339,13 +346,15 @@ async fn returned(world: &World, client: &mut Client, name: &str) {
         client.list_returns(owed(ORIGIN, ORIGIN)).await.expect("list the returns").into_inner();
     assert!(none.referrals.is_empty(), "the origin owes no counter-referral");
     let place = |name: String| v1::Place { place: Some(v1::place::Place::Name(name)) };
-    let elsewhere =
-        v1::ReturnReferralRequest { candidates: vec![place(ward(HOSPITAL))], ..back(name) };
-    let refused =
+    let elsewhere = v1::ReturnReferralRequest {
+        candidates: vec![place(ward(HOSPITAL))],
+        ..return_request(name)
+    };
+    let rejected =
         client.return_referral(elsewhere).await.expect_err("the place is not at the origin");
-    assert_eq!(reason(&refused), "NOT_THE_ORIGIN");
+    assert_eq!(reason(&rejected), "NOT_THE_ORIGIN");
     let slot = agenda(world).await;
-    let visit = v1::ReturnReferralRequest { candidates: vec![place(slot)], ..back(name) };
+    let visit = v1::ReturnReferralRequest { candidates: vec![place(slot)], ..return_request(name) };
     let visit = client.return_referral(visit).await.expect("book the return visit").into_inner();
     assert_eq!(visit.stage(), Stage::Returned);
     assert_eq!(get(client, name).await.owner_facility, facility(ORIGIN));
@@ -356,23 +365,25 @@ async fn returned(world: &World, client: &mut Client, name: &str) {
         ..Default::default()
     };
     world.booking().await.cancel_booking(cancel).await.expect("cancel the return visit");
-    let stated =
-        v1::ReturnReferralRequest { reason: v1::ReturnReason::Declined.into(), ..back(name) };
+    let stated = v1::ReturnReferralRequest {
+        reason: v1::ReturnReason::Declined.into(),
+        ..return_request(name)
+    };
     let over =
         client.return_referral(stated.clone()).await.expect("the counter-referral is due again");
     assert_eq!(over.into_inner().stage(), Stage::Closed);
-    let found = get(client, name).await;
-    assert_eq!(found.close_reason(), v1::CloseReason::Returned);
-    assert_eq!((found.owner(), found.deadline_time), (v1::ReferralOwner::Unspecified, None));
+    let fetched = get(client, name).await;
+    assert_eq!(fetched.close_reason(), v1::CloseReason::Returned);
+    assert_eq!((fetched.owner(), fetched.deadline_time), (v1::ReferralOwner::Unspecified, None));
     let late = v1::ReturnReferralRequest { request_id: request_id(), ..stated };
-    let refused = client.return_referral(late).await.expect_err("the referral is closed");
-    assert_eq!(reason(&refused), "REFERRAL_CLOSED");
+    let rejected = client.return_referral(late).await.expect_err("the referral is closed");
+    assert_eq!(reason(&rejected), "REFERRAL_CLOSED");
 }
 
 /// Checks that the journal has the referral's whole history under the patient's id.
-async fn told(world: &World, id: u64) {
+async fn check_journal(world: &World, id: u64) {
     use v1::referral_change::Kind;
-    let asked =
+    let request =
         v1::TailEventsRequest { first: 1, person: ANA.to_vec().into(), ..Default::default() };
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     let expected = [
@@ -394,9 +405,9 @@ async fn told(world: &World, id: u64) {
     let mut kinds = Vec::new();
     for _ in 0..100 {
         kinds.clear();
-        let mut down =
-            auditor.tail_events(asked.clone()).await.expect("open the stream").into_inner();
-        while let Some(message) = down.message().await.expect("the stream has no error") {
+        let mut incoming =
+            auditor.tail_events(request.clone()).await.expect("open the stream").into_inner();
+        while let Some(message) = incoming.message().await.expect("the stream has no error") {
             for event in message.events {
                 if let Some(v1::event::Happening::Referral(change)) = event.happening {
                     assert_eq!((change.id, change.person.to_vec()), (id, ANA.to_vec()));
@@ -415,8 +426,8 @@ async fn told(world: &World, id: u64) {
 #[tokio::test]
 async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let (world, mut client) = ready().await;
-    let made = searching(&mut client).await;
-    offer(&world, made.id, made.round, OfferMode::Invited, HOSPITAL).await;
+    let created = searching(&mut client).await;
+    offer(&world, created.id, created.round, OfferMode::Invited, HOSPITAL).await;
     let second = v1::CreateReferralRequest { person: Vec::new().into(), ..create() };
     let second = client.create_referral(second).await.expect("create a referral without a patient");
     let second = second.into_inner().id;
@@ -426,11 +437,11 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
         origin: facility(ORIGIN),
         ..Default::default()
     };
-    assert_eq!(list(&mut client, by(v1::ReferralStage::Offered)).await, [made.id]);
+    assert_eq!(list(&mut client, by(v1::ReferralStage::Offered)).await, [created.id]);
     assert_eq!(list(&mut client, by(v1::ReferralStage::Requested)).await, [second]);
     let all = v1::ListReferralsRequest { page_size: 1, ..Default::default() };
     let page = client.list_referrals(all.clone()).await.expect("list the referrals").into_inner();
-    assert_eq!(page.referrals[0].id, made.id);
+    assert_eq!(page.referrals[0].id, created.id);
     let board = v1::ListReferralsRequest { without_people: true, ..all.clone() };
     let board = client.list_referrals(board).await.expect("list the referrals").into_inner();
     assert_eq!([&page, &board].map(|page| page.referrals[0].person.len()), [16, 0]);
@@ -439,20 +450,20 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     let late = v1::ListReferralsRequest { escalated: true, ..Default::default() };
     assert!(list(&mut client, late).await.is_empty());
 
-    let no = answer(&made.name, 1, v1::OfferRefusal::NoStaff);
-    let refused = client.answer_offer(no).await.expect("decline the offer").into_inner();
-    assert_eq!(refused.stage(), v1::ReferralStage::Searching);
-    let found = get(&mut client, &made.name).await;
-    assert_eq!(found.passed_services, [ward(HOSPITAL)]);
-    assert_eq!(found.offers[0].refusal(), v1::OfferRefusal::NoStaff);
-    let again = answer(&made.name, 1, v1::OfferRefusal::Unspecified);
+    let no = answer(&created.name, 1, v1::OfferRefusal::NoStaff);
+    let rejected = client.answer_offer(no).await.expect("decline the offer").into_inner();
+    assert_eq!(rejected.stage(), v1::ReferralStage::Searching);
+    let fetched = get(&mut client, &created.name).await;
+    assert_eq!(fetched.passed_services, [ward(HOSPITAL)]);
+    assert_eq!(fetched.offers[0].refusal(), v1::OfferRefusal::NoStaff);
+    let again = answer(&created.name, 1, v1::OfferRefusal::Unspecified);
     assert_eq!(
         reason(&client.answer_offer(again).await.expect_err("the offer has ended")),
         "OFFER_OVER"
     );
 
     let close = v1::CloseReferralRequest {
-        name: made.name.clone(),
+        name: created.name.clone(),
         reason: v1::CloseReason::Improved.into(),
         author: Some(DESK),
         request_id: request_id(),
@@ -460,13 +471,13 @@ async fn declining_ward_is_skipped_and_lists_filter_by_stage() {
     };
     client.close_referral(close).await.expect("close the referral");
     assert_eq!(list(&mut client, v1::ListReferralsRequest::default()).await, [second]);
-    assert_eq!(list(&mut client, by(v1::ReferralStage::Closed)).await, [made.id]);
+    assert_eq!(list(&mut client, by(v1::ReferralStage::Closed)).await, [created.id]);
 }
 
 #[tokio::test]
 async fn merged_facility_keeps_its_outgoing_referrals() {
     let (world, mut client) = ready().await;
-    let made = searching(&mut client).await;
+    let created = searching(&mut client).await;
     let merged = v1::MergeFacilityRequest {
         name: facility(ORIGIN),
         into: facility(HOSPITAL),
@@ -476,7 +487,7 @@ async fn merged_facility_keeps_its_outgoing_referrals() {
     world.catalogue().await.merge_facility(merged).await.expect("merge the facilities");
     for clues in [ORIGIN, HOSPITAL] {
         let sent = v1::ListReferralsRequest { origin: facility(clues), ..Default::default() };
-        assert_eq!(list(&mut client, sent).await, [made.id], "{clues}");
+        assert_eq!(list(&mut client, sent).await, [created.id], "{clues}");
     }
 }
 
@@ -510,23 +521,23 @@ async fn automatic_intake_accepts_offers_without_an_answer() {
         "ROLE_MISSING"
     );
     client.set_intake(set).await.expect("the facility sets its intake");
-    let asked = v1::GetFacilityRequest { name: facility(HOSPITAL), ..Default::default() };
-    let found =
-        world.catalogue().await.get_facility(asked).await.expect("get the facility").into_inner();
-    let services = found.facility.expect("the response has the facility").services;
+    let request = v1::GetFacilityRequest { name: facility(HOSPITAL), ..Default::default() };
+    let fetched =
+        world.catalogue().await.get_facility(request).await.expect("get the facility").into_inner();
+    let services = fetched.facility.expect("the response has the facility").services;
     assert!(services.iter().any(|service| service.intake == Some(automatic)), "{services:?}");
 
-    let made = searching(&mut client).await;
-    offer(&world, made.id, made.round, OfferMode::Held, HOSPITAL).await;
-    let found = get(&mut client, &made.name).await;
-    assert_eq!(found.stage(), v1::ReferralStage::Accepted);
-    assert_eq!(found.offers[0].answer(), v1::OfferAnswer::Accepted);
+    let created = searching(&mut client).await;
+    offer(&world, created.id, created.round, OfferMode::Held, HOSPITAL).await;
+    let fetched = get(&mut client, &created.name).await;
+    assert_eq!(fetched.stage(), v1::ReferralStage::Accepted);
+    assert_eq!(fetched.offers[0].answer(), v1::OfferAnswer::Accepted);
 }
 
 #[tokio::test]
 async fn position_defaults_to_origin_and_homes_are_rounded() {
     let (_world, mut client) = ready().await;
-    let asked = |origin: &str, near| v1::CreateReferralRequest {
+    let request = |origin: &str, near| v1::CreateReferralRequest {
         origin: origin.into(),
         need: Some(v1::Need { near, ..need() }),
         request_id: request_id(),
@@ -536,16 +547,17 @@ async fn position_defaults_to_origin_and_homes_are_rounded() {
     let at = |latitude, longitude| Some(v1::Position { latitude, longitude });
     let exact = at(17.063_218, -96.725_871);
     let rows = [
-        (asked(&origin, None), at(17.06, -96.72)),
-        (asked(&origin, exact), exact),
-        (asked("", exact), at(17.06, -96.73)),
+        (request(&origin, None), at(17.06, -96.72)),
+        (request(&origin, exact), exact),
+        (request("", exact), at(17.06, -96.73)),
     ];
-    for (asked, kept) in rows {
-        let made = client.create_referral(asked).await.expect("create the referral").into_inner();
-        let found = get(&mut client, &made.name).await;
-        assert_eq!(found.need.expect("the referral has a need").near, kept);
+    for (request, expected) in rows {
+        let created =
+            client.create_referral(request).await.expect("create the referral").into_inner();
+        let fetched = get(&mut client, &created.name).await;
+        assert_eq!(fetched.need.expect("the referral has a need").near, expected);
     }
-    assert_eq!(field(client.create_referral(asked("", None)).await), "need.near");
+    assert_eq!(field(client.create_referral(request("", None)).await), "need.near");
 }
 
 /// Returns the field that an error names.
@@ -554,41 +566,42 @@ pub(crate) fn field<T>(answered: Result<T, Status>) -> String {
     let status = answered.err().expect("the request is invalid");
     assert_eq!(status.code(), Code::InvalidArgument, "{status}");
     let details = status.get_error_details();
-    let wrong = details.bad_request().expect("the error has BadRequest details");
-    wrong.field_violations[0].field.clone()
+    let violation = details.bad_request().expect("the error has BadRequest details");
+    violation.field_violations[0].field.clone()
 }
 
 #[tokio::test]
 async fn invalid_new_referral_is_rejected_by_field() {
     let (_world, mut client) = ready().await;
     let mut check = async |change: fn(&mut v1::CreateReferralRequest), expected: &str| {
-        let mut asked = create();
-        change(&mut asked);
-        assert_eq!(field(client.create_referral(asked).await), expected);
+        let mut request = create();
+        change(&mut request);
+        assert_eq!(field(client.create_referral(request).await), expected);
     };
-    check(|asked| asked.origin = "x".into(), "origin").await;
-    check(|asked| asked.person = vec![1; 15].into(), "person").await;
-    check(|asked| asked.need = None, "need").await;
-    check(|asked| asked.need = Some(v1::Need { kind: None, ..need() }), "need.kind").await;
-    check(|asked| asked.need = Some(v1::Need { sex: 9, ..need() }), "need.sex").await;
-    let farther = |asked: &mut v1::CreateReferralRequest| {
-        asked.need = Some(v1::Need { radius_metres: 5, ..need() });
+    check(|request| request.origin = "x".into(), "origin").await;
+    check(|request| request.person = vec![1; 15].into(), "person").await;
+    check(|request| request.need = None, "need").await;
+    check(|request| request.need = Some(v1::Need { kind: None, ..need() }), "need.kind").await;
+    check(|request| request.need = Some(v1::Need { sex: 9, ..need() }), "need.sex").await;
+    let farther = |request: &mut v1::CreateReferralRequest| {
+        request.need = Some(v1::Need { radius_metres: 5, ..need() });
     };
     check(farther, "need.radius_metres").await;
-    let elsewhere = |asked: &mut v1::CreateReferralRequest| {
-        asked.need = Some(v1::Need { institutions: vec!["institutions/IMB".into()], ..need() });
+    let elsewhere = |request: &mut v1::CreateReferralRequest| {
+        request.need = Some(v1::Need { institutions: vec!["institutions/IMB".into()], ..need() });
     };
     check(elsewhere, "need.institutions").await;
-    check(|asked| asked.triage = 6, "triage").await;
-    let said =
-        |asked: &mut v1::CreateReferralRequest| asked.suggestion = Some(v1::Suggestion::default());
-    check(said, "suggestion.triage").await;
-    let rules = |asked: &mut v1::CreateReferralRequest| {
+    check(|request| request.triage = 6, "triage").await;
+    let with_suggestion = |request: &mut v1::CreateReferralRequest| {
+        request.suggestion = Some(v1::Suggestion::default())
+    };
+    check(with_suggestion, "suggestion.triage").await;
+    let rules = |request: &mut v1::CreateReferralRequest| {
         let rules = vec![64];
-        asked.suggestion = Some(v1::Suggestion { triage: 1, rules, ..Default::default() });
+        request.suggestion = Some(v1::Suggestion { triage: 1, rules, ..Default::default() });
     };
     check(rules, "suggestion.rules").await;
-    check(|asked| asked.request_id = "7".into(), "request_id").await;
+    check(|request| request.request_id = "7".into(), "request_id").await;
 }
 
 #[tokio::test]
@@ -621,15 +634,15 @@ async fn invalid_referral_change_is_rejected_by_field() {
     let expired =
         v1::CloseReferralRequest { name, reason, request_id: request_id(), ..Default::default() };
     assert_eq!(field(client.close_referral(expired).await), "reason");
-    assert_eq!(field(client.return_referral(back("referrals/1")).await), "candidates");
-    let died = v1::ReturnReferralRequest { reason: 7, ..back("referrals/1") };
+    assert_eq!(field(client.return_referral(return_request("referrals/1")).await), "candidates");
+    let died = v1::ReturnReferralRequest { reason: 7, ..return_request("referrals/1") };
     assert_eq!(field(client.return_referral(died).await), "reason");
-    let whom = v1::SetIntakeRequest {
+    let without_intake = v1::SetIntakeRequest {
         name: ward(HOSPITAL),
         request_id: request_id(),
         ..Default::default()
     };
-    assert_eq!(field(client.set_intake(whom).await), "intake");
+    assert_eq!(field(client.set_intake(without_intake).await), "intake");
     let stage = v1::ListReferralsRequest { stage: 12, ..Default::default() };
     assert_eq!(field(client.list_referrals(stage).await), "stage");
     assert_eq!(field(client.list_offers(v1::ListOffersRequest::default()).await), "parent");
@@ -638,8 +651,8 @@ async fn invalid_referral_change_is_rejected_by_field() {
 #[tokio::test]
 async fn missing_resource_is_distinct_from_invalid_input() {
     let (_world, mut client) = ready().await;
-    let asked = v1::GetReferralRequest { name: "referrals/99".into(), consistency: None };
-    let missing = client.get_referral(asked).await.expect_err("the referral does not exist");
+    let request = v1::GetReferralRequest { name: "referrals/99".into(), consistency: None };
+    let missing = client.get_referral(request).await.expect_err("the referral does not exist");
     assert_eq!((missing.code(), reason(&missing).as_str()), (Code::NotFound, "UNKNOWN_REFERRAL"));
     let details = missing.get_error_details();
     let resource = details.resource_info().expect("the error has ResourceInfo");
@@ -652,15 +665,15 @@ async fn missing_resource_is_distinct_from_invalid_input() {
     let nowhere = v1::CreateReferralRequest { origin: facility("OCIMB999990"), ..create() };
     let missing = client.create_referral(nowhere).await.expect_err("the facility does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_FACILITY");
-    let made = searching(&mut client).await;
-    let yes = answer(&made.name, 3, v1::OfferRefusal::Unspecified);
+    let created = searching(&mut client).await;
+    let yes = answer(&created.name, 3, v1::OfferRefusal::Unspecified);
     let missing = client.answer_offer(yes).await.expect_err("the offer does not exist");
     assert_eq!(reason(&missing), "UNKNOWN_OFFER");
     let citizen = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
     let own = v1::CreateReferralRequest { author: Some(citizen), ..create() };
-    let refused =
+    let rejected =
         client.create_referral(own).await.expect_err("a citizen may not refer from a facility");
-    assert_eq!(reason(&refused), "ROLE_MISSING");
+    assert_eq!(reason(&rejected), "ROLE_MISSING");
 }
 
 /// A ward that accepted has nothing left to do, even if its bed was gone by then.
@@ -670,17 +683,17 @@ async fn accepted_offer_is_no_longer_listed() {
     world.newest_level().await;
     world.report(HOSPITAL, 2, 1).await;
     let yellow = v1::CreateReferralRequest { triage: v1::Triage::Yellow.into(), ..create() };
-    let made = client.create_referral(yellow).await.expect("create the referral").into_inner();
+    let created = client.create_referral(yellow).await.expect("create the referral").into_inner();
     let open = async || {
         let of = v1::ListOffersRequest { parent: facility(HOSPITAL), ..Default::default() };
         let page = client.clone().list_offers(of).await.expect("list the offers").into_inner();
-        page.offers.into_iter().filter_map(|asked| asked.offer).collect::<Vec<_>>()
+        page.offers.into_iter().filter_map(|request| request.offer).collect::<Vec<_>>()
     };
-    let asked = open().await;
-    assert_eq!(asked.len(), 1);
+    let request = open().await;
+    assert_eq!(request.len(), 1);
     let own = v1::BookRequest { author: Some(FACILITY), ..book(&ward(HOSPITAL)) };
     world.booking().await.book(own).await.expect("a hospital may book its own bed");
-    let yes = answer(&made.name, asked[0].number, v1::OfferRefusal::Unspecified);
+    let yes = answer(&created.name, request[0].number, v1::OfferRefusal::Unspecified);
     let late = client.clone().answer_offer(yes).await.expect_err("the bed is gone");
     assert_eq!(reason(&late), "TAKEN");
     assert!(late.message().contains("cupo is looking for another one already"), "{late}");
@@ -697,7 +710,8 @@ async fn emergency_referral_reports_a_conflicting_booking() {
     let answer = client.create_referral(red).await.expect("create the referral").into_inner();
     assert_eq!(answer.stage(), v1::ReferralStage::Accepted);
     assert_eq!(answer.in_the_way, [booked.grants[0].name.clone()]);
-    let asked = v1::GetReferralRequest { name: answer.name, ..Default::default() };
-    let found = client.get_referral(asked).await.expect("get the referral").into_inner().referral;
-    assert_eq!(found.map(|found| found.in_the_way), Some(answer.in_the_way));
+    let request = v1::GetReferralRequest { name: answer.name, ..Default::default() };
+    let fetched =
+        client.get_referral(request).await.expect("get the referral").into_inner().referral;
+    assert_eq!(fetched.map(|fetched| fetched.in_the_way), Some(answer.in_the_way));
 }

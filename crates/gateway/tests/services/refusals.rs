@@ -1,7 +1,7 @@
 //! Errors as clients receive them: code, reason, field, language and retry delay.
 
-use crate::world::{World, book, leg, reason, request_id, ward, within};
-use gateway::{Budget, Settings};
+use crate::world::{World, book, leg, reason, request_id, ward, with_timeout};
+use gateway::{RateLimit, Settings};
 use std::num::NonZeroU32;
 use std::time::Duration;
 use tonic::{Code, Request};
@@ -11,8 +11,8 @@ use wire::v1;
 const HOSPITAL: &str = "OCIMB000010";
 
 /// Returns the reason and the field with which a request is rejected.
-async fn refused(world: &World, asked: v1::BookRequest) -> (String, String) {
-    let status = world.booking().await.book(asked).await.expect_err("the request is invalid");
+async fn rejection_of(world: &World, request: v1::BookRequest) -> (String, String) {
+    let status = world.booking().await.book(request).await.expect_err("the request is invalid");
     let details = status.get_error_details();
     let violations = details.bad_request().map(|bad| bad.field_violations.as_slice());
     let field = violations.unwrap_or_default().first().map(|violation| violation.field.clone());
@@ -23,34 +23,35 @@ async fn refused(world: &World, asked: v1::BookRequest) -> (String, String) {
 async fn invalid_request_error_names_the_field() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 1).await;
-    let check = async |asked: v1::BookRequest, expected: &str, field: &str| {
-        let said = refused(&world, asked).await;
-        assert_eq!(said, (expected.to_owned(), field.to_owned()));
+    let check = async |request: v1::BookRequest, expected: &str, field: &str| {
+        let actual = rejection_of(&world, request).await;
+        assert_eq!(actual, (expected.to_owned(), field.to_owned()));
     };
     let good = || book(&ward(HOSPITAL));
-    let wrong = "INVALID_ARGUMENT";
+    let invalid = "INVALID_ARGUMENT";
     let with = |legs| v1::BookRequest { legs, ..good() };
-    check(v1::BookRequest { request_id: String::new(), ..good() }, wrong, "request_id").await;
-    check(v1::BookRequest { request_id: "x".into(), ..good() }, wrong, "request_id").await;
+    check(v1::BookRequest { request_id: String::new(), ..good() }, invalid, "request_id").await;
+    check(v1::BookRequest { request_id: "x".into(), ..good() }, invalid, "request_id").await;
     let v4 = "6f1c9a8e-0d4b-4c55-9a51-5d0f0b0e7a11";
     check(v1::BookRequest { request_id: v4.into(), ..good() }, "REQUEST_MALFORMED", "").await;
-    check(with(Vec::new()), wrong, "legs").await;
-    check(with(vec![leg(&ward(HOSPITAL)); 9]), wrong, "legs").await;
-    check(with(vec![v1::Leg::default()]), wrong, "legs[0].candidates").await;
-    check(with(vec![leg("beds/1")]), wrong, "legs[0].candidates[0].name").await;
-    check(with(vec![leg("facilities/X/services/ward")]), wrong, "legs[0].candidates[0].name").await;
+    check(with(Vec::new()), invalid, "legs").await;
+    check(with(vec![leg(&ward(HOSPITAL)); 9]), invalid, "legs").await;
+    check(with(vec![v1::Leg::default()]), invalid, "legs[0].candidates").await;
+    check(with(vec![leg("beds/1")]), invalid, "legs[0].candidates[0].name").await;
+    check(with(vec![leg("facilities/X/services/ward")]), invalid, "legs[0].candidates[0].name")
+        .await;
     let nowhere = leg("facilities/OCIMB999990/services/ward");
     check(with(vec![nowhere]), "UNKNOWN_FACILITY", "").await;
     check(with(vec![leg(&format!("facilities/{HOSPITAL}/services/x"))]), "UNKNOWN_SERVICE", "")
         .await;
     let person = |bytes: Vec<u8>| v1::BookRequest { person: bytes.into(), ..good() };
-    check(person(vec![1; 15]), wrong, "person").await;
-    check(person(vec![0; 16]), wrong, "person").await;
+    check(person(vec![1; 15]), invalid, "person").await;
+    check(person(vec![0; 16]), invalid, "person").await;
     let author = Some(v1::Author { principal: 1, role: 99 });
-    check(v1::BookRequest { author, ..good() }, wrong, "author.role").await;
-    check(v1::BookRequest { triage: 6, ..good() }, wrong, "triage").await;
+    check(v1::BookRequest { author, ..good() }, invalid, "author.role").await;
+    check(v1::BookRequest { triage: 6, ..good() }, invalid, "triage").await;
     let overcapacity_reason = "x".repeat(201);
-    check(v1::BookRequest { overcapacity_reason, ..good() }, wrong, "overcapacity_reason").await;
+    check(v1::BookRequest { overcapacity_reason, ..good() }, invalid, "overcapacity_reason").await;
     check(v1::BookRequest { arrival_seconds: 604_801, ..good() }, "OUT_OF_BOUNDS", "").await;
     check(good(), "NEVER_REPORTED", "").await;
 }
@@ -61,14 +62,18 @@ async fn error_has_a_localized_message_and_a_reason() {
     world.hospital(HOSPITAL, 1).await;
     let mut desk = world.booking().await;
     let mut check = async |language: Option<&'static str>, locale: &str, text: &str| {
-        let mut asked = Request::new(book("facilities/OCIMB999990/services/ward"));
+        let mut request = Request::new(book("facilities/OCIMB999990/services/ward"));
         if let Some(language) = language {
-            asked.metadata_mut().insert("accept-language", language.parse().expect("ascii"));
+            request.metadata_mut().insert("accept-language", language.parse().expect("ascii"));
         }
-        let status = desk.book(asked).await.expect_err("the facility does not exist");
+        let status = desk.book(request).await.expect_err("the facility does not exist");
         let details = status.get_error_details();
-        let said = details.localized_message().expect("the error has a localized message");
-        assert_eq!((said.locale.as_str(), said.message.contains(text)), (locale, true), "{said:?}");
+        let actual = details.localized_message().expect("the error has a localized message");
+        assert_eq!(
+            (actual.locale.as_str(), actual.message.contains(text)),
+            (locale, true),
+            "{actual:?}"
+        );
         assert_eq!(status.code(), Code::NotFound);
         let resource = details.resource_info().expect("the error has ResourceInfo");
         assert_eq!(resource.resource_type, "cupo.mx/Facility");
@@ -83,18 +88,20 @@ async fn error_has_a_localized_message_and_a_reason() {
 async fn deadline_has_a_default_a_maximum_and_can_be_required() {
     let world = World::new(1).await;
     let mut cluster = world.cluster().await;
-    let answer = cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status");
-    let said =
-        answer.metadata().get("x-cupo-deadline-default").expect("the default deadline is reported");
-    assert_eq!(said.to_str().expect("a number"), "10");
-    let answer =
-        cluster.get_status(within(5, v1::GetStatusRequest {})).await.expect("get the status");
-    assert!(answer.metadata().get("x-cupo-deadline-default").is_none());
-    let long = cluster.get_status(within(121, v1::GetStatusRequest {})).await;
+    let response = cluster.get_status(v1::GetStatusRequest {}).await.expect("get the status");
+    let actual = response
+        .metadata()
+        .get("x-cupo-deadline-default")
+        .expect("the default deadline is reported");
+    assert_eq!(actual.to_str().expect("a number"), "10");
+    let response =
+        cluster.get_status(with_timeout(5, v1::GetStatusRequest {})).await.expect("get the status");
+    assert!(response.metadata().get("x-cupo-deadline-default").is_none());
+    let long = cluster.get_status(with_timeout(121, v1::GetStatusRequest {})).await;
     assert_eq!(reason(&long.expect_err("too long")), "DEADLINE_TOO_LONG");
 
     let settings = Settings { deadline_required: true, ..Settings::default() };
-    let world = World::unfounded(1, settings).await;
+    let world = World::uninitialized(1, settings).await;
     let missing = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
     assert_eq!(reason(&missing.expect_err("a deadline is required")), "DEADLINE_MISSING");
 }
@@ -102,17 +109,17 @@ async fn deadline_has_a_default_a_maximum_and_can_be_required() {
 #[tokio::test]
 async fn rate_limit_error_has_a_retry_delay() {
     let few = NonZeroU32::new(3).expect("not zero");
-    let budget_per_caller = Budget { per_second: few, burst: few };
-    let settings = Settings { budget_per_caller, ..Settings::default() };
-    let world = World::unfounded(1, settings).await;
+    let loopback_limit_per_caller = RateLimit { per_second: few, burst: few };
+    let settings = Settings { loopback_limit_per_caller, ..Settings::default() };
+    let world = World::uninitialized(1, settings).await;
     let mut cluster = world.cluster().await;
-    let mut refusal = None;
+    let mut rejection = None;
     for _ in 0..10 {
         if let Err(status) = cluster.get_status(v1::GetStatusRequest {}).await {
-            refusal = Some(status);
+            rejection = Some(status);
         }
     }
-    let status = refusal.expect("ten calls exceed a limit of three");
+    let status = rejection.expect("ten calls exceed a limit of three");
     assert_eq!(
         (status.code(), reason(&status).as_str()),
         (Code::ResourceExhausted, "RATE_LIMITED")
@@ -123,65 +130,69 @@ async fn rate_limit_error_has_a_retry_delay() {
 
 #[tokio::test]
 async fn write_without_a_quorum_is_unavailable() {
-    let world = World::unfounded(1, Settings::default()).await;
+    let world = World::uninitialized(1, Settings::default()).await;
     let mut desk = world.booking().await;
     let cancel = || v1::CancelBookingRequest {
         name: "bookings/1".into(),
         request_id: request_id(),
         ..Default::default()
     };
-    let status =
-        desk.cancel_booking(within(2, cancel())).await.expect_err("the node is not in a cluster");
+    let status = desk
+        .cancel_booking(with_timeout(2, cancel()))
+        .await
+        .expect_err("the node is not in a cluster");
     assert_eq!((status.code(), reason(&status).as_str()), (Code::Unavailable, "NOT_READY"));
 
     let world = World::new(3).await;
     world.hospital(HOSPITAL, 1).await;
     for node in 1..=3 {
-        world.cut(node);
+        world.disconnect(node);
     }
     let mut desk = world.booking().await;
-    let status = desk.cancel_booking(within(2, cancel())).await.expect_err("there is no quorum");
-    let said = reason(&status);
-    assert!(said == "NO_QUORUM" || said == "OUTCOME_UNKNOWN", "{said}");
+    let status =
+        desk.cancel_booking(with_timeout(2, cancel())).await.expect_err("there is no quorum");
+    let actual = reason(&status);
+    assert!(actual == "NO_QUORUM" || actual == "OUTCOME_UNKNOWN", "{actual}");
     assert_eq!(status.code(), Code::Unavailable);
 }
 
 #[tokio::test]
 async fn calls_and_streams_are_limited_but_health_is_not() {
     let settings = Settings { calls_max: 0, ..Settings::default() };
-    let world = World::unfounded(1, settings).await;
+    let world = World::uninitialized(1, settings).await;
     let full = world.cluster().await.get_status(v1::GetStatusRequest {}).await;
     let full = full.expect_err("the call limit is zero");
     assert_eq!((full.code(), reason(&full).as_str()), (Code::Unavailable, "OVERLOADED"));
     assert!(full.get_details_retry_info().is_some());
     let mut health = tonic_health::pb::health_client::HealthClient::new(world.channel(0).await);
-    let asked = tonic_health::pb::HealthCheckRequest { service: String::new() };
-    health.check(asked).await.expect("health checks bypass admission");
+    let request = tonic_health::pb::HealthCheckRequest { service: String::new() };
+    health.check(request).await.expect("health checks bypass admission");
 
     let settings = Settings { streams_max: 0, ..Settings::default() };
-    let world = World::unfounded(1, settings).await;
+    let world = World::uninitialized(1, settings).await;
     let full = world.cluster().await.watch(v1::WatchRequest::default()).await;
     assert_eq!(reason(&full.expect_err("the stream limit is zero")), "TOO_MANY_OPEN_STREAMS");
 }
 
 #[tokio::test]
 async fn over_limit_connection_gets_an_error_until_one_closes() {
-    let world = World::unfounded(1, Settings { connections_max: 1, ..Settings::default() }).await;
-    let ask = async |channel| {
+    let world =
+        World::uninitialized(1, Settings { connections_max: 1, ..Settings::default() }).await;
+    let get_status = async |channel| {
         let mut cluster = v1::cluster_service_client::ClusterServiceClient::new(channel);
         cluster.get_status(v1::GetStatusRequest {}).await
     };
     let first = world.channel(0).await;
-    ask(first.clone()).await.expect("the first connection is within the limit");
-    let told = ask(world.channel(0).await).await.expect_err("the connection limit is one");
-    assert_eq!(reason(&told), "TOO_MANY_CONNECTIONS");
-    assert_eq!(told.code(), Code::Unavailable);
-    assert!(told.get_details_retry_info().is_some());
-    ask(first.clone()).await.expect("the first connection still works");
+    get_status(first.clone()).await.expect("the first connection is within the limit");
+    let error = get_status(world.channel(0).await).await.expect_err("the connection limit is one");
+    assert_eq!(reason(&error), "TOO_MANY_CONNECTIONS");
+    assert_eq!(error.code(), Code::Unavailable);
+    assert!(error.get_details_retry_info().is_some());
+    get_status(first.clone()).await.expect("the first connection still works");
     drop(first);
-    let begun = std::time::Instant::now();
-    while let Err(status) = ask(world.channel(0).await).await {
-        assert!(begun.elapsed() < Duration::from_secs(5), "{status:?}");
+    let started = std::time::Instant::now();
+    while let Err(status) = get_status(world.channel(0).await).await {
+        assert!(started.elapsed() < Duration::from_secs(5), "{status:?}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }

@@ -1,10 +1,10 @@
 //! Citizens who act on behalf of another person.
 
-use crate::callers::{Asked, HOSPITAL, Served};
+use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::people::{by_curp, curp};
-use crate::tokens::{citizen, login};
+use crate::tokens::{citizen, token_claims};
 use crate::world::{book, reason, request_id, ward};
-use auth::Login;
+use auth::TokenClaims;
 use ledger::model::{InstitutionCode, Role};
 use tonic::Request;
 use uuid::Uuid;
@@ -22,26 +22,27 @@ fn acting_for<T>(person: Uuid, message: T) -> Request<T> {
     request
 }
 
-async fn add(by: Asked, present: Uuid, kind: Kind) -> Result<(), String> {
-    let asked = v1::AddRepresentativeRequest {
+async fn add(caller: Connection, present: Uuid, kind: Kind) -> Result<(), String> {
+    let request = v1::AddRepresentativeRequest {
         person: by_curp(&curp(MOTHER)),
         representative: by_curp(&curp(SON)),
         kind: kind.into(),
         request_id: request_id(),
         ..Default::default()
     };
-    let answer = PeopleServiceClient::new(by).add_representative(acting_for(present, asked)).await;
-    answer.map(drop).map_err(|status| reason(&status))
+    let response =
+        PeopleServiceClient::new(caller).add_representative(acting_for(present, request)).await;
+    response.map(drop).map_err(|status| reason(&status))
 }
 
 #[tokio::test]
 async fn helper_can_book_only_while_the_representation_lasts() {
-    let served = Served::new().await;
-    let (mother, hers) = citizen(&served, 8, MOTHER).await;
-    let (son, his) = citizen(&served, 9, SON).await;
+    let node = AuthenticatedNode::new().await;
+    let (mother, hers) = citizen(&node, 8, MOTHER).await;
+    let (son, his) = citizen(&node, 9, SON).await;
     let desk = |code| {
         let institution = InstitutionCode::parse(code);
-        served.signed_in(&Login { institution, ..login(17, Role::Desk) })
+        node.signed_in(&TokenClaims { institution, ..token_claims(17, Role::Desk) })
     };
     let feed = v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
@@ -55,7 +56,7 @@ async fn helper_can_book_only_while_the_representation_lasts() {
         request_id: request_id(),
         ..Default::default()
     };
-    let operator = served.signed_in(&login(1, Role::Operator));
+    let operator = node.signed_in(&token_claims(1, Role::Operator));
     PeopleServiceClient::new(operator).feed_affiliations(feed).await.expect("apply the feed");
     let mut bookings = BookingServiceClient::new(his.clone());
     let bed = || acting_for(mother, book(&ward(HOSPITAL)));
@@ -93,14 +94,14 @@ async fn helper_can_book_only_while_the_representation_lasts() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = PeopleServiceClient::new(desk("IMB")).add_representative(ageless).await;
-    assert!(refused.unwrap_err().message().contains("CURP"));
+    let error = PeopleServiceClient::new(desk("IMB")).add_representative(ageless).await;
+    assert!(error.unwrap_err().message().contains("CURP"));
     let past = acting_for(mother, v1::WhoSawRequest { person: seen.person, ..Default::default() });
-    let refused = AuditServiceClient::new(his)
+    let error = AuditServiceClient::new(his)
         .who_saw(past)
         .await
         .expect_err("only she may read her access log");
-    assert_eq!(reason(&refused), "ONLY_THE_PERSON");
+    assert_eq!(reason(&error), "ONLY_THE_PERSON");
 
     let end = v1::RemoveRepresentativeRequest {
         person: by_curp(&curp(MOTHER)),
@@ -108,14 +109,14 @@ async fn helper_can_book_only_while_the_representation_lasts() {
         request_id: request_id(),
         ..Default::default()
     };
-    let (_, stranger) = citizen(&served, 10, "XEXA800413HOCXXX0").await;
-    let refused = PeopleServiceClient::new(stranger).remove_representative(end.clone()).await;
-    assert_eq!(reason(&refused.unwrap_err()), "NOT_YOURSELF");
+    let (_, stranger) = citizen(&node, 10, "XEXA800413HOCXXX0").await;
+    let error = PeopleServiceClient::new(stranger).remove_representative(end.clone()).await;
+    assert_eq!(reason(&error.unwrap_err()), "NOT_YOURSELF");
     PeopleServiceClient::new(hers)
         .remove_representative(end)
         .await
         .expect("she ends the representation");
-    for asked in [acting_for(mother, get.clone()), Request::new(get)] {
-        assert_eq!(reason(&bookings.get_booking(asked).await.unwrap_err()), "NOT_YOURSELF");
+    for request in [acting_for(mother, get.clone()), Request::new(get)] {
+        assert_eq!(reason(&bookings.get_booking(request).await.unwrap_err()), "NOT_YOURSELF");
     }
 }

@@ -4,13 +4,13 @@ use crate::world::{World, member, reason, serve, settings};
 use audit::{Jurisdiction, Signer, verify};
 use gateway::{Attestation, Settings};
 use ledger::model::{
-    Added, Author, Disposal, Institution, InstitutionCode, JournalDays, Moment, Policy,
-    ReferralTimes, Role, Roles, Routing, Text, Triage,
+    Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy, ReferralTimes,
+    Role, Roles, Routing, Since, Text, Triage,
 };
 use ledger::operations::{PutInstitution, PutPolicy};
-use ledger::{Act, Command, Outcome};
-use replica::history::MemoryRoom;
-use replica::{Clock, Instant, Parts, Replica, SystemClock};
+use ledger::{Command, Operation, Outcome};
+use replica::history::MemoryStorage;
+use replica::{Clock, Dependencies, Instant, Replica, SystemClock};
 use std::sync::Arc;
 use std::time::Duration;
 use store::disk::MemoryDisk;
@@ -21,9 +21,9 @@ use wire::v1::audit_service_client::AuditServiceClient;
 const SIX_YEARS: Duration = Duration::from_secs(6 * 366 * 86_400);
 
 /// A clock that lags by a fixed duration.
-struct Late(SystemClock, Duration);
+struct LaggingClock(SystemClock, Duration);
 
-impl Clock for Late {
+impl Clock for LaggingClock {
     fn now(&self) -> Moment {
         Moment::from_micros(self.0.now().micros() - self.1.as_micros() as u64)
     }
@@ -33,28 +33,28 @@ impl Clock for Late {
     }
 }
 
-/// Starts a single replica whose clock lags by `late`.
-async fn live(disk: &MemoryDisk, late: Duration) -> Replica {
-    let mut parts = Parts::new(
+/// Starts a single replica whose clock lags by `lag`.
+async fn start_replica(disk: &MemoryDisk, lag: Duration) -> Replica {
+    let mut parts = Dependencies::new(
         Arc::new(disk.clone()),
-        Box::new(MemoryRoom),
+        Box::new(MemoryStorage),
         Arc::new(crate::world::Mesh::default()),
         Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
     );
-    parts.clock = Arc::new(Late(SystemClock::default(), late));
+    parts.clock = Arc::new(LaggingClock(SystemClock::default(), lag));
     let mut settings = settings(1);
     settings.segment_bytes = 3_000;
     Replica::start(settings, parts).await.expect("start the replica")
 }
 
-async fn ask(replica: &Replica, author: Option<Author>, act: Act) {
+async fn apply(replica: &Replica, author: Option<Author>, operation: Operation) {
     // There is no leader immediately after a start.
     while replica.age().is_none() {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
-    let command = Command { author, ..Command::natural(act) };
-    let until = Instant::now() + Duration::from_secs(10);
-    let applied = replica.propose(vec![command], until).await.expect("the proposal succeeds");
+    let command = Command { author, ..Command::unkeyed(operation) };
+    let deadline = Instant::now() + Duration::from_secs(10);
+    let applied = replica.propose(vec![command], deadline).await.expect("the proposal succeeds");
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
 }
 
@@ -63,7 +63,7 @@ async fn put(replica: &Replica, from: u32, count: u32) {
     for number in from..from + count {
         let name = Text::new(&format!("number {number}")).expect("the text fits the limit");
         let institution = Institution::named(name);
-        ask(replica, None, Act::PutInstitution(PutInstitution { code, institution })).await;
+        apply(replica, None, Operation::PutInstitution(PutInstitution { code, institution })).await;
     }
 }
 
@@ -76,45 +76,45 @@ async fn keep_five_years(replica: &Replica) {
         emergency: Triage::Orange,
         answer_seconds: 900,
         decide_seconds: 900,
-        undecided: Disposal::Release,
+        default_disposition: Disposition::Release,
         justify_seconds: 900,
         order_roles: Roles::default(),
         credential_days: 1,
         cohorts: Vec::new(),
         journal_days: JournalDays(1_827),
-        overdue_seconds: Added(None),
-        evidence: Added(None),
-        feeders: Added(None),
-        routing: Routing::usual(),
-        referral: ReferralTimes::usual().into(),
+        overdue_seconds: Since(None),
+        evidence: Since(None),
+        feeders: Since(None),
+        routing: Routing::standard(),
+        referral: ReferralTimes::standard().into(),
     };
     let author = Some(Author { principal: 1, role: Role::Operator });
-    ask(replica, author, Act::PutPolicy(PutPolicy { replaces: None, policy })).await;
+    apply(replica, author, Operation::PutPolicy(PutPolicy { replaces: None, policy })).await;
 }
 
 /// Returns a node whose journal has been pruned, and its first retained revision.
-async fn aged() -> (World, u64) {
+async fn pruned_node() -> (World, u64) {
     let disk = MemoryDisk::new(1);
-    let replica = live(&disk, SIX_YEARS).await;
+    let replica = start_replica(&disk, SIX_YEARS).await;
     replica.initialize(vec![member(1)]).await.expect("bootstrap the cluster");
     put(&replica, 0, 60).await;
     replica.stop().await;
     let disk = disk.fork(2);
-    let replica = live(&disk, Duration::ZERO).await;
+    let replica = start_replica(&disk, Duration::ZERO).await;
     keep_five_years(&replica).await;
     put(&replica, 60, 30).await;
     replica.checkpoint_now().await.expect("write a checkpoint");
     replica.stop().await;
-    let replica = live(&disk.fork(3), Duration::ZERO).await;
-    let until = Instant::now() + Duration::from_secs(20);
-    while replica.first_kept().0 == 1 {
-        assert!(Instant::now() < until, "the journal was not pruned");
+    let replica = start_replica(&disk.fork(3), Duration::ZERO).await;
+    let deadline = Instant::now() + Duration::from_secs(20);
+    while replica.first_retained().0 == 1 {
+        assert!(Instant::now() < deadline, "the journal was not pruned");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     // Several segments have expired, and they are pruned one at a time.
-    let mut kept = 0;
-    while kept != replica.first_kept().0 {
-        kept = replica.first_kept().0;
+    let mut first_retained = 0;
+    while first_retained != replica.first_retained().0 {
+        first_retained = replica.first_retained().0;
         tokio::time::sleep(Duration::from_secs(1)).await;
     }
     let attestation = Attestation {
@@ -125,52 +125,58 @@ async fn aged() -> (World, u64) {
         signer: Signer::new(&[4; 32]),
     };
     let settings = Settings { attestation: Some(attestation), ..Settings::default() };
-    (World::of(serve(replica, settings).await), kept)
+    (World::of(serve(replica, settings).await), first_retained)
 }
 
 #[tokio::test]
 async fn pruned_revisions_are_rejected_and_the_rest_verify() {
-    let (world, kept) = aged().await;
-    assert!(kept > 10 && kept < 62, "{kept}");
+    let (world, first_retained) = pruned_node().await;
+    assert!(first_retained > 10 && first_retained < 62, "{first_retained}");
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     let mx = || String::from("MX");
     let prove = |revision, since_revision| v1::ProveRequest { revision, since_revision };
-    for first in [1, kept - 1] {
+    for first in [1, first_retained - 1] {
         let tail = v1::TailEventsRequest { first, ..Default::default() };
         let export = v1::ExportRequest { first, last: 0, jurisdiction: mx() };
         let head = v1::GetHeadRequest { revision: Some(first) };
-        let mut refused = vec![
+        let mut errors = vec![
             ("tail", auditor.tail_events(tail).await.err()),
             ("export", auditor.export(export).await.err()),
             ("prove", auditor.prove(prove(first, None)).await.err()),
         ];
         if first == 1 {
             // The tree head just before the first retained revision is still available.
-            refused.push(("head", auditor.get_head(head).await.err()));
-            refused.push(("since", auditor.prove(prove(kept, Some(1))).await.err()));
+            errors.push(("head", auditor.get_head(head).await.err()));
+            errors.push(("since", auditor.prove(prove(first_retained, Some(1))).await.err()));
         }
-        for (what, refused) in refused {
-            let status = refused.unwrap_or_else(|| panic!("{what} from {first} was not rejected"));
-            assert_eq!((status.code(), &*reason(&status)), (Code::OutOfRange, COMPACTED), "{what}");
-            assert!(status.message().contains(&kept.to_string()), "{what}: {status}");
+        for (method, errors) in errors {
+            let status = errors.unwrap_or_else(|| panic!("{method} from {first} was not rejected"));
+            assert_eq!(
+                (status.code(), &*reason(&status)),
+                (Code::OutOfRange, COMPACTED),
+                "{method}"
+            );
+            assert!(status.message().contains(&first_retained.to_string()), "{method}: {status}");
         }
     }
-    auditor.prove(prove(kept, None)).await.expect("the revision is retained");
+    auditor.prove(prove(first_retained, None)).await.expect("the revision is retained");
     let tail = v1::TailEventsRequest::default();
     let mut events = auditor.tail_events(tail).await.expect("open the stream").into_inner();
-    let told = events.message().await.expect("the stream has no error").expect("there are events");
-    assert_eq!(told.events[0].revision, kept);
+    let response =
+        events.message().await.expect("the stream has no error").expect("there are events");
+    assert_eq!(response.events[0].revision, first_retained);
     let export = v1::ExportRequest { first: 0, last: 0, jurisdiction: mx() };
-    let mut pieces = auditor.export(export).await.expect("open the export").into_inner();
+    let mut chunks = auditor.export(export).await.expect("open the export").into_inner();
     let mut file = Vec::new();
-    while let Some(piece) = pieces.message().await.expect("the stream has no error") {
-        file.extend_from_slice(&piece.content);
+    while let Some(chunk) = chunks.message().await.expect("the stream has no error") {
+        file.extend_from_slice(&chunk.content);
     }
     let report = verify(&file[..], &[]).expect("the export verifies");
-    assert_eq!(report.header.base.revision + 1, kept);
-    let whom = v1::WhoSawRequest { person: vec![7; 16].into(), page_size: 1, ..Default::default() };
-    let seen = auditor.who_saw(whom).await.expect("the index is open").into_inner();
-    assert_eq!((seen.events.len(), seen.first_revision), (0, kept));
+    assert_eq!(report.header.base.revision + 1, first_retained);
+    let access_log_request =
+        v1::WhoSawRequest { person: vec![7; 16].into(), page_size: 1, ..Default::default() };
+    let seen = auditor.who_saw(access_log_request).await.expect("the index is open").into_inner();
+    assert_eq!((seen.events.len(), seen.first_revision), (0, first_retained));
 }
 
 const COMPACTED: &str = "REVISION_COMPACTED";

@@ -17,9 +17,9 @@ const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 
 const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
 
 /// Wraps a message in a request with these identity headers.
-pub fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
+pub fn with_headers<T>(headers: &[(&'static str, &str)], message: T) -> Request<T> {
     let mut request = Request::new(message);
-    for (key, value) in said {
+    for (key, value) in headers {
         let value = MetadataValue::try_from(*value).expect("a valid header value");
         request.metadata_mut().insert(*key, value);
     }
@@ -30,7 +30,7 @@ pub fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
 async fn ready() -> (World, Uuid) {
     let keys = crate::people::keys(1);
     let settings = Settings { identity_keys: keys.identity_keys, ..signing() };
-    let world = World::tuned(1, settings).await;
+    let world = World::with_settings(1, settings).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
     let upgrade = v1::UpgradeRequest { author: Some(OPERATOR), ..Default::default() };
@@ -43,23 +43,23 @@ async fn ready() -> (World, Uuid) {
 }
 
 /// Waits for a disclosure to this role in a person's access log, and returns it.
-pub async fn seen(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
+pub async fn wait_for_disclosure(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     for _ in 0..100 {
-        let asked = v1::WhoSawRequest {
+        let request = v1::WhoSawRequest {
             person: person.as_bytes().to_vec().into(),
             author: Some(CITIZEN),
             ..Default::default()
         };
-        let events = auditor.who_saw(asked).await.map(|answer| answer.into_inner().events);
-        let told = |event: &v1::Event| match &event.happening {
+        let events = auditor.who_saw(request).await.map(|response| response.into_inner().events);
+        let is_disclosure = |event: &v1::Event| match &event.happening {
             Some(Happening::Person(change)) => {
                 change.kind() == v1::person_change::Kind::Disclosed
                     && event.author.is_some_and(|author| author.role() == role)
             }
             _ => false,
         };
-        if let Some(found) = events.ok().and_then(|events| events.into_iter().find(told)) {
+        if let Some(found) = events.ok().and_then(|events| events.into_iter().find(is_disclosure)) {
             return found;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -79,10 +79,10 @@ async fn patient_sees_reads_and_cancels_a_desks_booking() {
 
     let here = [("x-cupo-author", "desk:7"), ("x-cupo-facility", HOSPITAL)];
     let get = v1::GetBookingRequest { name: name.clone(), ..Default::default() };
-    bookings.get_booking(by(&here, get)).await.expect("get the booking");
-    let looked = seen(&world, ana, v1::Role::Desk).await;
-    assert_eq!(looked.author_facility, format!("facilities/{HOSPITAL}"));
-    assert_eq!(looked.author.map(|author| author.principal), Some(7));
+    bookings.get_booking(with_headers(&here, get)).await.expect("get the booking");
+    let read_event = wait_for_disclosure(&world, ana, v1::Role::Desk).await;
+    assert_eq!(read_event.author_facility, format!("facilities/{HOSPITAL}"));
+    assert_eq!(read_event.author.map(|author| author.principal), Some(7));
 
     let cancel = || v1::CancelBookingRequest {
         name: name.clone(),
@@ -90,17 +90,21 @@ async fn patient_sees_reads_and_cancels_a_desks_booking() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = bookings
+    let error = bookings
         .cancel_booking(cancel())
         .await
         .expect_err("the call does not identify the patient");
-    assert_eq!(reason(&refused), "NOT_YOURS");
+    assert_eq!(reason(&error), "NOT_YOURS");
     let other = Uuid::from_u128(ana.as_u128() ^ 1).to_string();
-    let refused = bookings.cancel_booking(by(&[("x-cupo-person", &other)], cancel())).await;
-    assert_eq!(reason(&refused.expect_err("the booking is another person's")), "OTHER_PERSON");
-    let wrong = bookings.cancel_booking(by(&[("x-cupo-person", "Ana")], cancel())).await;
-    assert_eq!(reason(&wrong.expect_err("the header is not a person id")), "INVALID_ARGUMENT");
-    bookings.cancel_booking(by(&[("x-cupo-person", &number)], cancel())).await.expect("hers");
+    let error = bookings.cancel_booking(with_headers(&[("x-cupo-person", &other)], cancel())).await;
+    assert_eq!(reason(&error.expect_err("the booking is another person's")), "OTHER_PERSON");
+    let invalid =
+        bookings.cancel_booking(with_headers(&[("x-cupo-person", "Ana")], cancel())).await;
+    assert_eq!(reason(&invalid.expect_err("the header is not a person id")), "INVALID_ARGUMENT");
+    bookings
+        .cancel_booking(with_headers(&[("x-cupo-person", &number)], cancel()))
+        .await
+        .expect("hers");
 }
 
 #[tokio::test]
@@ -108,28 +112,30 @@ async fn export_needs_an_auditor_and_is_journalled() {
     let (world, _) = ready().await;
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     let export = || v1::ExportRequest { jurisdiction: "MX".into(), ..Default::default() };
-    let mut handed = None;
+    let mut first_chunk = None;
     for _ in 0..100 {
         // The index may still be catching up.
-        match auditor.export(by(&[("x-cupo-author", "auditor:3")], export())).await {
-            Ok(answer) => {
-                handed = answer.into_inner().message().await.expect("the export starts");
+        match auditor.export(with_headers(&[("x-cupo-author", "auditor:3")], export())).await {
+            Ok(response) => {
+                first_chunk = response.into_inner().message().await.expect("the export starts");
                 break;
             }
             Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
         }
     }
-    assert!(handed.is_some(), "an auditor may export");
-    for said in [&[][..], &[("x-cupo-author", "desk:7")]] {
-        let refused =
-            auditor.export(by(said, export())).await.expect_err("the role may not export");
-        assert_eq!(reason(&refused), "ROLE_MISSING");
+    assert!(first_chunk.is_some(), "an auditor may export");
+    for headers in [&[][..], &[("x-cupo-author", "desk:7")]] {
+        let error = auditor
+            .export(with_headers(headers, export()))
+            .await
+            .expect_err("the role may not export");
+        assert_eq!(reason(&error), "ROLE_MISSING");
     }
     let tail = v1::TailEventsRequest { asked_by: Some(OPERATOR), ..Default::default() };
-    let mut told =
+    let mut events =
         auditor.tail_events(tail).await.expect("an operator may read events").into_inner();
     let mut exported = 0;
-    while let Some(message) = told.message().await.expect("the stream has no error") {
+    while let Some(message) = events.message().await.expect("the stream has no error") {
         exported += message
             .events
             .iter()
@@ -144,6 +150,7 @@ async fn export_needs_an_auditor_and_is_journalled() {
     }
     assert_eq!(exported, 1);
     let remove = v1::RemoveRequest { id: 1 };
-    let refused = world.cluster().await.remove(by(&[("x-cupo-author", "desk:7")], remove)).await;
-    assert_eq!(reason(&refused.expect_err("only operators may remove nodes")), "ROLE_MISSING");
+    let error =
+        world.cluster().await.remove(with_headers(&[("x-cupo-author", "desk:7")], remove)).await;
+    assert_eq!(reason(&error.expect_err("only operators may remove nodes")), "ROLE_MISSING");
 }

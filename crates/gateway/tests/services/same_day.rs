@@ -20,25 +20,31 @@ async fn same_day_search_finds_the_first_day_on_which_both_fit() {
     world.capacity().await.publish_schedule(hours).await.expect("publish the schedule");
     let search = async |others: &[Specialty]| {
         let need = v1::need::Kind::Outpatient(v1::SlotNeed { specialty: 8, ..Default::default() });
-        let asked = v1::SearchPlacesRequest {
+        let request = v1::SearchPlacesRequest {
             need: Some(v1::Need { kind: Some(need), ..Default::default() }),
             same_day: others.iter().map(|one| i32::from(*one)).collect(),
             ..Default::default()
         };
-        world.booking().await.search_places(asked).await.map(|found| found.into_inner().candidates)
+        world
+            .booking()
+            .await
+            .search_places(request)
+            .await
+            .map(|candidate| candidate.into_inner().candidates)
     };
 
     for at_nine in slots(&world).await.iter().skip(1).step_by(2) {
-        let found = search(&[Specialty::Dentistry]).await.expect("a search").remove(0);
-        let [one, other] = [&found, &found.same_day[0]].map(|one| one.start_time.expect("a slot"));
-        assert_eq!((&found.place, hour(ZONE, Some(one))), (&at_nine.name, 9));
+        let candidate = search(&[Specialty::Dentistry]).await.expect("a search").remove(0);
+        let [one, other] =
+            [&candidate, &candidate.same_day[0]].map(|one| one.start_time.expect("a slot"));
+        assert_eq!((&candidate.place, hour(ZONE, Some(one))), (&at_nine.name, 9));
         assert_eq!(one.seconds - other.seconds, 2 * 3_600);
-        world.booking().await.book(book(&found.place)).await.expect("book the slot");
+        world.booking().await.book(book(&candidate.place)).await.expect("book the slot");
     }
     assert_eq!(search(&[]).await.expect("a search").len(), 1, "8:00 is free");
     for others in [Specialty::Dentistry, Specialty::Paediatrics] {
         assert_eq!(search(&[others]).await.expect("a search"), []);
     }
-    let refused = search(&[Specialty::Dentistry; 4]).await.expect_err("too many same-day visits");
-    assert_eq!(reason(&refused), "INVALID_ARGUMENT");
+    let error = search(&[Specialty::Dentistry; 4]).await.expect_err("too many same-day visits");
+    assert_eq!(reason(&error), "INVALID_ARGUMENT");
 }

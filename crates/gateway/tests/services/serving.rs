@@ -14,26 +14,29 @@ use wire::v1;
 
 #[tokio::test]
 async fn health_follows_readiness() {
-    let world = World::unfounded(1, Settings::default()).await;
+    let world = World::uninitialized(1, Settings::default()).await;
     let mut health = HealthClient::new(world.channel(0).await);
     let mut status = async |service: &str| {
-        let asked = HealthCheckRequest { service: service.to_owned() };
-        health.check(asked).await.expect("check health").into_inner().status()
+        let request = HealthCheckRequest { service: service.to_owned() };
+        health.check(request).await.expect("check health").into_inner().status()
     };
     tokio::time::sleep(std::time::Duration::from_millis(300)).await;
     assert_eq!(status("").await, ServingStatus::NotServing);
     assert_eq!(status("cupo.v1.BookingService").await, ServingStatus::NotServing);
     let member = v1::Member { id: 1, address: "node-1".into(), voter: true };
     let mut cluster = world.cluster().await;
-    let asked = v1::InitializeRequest { members: vec![member] };
-    let founded =
-        cluster.initialize(asked.clone()).await.expect("bootstrap the cluster").into_inner();
-    assert_eq!(founded.members.len(), 1);
-    let again = cluster.initialize(asked).await.expect_err("the cluster is already initialized");
+    let request = v1::InitializeRequest { members: vec![member] };
+    let initialized =
+        cluster.initialize(request.clone()).await.expect("bootstrap the cluster").into_inner();
+    assert_eq!(initialized.members.len(), 1);
+    let again = cluster.initialize(request).await.expect_err("the cluster is already initialized");
     assert_eq!(reason(&again), "MEMBERSHIP_REFUSED");
-    let begun = std::time::Instant::now();
+    let started = std::time::Instant::now();
     while status("cupo.v1.BookingService").await != ServingStatus::Serving {
-        assert!(begun.elapsed() < std::time::Duration::from_secs(5), "the node never became ready");
+        assert!(
+            started.elapsed() < std::time::Duration::from_secs(5),
+            "the node never became ready"
+        );
         tokio::time::sleep(std::time::Duration::from_millis(50)).await;
     }
     assert_eq!(status("").await, ServingStatus::Serving);
@@ -43,22 +46,22 @@ async fn health_follows_readiness() {
 async fn reflection_lists_only_public_services() {
     use reflection::server_reflection_request::MessageRequest;
     use reflection::server_reflection_response::MessageResponse;
-    let world = World::unfounded(1, Settings::default()).await;
+    let world = World::uninitialized(1, Settings::default()).await;
     let channel = world.channel(0).await;
     let mut client = reflection::server_reflection_client::ServerReflectionClient::new(channel);
-    let asked = reflection::ServerReflectionRequest {
+    let request = reflection::ServerReflectionRequest {
         host: String::new(),
         message_request: Some(MessageRequest::ListServices(String::new())),
     };
-    let down =
-        client.server_reflection_info(tokio_stream::once(asked)).await.expect("call reflection");
-    let answer = down
+    let incoming =
+        client.server_reflection_info(tokio_stream::once(request)).await.expect("call reflection");
+    let response = incoming
         .into_inner()
         .message()
         .await
         .expect("the stream has no error")
         .expect("there is a response");
-    let Some(MessageResponse::ListServicesResponse(list)) = answer.message_response else {
+    let Some(MessageResponse::ListServicesResponse(list)) = response.message_response else {
         panic!("expected a list of services")
     };
     let names: Vec<_> = list.service.into_iter().map(|service| service.name).collect();
@@ -71,12 +74,12 @@ async fn reflection_lists_only_public_services() {
 
 #[tokio::test]
 async fn non_loopback_listener_without_tls_is_rejected() {
-    let world = World::unfounded(1, Settings::default()).await;
+    let world = World::uninitialized(1, Settings::default()).await;
     let replica = world.nodes[0].replica.clone();
     let gateway = Gateway::new(replica, Arc::new(SystemClock::default()), Settings::default());
     let listener = TcpListener::bind("0.0.0.0:0").await.expect("a free port");
-    let refused = gateway.serve(listener, std::future::pending()).await;
-    assert!(matches!(refused, Err(ServeError::NotLoopback { .. })));
+    let error = gateway.serve(listener, std::future::pending()).await;
+    assert!(matches!(error, Err(ServeError::NotLoopback { .. })));
 }
 
 #[tokio::test]
@@ -109,15 +112,15 @@ async fn cluster_reports_status_and_verifies_its_data() {
 #[tokio::test]
 async fn snapshot_backup_is_complete() {
     use v1::copy_snapshot_response::Part;
-    let world = World::tuned(1, crate::auditing::signing()).await;
+    let world = World::with_settings(1, crate::auditing::signing()).await;
     let mut cluster = world.cluster().await;
     let to = |jurisdiction: &str| v1::CopySnapshotRequest { jurisdiction: jurisdiction.to_owned() };
     for (jurisdiction, code) in [("US", Code::FailedPrecondition), ("", Code::InvalidArgument)] {
-        let refused = cluster
+        let error = cluster
             .copy_snapshot(to(jurisdiction))
             .await
             .expect_err("the jurisdiction is not allowed");
-        assert_eq!(refused.code(), code);
+        assert_eq!(error.code(), code);
     }
     let none = cluster.copy_snapshot(to("MX")).await;
     assert_eq!(reason(&none.expect_err("there is no checkpoint yet")), "SNAPSHOT_FAILED");
@@ -134,7 +137,7 @@ async fn snapshot_backup_is_complete() {
                 bytes += chunk.content.len() as u64;
                 remaining = Some(chunk.remaining_count);
             }
-            Part::End(told) => end = Some(told),
+            Part::End(marker) => end = Some(marker),
         }
     }
     let end = end.expect("the stream has an end marker");
@@ -149,22 +152,23 @@ async fn any_node_accepts_and_deduplicates_a_request() {
     let world = World::new(3).await;
     world.hospital("OCIMB000010", 3).await;
     world.report("OCIMB000010", 1, 3).await;
-    let asked = book(&ward("OCIMB000010"));
-    let mut answers = Vec::new();
+    let request = book(&ward("OCIMB000010"));
+    let mut responses = Vec::new();
     for node in 0..3 {
         let channel = world.channel(node).await;
         let mut desk = v1::booking_service_client::BookingServiceClient::new(channel);
-        answers.push(desk.book(asked.clone()).await.expect("book through any node").into_inner());
+        responses
+            .push(desk.book(request.clone()).await.expect("book through any node").into_inner());
         let own = v1::GetBookingRequest {
-            name: answers[0].grants[0].name.clone(),
+            name: responses[0].grants[0].name.clone(),
             consistency: Some(v1::Consistency {
-                want: Some(v1::consistency::Want::MinRevision(answers[0].revision)),
+                want: Some(v1::consistency::Want::MinRevision(responses[0].revision)),
             }),
         };
         desk.get_booking(own).await.expect("a writer reads its own write");
     }
-    assert!(answers.iter().all(|answer| answer.revision == answers[0].revision));
-    let reused = v1::BookRequest { arrival_seconds: 60, ..asked };
+    assert!(responses.iter().all(|response| response.revision == responses[0].revision));
+    let reused = v1::BookRequest { arrival_seconds: 60, ..request };
     let status =
         world.booking().await.book(reused).await.expect_err("the request id is already used");
     assert_eq!(reason(&status), "REQUEST_REUSED");

@@ -1,9 +1,9 @@
 //! Quotas and rate limits: one caller cannot take all places.
 
-use crate::callers::{Asked, HOSPITAL, Served};
-use crate::tokens::{accepting, login};
+use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
+use crate::tokens::{accepting, token_claims};
 use crate::world::{World, book, leg, reason, report, request_id, ward};
-use auth::Issuer;
+use auth::TrustedIssuer;
 use futures::future::join_all;
 use gateway::{RateLimits, Settings};
 use ledger::model::{AgendaShape, Clues, Opening, Role};
@@ -14,41 +14,43 @@ use wire::v1::booking_service_client::BookingServiceClient;
 
 const LARGE: &str = "OCIMB000030";
 
-async fn with_beds(beds: u32) -> Served {
-    let served = Served::new().await;
-    served.world.hospital(LARGE, beds).await;
-    served.world.report(LARGE, 1, beds).await;
-    served
+async fn with_beds(beds: u32) -> AuthenticatedNode {
+    let node = AuthenticatedNode::new().await;
+    node.world.hospital(LARGE, beds).await;
+    node.world.report(LARGE, 1, beds).await;
+    node
 }
 
 /// Books, and returns the booking's name or the error reason.
-async fn booked(by: &Asked, request: v1::BookRequest) -> Result<String, String> {
-    let answer = BookingServiceClient::new(by.clone()).book(request).await;
-    answer.map(|told| told.into_inner().grants.remove(0).name).map_err(|status| reason(&status))
+async fn booked(caller: &Connection, request: v1::BookRequest) -> Result<String, String> {
+    let response = BookingServiceClient::new(caller.clone()).book(request).await;
+    response
+        .map(|granted| granted.into_inner().grants.remove(0).name)
+        .map_err(|status| reason(&status))
 }
 
 #[tokio::test]
 async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
-    let served = with_beds(100).await;
+    let node = with_beds(100).await;
     let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE)));
-    let app = served.signed_in(&login(8, Role::Citizen));
+    let app = node.signed_in(&token_claims(8, Role::Citizen));
     // Book through a different gateway than the one that enforces the quota.
     let author = Some(v1::Author { principal: 8, role: v1::Role::Citizen.into() });
     let elsewhere = v1::BookRequest { author, ..bed() };
-    served.world.booking().await.book(elsewhere).await.expect("book a bed");
+    node.world.booking().await.book(elsewhere).await.expect("book a bed");
     let first = bed();
     let name = booked(&app, first.clone()).await.expect("book a bed");
     booked(&app, bed()).await.expect("book a bed");
 
-    let rush = join_all((0..max + 4).map(|_| booked(&app, bed()))).await;
-    let refused: Vec<_> = rush.into_iter().filter_map(Result::err).collect();
-    assert_eq!(refused, ["TOO_MANY_PLACES"; 7]);
+    let burst = join_all((0..max + 4).map(|_| booked(&app, bed()))).await;
+    let rejected: Vec<_> = burst.into_iter().filter_map(Result::err).collect();
+    assert_eq!(rejected, ["TOO_MANY_PLACES"; 7]);
     assert_eq!(
         booked(&app, first).await.as_ref(),
         Ok(&name),
         "a retry returns the original response"
     );
-    booked(&served.signed_in(&login(9, Role::Citizen)), bed())
+    booked(&node.signed_in(&token_claims(9, Role::Citizen)), bed())
         .await
         .expect("another citizen has a separate quota");
 
@@ -64,8 +66,8 @@ async fn citizen_quota_holds_across_nodes_and_concurrent_calls() {
 
 #[tokio::test]
 async fn rejected_booking_uses_no_quota() {
-    let served = with_beds(1).await;
-    let app = served.signed_in(&login(8, Role::Citizen));
+    let node = with_beds(1).await;
+    let app = node.signed_in(&token_claims(8, Role::Citizen));
     booked(&app, book(&ward(LARGE))).await.expect("book the only bed");
     for _ in 0..=Settings::default().citizen_places_max {
         assert_eq!(booked(&app, book(&ward(LARGE))).await, Err("TAKEN".into()));
@@ -74,9 +76,9 @@ async fn rejected_booking_uses_no_quota() {
 
 #[tokio::test]
 async fn desk_at_its_hold_quota_can_still_book() {
-    let served = with_beds(1_100).await;
-    let asked = served.signed_in(&login(17, Role::Desk));
-    let mut desk = BookingServiceClient::new(asked.clone());
+    let node = with_beds(1_100).await;
+    let connection = node.signed_in(&token_claims(17, Role::Desk));
+    let mut desk = BookingServiceClient::new(connection.clone());
     let hold = |places| v1::CreateHoldRequest {
         legs: vec![leg(&ward(LARGE)); places],
         hold_seconds: 3_600,
@@ -87,10 +89,10 @@ async fn desk_at_its_hold_quota_can_still_book() {
     for _ in 0..Settings::default().caller_holds_max / 8 {
         last = desk.create_hold(hold(8)).await.expect("the hold is within the quota").into_inner();
     }
-    let refused = desk.create_hold(hold(1)).await.expect_err("the hold exceeds the quota");
-    assert_eq!(reason(&refused), "TOO_MANY_PLACES");
-    assert!(refused.message().contains("desk:17 you may have 1000 places"), "{refused:?}");
-    booked(&asked, book(&ward(LARGE))).await.expect("bookings are not limited");
+    let rejected = desk.create_hold(hold(1)).await.expect_err("the hold exceeds the quota");
+    assert_eq!(reason(&rejected), "TOO_MANY_PLACES");
+    assert!(rejected.message().contains("desk:17 you may have 1000 places"), "{rejected:?}");
+    booked(&connection, book(&ward(LARGE))).await.expect("bookings are not limited");
     let confirm = v1::ConfirmHoldRequest {
         name: last.grants.remove(0).name,
         fencing: last.fencing,
@@ -103,20 +105,22 @@ async fn desk_at_its_hold_quota_can_still_book() {
 
 #[tokio::test]
 async fn desk_may_exceed_capacity_but_a_citizen_may_not() {
-    let served = with_beds(1).await;
-    let [app, desk] = [Role::Citizen, Role::Desk].map(|role| served.signed_in(&login(8, role)));
+    let node = with_beds(1).await;
+    let [app, desk] =
+        [Role::Citizen, Role::Desk].map(|role| node.signed_in(&token_claims(8, role)));
     booked(&desk, book(&ward(LARGE))).await.expect("book the only bed");
-    let beyond = || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE)) };
-    assert_eq!(booked(&app, beyond()).await, Err("OTHER_ROLE".into()));
-    booked(&desk, beyond()).await.expect("a desk may book over capacity");
+    let over_capacity =
+        || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE)) };
+    assert_eq!(booked(&app, over_capacity()).await, Err("OTHER_ROLE".into()));
+    booked(&desk, over_capacity()).await.expect("a desk may book over capacity");
 }
 
 #[tokio::test]
 async fn only_the_clinic_itself_may_overbook_a_slot() {
-    let served = with_beds(1).await;
-    let now = served.world.nodes[0].replica.view().moment();
+    let node = with_beds(1).await;
+    let now = node.world.nodes[0].replica.view().moment();
     let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
-    let shape = AgendaShape::of([Opening { start, end, capacity: 1 }])[0];
+    let shape = AgendaShape::from_openings([Opening { start, end, capacity: 1 }])[0];
     let room = format!("facilities/{LARGE}/services/room");
     let publish = v1::PublishAgendaRequest {
         service: room,
@@ -124,21 +128,21 @@ async fn only_the_clinic_itself_may_overbook_a_slot() {
         request_id: request_id(),
         ..Default::default()
     };
-    served.world.capacity().await.publish_agenda(publish).await.expect("publish the agenda");
-    for (clues, refusal) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
+    node.world.capacity().await.publish_agenda(publish).await.expect("publish the agenda");
+    for (clues, expected_error) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
         let facility = Clues::parse(clues).ok();
-        let desk = served.signed_in(&auth::Login { facility, ..login(8, Role::Desk) });
+        let desk = node.signed_in(&auth::TokenClaims { facility, ..token_claims(8, Role::Desk) });
         let slot = book(&format!("facilities/{LARGE}/slots/0-0"));
-        let beyond = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
-        assert_eq!(booked(&desk, beyond).await.err().as_deref(), refusal);
+        let over_capacity = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
+        assert_eq!(booked(&desk, over_capacity).await.err().as_deref(), expected_error);
     }
 }
 
 /// Starts a node that allows each kind of caller one command a second, with a burst of 20.
-async fn with_low_rates(issuer: &Issuer) -> World {
+async fn with_low_rates(issuer: &TrustedIssuer) -> World {
     let [anonymous, desk, facility] = [NonZeroU32::MIN; 3];
     let rate_limits = RateLimits { anonymous, desk, facility, ..RateLimits::default() };
-    let world = World::tuned(1, Settings { rate_limits, ..accepting(issuer) }).await;
+    let world = World::with_settings(1, Settings { rate_limits, ..accepting(issuer) }).await;
     world.hospital(LARGE, 100).await;
     world.report(LARGE, 1, 100).await;
     world
@@ -152,9 +156,9 @@ fn with_header<T>(name: &'static str, value: &str, message: T) -> Request<T> {
 
 #[tokio::test]
 async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
-    let issuer = Issuer::generate("three").expect("an issuer");
+    let issuer = TrustedIssuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
-    let bearer = format!("Bearer {}", issuer.issue(&login(1, Role::Desk)).expect("a token"));
+    let bearer = format!("Bearer {}", issuer.issue(&token_claims(1, Role::Desk)).expect("a token"));
     let client = world.catalogue().await;
     let list = async |name, value: &str| {
         let request = with_header(name, value, v1::ListInstitutionsRequest::default());
@@ -176,20 +180,23 @@ async fn rate_limit_slows_logins_and_rejects_anonymous_callers() {
 #[tokio::test]
 async fn stream_messages_larger_than_the_burst_are_slowed_and_finish() {
     const ITEMS: usize = 28;
-    let issuer = Issuer::generate("three").expect("an issuer");
+    let issuer = TrustedIssuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
     let bearer = |role| {
-        let login = auth::Login { facility: Clues::parse(LARGE).ok(), ..login(1, role) };
+        let login =
+            auth::TokenClaims { facility: Clues::parse(LARGE).ok(), ..token_claims(1, role) };
         format!("Bearer {}", issuer.issue(&login).expect("a token"))
     };
     let reports = async {
         let items = (2..).take(ITEMS).map(|sequence| report(LARGE, sequence, 100)).collect();
         let message =
             v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
-        let up = with_header("authorization", &bearer(Role::Facility), tokio_stream::once(message));
-        let mut down = world.capacity().await.stream_capacity(up).await.expect("open").into_inner();
+        let outgoing =
+            with_header("authorization", &bearer(Role::Facility), tokio_stream::once(message));
+        let mut incoming =
+            world.capacity().await.stream_capacity(outgoing).await.expect("open").into_inner();
         loop {
-            let next = down.message().await.expect("no error").and_then(|next| next.message);
+            let next = incoming.message().await.expect("no error").and_then(|next| next.message);
             if let v1::stream_capacity_response::Message::Outcomes(done) = next.expect("a message")
             {
                 return done.outcomes;
@@ -207,9 +214,11 @@ async fn stream_messages_larger_than_the_burst_are_slowed_and_finish() {
             operations,
             ..Default::default()
         };
-        let up = with_header("authorization", &bearer(Role::Desk), tokio_stream::once(message));
-        let mut down = world.booking().await.stream_bookings(up).await.expect("open").into_inner();
-        down.message().await.expect("no error").expect("a message").outcomes
+        let outgoing =
+            with_header("authorization", &bearer(Role::Desk), tokio_stream::once(message));
+        let mut incoming =
+            world.booking().await.stream_bookings(outgoing).await.expect("open").into_inner();
+        incoming.message().await.expect("no error").expect("a message").outcomes
     };
     let (reports, bookings) = tokio::join!(reports, bookings);
     let reasons: Vec<_> = reports.iter().chain(&bookings).map(v1::Outcome::reason).collect();

@@ -36,8 +36,8 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
     let slot = |index: u32| format!("facilities/{CLINIC}/slots/{agenda}-{index}");
     let mut booked = Vec::new();
     for index in 0..2 {
-        let answer = desk.book(book(&slot(index))).await.expect("book the slot").into_inner();
-        booked.push(answer.grants[0].name.clone());
+        let response = desk.book(book(&slot(index))).await.expect("book the slot").into_inner();
+        booked.push(response.grants[0].name.clone());
     }
 
     let close = |blocked, preview| v1::BlockSlotsRequest {
@@ -51,12 +51,12 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
         request_id: request_id(),
         ..Default::default()
     };
-    let names = |answer: v1::ChangeResponse| -> Vec<(String, bool)> {
-        answer.stranded.into_iter().map(|one| (one.name, one.stranded)).collect()
+    let names = |response: v1::ChangeResponse| -> Vec<(String, bool)> {
+        response.stranded.into_iter().map(|item| (item.name, item.stranded)).collect()
     };
     let both = |stranded| booked.iter().map(|name| (name.clone(), stranded)).collect::<Vec<_>>();
-    let asked = capacity.block_slots(close(true, true)).await.expect("preview the block");
-    assert_eq!(names(asked.into_inner()), both(false));
+    let request = capacity.block_slots(close(true, true)).await.expect("preview the block");
+    assert_eq!(names(request.into_inner()), both(false));
     let closed = capacity.block_slots(close(true, false)).await.expect("block the slots");
     assert_eq!(names(closed.into_inner()), both(true));
 
@@ -65,8 +65,8 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
         ..Default::default()
     };
     let clinic = of(&format!("facilities/{CLINIC}"));
-    let found = desk.get_stranded_bookings(clinic.clone()).await.expect("a list").into_inner();
-    let next = found.bookings.iter().map(|one| one.places[0].name.clone());
+    let listed = desk.get_stranded_bookings(clinic.clone()).await.expect("a list").into_inner();
+    let next = listed.bookings.iter().map(|item| item.places[0].name.clone());
     assert_eq!(
         next.collect::<Vec<_>>(),
         [slot(2), slot(3)],
@@ -81,16 +81,16 @@ async fn booking_in_a_blocked_slot_is_listed_until_it_moves() {
         ..Default::default()
     };
     desk.transfer_booking(transfer).await.expect("transfer the booking");
-    let found = desk.get_stranded_bookings(clinic.clone()).await.expect("a list").into_inner();
-    assert_eq!((found.total, found.bookings[0].places.len()), (1, 1));
+    let listed = desk.get_stranded_bookings(clinic.clone()).await.expect("a list").into_inner();
+    assert_eq!((listed.total, listed.bookings[0].places.len()), (1, 1));
 
     let opened = capacity.block_slots(close(false, false)).await.expect("unblock the slots");
     assert_eq!(names(opened.into_inner()), []);
-    let found = desk.get_stranded_bookings(clinic).await.expect("a list").into_inner();
-    assert_eq!(found.total, 0);
+    let listed = desk.get_stranded_bookings(clinic).await.expect("a list").into_inner();
+    assert_eq!(listed.total, 0);
     // Alternatives can be requested for any appointment.
-    let found = desk.get_stranded_bookings(of(&booked[1])).await.expect("a list").into_inner();
-    assert_eq!(found.bookings[0].places[0].name, slot(3));
+    let listed = desk.get_stranded_bookings(of(&booked[1])).await.expect("a list").into_inner();
+    assert_eq!(listed.bookings[0].places[0].name, slot(3));
 }
 
 #[tokio::test]
@@ -100,8 +100,8 @@ async fn stranded_visits_of_a_patient_get_different_days() {
     // Two slots a day: the visits are on the first, second and fourth day.
     let all = slots(&world).await;
     for at in [0, 2, 6] {
-        let asked = v1::BookRequest { person: vec![7; 16].into(), ..book(&all[at].name) };
-        desk.book(asked).await.expect("book the slot");
+        let request = v1::BookRequest { person: vec![7; 16].into(), ..book(&all[at].name) };
+        desk.book(request).await.expect("book the slot");
     }
     let (start_time, end_time) = (all[0].start_time, all[4].start_time);
     let window = v1::SlotWindow { service: ROOM.to_owned(), start_time, end_time, blocked: true };
@@ -113,9 +113,9 @@ async fn stranded_visits_of_a_patient_get_different_days() {
     capacity.block_slots(close).await.expect("block two days");
 
     let parent = ROOM.replace("/services/room", "");
-    let asked = v1::GetStrandedBookingsRequest { parent, ..Default::default() };
-    let found = desk.get_stranded_bookings(asked).await.expect("a list").into_inner();
-    let number = |slot: &v1::Slot| all.iter().position(|one| one.name == slot.name);
-    let next = found.bookings.iter().map(|one| one.places.iter().filter_map(number).collect());
+    let request = v1::GetStrandedBookingsRequest { parent, ..Default::default() };
+    let listed = desk.get_stranded_bookings(request).await.expect("a list").into_inner();
+    let number = |slot: &v1::Slot| all.iter().position(|item| item.name == slot.name);
+    let next = listed.bookings.iter().map(|item| item.places.iter().filter_map(number).collect());
     assert_eq!(next.collect::<Vec<Vec<_>>>(), [[4, 5, 8], [8, 9, 10]]);
 }

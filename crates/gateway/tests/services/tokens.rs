@@ -1,9 +1,9 @@
 //! Token-authenticated callers: ownership and revocation.
 
-use crate::callers::{Asked, HOSPITAL, Served};
+use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::people::{curp, register};
 use crate::world::{book, reason, request_id, ward};
-use auth::{Issuer, Login, Logins};
+use auth::{Authenticator, TokenClaims, TrustedIssuer};
 use gateway::Settings;
 use ledger::model::{Author, InstitutionCode, PersonId, Role};
 use std::num::NonZeroU128;
@@ -18,46 +18,50 @@ use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person as Named;
 
 /// Returns one-hour token claims with only a principal and a role.
-pub const fn login(principal: u64, role: Role) -> Login {
-    Login {
+pub const fn token_claims(principal: u64, role: Role) -> TokenClaims {
+    TokenClaims {
         author: Author { principal, role },
         facility: None,
         institution: None,
         person: None,
         verified: true,
-        lasts: Duration::from_secs(3_600),
+        lifetime: Duration::from_secs(3_600),
         bound_to: None,
     }
 }
 
 /// Returns settings that accept an issuer's tokens, and trust loopback callers without one.
-pub fn accepting(issuer: &Issuer) -> Settings {
+pub fn accepting(issuer: &TrustedIssuer) -> Settings {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
-    std::fs::write(&keys, issuer.published()).expect("a writable directory");
+    std::fs::write(&keys, issuer.public_keys()).expect("a writable directory");
     let name = issuer.name();
     let text = format!("trust_loopback = true\n[[issuer]]\nissuer = {name:?}\nkeys = {keys:?}\n");
     std::fs::write(&callers, text).expect("a writable directory");
-    let logins = Logins::open(&callers, "three").expect("valid files");
-    Settings { logins: Some(Arc::new(logins)), dispatch: false, ..Settings::default() }
+    let authenticator = Authenticator::open(&callers, "three").expect("valid files");
+    Settings {
+        authenticator: Some(Arc::new(authenticator)),
+        dispatch: false,
+        ..Settings::default()
+    }
 }
 
 /// Registers a citizen and signs them in.
-pub async fn citizen(served: &Served, principal: u64, first: &str) -> (Uuid, Asked) {
-    let mut registrar = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
-    let asked = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
+pub async fn citizen(node: &AuthenticatedNode, principal: u64, first: &str) -> (Uuid, Connection) {
+    let mut registrar = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let request = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
     let number =
-        registrar.register_person(asked).await.expect("register the person").into_inner().number;
+        registrar.register_person(request).await.expect("register the person").into_inner().number;
     let number = Uuid::from_slice(&number).expect("16 bytes");
     let person = NonZeroU128::new(number.as_u128()).map(PersonId);
-    (number, served.signed_in(&Login { person, ..login(principal, Role::Citizen) }))
+    (number, node.signed_in(&TokenClaims { person, ..token_claims(principal, Role::Citizen) }))
 }
 
 #[tokio::test]
 async fn citizen_accesses_only_their_own_bookings() {
-    let served = Served::new().await;
-    let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
-    let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
+    let node = AuthenticatedNode::new().await;
+    let (ana, hers) = citizen(&node, 8, "XEXA400413MOCXXXA").await;
+    let (_, his) = citizen(&node, 9, "XEXB400413HOCXXXA").await;
     let (mut hers, mut his) = (BookingServiceClient::new(hers), BookingServiceClient::new(his));
 
     // The patient defaults to the calling citizen.
@@ -65,9 +69,9 @@ async fn citizen_accesses_only_their_own_bookings() {
     let person = ana.as_bytes().to_vec();
     let (person_bytes, another) = (person.clone().into(), true);
     let for_her = v1::BookRequest { person: person_bytes, another, ..book(&ward(HOSPITAL)) };
-    let refused = his.book(for_her.clone()).await.expect_err("he may not book for her");
-    assert_eq!((refused.code(), &*reason(&refused)), (Code::PermissionDenied, "NOT_YOURSELF"));
-    let mut desk = BookingServiceClient::new(served.signed_in(&login(17, Role::Desk)));
+    let error = his.book(for_her.clone()).await.expect_err("he may not book for her");
+    assert_eq!((error.code(), &*reason(&error)), (Code::PermissionDenied, "NOT_YOURSELF"));
+    let mut desk = BookingServiceClient::new(node.signed_in(&token_claims(17, Role::Desk)));
     let by_desk = desk.book(for_her).await.expect("desks book for others").into_inner();
 
     for booked in [own, by_desk] {
@@ -78,13 +82,14 @@ async fn citizen_accesses_only_their_own_bookings() {
             request_id: request_id(),
             ..Default::default()
         };
-        for refused in
+        for error in
             [his.get_booking(get()).await.map(drop), his.cancel_booking(cancel()).await.map(drop)]
         {
-            assert_eq!(reason(&refused.expect_err("the booking is hers")), "NOT_YOURSELF");
+            assert_eq!(reason(&error.expect_err("the booking is hers")), "NOT_YOURSELF");
         }
-        let found = hers.get_booking(get()).await.expect("she reads her own booking").into_inner();
-        assert_eq!(found.commitment.map(|found| found.person.to_vec()), Some(person.clone()));
+        let fetched =
+            hers.get_booking(get()).await.expect("she reads her own booking").into_inner();
+        assert_eq!(fetched.commitment.map(|fetched| fetched.person.to_vec()), Some(person.clone()));
         hers.cancel_booking(cancel())
             .await
             .expect("she cancels her booking, even if a desk made it");
@@ -93,10 +98,11 @@ async fn citizen_accesses_only_their_own_bookings() {
 
 #[tokio::test]
 async fn staff_read_for_their_own_institution_by_default() {
-    let served = Served::new().await;
-    let (ana, _) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
-    let desk = Login { institution: InstitutionCode::parse("IMB"), ..login(17, Role::Desk) };
-    let mut desk = PeopleServiceClient::new(served.signed_in(&desk));
+    let node = AuthenticatedNode::new().await;
+    let (ana, _) = citizen(&node, 8, "XEXA400413MOCXXXA").await;
+    let desk =
+        TokenClaims { institution: InstitutionCode::parse("IMB"), ..token_claims(17, Role::Desk) };
+    let mut desk = PeopleServiceClient::new(node.signed_in(&desk));
     let number = Named::Number(ana.as_bytes().to_vec().into());
     let person = Some(v1::PersonReference { person: Some(number), ..Default::default() });
     let feed = |institution: &str| v1::FeedAffiliationsRequest {
@@ -111,10 +117,10 @@ async fn staff_read_for_their_own_institution_by_default() {
         request_id: request_id(),
         ..Default::default()
     };
-    let refused =
+    let error =
         desk.feed_affiliations(feed("IMS")).await.expect_err("the feed is another institution's");
-    assert_eq!(reason(&refused), "NOT_YOUR_INSTITUTION");
-    let mut operator = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
+    assert_eq!(reason(&error), "NOT_YOUR_INSTITUTION");
+    let mut operator = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
     operator.feed_affiliations(feed("IMB")).await.expect("apply the feed");
     let show = |institution: &str| v1::GetPersonRequest {
         person: person.clone(),
@@ -123,37 +129,39 @@ async fn staff_read_for_their_own_institution_by_default() {
     };
     desk.get_person(show("")).await.expect("the institution covers her");
     desk.get_person(show("IMB")).await.expect("the institution may be explicit");
-    let refused =
+    let error =
         desk.get_person(show("IMS")).await.expect_err("the institution is not the caller's");
-    assert_eq!(reason(&refused), "NOT_YOUR_INSTITUTION");
+    assert_eq!(reason(&error), "NOT_YOUR_INSTITUTION");
 }
 
 #[tokio::test]
 async fn revoked_token_is_rejected_and_a_new_one_works() {
-    let served = Served::new().await;
-    let who = async |asked: &Asked| {
-        let mut access = AccessServiceClient::new(asked.clone());
-        let answer = access.get_caller(v1::GetCallerRequest {}).await;
-        answer.map(|answer| answer.into_inner().author.map(|author| author.principal))
+    let node = AuthenticatedNode::new().await;
+    let principal_of = async |connection: &Connection| {
+        let mut access = AccessServiceClient::new(connection.clone());
+        let response = access.get_caller(v1::GetCallerRequest {}).await;
+        response.map(|response| response.into_inner().author.map(|author| author.principal))
     };
-    let (lost, other) =
-        (served.signed_in(&login(17, Role::Desk)), served.signed_in(&login(18, Role::Desk)));
-    assert_eq!(who(&lost).await.expect("the token is valid"), Some(17));
+    let (lost, other) = (
+        node.signed_in(&token_claims(17, Role::Desk)),
+        node.signed_in(&token_claims(18, Role::Desk)),
+    );
+    assert_eq!(principal_of(&lost).await.expect("the token is valid"), Some(17));
     let end = |principal| v1::EndLoginsRequest {
         whose: Some(v1::Author { principal, role: v1::Role::Desk.into() }),
         request_id: request_id(),
         ..Default::default()
     };
-    let refused = AccessServiceClient::new(other.clone()).end_logins(end(17)).await;
-    assert_eq!(reason(&refused.expect_err("a desk may not revoke another's tokens")), "OTHER_ROLE");
-    let mut operator = AccessServiceClient::new(served.signed_in(&login(1, Role::Operator)));
+    let error = AccessServiceClient::new(other.clone()).end_logins(end(17)).await;
+    assert_eq!(reason(&error.expect_err("a desk may not revoke another's tokens")), "OTHER_ROLE");
+    let mut operator = AccessServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
     operator.end_logins(end(17)).await.expect("an operator may revoke tokens");
-    let refused = who(&lost).await.expect_err("the token is revoked");
-    assert_eq!((refused.code(), &*reason(&refused)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
-    assert!(refused.message().contains("the token is revoked"), "{refused:?}");
-    assert_eq!(who(&other).await.expect("the other token is not revoked"), Some(18));
+    let error = principal_of(&lost).await.expect_err("the token is revoked");
+    assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
+    assert!(error.message().contains("the token is revoked"), "{error:?}");
+    assert_eq!(principal_of(&other).await.expect("the other token is not revoked"), Some(18));
     // Issue times have a resolution of one second.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
-    let again = served.signed_in(&login(17, Role::Desk));
-    assert_eq!(who(&again).await.expect("a newer token is valid"), Some(17));
+    let again = node.signed_in(&token_claims(17, Role::Desk));
+    assert_eq!(principal_of(&again).await.expect("a newer token is valid"), Some(17));
 }

@@ -20,10 +20,10 @@ fn sign(sign: v1::Sign) -> v1::Findings {
 }
 
 async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Suggestion> {
-    let asked = v1::SuggestTriageRequest { findings: Some(findings) };
-    let answer = client.suggest_triage(asked).await.expect("valid findings").into_inner();
-    assert_eq!(answer.rules_version, wire::convert::findings::rules_version());
-    answer.suggestion
+    let request = v1::SuggestTriageRequest { findings: Some(findings) };
+    let response = client.suggest_triage(request).await.expect("valid findings").into_inner();
+    assert_eq!(response.rules_version, wire::convert::findings::rules_version());
+    response.suggestion
 }
 
 #[tokio::test]
@@ -45,20 +45,20 @@ async fn suggestion_has_reasons_and_writes_nothing() {
 #[tokio::test]
 async fn suggestion_raises_urgency_until_new_findings_replace_it() {
     let (_world, mut client) = ready().await;
-    let asked =
+    let request =
         v1::CreateReferralRequest { triage: Green.into(), findings: Some(found()), ..create() };
-    let made = client.create_referral(asked).await.expect("create the referral").into_inner();
-    let told = made.suggestion.expect("the response has a suggestion");
-    assert_eq!((told.triage(), told.reasons.len()), (Orange, 2));
-    let name = made.name;
+    let created = client.create_referral(request).await.expect("create the referral").into_inner();
+    let suggested = created.suggestion.expect("the response has a suggestion");
+    assert_eq!((suggested.triage(), suggested.reasons.len()), (Orange, 2));
+    let name = created.name;
     let mut check = async |request: v1::TriageReferralRequest, levels: [v1::Triage; 3]| {
-        let answered =
+        let response =
             client.triage_referral(request).await.expect("triage the referral").into_inner();
         let found = get(&mut client, &name).await;
         let suggestion = found.suggestion.clone().expect("the referral has a suggestion");
         assert_eq!([found.triage(), suggestion.triage(), found.urgency()], levels);
         assert_eq!(suggestion.rules.len(), suggestion.reasons.len());
-        answered
+        response
     };
     let again = |level: v1::Triage, findings: Option<v1::Findings>| v1::TriageReferralRequest {
         triage: level.into(),
@@ -67,48 +67,48 @@ async fn suggestion_raises_urgency_until_new_findings_replace_it() {
         ..triage(&name)
     };
     // A lower human triage leaves the suggestion in force, and the response has no new suggestion.
-    let answered = check(again(Blue, None), [Blue, Orange, Orange]).await;
-    assert_eq!(answered.suggestion, None);
+    let response = check(again(Blue, None), [Blue, Orange, Orange]).await;
+    assert_eq!(response.suggestion, None);
     // A more urgent human triage overrides it.
-    let answered = check(again(Red, None), [Red, Orange, Red]).await;
-    assert_eq!(answered.suggestion, None);
+    let response = check(again(Red, None), [Red, Orange, Red]).await;
+    assert_eq!(response.suggestion, None);
     check(again(Yellow, None), [Yellow, Orange, Orange]).await;
     // Findings that match no rule change nothing.
     let silent = v1::Findings { pain: Some(1), ..Default::default() };
     check(again(Green, Some(silent)), [Green, Orange, Orange]).await;
     // New findings replace the previous ones, whether more or less urgent.
     check(again(Green, Some(sign(v1::Sign::Fracture))), [Green, Yellow, Yellow]).await;
-    let unsaid = v1::Triage::Unspecified;
-    check(again(unsaid, Some(sign(v1::Sign::Shock))), [Green, Red, Red]).await;
+    let unspecified = v1::Triage::Unspecified;
+    check(again(unspecified, Some(sign(v1::Sign::Shock))), [Green, Red, Red]).await;
 }
 
 #[tokio::test]
 async fn suggestion_alone_does_not_start_the_search() {
     let (_world, mut client) = ready().await;
-    let asked = v1::CreateReferralRequest { findings: Some(found()), ..create() };
-    let made = client.create_referral(asked).await.expect("create the referral").into_inner();
-    assert_eq!(made.stage(), v1::ReferralStage::Requested);
-    let waits = get(&mut client, &made.name).await;
+    let request = v1::CreateReferralRequest { findings: Some(found()), ..create() };
+    let created = client.create_referral(request).await.expect("create the referral").into_inner();
+    assert_eq!(created.stage(), v1::ReferralStage::Requested);
+    let waits = get(&mut client, &created.name).await;
     assert_eq!(
         (waits.triage(), waits.urgency()),
         (v1::Triage::Unspecified, v1::Triage::Unspecified)
     );
-    client.triage_referral(triage(&made.name)).await.expect("triage the referral");
-    let found = get(&mut client, &made.name).await;
+    client.triage_referral(triage(&created.name)).await.expect("triage the referral");
+    let found = get(&mut client, &created.name).await;
     assert_eq!((found.stage(), found.urgency()), (v1::ReferralStage::Searching, Orange));
 }
 
 #[tokio::test]
 async fn invalid_findings_are_rejected_by_field() {
     let (_world, mut client) = ready().await;
-    let wrong = v1::Findings { oxygen_saturation: Some(101), ..found() };
-    let asked = v1::SuggestTriageRequest { findings: Some(wrong.clone()) };
-    assert_eq!(field(client.suggest_triage(asked).await), "findings.oxygen_saturation");
+    let invalid = v1::Findings { oxygen_saturation: Some(101), ..found() };
+    let request = v1::SuggestTriageRequest { findings: Some(invalid.clone()) };
+    assert_eq!(field(client.suggest_triage(request).await), "findings.oxygen_saturation");
     assert_eq!(field(client.suggest_triage(v1::SuggestTriageRequest::default()).await), "findings");
-    let asked = v1::CreateReferralRequest { findings: Some(wrong.clone()), ..create() };
-    assert_eq!(field(client.create_referral(asked).await), "findings.oxygen_saturation");
-    let asked = v1::TriageReferralRequest { findings: Some(wrong), ..triage("referrals/1") };
-    assert_eq!(field(client.triage_referral(asked).await), "findings.oxygen_saturation");
+    let request = v1::CreateReferralRequest { findings: Some(invalid.clone()), ..create() };
+    assert_eq!(field(client.create_referral(request).await), "findings.oxygen_saturation");
+    let request = v1::TriageReferralRequest { findings: Some(invalid), ..triage("referrals/1") };
+    assert_eq!(field(client.triage_referral(request).await), "findings.oxygen_saturation");
     let both = v1::TriageReferralRequest {
         suggestion: Some(v1::Suggestion { triage: Red.into(), ..Default::default() }),
         findings: Some(found()),

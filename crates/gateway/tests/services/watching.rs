@@ -34,11 +34,12 @@ fn kinds(events: &v1::Events) -> Vec<String> {
 async fn capacity_watch_starts_with_the_current_state() {
     let world = ready().await;
     let mut capacity = world.capacity().await;
-    let asked =
+    let request =
         v1::WatchCapacityRequest { facility: format!("facilities/{OTHER}"), ..Default::default() };
-    let mut down = capacity.watch_capacity(asked).await.expect("open the watch").into_inner();
+    let mut incoming = capacity.watch_capacity(request).await.expect("open the watch").into_inner();
     let mut next = async || {
-        down.message()
+        incoming
+            .message()
             .await
             .expect("the stream has no error")
             .expect("the stream is still open")
@@ -69,11 +70,11 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
     let second = desk.book(book(&ward(HOSPITAL))).await.expect("book a bed").into_inner();
     let after =
         |revision| v1::WatchRequest { resume_after_revision: Some(revision), ..Default::default() };
-    let down = cluster.watch(after(first.revision - 1)).await.expect("open the watch");
-    let mut down = down.into_inner();
+    let incoming = cluster.watch(after(first.revision - 1)).await.expect("open the watch");
+    let mut incoming = incoming.into_inner();
     let mut revisions = Vec::new();
     while revisions.last() != Some(&second.revision) {
-        let message = down
+        let message = incoming
             .message()
             .await
             .expect("the stream has no error")
@@ -85,16 +86,17 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
         }
     }
     assert_eq!(revisions, [first.revision, second.revision]);
-    let mut asked = tonic::Request::new(after(u64::MAX));
-    asked.set_timeout(std::time::Duration::from_millis(500));
-    let ahead = cluster.watch(asked).await.expect_err("the revision is in the future");
+    let mut request = tonic::Request::new(after(u64::MAX));
+    request.set_timeout(std::time::Duration::from_millis(500));
+    let ahead = cluster.watch(request).await.expect_err("the revision is in the future");
     assert_eq!(
         (ahead.code(), reason(&ahead).as_str()),
         (tonic::Code::OutOfRange, "REVISION_AHEAD")
     );
     let from = v1::WatchRequest { resume_after_revision: Some(0), ..Default::default() };
-    let mut down = cluster.watch(from).await.expect("the journal covers revision 0").into_inner();
-    let message = down
+    let mut incoming =
+        cluster.watch(from).await.expect("the journal covers revision 0").into_inner();
+    let message = incoming
         .message()
         .await
         .expect("the stream has no error")

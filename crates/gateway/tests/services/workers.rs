@@ -61,11 +61,12 @@ async fn stalled_worker_shows_in_status_and_fails_readiness() {
     assert_eq!(replica.failures().total(), 0);
 
     clock.panics.store(true, Ordering::Relaxed);
-    let stalled = || replica.failures().recent().into_iter().filter(|one| one.stalled);
+    let stalled =
+        || replica.failures().recent().into_iter().filter(|failure_entry| failure_entry.stalled);
     eventually(async || stalled().count() == 2).await;
     clock.panics.store(false, Ordering::Relaxed);
 
-    assert!(stalled().map(|one| one.task).eq(["clinics", "review"]));
+    assert!(stalled().map(|failure_entry| failure_entry.task).eq(["clinics", "review"]));
     assert!(get(address, "/readyz").await.starts_with("HTTP/1.1 503"));
     assert!(get(address, "/livez").await.starts_with("HTTP/1.1 200"));
     let json = get(address, "/v1/cluster").await;

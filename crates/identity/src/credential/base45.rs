@@ -25,7 +25,7 @@ pub(super) fn decode(text: &str) -> Option<Vec<u8>> {
     for group in text.as_bytes().chunks(3) {
         let mut number = 0;
         for character in group.iter().rev() {
-            number = number * 45 + ALPHABET.iter().position(|known| known == character)?;
+            number = number * 45 + ALPHABET.iter().position(|symbol| symbol == character)?;
         }
         match group.len() {
             3 => bytes.extend(u16::try_from(number).ok()?.to_be_bytes()),

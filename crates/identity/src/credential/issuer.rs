@@ -1,10 +1,10 @@
 //! The signer of credentials and revocation lists.
 
-use super::{Content, Credential, Midnight, Signed, SignedCredential};
+use super::{ContentKind, Credential, Midnight, SignedCredential, SignedMessage};
 use crate::error::{IssueError, SigningKeyError};
-use crate::fresh::Fresh;
+use crate::fresh::RandomBytes;
 use crate::key_id::KeyId;
-use crate::key_text::{SecretText, hexadecimal, line_of};
+use crate::key_text::{SecretText, error_line, to_hex};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
 use ed25519_dalek::{SigningKey, VerifyingKey};
 use serde::Deserialize;
@@ -25,7 +25,7 @@ struct File {
 impl Issuer {
     /// Creates an issuer with a new key.
     #[must_use]
-    pub fn generate(fresh: &Fresh<KEY_BYTES>) -> Self {
+    pub fn generate(fresh: &RandomBytes<KEY_BYTES>) -> Self {
         Self { key: SigningKey::from_bytes(fresh.as_bytes()) }
     }
 
@@ -35,10 +35,10 @@ impl Issuer {
     /// If the file is malformed or the secret is not random. The error includes no part of it.
     pub fn parse(text: &str) -> Result<Self, SigningKeyError> {
         if text.len() > KEY_FILE_BYTES_MAX {
-            return Err(SigningKeyError::Bytes { bytes: text.len() });
+            return Err(SigningKeyError::TooLarge { bytes: text.len() });
         }
         let file: File = toml::from_str(text)
-            .map_err(|error| SigningKeyError::Malformed { line: line_of(text, &error) })?;
+            .map_err(|error| SigningKeyError::Malformed { line: error_line(text, &error) })?;
         let secret = file.secret.key().ok_or(SigningKeyError::Secret)?;
         Ok(Self { key: SigningKey::from_bytes(&secret) })
     }
@@ -46,7 +46,7 @@ impl Issuer {
     /// Returns the contents of the secret key file.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
-        let secret = Zeroizing::new(hexadecimal(self.key.as_bytes()));
+        let secret = Zeroizing::new(to_hex(self.key.as_bytes()));
         Zeroizing::new(format!("secret = \"{}\"\n", *secret))
     }
 
@@ -71,18 +71,18 @@ impl Issuer {
     pub fn issue_until(
         &self,
         credential: Credential,
-        ends: Midnight,
+        expiry: Midnight,
     ) -> Result<SignedCredential, IssueError> {
-        if !credential.days_fit() {
+        if !credential.has_valid_dates() {
             let Credential { issued, expires, .. } = credential;
             return Err(IssueError::Days { issued, expires });
         }
-        let payload = credential.to_claims(ends);
-        Ok(SignedCredential::new(self.sign(Content::Credential, payload)))
+        let payload = credential.to_claims(expiry);
+        Ok(SignedCredential::new(self.sign(ContentKind::Credential, payload)))
     }
 
-    pub(crate) fn sign(&self, content: Content, payload: Vec<u8>) -> Vec<u8> {
-        Signed::sign(content, &self.key, payload)
+    pub(crate) fn sign(&self, content: ContentKind, payload: Vec<u8>) -> Vec<u8> {
+        SignedMessage::sign(content, &self.key, payload)
     }
 
     pub(crate) fn public(&self) -> VerifyingKey {

@@ -9,9 +9,9 @@ mod verifier;
 
 pub use issuer::Issuer;
 pub use published::{PublishedKey, PublishedKeys};
-pub use verifier::{Presented, RevocationsKnown, Verified, Verifier};
+pub use verifier::{Presented, RevocationStatus, Verified, Verifier};
 
-pub(crate) use signed::{Content, Signed, claims, integer};
+pub(crate) use signed::{ContentKind, SignedMessage, claims, integer};
 
 use crate::day::Day;
 use crate::error::CredentialError;
@@ -108,8 +108,9 @@ impl SignedCredential {
         if self.0.len() > CREDENTIAL_BYTES_MAX {
             return None;
         }
-        let message = Signed::read(Content::Credential, &self.0).ok()?;
-        let credential = Credential::from_claims(message.payload()).filter(Credential::days_fit)?;
+        let message = SignedMessage::read(ContentKind::Credential, &self.0).ok()?;
+        let credential =
+            Credential::from_claims(message.payload()).filter(Credential::has_valid_dates)?;
         Some((credential, message.key()))
     }
 }
@@ -129,22 +130,23 @@ impl fmt::Debug for SignedCredential {
 
 impl Credential {
     /// Returns whether the dates are valid: in order, from 1970 on, and at most ten years apart.
-    pub(crate) fn days_fit(&self) -> bool {
+    pub(crate) fn has_valid_dates(&self) -> bool {
         let days = i64::from(self.expires.0) - i64::from(self.issued.0);
         self.issued.0 >= 0 && (0..=i64::from(CREDENTIAL_DAYS_MAX)).contains(&days)
     }
 
     /// Encodes the CWT claims: `exp` is the midnight after the last day, `iat` the midnight before
     /// the first, and `cti` (the token id) the person id and generation.
-    pub(crate) fn to_claims(self, ends: Midnight) -> Vec<u8> {
-        let midnight =
-            |day: i64, of: Midnight| Value::from(day * DAY_SECONDS + of.seconds_after_utc());
-        let mut name = self.person.0.get().to_be_bytes().to_vec();
-        name.extend(self.generation.to_be_bytes());
+    pub(crate) fn to_claims(self, expiry: Midnight) -> Vec<u8> {
+        let midnight = |day: i64, midnight_kind: Midnight| {
+            Value::from(day * DAY_SECONDS + midnight_kind.seconds_after_utc())
+        };
+        let mut token_id = self.person.0.get().to_be_bytes().to_vec();
+        token_id.extend(self.generation.to_be_bytes());
         let claims = [
-            (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1, ends)),
+            (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1, expiry)),
             (CwtClaimName::Iat, midnight(i64::from(self.issued.0), Midnight::Utc)),
-            (CwtClaimName::Cti, Value::Bytes(name)),
+            (CwtClaimName::Cti, Value::Bytes(token_id)),
         ];
         let claims = claims.map(|(label, value)| (Value::from(label.to_i64()), value));
         Value::Map(claims.into()).to_vec().expect("integers and bytes always encode as CBOR")
@@ -152,25 +154,25 @@ impl Credential {
 
     /// Decodes CWT claims, which must be exactly a credential's, in the expected order.
     pub(crate) fn from_claims(payload: &[u8]) -> Option<Self> {
-        let [(exp, last), (iat, first), (cti, name)] = claims(payload)?.try_into().ok()?;
+        let [(exp, last), (iat, first), (cti, token_id)] = claims(payload)?.try_into().ok()?;
         let expected = [CwtClaimName::Exp, CwtClaimName::Iat, CwtClaimName::Cti];
         if [exp, iat, cti] != expected.map(|claim| claim.to_i64()) {
             return None;
         }
-        let day = |value: &Value, of: Midnight| {
+        let day = |value: &Value, midnight_kind: Midnight| {
             let seconds = integer(value)?;
-            let is_midnight = seconds % DAY_SECONDS == of.seconds_after_utc();
+            let is_midnight = seconds % DAY_SECONDS == midnight_kind.seconds_after_utc();
             is_midnight.then_some(seconds / DAY_SECONDS)
         };
-        let ends = day(&last, Midnight::Utc).or_else(|| day(&last, Midnight::Mexico))?;
-        let name: [u8; 18] = name.as_bytes()?.as_slice().try_into().ok()?;
-        let (person, generation) = name.split_at(16);
+        let expiry = day(&last, Midnight::Utc).or_else(|| day(&last, Midnight::Mexico))?;
+        let token_id: [u8; 18] = token_id.as_bytes()?.as_slice().try_into().ok()?;
+        let (person, generation) = token_id.split_at(16);
         let person = u128::from_be_bytes(person.try_into().ok()?);
         Some(Self {
             person: PersonId(NonZeroU128::new(person)?),
             generation: u16::from_be_bytes(generation.try_into().ok()?),
             issued: Day(i32::try_from(day(&first, Midnight::Utc)?).ok()?),
-            expires: Day(i32::try_from(ends.checked_sub(1)?).ok()?),
+            expires: Day(i32::try_from(expiry.checked_sub(1)?).ok()?),
         })
     }
 }

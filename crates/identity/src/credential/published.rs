@@ -4,7 +4,7 @@ use super::Issuer;
 use crate::day::Day;
 use crate::error::PublishedKeysError;
 use crate::key_id::KeyId;
-use crate::key_text::{hexadecimal, key_of, line_of};
+use crate::key_text::{decode_key, error_line, to_hex};
 use crate::limits::{KEY_FILE_BYTES_MAX, PUBLISHED_KEYS_MAX};
 use ed25519_dalek::VerifyingKey;
 use serde::Deserialize;
@@ -30,12 +30,12 @@ pub struct PublishedKeys {
 #[serde(deny_unknown_fields)]
 struct File {
     #[serde(default)]
-    key: Vec<Line>,
+    key: Vec<KeyEntry>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Line {
+struct KeyEntry {
     public: String,
     from: String,
     until: String,
@@ -92,7 +92,7 @@ impl PublishedKey {
         honoured_until: Day,
     ) -> Result<Self, PublishedKeysError> {
         if from > until || until > honoured_until {
-            return Err(PublishedKeysError::Order { id: KeyId::of(&key) });
+            return Err(PublishedKeysError::DateOrder { id: KeyId::of(&key) });
         }
         Ok(Self { key, from, until, honoured_until })
     }
@@ -107,14 +107,14 @@ impl PublishedKeys {
         if keys.len() > PUBLISHED_KEYS_MAX {
             return Err(PublishedKeysError::Count { count: keys.len() });
         }
-        let mut named: Vec<_> = keys.into_iter().map(|key| (key.id(), key)).collect();
-        named.sort_by_key(|(id, key)| (key.from, *id));
-        for (at, (id, _)) in named.iter().enumerate() {
-            if named[..at].iter().any(|(other, _)| other == id) {
-                return Err(PublishedKeysError::Twice { id: *id });
+        let mut with_ids: Vec<_> = keys.into_iter().map(|key| (key.id(), key)).collect();
+        with_ids.sort_by_key(|(id, key)| (key.from, *id));
+        for (index, (id, _)) in with_ids.iter().enumerate() {
+            if with_ids[..index].iter().any(|(other, _)| other == id) {
+                return Err(PublishedKeysError::Duplicate { id: *id });
             }
         }
-        Ok(Self { keys: named })
+        Ok(Self { keys: with_ids })
     }
 
     /// Parses a published key file: one `[[key]]` per key, with `public` (hexadecimal or base64)
@@ -124,10 +124,10 @@ impl PublishedKeys {
     /// If the file is malformed or has invalid values.
     pub fn parse(text: &str) -> Result<Self, PublishedKeysError> {
         if text.len() > KEY_FILE_BYTES_MAX {
-            return Err(PublishedKeysError::Bytes { bytes: text.len() });
+            return Err(PublishedKeysError::TooLarge { bytes: text.len() });
         }
         let file: File = toml::from_str(text)
-            .map_err(|error| PublishedKeysError::Malformed { line: line_of(text, &error) })?;
+            .map_err(|error| PublishedKeysError::Malformed { line: error_line(text, &error) })?;
         let lines = file.key.iter().zip(1..);
         let keys: Result<_, _> = lines.map(|(line, place)| line.key(place)).collect();
         Self::new(keys?)
@@ -138,7 +138,7 @@ impl PublishedKeys {
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         for (id, PublishedKey { key, from, until, honoured_until }) in &self.keys {
-            let public = hexadecimal(key.as_bytes());
+            let public = to_hex(key.as_bytes());
             write!(
                 text,
                 "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{from}\"\nuntil = \"{until}\"\n\
@@ -152,7 +152,7 @@ impl PublishedKeys {
     /// Returns the key with this id.
     #[must_use]
     pub fn key(&self, id: KeyId) -> Option<&PublishedKey> {
-        self.keys.iter().find(|(known, _)| *known == id).map(|(_, key)| key)
+        self.keys.iter().find(|(candidate, _)| *candidate == id).map(|(_, key)| key)
     }
 
     /// Returns the keys, oldest first.
@@ -161,10 +161,10 @@ impl PublishedKeys {
     }
 }
 
-impl Line {
+impl KeyEntry {
     fn key(&self, place: usize) -> Result<PublishedKey, PublishedKeysError> {
         let day = |text: &str| Day::parse(text).ok_or(PublishedKeysError::Day { place });
-        let key = key_of(&self.public)
+        let key = decode_key(&self.public)
             .and_then(|bytes| VerifyingKey::from_bytes(&bytes).ok())
             .filter(|key| !key.is_weak())
             .ok_or(PublishedKeysError::Key { place })?;

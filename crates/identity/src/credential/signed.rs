@@ -10,7 +10,7 @@ use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 
 /// The content type. It is in the protected header, so that a list cannot pass as a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Content {
+pub(crate) enum ContentKind {
     /// A credential. It has no content type, to keep it short.
     Credential,
     /// A revocation list.
@@ -19,16 +19,16 @@ pub(crate) enum Content {
 
 /// The bytes are not a canonical COSE_Sign1 of the expected content type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Unreadable;
+pub(crate) struct MalformedMessage;
 
 /// A parsed signed message, not yet verified.
-pub(crate) struct Signed {
+pub(crate) struct SignedMessage {
     message: CoseSign1,
     key: KeyId,
 }
 
-impl Content {
-    fn name(self) -> Option<&'static str> {
+impl ContentKind {
+    fn media_type(self) -> Option<&'static str> {
         match self {
             Self::Credential => None,
             Self::Revocations => Some("application/vnd.cupo.revocations"),
@@ -36,12 +36,12 @@ impl Content {
     }
 }
 
-impl Signed {
+impl SignedMessage {
     /// Signs a payload and returns the encoded message.
-    pub(crate) fn sign(content: Content, key: &SigningKey, payload: Vec<u8>) -> Vec<u8> {
-        let name = KeyId::of(&key.verifying_key());
+    pub(crate) fn sign(content: ContentKind, key: &SigningKey, payload: Vec<u8>) -> Vec<u8> {
+        let key_id = KeyId::of(&key.verifying_key());
         let message = CoseSign1Builder::new()
-            .protected(header(content, name))
+            .protected(header(content, key_id))
             .payload(payload)
             .create_signature(&[], |bytes| key.sign(bytes).to_bytes().to_vec())
             .build();
@@ -50,18 +50,18 @@ impl Signed {
 
     /// Parses a message without verifying it. Only the canonical encoding is accepted, because
     /// different encodings of the same content would have different hashes.
-    pub(crate) fn read(content: Content, bytes: &[u8]) -> Result<Self, Unreadable> {
-        let message = CoseSign1::from_tagged_slice(bytes).map_err(|_| Unreadable)?;
+    pub(crate) fn read(content: ContentKind, bytes: &[u8]) -> Result<Self, MalformedMessage> {
+        let message = CoseSign1::from_tagged_slice(bytes).map_err(|_| MalformedMessage)?;
         let id: [u8; 4] =
-            message.protected.header.key_id.as_slice().try_into().map_err(|_| Unreadable)?;
+            message.protected.header.key_id.as_slice().try_into().map_err(|_| MalformedMessage)?;
         let key = KeyId(id);
         let mut plain = CoseSign1Builder::new()
             .protected(header(content, key))
             .signature(message.signature.clone());
-        plain = plain.payload(message.payload.clone().ok_or(Unreadable)?);
-        let spelling = plain.build().to_tagged_vec().map_err(|_| Unreadable)?;
-        if spelling != bytes {
-            return Err(Unreadable);
+        plain = plain.payload(message.payload.clone().ok_or(MalformedMessage)?);
+        let canonical = plain.build().to_tagged_vec().map_err(|_| MalformedMessage)?;
+        if canonical != bytes {
+            return Err(MalformedMessage);
         }
         Ok(Self { message, key })
     }
@@ -78,7 +78,7 @@ impl Signed {
 
     /// Returns whether this key signed the message. Verification is strict: it rejects weak keys
     /// and malleable signatures.
-    pub(crate) fn is_by(&self, key: &VerifyingKey) -> bool {
+    pub(crate) fn is_signed_by(&self, key: &VerifyingKey) -> bool {
         let verified = self.message.verify_signature(&[], |signature, bytes| {
             let signature = Signature::from_slice(signature)?;
             key.verify_strict(bytes, &signature)
@@ -98,9 +98,9 @@ pub(crate) fn integer(value: &Value) -> Option<i64> {
     value.as_integer()?.try_into().ok()
 }
 
-fn header(content: Content, key: KeyId) -> coset::Header {
+fn header(content: ContentKind, key: KeyId) -> coset::Header {
     let mut header =
         HeaderBuilder::new().algorithm(iana::Algorithm::EdDSA).key_id(key.0.to_vec()).build();
-    header.content_type = content.name().map(|name| ContentType::Text(name.to_string()));
+    header.content_type = content.media_type().map(|name| ContentType::Text(name.to_string()));
     header
 }

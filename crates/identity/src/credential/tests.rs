@@ -3,8 +3,8 @@
 use super::*;
 use crate::credential::revocation::RevocationList;
 use crate::error::{IssueError, PublishedKeysError, VerifyError};
-use crate::fresh::Fresh;
-use crate::key_text::hexadecimal;
+use crate::fresh::RandomBytes;
+use crate::key_text::to_hex;
 use proptest::prelude::*;
 
 /// A published key file with two keys.
@@ -29,7 +29,7 @@ fn day(text: &str) -> Day {
 }
 
 fn issuer(seed: u8) -> Issuer {
-    Issuer::generate(&Fresh::new([seed; 32]))
+    Issuer::generate(&RandomBytes::new([seed; 32]))
 }
 
 fn credential() -> Credential {
@@ -64,20 +64,20 @@ fn signed() -> SignedCredential {
 #[test]
 fn mexico_expiry_covers_the_last_evening_in_tijuana() {
     let card = Credential { expires: day("2027-01-15"), ..credential() };
-    let said = claims(&card.to_claims(Midnight::Mexico)).expect("valid claims");
+    let decoded = claims(&card.to_claims(Midnight::Mexico)).expect("valid claims");
     // 2027-01-16T00:00:00-08:00.
-    assert_eq!(integer(&said[0].1), Some(1_800_086_400));
+    assert_eq!(integer(&decoded[0].1), Some(1_800_086_400));
     let signed = issuer(1).issue_until(card, Midnight::Mexico).expect("the dates are in order");
-    let shown = |day| verifier().verify(&signed, on(day)).map(|held| held.credential);
-    assert_eq!(shown("2027-01-15"), Ok(card));
-    assert_eq!(shown("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
+    let verify_on = |day| verifier().verify(&signed, on(day)).map(|verified| verified.credential);
+    assert_eq!(verify_on("2027-01-15"), Ok(card));
+    assert_eq!(verify_on("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
 }
 
 #[test]
 fn credential_encoding_is_stable() {
     let signed = signed();
     assert_eq!(
-        hexadecimal(signed.as_bytes()),
+        to_hex(signed.as_bytes()),
         concat!(
             "d28449a20127044434750f98a05821a3041a7cac2980061a69dc3200075200112233445566778899",
             "aabbccddeeff00015840b3888d914feda03df2dde6ec282f9ddfa6cbbf63f25db5ebd4c7512c32ea",
@@ -97,13 +97,13 @@ fn credential_encoding_is_stable() {
 
 #[test]
 fn largest_credential_fits_the_size_limit() {
-    let most = Credential {
+    let largest = Credential {
         person: PersonId(NonZeroU128::MAX),
         generation: u16::MAX,
         issued: day("9990-01-01"),
         expires: day("9999-12-31"),
     };
-    let signed = issuer(1).issue(most).expect("ten years are allowed");
+    let signed = issuer(1).issue(largest).expect("ten years are allowed");
     assert!(signed.as_bytes().len() <= CREDENTIAL_BYTES_MAX, "{signed:?}");
     assert_eq!(SignedCredential::from_text(&signed.to_text()), Ok(signed));
 }
@@ -112,13 +112,13 @@ fn largest_credential_fits_the_size_limit() {
 fn credential_is_valid_from_first_through_last_day() {
     #[track_caller]
     fn check(when: &str, expected: Result<(), VerifyError>) {
-        let found = verifier().verify(&signed(), on(when));
+        let result = verifier().verify(&signed(), on(when));
         let expected = expected.map(|()| Verified {
             credential: credential(),
             key: issuer(1).key_id(),
-            revocations: RevocationsKnown::Nothing,
+            revocations: RevocationStatus::NoList,
         });
-        assert_eq!(found, expected, "{when}");
+        assert_eq!(result, expected, "{when}");
     }
     let id = issuer(1).key_id();
     check("2026-04-12", Err(VerifyError::NotYetValid { from: day("2026-04-13") }));
@@ -139,16 +139,16 @@ fn each_verification_failure_has_its_own_error() {
     let id = issuer(1).key_id();
     let verify = |signed: &SignedCredential| verifier().verify(signed, on).map(drop);
 
-    let stranger = issuer(9).issue(credential()).expect("the dates are in order");
+    let foreign = issuer(9).issue(credential()).expect("the dates are in order");
     let unknown = VerifyError::UnknownKey { id: issuer(9).key_id() };
-    assert_eq!(verify(&stranger), Err(unknown));
+    assert_eq!(verify(&foreign), Err(unknown));
 
     // Use a signature by another published key.
-    let mut borrowed = signed().as_bytes().to_vec();
+    let mut spliced = signed().as_bytes().to_vec();
     let other = issuer(2).issue(credential()).expect("the dates are in order");
-    let from = borrowed.len() - 64;
-    borrowed[from..].copy_from_slice(&other.as_bytes()[from..]);
-    assert_eq!(verify(&borrowed.into()), Err(VerifyError::Signature { id }));
+    let from = spliced.len() - 64;
+    spliced[from..].copy_from_slice(&other.as_bytes()[from..]);
+    assert_eq!(verify(&spliced.into()), Err(VerifyError::Signature { id }));
 
     let early = Credential { issued: day("2025-12-31"), ..credential() };
     let early = Credential { expires: day("2030-01-01"), ..early };
@@ -163,7 +163,7 @@ fn each_verification_failure_has_its_own_error() {
 
     // A correctly signed payload that is not a credential is rejected.
     let payload = Value::Map(vec![(Value::from(4), Value::from(1))]).to_vec().expect("a map");
-    let odd = SignedCredential::from(issuer(1).sign(Content::Credential, payload));
+    let odd = SignedCredential::from(issuer(1).sign(ContentKind::Credential, payload));
     let bytes = odd.as_bytes().len();
     assert_eq!(verify(&odd), Err(VerifyError::Malformed { bytes }));
 }
@@ -174,9 +174,9 @@ fn revocation_list_and_credential_are_not_interchangeable() {
         RevocationList::new(1_776_000_000, 1_776_086_400, []).expect("the times are in order");
     let list = SignedCredential::from(list.sign(&issuer(1)));
     let bytes = list.as_bytes().len();
-    let found = verifier().verify(&list, on("2026-05-01"));
-    assert_eq!(found, Err(VerifyError::Malformed { bytes }));
-    assert!(verifier().take_list(signed().as_bytes()).is_err());
+    let result = verifier().verify(&list, on("2026-05-01"));
+    assert_eq!(result, Err(VerifyError::Malformed { bytes }));
+    assert!(verifier().set_revocation_list(signed().as_bytes()).is_err());
 }
 
 #[test]
@@ -186,19 +186,21 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
     let revoked = [(credential().person, 1)];
     let list = RevocationList::new(at_seconds, at_seconds + 86_400, revoked)
         .expect("the times are in order");
-    verifier.take_list(&list.sign(&issuer(2))).expect("the list is signed by a published key");
+    verifier
+        .set_revocation_list(&list.sign(&issuer(2)))
+        .expect("the list is signed by a published key");
 
-    let found = verifier.verify(&signed(), on("2026-05-02"));
+    let result = verifier.verify(&signed(), on("2026-05-02"));
     let revoked = VerifyError::Revoked { as_of_seconds: at_seconds };
     assert!(revoked.to_string().contains("the list of 2026-05-01 "), "{revoked}");
-    assert_eq!(found, Err(revoked));
+    assert_eq!(result, Err(revoked));
 
     let next = Credential { generation: 2, ..credential() };
     let next = issuer(1).issue(next).expect("the dates are in order");
     #[track_caller]
-    fn check(found: Result<Verified, VerifyError>, age_seconds: u64, overdue: bool) {
-        let expected = RevocationsKnown::List { age_seconds, overdue };
-        assert_eq!(found.map(|verified| verified.revocations), Ok(expected));
+    fn check(result: Result<Verified, VerifyError>, age_seconds: u64, overdue: bool) {
+        let expected = RevocationStatus::List { age_seconds, overdue };
+        assert_eq!(result.map(|verified| verified.revocations), Ok(expected));
     }
     check(verifier.verify(&next, on("2026-05-01")), 0, false);
     check(verifier.verify(&next, on("2026-05-02")), 86_400, true);
@@ -208,11 +210,11 @@ fn revoked_generation_is_rejected_and_the_next_is_valid() {
 #[test]
 fn issuing_rejects_invalid_dates() {
     #[track_caller]
-    fn check(issued: &str, expires: &str, is_taken: bool) {
+    fn check(issued: &str, expires: &str, is_accepted: bool) {
         let (issued, expires) = (day(issued), day(expires));
-        let found = issuer(1).issue(Credential { issued, expires, ..credential() });
-        let expected = if is_taken { Ok(()) } else { Err(IssueError::Days { issued, expires }) };
-        assert_eq!(found.map(drop), expected);
+        let result = issuer(1).issue(Credential { issued, expires, ..credential() });
+        let expected = if is_accepted { Ok(()) } else { Err(IssueError::Days { issued, expires }) };
+        assert_eq!(result.map(drop), expected);
     }
     check("2026-04-13", "2026-04-13", true);
     check("2026-04-13", "2026-04-12", false);
@@ -226,11 +228,11 @@ fn issuing_rejects_invalid_dates() {
 fn signing_key_round_trips_and_is_redacted() {
     let issuer = issuer(7);
     assert!(Issuer::parse(&issuer.to_text()).is_err(), "a key of one repeated byte is rejected");
-    let drawn = Issuer::generate(&Fresh::new(std::array::from_fn(|at| at as u8)));
-    let text = drawn.to_text();
-    let again = Issuer::parse(&text).expect("parse the key file");
-    assert_eq!(again.key_id(), drawn.key_id());
-    assert!(!format!("{drawn:?}").contains("000102"));
+    let random = Issuer::generate(&RandomBytes::new(std::array::from_fn(|at| at as u8)));
+    let text = random.to_text();
+    let reloaded = Issuer::parse(&text).expect("parse the key file");
+    assert_eq!(reloaded.key_id(), random.key_id());
+    assert!(!format!("{random:?}").contains("000102"));
     assert!(Issuer::parse("secret = 1").is_err());
     assert!(Issuer::parse("secret = \"00\"").is_err());
 }
@@ -250,9 +252,9 @@ fn published_keys_are_parsed_and_validated() {
     let id = verifier().keys().iter().map(PublishedKey::id).next().expect("there are two keys");
     check(&text.replacen("public = \"", "public = \"0", 1), PublishedKeysError::Key { place: 1 });
     check(&text.replace("2027-12-31", "2027-12-32"), PublishedKeysError::Day { place: 1 });
-    check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::Order { id });
-    check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::Order { id });
-    check(&(text.clone() + &text), PublishedKeysError::Twice { id });
+    check(&text.replace("2027-12-31", "2025-12-31"), PublishedKeysError::DateOrder { id });
+    check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::DateOrder { id });
+    check(&(text.clone() + &text), PublishedKeysError::Duplicate { id });
     check(&text.replace("until", "untill"), PublishedKeysError::Malformed { line: 6 });
     // A small-order point, for which one signature verifies for every message.
     let weak = format!("01{}", "00".repeat(31));
@@ -282,20 +284,20 @@ fn flipped_bit_in_each_byte_is_rejected() {
 /// and duplicate keys.
 #[test]
 fn malicious_cbor_is_rejected() {
-    let openings = [[0x81; 130], [0xd2; 130], [0x9f; 130], [0xbf; 130], [0xa1; 130], [0x5f; 130]];
-    let promises: [&[u8]; 5] = [
+    let nested = [[0x81; 130], [0xd2; 130], [0x9f; 130], [0xbf; 130], [0xa1; 130], [0x5f; 130]];
+    let huge_lengths: [&[u8]; 5] = [
         &[0x9b, 255, 255, 255, 255, 255, 255, 255, 255],
         &[0xbb, 127, 255, 255, 255, 255, 255, 255, 255],
         &[0x5b, 127, 255, 255, 255, 255, 255, 255, 255],
         &[0xd2, 0x84, 0x5b, 0, 0, 1, 0, 0, 0, 0, 0],
         &[0xd2, 0x84, 0x45, 0xa2, 0x01, 0x27, 0x01, 0x27, 0xa0, 0x40, 0x40],
     ];
-    let hostile = openings.iter().map(|bytes| &bytes[..]).chain(promises);
-    for bytes in hostile {
-        let found = verifier().verify(&bytes.to_vec().into(), on("2026-05-01"));
-        assert_eq!(found, Err(VerifyError::Malformed { bytes: bytes.len() }), "{bytes:?}");
+    let malicious = nested.iter().map(|bytes| &bytes[..]).chain(huge_lengths);
+    for bytes in malicious {
+        let result = verifier().verify(&bytes.to_vec().into(), on("2026-05-01"));
+        assert_eq!(result, Err(VerifyError::Malformed { bytes: bytes.len() }), "{bytes:?}");
         let deep = bytes.repeat(5_000);
-        assert!(verifier().take_list(&deep).is_err());
+        assert!(verifier().set_revocation_list(&deep).is_err());
         assert_eq!(Credential::from_claims(&deep), None);
     }
 }
@@ -308,11 +310,11 @@ fn non_canonical_encodings_are_rejected() {
     let untagged = bytes[1..].to_vec();
     let longer = [&bytes[..], &[0]].concat();
     let header = bytes.iter().position(|b| *b == 0xa0).expect("an empty unprotected header");
-    let worded = [&bytes[..header], &[0xa1, 0x03, 0x00], &bytes[header + 1..]].concat();
-    for (other, name) in [(untagged, "tag"), (longer, "longer"), (worded, "header")] {
+    let with_header = [&bytes[..header], &[0xa1, 0x03, 0x00], &bytes[header + 1..]].concat();
+    for (other, name) in [(untagged, "tag"), (longer, "longer"), (with_header, "header")] {
         let length = other.len();
-        let found = verifier.verify(&other.into(), on);
-        assert_eq!(found, Err(VerifyError::Malformed { bytes: length }), "{name}");
+        let result = verifier.verify(&other.into(), on);
+        assert_eq!(result, Err(VerifyError::Malformed { bytes: length }), "{name}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Offline verification of credentials, using only the published keys and a revocation list.
 
-use super::{Content, Credential, PublishedKeys, Signed, SignedCredential};
+use super::{ContentKind, Credential, PublishedKeys, SignedCredential, SignedMessage};
 use crate::credential::revocation::RevocationList;
 use crate::day::Day;
 use crate::error::{ListError, VerifyError};
@@ -24,14 +24,14 @@ pub struct Verified {
     /// The key that signed it.
     pub key: KeyId,
     /// The revocation data that was available, for the caller to assess.
-    pub revocations: RevocationsKnown,
+    pub revocations: RevocationStatus,
 }
 
 /// The state of a verifier's revocation list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RevocationsKnown {
+pub enum RevocationStatus {
     /// There is no list, so a lost card that was replaced would pass.
-    Nothing,
+    NoList,
     /// There is a list of this age.
     List {
         /// Seconds since the list was issued; 0 if this clock is behind the issuer's.
@@ -66,14 +66,14 @@ impl Verifier {
     /// # Errors
     /// If it is malformed, is not signed by a published key within that key's dates, or is older
     /// than the current list. An attacker could replay an old list that lacks a stolen card.
-    pub fn take_list(&mut self, bytes: &[u8]) -> Result<&RevocationList, ListError> {
+    pub fn set_revocation_list(&mut self, bytes: &[u8]) -> Result<&RevocationList, ListError> {
         let list = RevocationList::read(bytes, &self.keys)?;
-        if let Some(held) = &self.list
-            && list.issued_at_seconds() < held.issued_at_seconds()
+        if let Some(current) = &self.list
+            && list.issued_at_seconds() < current.issued_at_seconds()
         {
             return Err(ListError::Older {
                 issued_at_seconds: list.issued_at_seconds(),
-                held_seconds: held.issued_at_seconds(),
+                held_seconds: current.issued_at_seconds(),
             });
         }
         Ok(self.list.insert(list))
@@ -100,14 +100,14 @@ impl Verifier {
             return Err(VerifyError::Malformed { bytes: bytes.len() });
         }
         let malformed = VerifyError::Malformed { bytes: bytes.len() };
-        let message = Signed::read(Content::Credential, bytes).map_err(|_| malformed)?;
+        let message = SignedMessage::read(ContentKind::Credential, bytes).map_err(|_| malformed)?;
         let id = message.key();
         let published = self.keys.key(id).ok_or(VerifyError::UnknownKey { id })?;
-        if !message.is_by(published.key()) {
+        if !message.is_signed_by(published.key()) {
             return Err(VerifyError::Signature { id });
         }
         let credential = Credential::from_claims(message.payload())
-            .filter(Credential::days_fit)
+            .filter(Credential::has_valid_dates)
             .ok_or(malformed)?;
         let Credential { issued, expires, .. } = credential;
         let (from, until) = (published.from(), published.until());
@@ -129,13 +129,17 @@ impl Verifier {
             let as_of_seconds = list.issued_at_seconds();
             return Err(VerifyError::Revoked { as_of_seconds });
         }
-        Ok(Verified { credential, key: id, revocations: self.known(presented.at_seconds) })
+        Ok(Verified {
+            credential,
+            key: id,
+            revocations: self.revocation_status(presented.at_seconds),
+        })
     }
 
-    fn known(&self, at_seconds: u64) -> RevocationsKnown {
+    fn revocation_status(&self, at_seconds: u64) -> RevocationStatus {
         match &self.list {
-            None => RevocationsKnown::Nothing,
-            Some(list) => RevocationsKnown::List {
+            None => RevocationStatus::NoList,
+            Some(list) => RevocationStatus::List {
                 age_seconds: at_seconds.saturating_sub(list.issued_at_seconds()),
                 overdue: at_seconds >= list.next_update_seconds(),
             },

@@ -90,8 +90,8 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
         return Err(CurpError::Length { characters: count });
     }
     let mut code = Zeroizing::new([0; CURP_CHARACTERS]);
-    for (place, character) in code.iter_mut().zip(text.chars()) {
-        *place = match character {
+    for (byte, character) in code.iter_mut().zip(text.chars()) {
+        *byte = match character {
             'Ñ' | 'ñ' => ENYE,
             // Zero is invalid in every position, so the check of that part rejects it.
             other if other.is_ascii_alphanumeric() => {
@@ -108,17 +108,17 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
 /// offensive word.
 fn check_initials(code: &[u8; CURP_CHARACTERS]) -> Result<(), CurpError> {
     let is_letter = |b: u8| b == ENYE || b.is_ascii_uppercase();
-    let fits = is_letter(code[0])
+    let is_valid = is_letter(code[0])
         && b"AEIOUX".contains(&code[1])
         && is_letter(code[2])
         && is_letter(code[3]);
-    if fits { Ok(()) } else { Err(CurpError::Initials) }
+    if is_valid { Ok(()) } else { Err(CurpError::Initials) }
 }
 
 /// Returns the date of birth, with the century taken from the 17th character.
 fn birth(code: &[u8; CURP_CHARACTERS]) -> Option<Day> {
-    let number = |at: usize| {
-        let (tens, ones) = (code[at], code[at + 1]);
+    let number = |index: usize| {
+        let (tens, ones) = (code[index], code[index + 1]);
         let is_number = tens.is_ascii_digit() && ones.is_ascii_digit();
         is_number.then(|| (tens - b'0') * 10 + (ones - b'0'))
     };

@@ -7,8 +7,8 @@ use proptest::prelude::*;
 fn curps_are_parsed_and_validated() {
     #[track_caller]
     fn check(text: &str, expected: Result<&str, CurpError>) {
-        let found = Curp::parse(text).map(|curp| curp.birth().to_string());
-        assert_eq!(found, expected.map(str::to_owned), "{text}");
+        let result = Curp::parse(text).map(|curp| curp.birth().to_string());
+        assert_eq!(result, expected.map(str::to_owned), "{text}");
     }
     check("ZZXA400101HDFBBB01", Err(CurpError::Initials));
     check("ZAXA400101HDFBBB03", Ok("1940-01-01"));
@@ -52,9 +52,9 @@ fn curp_is_redacted_in_output_and_errors() {
     let curp = Curp::parse("AAAA991231HASBBB94").expect("a valid CURP");
     assert_eq!(format!("{curp:?} {curp}"), "Curp(…) …");
     for bad in ["AAAA991231HASBBB95", "AAAA991331HASBBB94", "AAAA991231HXXBBB94"] {
-        let refusal = Curp::parse(bad).expect_err("one part is invalid");
-        let shown = format!("{refusal} {refusal:?}");
-        assert!(!shown.contains("AAAA") && !shown.contains("991"), "{shown}");
+        let error = Curp::parse(bad).expect_err("one part is invalid");
+        let output = format!("{error} {error:?}");
+        assert!(!output.contains("AAAA") && !output.contains("991"), "{output}");
     }
 }
 
@@ -80,14 +80,14 @@ proptest! {
     fn changed_character_is_rejected_or_another_curp(
         text in curp(),
         at in 0..CURP_CHARACTERS,
-        by in "[A-ZÑ0-9 é]",
+        replacement in "[A-ZÑ0-9 é]",
     ) {
-        let right = Curp::parse(&text).expect("the generated CURP is valid");
-        let by = by.chars().next().expect("one character");
+        let original = Curp::parse(&text).expect("the generated CURP is valid");
+        let replacement = replacement.chars().next().expect("one character");
         let changed: String =
-            text.chars().enumerate().map(|(i, c)| if i == at { by } else { c }).collect();
-        let found = Curp::parse(&changed);
-        prop_assert_eq!(found.is_ok_and(|other| other == right), changed == text);
+            text.chars().enumerate().map(|(i, c)| if i == at { replacement } else { c }).collect();
+        let result = Curp::parse(&changed);
+        prop_assert_eq!(result.is_ok_and(|other| other == original), changed == text);
     }
 
     #[test]

@@ -2,8 +2,8 @@
 
 use super::suite;
 use crate::error::FacilityKeyError;
-use crate::fresh::Fresh;
-use crate::key_text::{SecretText, hexadecimal, key_of, line_of};
+use crate::fresh::RandomBytes;
+use crate::key_text::{SecretText, decode_key, error_line, to_hex};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
 use ledger::model::{Clues, Fingerprint};
 use serde::Deserialize;
@@ -42,8 +42,8 @@ struct PublicFile {
 impl FacilityKey {
     /// Generates a key pair for a facility.
     #[must_use]
-    pub fn generate(facility: Clues, fresh: &Fresh<KEY_BYTES>) -> Self {
-        let (secret, key) = suite::pair(fresh);
+    pub fn generate(facility: Clues, fresh: &RandomBytes<KEY_BYTES>) -> Self {
+        let (secret, key) = suite::derive_key_pair(fresh);
         Self { secret, public: FacilityPublicKey { facility, key } }
     }
 
@@ -62,7 +62,7 @@ impl FacilityKey {
     /// Returns the contents of the secret key file.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
-        let secret = Zeroizing::new(hexadecimal(&self.secret[..]));
+        let secret = Zeroizing::new(to_hex(&self.secret[..]));
         let facility = self.public.facility;
         Zeroizing::new(format!("facility = \"{facility}\"\nsecret = \"{}\"\n", *secret))
     }
@@ -91,18 +91,18 @@ impl FacilityPublicKey {
     /// If the file is malformed, has invalid values, or its fingerprint does not match.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
         let file: PublicFile = read(text)?;
-        let key = *key_of(&file.public).ok_or(FacilityKeyError::Key)?;
-        let found = Self { facility: clues(&file.facility)?, key };
-        if file.fingerprint != found.fingerprint().to_string() {
-            return Err(FacilityKeyError::Fingerprint { of_the_key: found.fingerprint() });
+        let key = *decode_key(&file.public).ok_or(FacilityKeyError::Key)?;
+        let parsed = Self { facility: clues(&file.facility)?, key };
+        if file.fingerprint != parsed.fingerprint().to_string() {
+            return Err(FacilityKeyError::Fingerprint { of_the_key: parsed.fingerprint() });
         }
-        Ok(found)
+        Ok(parsed)
     }
 
     /// Returns the contents of the public key file.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let (facility, public) = (self.facility, hexadecimal(&self.key));
+        let (facility, public) = (self.facility, to_hex(&self.key));
         let fingerprint = self.fingerprint();
         format!(
             "facility = \"{facility}\"\npublic = \"{public}\"\nfingerprint = \"{fingerprint}\"\n"
@@ -148,10 +148,10 @@ impl fmt::Debug for FacilityPublicKey {
 
 fn read<'a, File: Deserialize<'a>>(text: &'a str) -> Result<File, FacilityKeyError> {
     if text.len() > KEY_FILE_BYTES_MAX {
-        return Err(FacilityKeyError::Bytes { bytes: text.len() });
+        return Err(FacilityKeyError::TooLarge { bytes: text.len() });
     }
     toml::from_str(text)
-        .map_err(|error| FacilityKeyError::Malformed { line: line_of(text, &error) })
+        .map_err(|error| FacilityKeyError::Malformed { line: error_line(text, &error) })
 }
 
 fn clues(text: &str) -> Result<Clues, FacilityKeyError> {

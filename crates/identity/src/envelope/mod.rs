@@ -7,7 +7,7 @@ pub use facility_key::{FacilityKey, FacilityPublicKey};
 pub use ledger::model::Fingerprint;
 
 use crate::error::{OpenError, SealError};
-use crate::fresh::Fresh;
+use crate::fresh::RandomBytes;
 use crate::limits::{ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX};
 use coset::CborSerializable;
 use coset::cbor::value::Value;
@@ -60,7 +60,7 @@ pub fn seal(
     plaintext: &[u8],
     to: &FacilityPublicKey,
     destination: &Destination,
-    fresh: Fresh<64>,
+    fresh: RandomBytes<64>,
 ) -> Result<Envelope, SealError> {
     if plaintext.len() > ENVELOPE_PLAINTEXT_BYTES_MAX {
         return Err(SealError::Bytes { bytes: plaintext.len() });
@@ -69,11 +69,11 @@ pub fn seal(
         let (key, destination) = (to.facility(), destination.facility);
         return Err(SealError::Facility { key, destination });
     }
-    let (content_key, wrapping) = fresh.split::<32, 32>();
+    let (content_key, ephemeral) = fresh.split::<32, 32>();
     let context = destination.context();
     let content = suite::encrypt(content_key.as_bytes(), &context, plaintext);
     let (encapsulated, wrapped) =
-        suite::wrap(to.as_bytes(), &context, &context, content_key.as_bytes(), wrapping)
+        suite::wrap(to.as_bytes(), &context, &context, content_key.as_bytes(), ephemeral)
             .ok_or(SealError::Key)?;
     let wrapped = wrapped.try_into().expect("a 32-byte key and a 16-byte tag are 48 bytes");
     let key = WrappedKey { facility_key: to.fingerprint(), encapsulated, wrapped };
@@ -132,7 +132,7 @@ impl Envelope {
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut parts = self.key.parts();
         parts.push(Value::Bytes(self.content.clone()));
-        written(parts)
+        encode_array(parts)
     }
 
     /// Parses an envelope without opening it.
@@ -144,12 +144,12 @@ impl Envelope {
         let [version, facility_key, encapsulated, wrapped, content] =
             parts(bytes).ok_or(malformed.clone())?;
         let key = WrappedKey::of(&version, &facility_key, &encapsulated, &wrapped);
-        let found = Self {
+        let envelope = Self {
             key: key.ok_or(malformed.clone())?,
             content: content.into_bytes().map_err(|_| malformed.clone())?,
         };
         // Require the canonical encoding, so that an envelope has only one hash.
-        if found.to_bytes() == bytes { Ok(found) } else { Err(malformed) }
+        if envelope.to_bytes() == bytes { Ok(envelope) } else { Err(malformed) }
     }
 }
 
@@ -186,7 +186,7 @@ impl fmt::Debug for Envelope {
     }
 }
 
-fn written(parts: Vec<Value>) -> Vec<u8> {
+fn encode_array(parts: Vec<Value>) -> Vec<u8> {
     Value::Array(parts).to_vec().expect("integers and bytes always encode as CBOR")
 }
 

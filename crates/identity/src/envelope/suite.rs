@@ -1,6 +1,6 @@
 //! The cipher suite: HPKE in base mode for the key, and an AEAD for the content.
 
-use crate::fresh::{Dealt, Fresh};
+use crate::fresh::{FixedRng, RandomBytes};
 use crate::limits::KEY_BYTES;
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{ChaCha20Poly1305, Nonce};
@@ -15,7 +15,9 @@ type PrivateKey = <X25519HkdfSha256 as Kem>::PrivateKey;
 type Encapsulated = <X25519HkdfSha256 as Kem>::EncappedKey;
 
 /// Derives a private and public key from random bytes (RFC 9180, 7.1.3).
-pub(super) fn pair(fresh: &Fresh<KEY_BYTES>) -> (Zeroizing<[u8; KEY_BYTES]>, [u8; KEY_BYTES]) {
+pub(super) fn derive_key_pair(
+    fresh: &RandomBytes<KEY_BYTES>,
+) -> (Zeroizing<[u8; KEY_BYTES]>, [u8; KEY_BYTES]) {
     let (private, public) = X25519HkdfSha256::derive_keypair(fresh.as_bytes());
     let mut bytes = Zeroizing::new([0; KEY_BYTES]);
     private.write_exact(&mut bytes[..]);
@@ -33,9 +35,9 @@ pub(super) fn public_of(private: &[u8; KEY_BYTES]) -> Option<[u8; KEY_BYTES]> {
 pub(super) fn wrap(
     public: &[u8; KEY_BYTES],
     info: &[u8],
-    authenticated: &[u8],
+    aad: &[u8],
     plaintext: &[u8],
-    fresh: Fresh<KEY_BYTES>,
+    fresh: RandomBytes<KEY_BYTES>,
 ) -> Option<([u8; 32], Vec<u8>)> {
     let public = PublicKey::from_bytes(public).ok()?;
     let (encapsulated, sealed) =
@@ -44,8 +46,8 @@ pub(super) fn wrap(
             &public,
             info,
             plaintext,
-            authenticated,
-            &mut Dealt::new(fresh),
+            aad,
+            &mut FixedRng::new(fresh),
         )
         .ok()?;
     Some((encapsulated.to_bytes().into(), sealed))
@@ -53,7 +55,7 @@ pub(super) fn wrap(
 
 /// Returns whether a public key is usable, by sealing an empty message to it.
 pub(super) fn can_seal_to(public: &[u8; KEY_BYTES]) -> bool {
-    wrap(public, &[], &[], &[], Fresh::new([1; KEY_BYTES])).is_some()
+    wrap(public, &[], &[], &[], RandomBytes::new([1; KEY_BYTES])).is_some()
 }
 
 /// Opens the output of [`wrap`].
@@ -61,7 +63,7 @@ pub(super) fn unwrap(
     private: &[u8; KEY_BYTES],
     encapsulated: &[u8; 32],
     info: &[u8],
-    authenticated: &[u8],
+    aad: &[u8],
     sealed: &[u8],
 ) -> Option<Zeroizing<Vec<u8>>> {
     let private = PrivateKey::from_bytes(private).ok()?;
@@ -72,15 +74,15 @@ pub(super) fn unwrap(
         &encapsulated,
         info,
         sealed,
-        authenticated,
+        aad,
     )
     .ok()
     .map(Zeroizing::new)
 }
 
 /// Encrypts content under a single-use key, so the nonce can be zero.
-pub(super) fn encrypt(key: &[u8; KEY_BYTES], authenticated: &[u8], plaintext: &[u8]) -> Vec<u8> {
-    let payload = Payload { msg: plaintext, aad: authenticated };
+pub(super) fn encrypt(key: &[u8; KEY_BYTES], aad: &[u8], plaintext: &[u8]) -> Vec<u8> {
+    let payload = Payload { msg: plaintext, aad: aad };
     ChaCha20Poly1305::new(key.into())
         .encrypt(&Nonce::default(), payload)
         .expect("an envelope's content is far below the cipher's 256 GiB")
@@ -89,10 +91,10 @@ pub(super) fn encrypt(key: &[u8; KEY_BYTES], authenticated: &[u8], plaintext: &[
 /// Decrypts the output of [`encrypt`].
 pub(super) fn decrypt(
     key: &[u8; KEY_BYTES],
-    authenticated: &[u8],
+    aad: &[u8],
     content: &[u8],
 ) -> Option<Zeroizing<Vec<u8>>> {
-    let payload = Payload { msg: content, aad: authenticated };
+    let payload = Payload { msg: content, aad: aad };
     let opened = ChaCha20Poly1305::new(key.into()).decrypt(&Nonce::default(), payload);
     opened.ok().map(Zeroizing::new)
 }
@@ -100,12 +102,12 @@ pub(super) fn decrypt(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::key_text::{hexadecimal, key_of};
+    use crate::key_text::{decode_key, to_hex};
 
     /// RFC 9180, A.2.1: base setup, and its first encryption.
     #[test]
     fn rfc_9180_test_vector_matches() {
-        let key = |text| *key_of(text).expect("32 bytes");
+        let key = |text| *decode_key(text).expect("32 bytes");
         let receiver_seed = "1ac01f181fdf9f352797655161c58b75c656a6cc2716dcb66372da835542e1df";
         let public = "4310ee97d88cc1f088a5576c77ab0cf5c3ac797f3d95139c6c84b5429c59662a";
         let seed = "909a9b35d3dc4713a5e72a4da274b55d3d3821a37e5d099e74a647db583a904b";
@@ -114,22 +116,19 @@ mod tests {
                       81883d2dd1b51a28";
         let (info, plaintext) = (b"Ode on a Grecian Urn", b"Beauty is truth, truth beauty");
 
-        let (private, found) = pair(&Fresh::new(key(receiver_seed)));
-        assert_eq!(hexadecimal(&found), public);
-        let wrapped = wrap(&found, info, b"Count-0", plaintext, Fresh::new(key(seed)));
-        let (found, content) = wrapped.expect("a valid key");
-        assert_eq!(
-            (hexadecimal(&found), hexadecimal(&content)),
-            (encapsulated.into(), sealed.into())
-        );
-        let opened = unwrap(&private, &found, info, b"Count-0", &content);
+        let (private, actual) = derive_key_pair(&RandomBytes::new(key(receiver_seed)));
+        assert_eq!(to_hex(&actual), public);
+        let wrapped = wrap(&actual, info, b"Count-0", plaintext, RandomBytes::new(key(seed)));
+        let (actual, content) = wrapped.expect("a valid key");
+        assert_eq!((to_hex(&actual), to_hex(&content)), (encapsulated.into(), sealed.into()));
+        let opened = unwrap(&private, &actual, info, b"Count-0", &content);
         assert_eq!(opened.as_deref().map(Vec::as_slice), Some(&plaintext[..]));
-        assert_eq!(unwrap(&private, &found, info, b"Count-1", &content), None);
-        assert_eq!(unwrap(&private, &found, b"Ode", b"Count-0", &content), None);
+        assert_eq!(unwrap(&private, &actual, info, b"Count-1", &content), None);
+        assert_eq!(unwrap(&private, &actual, b"Ode", b"Count-0", &content), None);
     }
 
     #[test]
     fn sealing_to_a_small_order_key_fails() {
-        assert_eq!(wrap(&[0; 32], b"", b"", b"secret", Fresh::new([7; 32])), None);
+        assert_eq!(wrap(&[0; 32], b"", b"", b"secret", RandomBytes::new([7; 32])), None);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::error::FacilityKeyError;
-use crate::key_text::hexadecimal;
+use crate::key_text::to_hex;
 use proptest::prelude::*;
 use std::num::NonZeroU128;
 use std::sync::LazyLock;
@@ -27,11 +27,11 @@ fn destination() -> Destination {
 
 fn key(seed: u8) -> FacilityKey {
     let seed = std::array::from_fn(|at| seed.wrapping_add(at as u8));
-    FacilityKey::generate(destination().facility, &Fresh::new(seed))
+    FacilityKey::generate(destination().facility, &RandomBytes::new(seed))
 }
 
-fn fresh() -> Fresh<64> {
-    Fresh::new(std::array::from_fn(|at| at as u8))
+fn fresh() -> RandomBytes<64> {
+    RandomBytes::new(std::array::from_fn(|at| at as u8))
 }
 
 fn sealed() -> Envelope {
@@ -42,7 +42,7 @@ fn sealed() -> Envelope {
 fn envelope_encoding_is_stable() {
     let sealed = sealed();
     assert_eq!(
-        hexadecimal(&sealed.to_bytes()),
+        to_hex(&sealed.to_bytes()),
         concat!(
             "8501487e243af080b7c5765820693658254630f73ad8da78fb331bf976cd42f90e0e9c9e83f40c51",
             "072a6f74175830f159b482e1e808040d5b2e53a3dc33902f80adf8d3596c2fb81c9ecaa7c32e380c",
@@ -50,7 +50,7 @@ fn envelope_encoding_is_stable() {
         )
     );
     assert_eq!(
-        hexadecimal(&sealed.hash()),
+        to_hex(&sealed.hash()),
         "de3c5e189851ccf656110a3699609f74e11f7c568b6278afc7c1440cbd2b7f8b"
     );
     let read = Envelope::from_bytes(&sealed.to_bytes()).expect("parse the envelope");
@@ -65,16 +65,16 @@ fn envelope_does_not_open_for_another_destination_or_key() {
     fn check(destination: &Destination, key: &FacilityKey, expected: OpenError) {
         assert_eq!(open(&sealed(), key, destination).map(drop), Err(expected));
     }
-    let right = destination();
+    let correct = destination();
     let commitment = CommitmentId(43);
-    check(&Destination { commitment, ..right }, &key(1), OpenError::Sealed);
+    check(&Destination { commitment, ..correct }, &key(1), OpenError::Sealed);
     let facility = clues("OCIMB001235");
-    check(&Destination { facility, ..right }, &key(1), OpenError::Sealed);
+    check(&Destination { facility, ..correct }, &key(1), OpenError::Sealed);
     let person = PersonId(NonZeroU128::new(8).expect("the person id is not zero"));
-    check(&Destination { person, ..right }, &key(1), OpenError::Sealed);
+    check(&Destination { person, ..correct }, &key(1), OpenError::Sealed);
     let sealed_to = key(1).public().fingerprint();
     let held = key(2).public().fingerprint();
-    check(&right, &key(2), OpenError::Key { sealed_to, held });
+    check(&correct, &key(2), OpenError::Key { sealed_to, held });
 }
 
 #[test]
@@ -82,24 +82,24 @@ fn sealing_rejects_oversized_input_and_a_foreign_key() {
     let seal = |bytes: usize, destination: &Destination| {
         seal(&vec![7; bytes], &key(1).public(), destination, fresh())
     };
-    let most =
+    let largest =
         seal(ENVELOPE_PLAINTEXT_BYTES_MAX, &destination()).expect("the maximum size is allowed");
-    let bytes = most.to_bytes();
+    let bytes = largest.to_bytes();
     assert!(bytes.len() <= ENVELOPE_BYTES_MAX, "{}", bytes.len());
-    assert_eq!(Envelope::from_bytes(&bytes).as_ref(), Ok(&most));
+    assert_eq!(Envelope::from_bytes(&bytes).as_ref(), Ok(&largest));
     let bytes = ENVELOPE_PLAINTEXT_BYTES_MAX + 1;
     assert_eq!(seal(bytes, &destination()), Err(SealError::Bytes { bytes }));
     let elsewhere = clues("OCIMB001235");
-    let found = seal(1, &Destination { facility: elsewhere, ..destination() });
+    let result = seal(1, &Destination { facility: elsewhere, ..destination() });
     let own = destination().facility;
-    assert_eq!(found, Err(SealError::Facility { key: own, destination: elsewhere }));
+    assert_eq!(result, Err(SealError::Facility { key: own, destination: elsewhere }));
 }
 
 #[test]
 fn content_is_unreadable_without_its_wrapped_key() {
     // Another envelope's key does not open it, even for the same booking.
     let other = std::array::from_fn(|at| at as u8 + 1);
-    let other = seal(b"a name", &key(1).public(), &destination(), Fresh::new(other));
+    let other = seal(b"a name", &key(1).public(), &destination(), RandomBytes::new(other));
     let mixed = Envelope { key: other.expect("a valid key").key, ..sealed() };
     assert_eq!(open(&mixed, &key(1), &destination()).map(drop), Err(OpenError::Sealed));
 }
@@ -108,15 +108,15 @@ fn content_is_unreadable_without_its_wrapped_key() {
 fn plaintext_and_secrets_are_not_exposed() {
     let bytes = sealed().to_bytes();
     assert!(!bytes.windows(6).any(|window| window == b"a name"));
-    let shown = format!("{:?} {:?} {:?}", sealed(), key(1), fresh());
-    assert!(!shown.contains(&hexadecimal(key(1).as_bytes())[..8]), "{shown}");
+    let output = format!("{:?} {:?} {:?}", sealed(), key(1), fresh());
+    assert!(!output.contains(&to_hex(key(1).as_bytes())[..8]), "{output}");
 }
 
 #[test]
 fn facility_keys_are_parsed_and_validated() {
     let key = key(1);
-    let again = FacilityKey::parse(&key.to_text()).expect("parse the key file");
-    assert_eq!(again.public(), key.public());
+    let reloaded = FacilityKey::parse(&key.to_text()).expect("parse the key file");
+    assert_eq!(reloaded.public(), key.public());
     let public = key.public().to_text();
     assert_eq!(public, PUBLISHED);
     assert_eq!(FacilityPublicKey::parse(&public), Ok(key.public()));
@@ -128,7 +128,7 @@ fn facility_keys_are_parsed_and_validated() {
     check("", FacilityKeyError::Malformed { line: 1 });
     let facility = clues("OCIMB001235");
     let seed = std::array::from_fn(|at| 1 + at as u8);
-    let moved = FacilityKey::generate(facility, &Fresh::new(seed)).public();
+    let moved = FacilityKey::generate(facility, &RandomBytes::new(seed)).public();
     check(
         &public.replace("001234", "001235"),
         FacilityKeyError::Fingerprint { of_the_key: moved.fingerprint() },
@@ -149,8 +149,8 @@ fn check_flipped(bit: usize) {
     let mut bytes = bytes.clone();
     let bit = bit % (bytes.len() * 8);
     bytes[bit / 8] ^= 1 << (bit % 8);
-    let found = Envelope::from_bytes(&bytes);
-    let opened = found.and_then(|envelope| open(&envelope, key, &destination()));
+    let result = Envelope::from_bytes(&bytes);
+    let opened = result.and_then(|envelope| open(&envelope, key, &destination()));
     assert!(opened.is_err(), "bit {bit}");
 }
 
@@ -164,11 +164,11 @@ fn flipped_bit_in_each_byte_is_rejected() {
 /// Inputs that break careless CBOR parsers: deep nesting and huge declared lengths.
 #[test]
 fn malicious_cbor_is_rejected() {
-    for opening in [0x81, 0x9f, 0xa1, 0xbf, 0xc1, 0x5f, 0x5b] {
+    for prefix in [0x81, 0x9f, 0xa1, 0xbf, 0xc1, 0x5f, 0x5b] {
         for length in [1, 2, 10, ENVELOPE_BYTES_MAX, ENVELOPE_BYTES_MAX + 1] {
-            let bytes = vec![opening; length];
-            let found = Envelope::from_bytes(&bytes);
-            assert_eq!(found, Err(OpenError::Malformed { bytes: length }), "{opening:#x}");
+            let bytes = vec![prefix; length];
+            let result = Envelope::from_bytes(&bytes);
+            assert_eq!(result, Err(OpenError::Malformed { bytes: length }), "{prefix:#x}");
         }
     }
 }

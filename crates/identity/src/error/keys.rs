@@ -11,7 +11,7 @@ use thiserror::Error;
 #[error("{}", self.texts().en)]
 pub enum KeysError {
     /// The file is too large.
-    Bytes {
+    TooLarge {
         /// Actual size in bytes.
         bytes: usize,
     },
@@ -26,14 +26,14 @@ pub enum KeysError {
         count: usize,
     },
     /// A version is zero.
-    Zero,
+    ZeroVersion,
     /// A version appears twice.
-    Twice {
+    Duplicate {
         /// The duplicated version.
         version: u8,
     },
     /// Two versions share a secret.
-    Same {
+    DuplicateSecret {
         /// The first version.
         one: u8,
         /// The second version.
@@ -56,7 +56,7 @@ pub enum KeysError {
 #[error("{}", self.texts().en)]
 pub enum SigningKeyError {
     /// The file is too large.
-    Bytes {
+    TooLarge {
         /// Actual size in bytes.
         bytes: usize,
     },
@@ -74,7 +74,7 @@ pub enum SigningKeyError {
 #[error("{}", self.texts().en)]
 pub enum PublishedKeysError {
     /// The file is too large.
-    Bytes {
+    TooLarge {
         /// Actual size in bytes.
         bytes: usize,
     },
@@ -99,12 +99,12 @@ pub enum PublishedKeysError {
         place: usize,
     },
     /// The dates of a key are out of order.
-    Order {
+    DateOrder {
         /// The ID of the key.
         id: KeyId,
     },
     /// Two keys have the same ID.
-    Twice {
+    Duplicate {
         /// The duplicated ID.
         id: KeyId,
     },
@@ -115,7 +115,7 @@ pub enum PublishedKeysError {
 #[error("{}", self.texts().en)]
 pub enum FacilityKeyError {
     /// The file is too large.
-    Bytes {
+    TooLarge {
         /// Actual size in bytes.
         bytes: usize,
     },

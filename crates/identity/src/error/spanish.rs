@@ -128,16 +128,16 @@ impl Spanish for OpenError {
 impl Spanish for KeysError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Bytes { bytes } => {
+            Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-line-key-file-cannot", line),
             Self::Count { count } => {
                 t!("identity-key-file-1-keys", key_versions_max = KEY_VERSIONS_MAX, count)
             }
-            Self::Zero => t!("identity-versions-keys-count-1").into(),
-            Self::Twice { version } => t!("identity-version-given-twice", version),
-            Self::Same { one, other } => t!("identity-versions-same-secret", one, other),
+            Self::ZeroVersion => t!("identity-versions-keys-count-1").into(),
+            Self::Duplicate { version } => t!("identity-version-given-twice", version),
+            Self::DuplicateSecret { one, other } => t!("identity-versions-same-secret", one, other),
             Self::Secret { version } => t!("identity-secret-version-not-32", version),
             Self::NoCurrent { version } => t!("identity-version-called-current-no", version),
         }
@@ -147,7 +147,7 @@ impl Spanish for KeysError {
 impl Spanish for SigningKeyError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Bytes { bytes } => {
+            Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-line-signing-key-file", line),
@@ -159,7 +159,7 @@ impl Spanish for SigningKeyError {
 impl Spanish for PublishedKeysError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Bytes { bytes } => {
+            Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-line-published-keys-cannot", line),
@@ -170,8 +170,8 @@ impl Spanish for PublishedKeysError {
             ),
             Self::Key { place } => t!("identity-public-key-no-ed25519", place),
             Self::Day { place } => t!("identity-day-key-not-date", place),
-            Self::Order { id } => t!("identity-until-honoured-key-not", id),
-            Self::Twice { id } => t!("identity-key-published-twice", id),
+            Self::DateOrder { id } => t!("identity-until-honoured-key-not", id),
+            Self::Duplicate { id } => t!("identity-key-published-twice", id),
         }
     }
 }
@@ -179,7 +179,7 @@ impl Spanish for PublishedKeysError {
 impl Spanish for FacilityKeyError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Bytes { bytes } => {
+            Self::TooLarge { bytes } => {
                 t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
             Self::Malformed { line } => t!("identity-line-facility-key-file", line),

@@ -2,7 +2,7 @@
 
 use crate::error::KeysError;
 use crate::identifier::Identifier;
-use crate::key_text::{SecretText, line_of};
+use crate::key_text::{SecretText, error_line};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX, TOKEN_BYTES};
 use hmac::{Hmac, KeyInit, Mac};
 use ledger::model::PersonId;
@@ -42,14 +42,14 @@ impl Token {
     /// Derives the ID of the person that `request` registers. It cannot be guessed without the
     /// token and the request ID, and a retried request gives the same ID.
     #[must_use]
-    pub fn person(&self, request: u128) -> PersonId {
-        let whole = Sha256::new()
+    pub fn derive_person_id(&self, request: u128) -> PersonId {
+        let digest = Sha256::new()
             .chain_update(PERSON_DOMAIN)
             .chain_update(self.bytes)
             .chain_update(request.to_be_bytes())
             .finalize();
         let mut bytes = [0; TOKEN_BYTES];
-        bytes.copy_from_slice(&whole[..TOKEN_BYTES]);
+        bytes.copy_from_slice(&digest[..TOKEN_BYTES]);
         PersonId(NonZeroU128::new(u128::from_be_bytes(bytes)).unwrap_or(NonZeroU128::MIN))
     }
 }
@@ -87,25 +87,25 @@ impl Keys {
     /// contain secrets.
     pub fn parse(text: &str) -> Result<Self, KeysError> {
         if text.len() > KEY_FILE_BYTES_MAX {
-            return Err(KeysError::Bytes { bytes: text.len() });
+            return Err(KeysError::TooLarge { bytes: text.len() });
         }
         let file: File = toml::from_str(text)
-            .map_err(|error| KeysError::Malformed { line: line_of(text, &error) })?;
+            .map_err(|error| KeysError::Malformed { line: error_line(text, &error) })?;
         if file.key.is_empty() || file.key.len() > KEY_VERSIONS_MAX {
             return Err(KeysError::Count { count: file.key.len() });
         }
         let mut secrets: Vec<(u8, Zeroizing<[u8; KEY_BYTES]>)> = Vec::with_capacity(file.key.len());
         for Key { version, secret } in &file.key {
             if *version == 0 {
-                return Err(KeysError::Zero);
+                return Err(KeysError::ZeroVersion);
             }
             let secret = secret.key().ok_or(KeysError::Secret { version: *version })?;
-            for (known, other) in &secrets {
-                if known == version {
-                    return Err(KeysError::Twice { version: *version });
+            for (seen_version, other) in &secrets {
+                if seen_version == version {
+                    return Err(KeysError::Duplicate { version: *version });
                 }
                 if bool::from(secret.ct_eq(&other[..])) {
-                    return Err(KeysError::Same { one: *known, other: *version });
+                    return Err(KeysError::DuplicateSecret { one: *seen_version, other: *version });
                 }
             }
             secrets.push((*version, secret));
@@ -138,13 +138,13 @@ impl Keys {
     /// request gives the same secret on any node.
     #[must_use]
     pub fn calendar_secret(&self, request: &[u8]) -> [u8; 32] {
-        let code = self.current_key().clone().chain_update(CALENDAR_DOMAIN);
-        code.chain_update(request).finalize().into_bytes().into()
+        let mac = self.current_key().clone().chain_update(CALENDAR_DOMAIN);
+        mac.chain_update(request).finalize().into_bytes().into()
     }
 
     fn current_key(&self) -> &Hmac<Sha256> {
-        let found = self.keys.iter().find(|(version, _)| *version == self.current);
-        &found.expect("parse rejects files without the current key").1
+        let entry = self.keys.iter().find(|(version, _)| *version == self.current);
+        &entry.expect("parse rejects files without the current key").1
     }
 
     /// Returns the version of the key used for new tokens.
@@ -158,8 +158,8 @@ impl Keys {
     #[must_use]
     pub fn fingerprints(&self) -> BTreeMap<u32, u64> {
         let fingerprint = |key: &Hmac<Sha256>| {
-            let whole = key.clone().chain_update(FINGERPRINT_DOMAIN).finalize().into_bytes();
-            whole[..8].iter().fold(0, |number, byte| number << 8 | u64::from(*byte))
+            let digest = key.clone().chain_update(FINGERPRINT_DOMAIN).finalize().into_bytes();
+            digest[..8].iter().fold(0, |number, byte| number << 8 | u64::from(*byte))
         };
         self.keys.iter().map(|(version, key)| (u32::from(*version), fingerprint(key))).collect()
     }
@@ -178,14 +178,14 @@ impl fmt::Debug for Keys {
 }
 
 fn token(version: u8, key: &Hmac<Sha256>, identifier: &Identifier) -> Token {
-    let mut code = key.clone();
-    code.update(DOMAIN);
-    for piece in identifier.pieces() {
-        code.update(piece);
+    let mut mac = key.clone();
+    mac.update(DOMAIN);
+    for piece in identifier.token_input() {
+        mac.update(piece);
     }
-    let whole = code.finalize().into_bytes();
+    let digest = mac.finalize().into_bytes();
     let mut bytes = [0; TOKEN_BYTES];
-    bytes.copy_from_slice(&whole[..TOKEN_BYTES]);
+    bytes.copy_from_slice(&digest[..TOKEN_BYTES]);
     Token { version, bytes }
 }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::curp::Curp;
-use crate::key_text::hexadecimal;
+use crate::key_text::to_hex;
 use crate::nss::Nss;
 use crate::temporary::{Temporary, TemporaryKind};
 use ledger::model::Clues;
@@ -40,17 +40,17 @@ fn identifiers() -> Vec<Identifier> {
 fn parse_validates_key_files() {
     #[track_caller]
     fn check(text: &str, expected: Result<&[u8], KeysError>) {
-        let found = Keys::parse(text);
-        let versions = found.map(|keys| keys.versions());
+        let result = Keys::parse(text);
+        let versions = result.map(|keys| keys.versions());
         assert_eq!(versions.as_deref(), expected.as_ref().map(|v| *v), "{text}");
     }
     check(&file(2, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
     check(&file(1, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
     check(&file(1, &[(1, &ONE.to_uppercase())]), Ok(&[1]));
     check(&file(3, &[(1, ONE), (2, TWO)]), Err(KeysError::NoCurrent { version: 3 }));
-    check(&file(1, &[(1, ONE), (1, TWO)]), Err(KeysError::Twice { version: 1 }));
-    check(&file(1, &[(1, ONE), (2, ONE)]), Err(KeysError::Same { one: 1, other: 2 }));
-    check(&file(0, &[(0, ONE)]), Err(KeysError::Zero));
+    check(&file(1, &[(1, ONE), (1, TWO)]), Err(KeysError::Duplicate { version: 1 }));
+    check(&file(1, &[(1, ONE), (2, ONE)]), Err(KeysError::DuplicateSecret { one: 1, other: 2 }));
+    check(&file(0, &[(0, ONE)]), Err(KeysError::ZeroVersion));
     check(&file(1, &[(1, &ONE[2..])]), Err(KeysError::Secret { version: 1 }));
     check(&file(1, &[(1, &"00".repeat(32))]), Err(KeysError::Secret { version: 1 }));
     check(&file(1, &[(1, &TWO[4..])]), Err(KeysError::Secret { version: 1 }));
@@ -59,7 +59,7 @@ fn parse_validates_key_files() {
     check("current = 1\n[[key]]\nversion = 300\n", Err(KeysError::Malformed { line: 3 }));
     check("current = 1\n\nkey = \"x\"", Err(KeysError::Malformed { line: 3 }));
     check(&file(1, &[(1, ONE)]).replace("secret", "sekret"), Err(KeysError::Malformed { line: 4 }));
-    check(&"#".repeat(70_000), Err(KeysError::Bytes { bytes: 70_000 }));
+    check(&"#".repeat(70_000), Err(KeysError::TooLarge { bytes: 70_000 }));
     let many: Vec<String> = (1..10).map(|n| format!("{n:02x}").repeat(16) + &ONE[..32]).collect();
     let many: Vec<(u8, &str)> =
         many.iter().map(String::as_str).zip(1..).map(|(s, v)| (v, s)).collect();
@@ -68,13 +68,13 @@ fn parse_validates_key_files() {
 
 #[test]
 fn errors_do_not_leak_secrets() {
-    let spoilt = [
+    let invalid_files = [
         file(1, &[(1, ONE)]).replace("secret = ", "secret "),
         file(1, &[(1, ONE), (2, ONE)]),
         file(1, &[(1, &format!("{ONE}00"))]),
         file(1, &[(1, ONE)]).replace("version = 1", &format!("version = \"{ONE}\"")),
     ];
-    for text in spoilt {
+    for text in invalid_files {
         let refusal = Keys::parse(&text).expect_err("the file is invalid");
         let shown = format!("{refusal} {refusal:?}");
         assert!(!shown.contains(&ONE[..8]), "{shown}");
@@ -97,7 +97,7 @@ fn tokens_match_reference_vectors() {
     ];
     for (identifier, (one, two)) in identifiers().iter().zip(expected) {
         let all = keys.all(identifier);
-        let shown: Vec<_> = all.iter().map(|t| (t.version, hexadecimal(&t.bytes))).collect();
+        let shown: Vec<_> = all.iter().map(|t| (t.version, to_hex(&t.bytes))).collect();
         assert_eq!(shown, [(2, two.to_string()), (1, one.to_string())], "{identifier:?}");
         assert_eq!(keys.current(identifier), all[1]);
     }

@@ -26,9 +26,10 @@ impl Census {
         let sum = |numbers: &[Option<u32>]| {
             numbers.iter().flatten().fold(0, |sum: u32, n| sum.saturating_add(*n))
         };
-        let [_, _, dirty, cleaning, broken, open, blocked, surge, closed, available] = self.numbers;
+        let [_, _, dirty, cleaning, out_of_order, open, blocked, surge, closed, available] =
+            self.numbers;
         let out_of_service = Some(self.out_of_service);
-        let unready = sum(&[dirty, cleaning, broken, out_of_service]);
+        let unready = sum(&[dirty, cleaning, out_of_order, out_of_service]);
         let unusable = sum(&[blocked, surge, closed]);
         let excluded = unready.saturating_add(unusable);
         // The beds of the total that are neither vacant nor occupied.
@@ -57,14 +58,14 @@ impl Census {
             true => Some(mismatch()),
             false => (usable < vacant).then(|| reduced(vacant, usable, self.total.is_some())),
         };
-        let broken = Some(sum(&[broken, out_of_service]));
+        let out_of_order = Some(sum(&[out_of_order, out_of_service]));
         let (free, available) = (Some(free), available.or(Some(usable)));
         let numbers = [
             free,
             Some(occupied),
             dirty,
             cleaning,
-            broken,
+            out_of_order,
             open,
             blocked,
             surge,

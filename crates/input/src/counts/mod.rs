@@ -3,19 +3,19 @@
 pub(crate) mod census;
 
 use crate::counts::census::Census;
-use crate::plain::plain;
-use crate::table::error::at;
-use crate::table::{self, Broken, Faults, TableError, Warnings};
+use crate::plain::normalize;
+use crate::table::error::column_error;
+use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values;
-use crate::values::date::{self, Order};
-use crate::values::error::{ValueError, wrong};
-use crate::values::time::{self, Time};
+use crate::values::date::{self, DateOrder};
+use crate::values::error::{ValueError, invalid};
+use crate::values::time::{self, TimeInput};
 use crate::values::units;
 use calendar::{LocalDate, Zone};
 pub use census::Numbers;
 use i18n::Texts;
 use i18n::t;
-use ledger::Refusal;
+use ledger::Rejection;
 use ledger::model::Clues;
 use output::tables;
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,14 +80,14 @@ impl table::Column for Column {
         (Self::CountedDate, &["date", "fecha de corte", "fecha"]),
         (Self::LastCounted, &["last_counted_time", "última cuenta"]),
     ];
-    const NEEDED: &'static [&'static [Self]] = &[
+    const REQUIRED: &'static [&'static [Self]] = &[
         &[Self::Service],
         &[Self::Free, Self::Available, Self::Total],
         &[Self::Occupied, Self::Free, Self::Available],
     ];
     const FILLERS: &'static [&'static str] = &["CAMAS", "BEDS", "DE", "NUM", "NUMERO"];
 
-    fn printed() -> Vec<&'static str> {
+    fn output_columns() -> Vec<&'static str> {
         tables::WARD.columns().iter().map(|column| column.key).collect()
     }
 }
@@ -119,9 +119,9 @@ pub struct Count {
     /// The facility.
     pub clues: Clues,
     /// The count message, without its count time.
-    pub said: WardCount,
+    pub message: WardCount,
     /// When the beds were counted; `None` for now.
-    pub counted: Option<Time>,
+    pub counted: Option<TimeInput>,
     /// Whether the row came from a saved cupo list, which includes the time of the previous count.
     pub is_saved: bool,
 }
@@ -129,7 +129,7 @@ pub struct Count {
 /// Returns whether the text is the keyword for "unchanged".
 #[must_use]
 pub fn is_as_before(text: &str) -> bool {
-    ["AS BEFORE", "IGUAL"].contains(&plain(text).as_str())
+    ["AS BEFORE", "IGUAL"].contains(&normalize(text).as_str())
 }
 
 /// Builds the count of the ward `facilities/{clues}/services/{code}`.
@@ -139,24 +139,30 @@ pub fn is_as_before(text: &str) -> bool {
 pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>> {
     let [free, occupied, ..] = numbers;
     if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
-        let problem = wrong(t!("input-missing-where-none"));
-        return Err(at(*column, &problem));
+        let problem = invalid(t!("input-missing-where-none"));
+        return Err(column_error(*column, &problem));
     }
     let [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, _] =
         numbers.map(Option::unwrap_or_default);
     let beds =
         BedCount { free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed };
-    let said = WardCount { name, beds: Some(beds), available: numbers[9], ..Default::default() };
-    let counted =
-        capacity::counted(&said).map_err(|FieldError { field, problem }| match problem {
-            Problem::Missing => at(Column::Available, &wrong(t!("input-missing-say-how"))),
+    let message = WardCount { name, beds: Some(beds), available: numbers[9], ..Default::default() };
+    let counted = capacity::parse_ward_count(&message).map_err(
+        |FieldError { field, problem }| match problem {
+            Problem::Missing => {
+                column_error(Column::Available, &invalid(t!("input-missing-say-how")))
+            }
             problem => t!("input-field-problem", field, problem = problem.texts()),
-        })?;
-    let bound = counted.and_then(|(beds, available)| beds.contradiction(available));
-    bound.map_or(Ok(said), |bound| {
-        let refusal = Refusal::Inconsistent { bound };
-        let (row, facts) = (reason::row(reason::of(&refusal)), reason::metadata(&refusal));
-        Err(Texts::each(|language| row.what(&facts, language)))
+        },
+    )?;
+    let limit = counted.and_then(|(beds, available)| beds.contradiction(available));
+    limit.map_or(Ok(message), |limit| {
+        let rejection = Rejection::Inconsistent { bound: limit };
+        let (row, metadata) = (
+            reason::catalogue_entry(reason::from_rejection(&rejection)),
+            reason::metadata(&rejection),
+        );
+        Err(Texts::each(|language| row.description(&metadata, language)))
     })
 }
 
@@ -172,31 +178,31 @@ pub fn read_counts(
     facility: Option<Clues>,
     warnings: &mut Warnings,
 ) -> Result<Vec<Count>, TableError> {
-    let (mut counts, mut faults) = (Vec::new(), Faults::default());
+    let (mut counts, mut errors) = (Vec::new(), LineErrors::default());
     let mut lines = BTreeMap::new();
     let skipped = table::read(bytes, |line, row| {
-        let read = row.map_err(|broken: Broken| broken.texts());
-        match read.and_then(|row| one(line.number, &row, facility, warnings)) {
-            Ok(Some(count)) => match lines.insert(count.said.name.clone(), line.number) {
-                Some(before) => faults.add(line.number, twice(before)),
+        let read = row.map_err(|broken: RowError| broken.texts());
+        match read.and_then(|row| parse_row(line.number, &row, facility, warnings)) {
+            Ok(Some(count)) => match lines.insert(count.message.name.clone(), line.number) {
+                Some(previous_line) => errors.add(line.number, duplicate_error(previous_line)),
                 None => counts.push(count),
             },
             Ok(None) => {
-                let note = wrong(t!("input-no-counts-skipped"));
+                let note = invalid(t!("input-no-counts-skipped"));
                 warnings.add_at(line.number, note.texts());
             }
-            Err(problem) => faults.add(line.number, problem),
+            Err(problem) => errors.add(line.number, problem),
         }
     })?;
     warnings.prepend(skipped);
-    faults.unless(counts)
+    errors.into_result(counts)
 }
 
-fn twice(line: u64) -> Texts<String> {
+fn duplicate_error(line: u64) -> Texts<String> {
     t!("input-same-service-line", line)
 }
 
-fn one(
+fn parse_row(
     line: u64,
     row: &Row<'_>,
     facility: Option<Clues>,
@@ -210,30 +216,30 @@ fn one(
     let counted = counted(row, warnings)?;
     if cells().any(is_as_before) {
         if !cells().all(|cell| cell.is_empty() || is_as_before(cell)) {
-            let problem = wrong(t!("input-before-stands-alone"));
+            let problem = invalid(t!("input-before-stands-alone"));
             return Err(problem.texts());
         }
-        let said = WardCount { name, as_before: true, ..Default::default() };
-        return Ok(Some(Count { line, clues, said, counted, is_saved: false }));
+        let message = WardCount { name, as_before: true, ..Default::default() };
+        return Ok(Some(Count { line, clues, message, counted, is_saved: false }));
     }
     let (numbers, warning) = census(row)?.reconcile();
     warning.into_iter().for_each(|warning| warnings.add_at(line, warning));
-    let is_saved = !row.of(Column::LastCounted).is_empty();
-    Ok(Some(Count { line, clues, said: count(name, numbers)?, counted, is_saved }))
+    let is_saved = !row.get(Column::LastCounted).is_empty();
+    Ok(Some(Count { line, clues, message: count(name, numbers)?, counted, is_saved }))
 }
 
 /// Returns the text of a cell. A dash counts as empty.
 fn cell<'a>(row: &'a Row<'_>, column: Column) -> &'a str {
-    Some(row.of(column)).filter(|text| !["-", "–", "—"].contains(text)).unwrap_or_default()
+    Some(row.get(column)).filter(|text| !["-", "–", "—"].contains(text)).unwrap_or_default()
 }
 
 fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
-    const NO_NUMBER: ValueError = wrong(t!("input-must-number-beds-before"));
-    const MERGED: ValueError = wrong(t!("input-merged-row-above"));
+    const NOT_A_NUMBER: ValueError = invalid(t!("input-must-number-beds-before"));
+    const MERGED: ValueError = invalid(t!("input-merged-row-above"));
     match cell(row, column) {
         "" => Ok(None),
-        _ if row.is_merged(column) => Err(at(column, &MERGED)),
-        text => units::count(text).map(Some).ok_or_else(|| at(column, &NO_NUMBER)),
+        _ if row.is_merged(column) => Err(column_error(column, &MERGED)),
+        text => units::count(text).map(Some).ok_or_else(|| column_error(column, &NOT_A_NUMBER)),
     }
 }
 
@@ -262,7 +268,7 @@ fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
 }
 
 /// Returns when a row's beds were counted, or `None` for now.
-fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts<String>> {
+fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<TimeInput>, Texts<String>> {
     let (date, hour) = (cell(row, Column::CountedDate), cell(row, Column::Counted));
     let (column, text) = match hour {
         "" if date.contains(':') => (Column::CountedDate, date),
@@ -276,12 +282,15 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts
     // A time without minutes, such as `7 hrs`.
     let clock = |error| {
         let minute = values::shift_hours::minute(text).map_err(|_| error)?;
-        time::done(&format!("{}:{:02}", minute / 60, minute % 60))
+        time::past(&format!("{}:{:02}", minute / 60, minute % 60))
     };
-    match time::done(text).or_else(clock).map_err(|error| at(column, &error))? {
-        Time::Last(time) if !date.is_empty() => {
+    match time::past(text).or_else(clock).map_err(|error| column_error(column, &error))? {
+        TimeInput::Last(time) if !date.is_empty() => {
             let day = recent_day(date, Zone::CAPITAL.local(tables::now()).date);
-            Ok(Some(Time::Shown(day.map_err(|error| at(Column::CountedDate, &error))?, time)))
+            Ok(Some(TimeInput::Local(
+                day.map_err(|error| column_error(Column::CountedDate, &error))?,
+                time,
+            )))
         }
         time => Ok(Some(time)),
     }
@@ -291,26 +300,26 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts
 fn recent_day(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
     let is_recent = |day: &LocalDate| day.day().0.abs_diff(today.day().0) <= 7;
     let recent = date::readings(text).into_iter().flatten().find(is_recent);
-    recent.map_or_else(|| Order::default().day(text), Ok)
+    recent.map_or_else(|| DateOrder::default().day(text), Ok)
 }
 
 /// Parses the facility and the service's resource name from two columns of a row.
 pub(crate) fn service<C: table::Column>(
     row: &table::Row<'_, C>,
-    [of_clues, of_code]: [C; 2],
+    [clues_column, code_column]: [C; 2],
     facility: Option<Clues>,
 ) -> Result<(Clues, String), Texts<String>> {
-    let clues = match (row.of(of_clues), facility) {
+    let clues = match (row.get(clues_column), facility) {
         ("", Some(facility)) => facility,
         ("", None) => {
-            let problem = wrong(t!("input-missing-give-column"));
-            return Err(at(of_clues, &problem));
+            let problem = invalid(t!("input-missing-give-column"));
+            return Err(column_error(clues_column, &problem));
         }
-        (text, _) => values::clues(text).map_err(|error| at(of_clues, &error))?,
+        (text, _) => values::clues(text).map_err(|error| column_error(clues_column, &error))?,
     };
-    let code = crate::service::code(row.of(of_code)).ok_or_else(|| {
-        let problem = wrong(t!("input-must-service-code-name"));
-        at(of_code, &problem)
+    let code = crate::service::code(row.get(code_column)).ok_or_else(|| {
+        let problem = invalid(t!("input-must-service-code-name"));
+        column_error(code_column, &problem)
     })?;
     let name = format!("facilities/{clues}/services/{}", code.as_str());
     Ok((clues, name))
@@ -321,64 +330,68 @@ pub(crate) fn service<C: table::Column>(
 ///
 /// # Errors
 /// Returns all lines whose ward does not exist.
-pub fn known(
+pub fn match_wards(
     mut counts: Vec<Count>,
     wards: &BTreeMap<String, Capacity>,
     warnings: &mut Warnings,
 ) -> Result<Vec<Count>, TableError> {
-    let (mut faults, mut lines) = (Faults::default(), BTreeMap::new());
+    let (mut errors, mut lines) = (LineErrors::default(), BTreeMap::new());
     for count in &mut counts {
-        let name = &count.said.name;
+        let name = &count.message.name;
         let ward = wards.get_key_value(name).or_else(|| {
             wards.get_key_value(crate::service::resolve(name, wards.keys(), warnings)?)
         });
         let Some((name, ward)) = ward else {
-            let problem = wrong(t!("input-facility-no-beds"));
-            faults.add(count.line, at(Column::Service, &problem));
+            let problem = invalid(t!("input-facility-no-beds"));
+            errors.add(count.line, column_error(Column::Service, &problem));
             continue;
         };
-        if let Some(before) = lines.insert(name, count.line) {
-            faults.add(count.line, twice(before));
+        if let Some(previous_line) = lines.insert(name, count.line) {
+            errors.add(count.line, duplicate_error(previous_line));
         }
-        count.said.name.clone_from(name);
+        count.message.name.clone_from(name);
         let last =
             WardCount { beds: ward.beds, available: ward.reported_available, ..Default::default() };
-        if count.is_saved && capacity::counted(&last) == capacity::counted(&count.said) {
-            let then = ward.counted_time.or(ward.heard_time);
-            let then = then.and_then(|then| wire::time::moment("", &then).ok());
-            count.counted = count.counted.or(then.map(Time::Moment));
+        if count.is_saved
+            && capacity::parse_ward_count(&last) == capacity::parse_ward_count(&count.message)
+        {
+            let previous_time = ward.counted_time.or(ward.heard_time);
+            let previous_time =
+                previous_time.and_then(|previous_time| wire::time::moment("", &previous_time).ok());
+            count.counted = count.counted.or(previous_time.map(TimeInput::Moment));
         }
     }
-    faults.unless(counts)
+    errors.into_result(counts)
 }
 
 /// Returns the facilities whose time zones are needed to resolve local count times.
 #[must_use]
-pub fn clocks(counts: &[Count]) -> BTreeSet<Clues> {
-    let shown = |count: &&Count| matches!(count.counted, Some(Time::Shown(..) | Time::Last(_)));
-    counts.iter().filter(shown).map(|count| count.clues).collect()
+pub fn facilities_needing_zone(counts: &[Count]) -> BTreeSet<Clues> {
+    let is_local =
+        |count: &&Count| matches!(count.counted, Some(TimeInput::Local(..) | TimeInput::Last(_)));
+    counts.iter().filter(is_local).map(|count| count.clues).collect()
 }
 
 /// Resolves each count's time in its facility's time zone.
 ///
 /// # Errors
 /// Returns all lines whose local time is skipped or ambiguous there.
-pub fn timed(
+pub fn resolve_times(
     counts: Vec<Count>,
     zones: &BTreeMap<Clues, Zone>,
 ) -> Result<Vec<WardCount>, TableError> {
-    let (mut said, mut faults) = (Vec::with_capacity(counts.len()), Faults::default());
+    let (mut messages, mut errors) = (Vec::with_capacity(counts.len()), LineErrors::default());
     for count in counts {
         let zone = zones.get(&count.clues).copied().unwrap_or(Zone::UTC);
-        match count.counted.map(|counted| counted.at(zone)).transpose() {
+        match count.counted.map(|counted| counted.resolve_in(zone)).transpose() {
             Ok(counted) => {
                 let counted_time = counted.and_then(wire::time::timestamp);
-                said.push(WardCount { counted_time, ..count.said });
+                messages.push(WardCount { counted_time, ..count.message });
             }
-            Err(error) => faults.add(count.line, at(Column::Counted, &error)),
+            Err(error) => errors.add(count.line, column_error(Column::Counted, &error)),
         }
     }
-    faults.unless(said)
+    errors.into_result(messages)
 }
 
 #[cfg(test)]
@@ -395,7 +408,7 @@ mod tests {
     fn census(text: &str) -> ([u32; 4], String) {
         let mut warnings = Warnings::default();
         let counts = super::read_counts(text.as_bytes(), Clues::parse(WARD).ok(), &mut warnings);
-        let counted = capacity::counted(&counts.expect(text)[0].said);
+        let counted = capacity::parse_ward_count(&counts.expect(text)[0].message);
         let (beds, available) = counted.ok().flatten().expect("the row has counts");
         ([beds.free, beds.out_of_order, beds.blocked, available], warnings.english())
     }
@@ -450,14 +463,14 @@ mod tests {
             let text = format!("servicio,libres,ocupadas,{columns}\nicu,1,2,{cells}");
             read_counts(text.as_bytes(), Clues::parse(WARD).ok()).expect(cells)[0].counted
         };
-        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::done("7:00").ok());
+        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::past("7:00").ok());
         assert_eq!(counted("Fecha,Hora", "13/01/2027,7:00"), time::time("2027-01-13 7:00").ok());
         let (_, warnings) = census("servicio,libres,ocupadas,fecha\nicu,1,2,2027-01-13");
         assert!(warnings.contains("has a date but no time"), "{warnings}");
         let today = LocalDate::parse("2027-02-04").expect("valid date");
         assert_eq!(
             recent_day("03/02/2027", today),
-            LocalDate::parse("2027-02-03").map_err(|_| date::NO_DAY)
+            LocalDate::parse("2027-02-03").map_err(|_| date::NOT_A_DATE)
         );
         assert_eq!(recent_day("2/3/2027", today), recent_day("03/02/2027", today));
         assert!(recent_day("05/06/2027", today).is_err());
@@ -480,10 +493,10 @@ mod tests {
         let read = |rows: &str| {
             let text = format!("servicio,libres,ocupadas\n{rows}");
             let counts = read_counts(text.as_bytes(), Clues::parse(WARD).ok())?;
-            known(counts, &wards, &mut Warnings::default())
+            match_wards(counts, &wards, &mut Warnings::default())
         };
         assert_eq!(
-            read("Terapia Intensiva,1,2").expect("the name resolves to the ICU")[0].said.name,
+            read("Terapia Intensiva,1,2").expect("the name resolves to the ICU")[0].message.name,
             name
         );
         let error = read("Terapia Intensiva,1,2\nUCI,3,4").expect_err("the ward appears twice");
@@ -498,22 +511,23 @@ mod tests {
         let ward =
             Capacity { beds, reported_available: Some(3), counted_time, ..Default::default() };
         let wards = BTreeMap::from([(name, ward)]);
-        let is_old = |row: &str| {
+        let keeps_old_time = |row: &str| {
             let text = format!("service,free,occupied,last_counted_time\n{row}\n");
             let counts = read_counts(text.as_bytes(), Clues::parse("OCIMB000011").ok())?;
-            known(counts, &wards, &mut Warnings::default())
+            match_wards(counts, &wards, &mut Warnings::default())
                 .map(|counts| counts[0].counted.is_some())
         };
         let rows = ["icu,3,7,10:45", "icu,2,8,10:45", "icu,igual,,10:45", "icu,3,7,"];
-        assert_eq!(rows.map(|row| is_old(row).ok()), [true, false, false, false].map(Some));
-        let told = is_old("icu,3,7,\nicy,1,1,").expect_err("the ward is mistyped").to_string();
-        assert!(told.contains("line 3: service: that facility has no such beds"), "{told}");
+        assert_eq!(rows.map(|row| keeps_old_time(row).ok()), [true, false, false, false].map(Some));
+        let error =
+            keeps_old_time("icu,3,7,\nicy,1,1,").expect_err("the ward is mistyped").to_string();
+        assert!(error.contains("line 3: service: that facility has no such beds"), "{error}");
     }
 
     const WARD: &str = "OCIMS000894";
 
     fn names(counts: &[Count]) -> Vec<&str> {
-        counts.iter().filter_map(|count| count.said.name.rsplit('/').next()).collect()
+        counts.iter().filter_map(|count| count.message.name.rsplit('/').next()).collect()
     }
 
     #[test]
@@ -524,21 +538,23 @@ mod tests {
         );
         let counts = read_counts(text.as_bytes(), None).expect("valid table of counts");
         assert_eq!(names(&counts), ["icu", "er"]);
-        let beds = counts[0].said.beds.expect("the row has counts");
-        assert_eq!((beds.free, beds.occupied, counts[0].said.available), (3, 17, Some(2)));
-        assert!(counts[1].said.as_before && counts[1].said.beds.is_none());
+        let beds = counts[0].message.beds.expect("the row has counts");
+        assert_eq!((beds.free, beds.occupied, counts[0].message.available), (3, 17, Some(2)));
+        assert!(counts[1].message.as_before && counts[1].message.beds.is_none());
         let clues = Clues::parse(WARD).expect("valid CLUES");
-        assert_eq!(clocks(&counts), BTreeSet::from([clues]));
+        assert_eq!(facilities_needing_zone(&counts), BTreeSet::from([clues]));
         let zone = Zone::parse("America/Mexico_City").expect("valid time zone");
-        let said =
-            timed(counts, &BTreeMap::from([(clues, zone)])).expect("the local time is unambiguous");
-        let seconds = said.iter().map(|one| one.counted_time.as_ref().map(|time| time.seconds));
+        let messages = resolve_times(counts, &BTreeMap::from([(clues, zone)]))
+            .expect("the local time is unambiguous");
+        let seconds = messages
+            .iter()
+            .map(|parse_row| parse_row.counted_time.as_ref().map(|time| time.seconds));
         assert_eq!(seconds.collect::<Vec<_>>(), [Some(1_799_848_800), None]);
         // The facility can be given once for all rows.
         let clues = Some(clues);
         let counts =
             read_counts(b"service,free,occupied\nicu,1,2\n", clues).expect("valid table of counts");
-        assert_eq!(counts[0].said.name, format!("facilities/{WARD}/services/icu"));
+        assert_eq!(counts[0].message.name, format!("facilities/{WARD}/services/icu"));
     }
 
     #[test]
@@ -557,12 +573,12 @@ mod tests {
         ];
         let text: String = rows.iter().map(|(row, _)| format!("{WARD},{row}\n")).collect();
         let text = format!("clues,service,free,occupied,blocked,available\n{text}");
-        let told =
+        let error =
             read_counts(text.as_bytes(), None).expect_err("most rows are invalid").to_string();
         for ((_, problem), line) in rows.iter().zip(2..) {
-            let told = told.lines().find(|told| told.contains(&format!("line {line}: ")));
-            assert_eq!(told.is_some(), !problem.is_empty(), "{line}");
-            assert!(told.unwrap_or_default().contains(problem), "{told:?}");
+            let error = error.lines().find(|error| error.contains(&format!("line {line}: ")));
+            assert_eq!(error.is_some(), !problem.is_empty(), "{line}");
+            assert!(error.unwrap_or_default().contains(problem), "{error:?}");
         }
         assert!(read_counts(b"service,free\nicu,1\n", None).is_err(), "the facility is required");
     }

@@ -31,7 +31,7 @@ pub enum FindingsError {
     },
     /// A value is not one of those allowed.
     #[error("{key} = {given:?} is not an allowed value; cupo referral findings-sample lists them")]
-    Word {
+    UnknownValue {
         /// The key with the invalid value.
         key: &'static str,
         /// The invalid value.
@@ -48,7 +48,7 @@ impl FindingsError {
                 let line = line.to_string();
                 problem("findings.line", &[("line", &line), ("text", text), ("said", said)])
             }
-            Self::Word { key, given } => {
+            Self::UnknownValue { key, given } => {
                 problem("findings.word", &[("key", key), ("given", given)])
             }
         }
@@ -83,22 +83,22 @@ pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
     let file: File = toml::from_str(text).map_err(|error| {
         let from = error.span().map_or(0, |span| span.start);
         let before = text.bytes().take(from).filter(|byte| *byte == b'\n').count();
-        let there = text.lines().nth(before).unwrap_or_default().trim();
-        let there = there.chars().take(SHOWN_MAX).collect();
+        let line_text = text.lines().nth(before).unwrap_or_default().trim();
+        let line_text = line_text.chars().take(SHOWN_MAX).collect();
         let said = error.message().to_owned();
-        FindingsError::Malformed { line: before + 1, text: there, said }
+        FindingsError::Malformed { line: before + 1, text: line_text, said }
     })?;
     let consciousness = file.consciousness.map(|given| {
-        let known = v1::Consciousness::from_str_name(&published("CONSCIOUSNESS", &given));
-        word("consciousness", given, known.map(i32::from))
+        let value = v1::Consciousness::from_str_name(&proto_name("CONSCIOUSNESS", &given));
+        enum_number("consciousness", given, value.map(i32::from))
     });
     let pregnancy = file.pregnancy.map(|given| {
-        let known = v1::Pregnancy::from_str_name(&published("PREGNANCY", &given));
-        word("pregnancy", given, known.map(i32::from))
+        let value = v1::Pregnancy::from_str_name(&proto_name("PREGNANCY", &given));
+        enum_number("pregnancy", given, value.map(i32::from))
     });
     let signs = file.signs.into_iter().map(|given| {
-        let known = v1::Sign::from_str_name(&published("SIGN", &given));
-        word("signs", given, known.map(i32::from))
+        let value = v1::Sign::from_str_name(&proto_name("SIGN", &given));
+        enum_number("signs", given, value.map(i32::from))
     });
     Ok(v1::Findings {
         age_months: file.age_months,
@@ -118,13 +118,13 @@ pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
 }
 
 /// Returns a value's protobuf name: `chest-pain` becomes `SIGN_CHEST_PAIN`.
-fn published(list: &str, word: &str) -> String {
-    format!("{list}_{}", word.to_uppercase().replace('-', "_"))
+fn proto_name(list: &str, enum_number: &str) -> String {
+    format!("{list}_{}", enum_number.to_uppercase().replace('-', "_"))
 }
 
 /// Returns a value's enum number. The unspecified value is rejected; omit the key instead.
-fn word(key: &'static str, given: String, known: Option<i32>) -> Result<i32, FindingsError> {
-    known.filter(|number| *number != 0).ok_or(FindingsError::Word { key, given })
+fn enum_number(key: &'static str, given: String, value: Option<i32>) -> Result<i32, FindingsError> {
+    value.filter(|number| *number != 0).ok_or(FindingsError::UnknownValue { key, given })
 }
 
 #[cfg(test)]
@@ -133,11 +133,11 @@ mod tests {
 
     #[test]
     fn sample_has_every_field_and_lists_every_sign() {
-        let found = read(SAMPLE).expect("the sample is valid");
-        assert_eq!(found.signs, [v1::Sign::ChestPain as i32]);
-        assert_eq!((found.age_months, found.temperature_tenths), (Some(480), Some(384)));
-        assert_eq!(found.consciousness(), v1::Consciousness::Alert);
-        assert_eq!(found.pregnancy(), v1::Pregnancy::No);
+        let findings = read(SAMPLE).expect("the sample is valid");
+        assert_eq!(findings.signs, [v1::Sign::ChestPain as i32]);
+        assert_eq!((findings.age_months, findings.temperature_tenths), (Some(480), Some(384)));
+        assert_eq!(findings.consciousness(), v1::Consciousness::Alert);
+        assert_eq!(findings.pregnancy(), v1::Pregnancy::No);
         for number in 1..=255 {
             let Ok(sign) = v1::Sign::try_from(number) else { continue };
             let name = sign.as_str_name().trim_start_matches("SIGN_").to_lowercase();
@@ -151,9 +151,9 @@ mod tests {
 
     #[test]
     fn invalid_finding_names_its_key() {
-        let check = |text: &str, told: &str| {
+        let check = |text: &str, expected: &str| {
             let error = read(text).expect_err("the file is invalid").to_string();
-            assert!(error.contains(told), "{error}");
+            assert!(error.contains(expected), "{error}");
         };
         check("signs = [\"bad-luck\"]", "signs = \"bad-luck\"");
         check("consciousness = \"unspecified\"", "consciousness = \"unspecified\"");

@@ -1,7 +1,7 @@
 //! Parses a whole catalogue file and resolves conflicts between its rows.
 
-use super::remark::{Problem, Refusal, Skip, Warning};
-use super::row::{Reading, is_bare, read};
+use super::remark::{Problem, RowRejection, Skip, Warning};
+use super::row::{ParsedRow, lacks_types, read};
 use crate::table::{self, Line, TableError, Warnings};
 use ledger::model::{Clues, InstitutionCode, Moment};
 use ledger::operations::PutFacility;
@@ -15,36 +15,36 @@ pub struct Catalogue {
     /// The number of them that the cluster already had unchanged; 0 until they are sent.
     pub unchanged: u64,
     /// The warnings, skips and rejections, ordered by line.
-    pub remarks: Vec<Remark>,
+    pub diagnostics: Vec<Diagnostic>,
     /// The total number of rows.
     pub rows: u64,
     /// Whether the file lacks facility types, as hospital lists do. The cluster's existing data is
     /// then preferred.
-    pub bare: bool,
+    pub lacks_types: bool,
     /// The columns and sheets that were not read.
     pub warnings: Warnings,
 }
 
 /// A diagnostic about one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remark {
+pub struct Diagnostic {
     /// The line number; the heading is line 1.
     pub line: u64,
     /// The line's CLUES, if it has one.
     pub clues: String,
     /// The diagnostic.
-    pub finding: Finding,
+    pub kind: DiagnosticKind,
 }
 
 /// The kind of diagnostic for a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Finding {
+pub enum DiagnosticKind {
     /// The row is imported with a warning.
     Warned(Warning),
     /// The row is skipped, for example because the facility provides no care.
     Skipped(Skip),
     /// The row cannot be imported.
-    Refused(Refusal),
+    Rejected(RowRejection),
 }
 
 impl Catalogue {
@@ -58,17 +58,18 @@ impl Catalogue {
             catalogue.rows += 1;
             let reading = match row {
                 Ok(row) => {
-                    catalogue.bare = is_bare(&row);
+                    catalogue.lacks_types = lacks_types(&row);
                     read(&row, since)
                 }
-                Err(broken) => {
-                    Reading::Refused(Refusal { column: None, problem: Problem::Line(broken) })
-                }
+                Err(broken) => ParsedRow::Rejected(RowRejection {
+                    column: None,
+                    problem: Problem::Line(broken),
+                }),
             };
-            catalogue.take(line, reading);
+            catalogue.add_row(line, reading);
         })?;
         catalogue.warnings = warnings;
-        catalogue.settle_codes();
+        catalogue.resolve_duplicate_codes();
         Ok(catalogue)
     }
 
@@ -84,39 +85,43 @@ impl Catalogue {
         self.facilities.iter().map(|(_, facility)| facility.profile.institution).collect()
     }
 
-    fn take(&mut self, line: &Line<'_>, reading: Reading) {
-        let (line, shown) = (line.number, || code_among(line.cells));
+    fn add_row(&mut self, line: &Line<'_>, reading: ParsedRow) {
+        let (line, line_clues) = (line.number, || first_clues(line.cells));
         match reading {
-            Reading::Facility(facility, warnings) => {
+            ParsedRow::Facility(facility, warnings) => {
                 let clues = facility.clues.to_string();
                 for warning in warnings {
-                    let finding = Finding::Warned(warning);
-                    self.remarks.push(Remark { line, clues: clues.clone(), finding });
+                    let kind = DiagnosticKind::Warned(warning);
+                    self.diagnostics.push(Diagnostic { line, clues: clues.clone(), kind });
                 }
                 self.facilities.push((line, *facility));
             }
-            Reading::Skipped(skip) => {
-                let finding = Finding::Skipped(skip);
-                self.remarks.push(Remark { line, clues: shown(), finding });
+            ParsedRow::Skipped(skip) => {
+                let kind = DiagnosticKind::Skipped(skip);
+                self.diagnostics.push(Diagnostic { line, clues: line_clues(), kind });
             }
-            Reading::Refused(refusal) => {
-                let finding = Finding::Refused(refusal);
-                self.remarks.push(Remark { line, clues: shown(), finding });
+            ParsedRow::Rejected(rejection) => {
+                let kind = DiagnosticKind::Rejected(rejection);
+                self.diagnostics.push(Diagnostic { line, clues: line_clues(), kind });
             }
         }
     }
 
     /// Resolves duplicate codes. Of two rows with the same code, the first wins. A former code that
     /// is another row's code stays with that row.
-    fn settle_codes(&mut self) {
+    fn resolve_duplicate_codes(&mut self) {
         let mut lines: BTreeMap<Clues, u64> = BTreeMap::new();
-        let mut remarks = Vec::new();
+        let mut diagnostics = Vec::new();
         self.facilities.retain(|(line, facility)| {
             let first = *lines.entry(facility.clues).or_insert(*line);
             if first != *line {
                 let problem = Problem::Duplicate { line: first };
-                let finding = Finding::Refused(Refusal { column: None, problem });
-                remarks.push(Remark { line: *line, clues: facility.clues.to_string(), finding });
+                let kind = DiagnosticKind::Rejected(RowRejection { column: None, problem });
+                diagnostics.push(Diagnostic {
+                    line: *line,
+                    clues: facility.clues.to_string(),
+                    kind,
+                });
             }
             first == *line
         });
@@ -126,19 +131,19 @@ impl Catalogue {
                 let owner = *lines.entry(alias.clues).or_insert(*line);
                 if owner != *line {
                     let code = alias.clues.to_string();
-                    let finding = Finding::Warned(Warning::FormerTaken { code, line: owner });
-                    remarks.push(Remark { line: *line, clues: clues.clone(), finding });
+                    let kind = DiagnosticKind::Warned(Warning::FormerTaken { code, line: owner });
+                    diagnostics.push(Diagnostic { line: *line, clues: clues.clone(), kind });
                 }
                 owner == *line
             });
         }
-        self.remarks.extend(remarks);
-        self.remarks.sort_by_key(|remark| remark.line);
+        self.diagnostics.extend(diagnostics);
+        self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
     }
 }
 
 /// Returns the first CLUES among the fields, or an empty string.
-fn code_among<'a>(fields: impl IntoIterator<Item = &'a str>) -> String {
+fn first_clues<'a>(fields: impl IntoIterator<Item = &'a str>) -> String {
     let mut fields = fields.into_iter().map(|field| field.trim().trim_matches('"'));
     fields.find(|field| Clues::parse(field).is_ok()).unwrap_or_default().to_owned()
 }

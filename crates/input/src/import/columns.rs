@@ -13,7 +13,7 @@ pub enum Column {
     /// The facility's CLUES.
     Clues,
     /// The CLUES since IMSS-Bienestar took over the unit. If present, it is the current code.
-    CluesNow,
+    CluesCurrent,
     /// The former CLUES.
     CluesFormer,
     /// INEGI's number of the state.
@@ -57,9 +57,9 @@ pub enum Column {
     /// The number of beds, in older catalogues that include it.
     Beds,
     /// The lower limit of the number of beds.
-    BedsLeast,
+    BedsMin,
     /// The upper limit of the number of beds.
-    BedsMost,
+    BedsMax,
     /// The number of services, in a cluster's own list, which does not name them.
     Services,
 }
@@ -67,7 +67,7 @@ pub enum Column {
 impl table::Column for Column {
     const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
         (Self::Clues, &["CLUES", "CLAVE CLUES"]),
-        (Self::CluesNow, &["CLUES IMB", "CLUES ACTUAL"]),
+        (Self::CluesCurrent, &["CLUES IMB", "CLUES ACTUAL"]),
         (Self::CluesFormer, &["CLUES SSA Y SME", "CLUES SSA", "CLUES ANTERIOR"]),
         (Self::State, &["CLAVE DE LA ENTIDAD", "CLAVE ENTIDAD", "CVE ENT"]),
         (Self::Municipality, &["CLAVE DEL MUNICIPIO", "CLAVE MUNICIPIO", "CVE MUN"]),
@@ -95,17 +95,17 @@ impl table::Column for Column {
         (Self::Postcode, &["CODIGO POSTAL"]),
         (Self::Town, &["MUNICIPIO", "NOMBRE DEL MUNICIPIO"]),
         (Self::Beds, &["TOTAL DE CAMAS", "TOTAL CAMAS"]),
-        (Self::BedsLeast, &["CAMAS MIN"]),
-        (Self::BedsMost, &["CAMAS MAX"]),
+        (Self::BedsMin, &["CAMAS MIN"]),
+        (Self::BedsMax, &["CAMAS MAX"]),
         (Self::Services, &["SERVICE COUNT"]),
     ];
-    const NEEDED: &'static [&'static [Self]] =
-        &[&[Self::Clues, Self::CluesNow], &[Self::Name, Self::CommercialName]];
+    const REQUIRED: &'static [&'static [Self]] =
+        &[&[Self::Clues, Self::CluesCurrent], &[Self::Name, Self::CommercialName]];
     // A failed telephone lookup formula must not exclude a facility. A missing code, name or
     // position is still reported.
     const IGNORES_FORMULA_ERRORS: bool = true;
 
-    fn printed() -> Vec<&'static str> {
+    fn output_columns() -> Vec<&'static str> {
         FACILITY.columns().iter().map(|column| column.key).collect()
     }
 }

@@ -1,10 +1,10 @@
 //! Parses an institution's affiliations from a table: person, coverage status, and start and end
 //! dates.
 
-use crate::table::error::at;
-use crate::table::{self, Broken, Faults, TableError, Warnings};
+use crate::table::error::column_error;
+use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::{self, readings};
-use crate::values::error::wrong;
+use crate::values::error::invalid;
 use crate::values::{self, choices};
 use calendar::LocalDate;
 use i18n::Texts;
@@ -57,7 +57,7 @@ impl table::Column for Column {
             ],
         ),
     ];
-    const NEEDED: &'static [&'static [Self]] =
+    const REQUIRED: &'static [&'static [Self]] =
         &[&[Self::Curp, Self::Number], &[Self::Coverage], &[Self::From]];
     const FILLERS: &'static [&'static str] = &["DE"];
 }
@@ -80,14 +80,14 @@ pub fn read_feed(
 ) -> Result<Vec<AffiliationLine>, TableError> {
     let mut feed = Feed::default();
     let skipped = table::read(bytes, |line, row| {
-        let row = row.map_err(|broken| unnamed(&broken));
+        let row = row.map_err(|broken| redacted_error(&broken));
         match row.and_then(|row| feed.line(&row)) {
             Ok(read) => feed.lines.push((line.number, read)),
-            Err(problem) => feed.faults.add(line.number, problem),
+            Err(problem) => feed.errors.add(line.number, problem),
         }
     })?;
     warnings.prepend(skipped);
-    feed.settle()
+    feed.finish()
 }
 
 /// A feed that is being parsed.
@@ -95,26 +95,26 @@ pub fn read_feed(
 struct Feed {
     /// The parsed lines, each with its line number.
     lines: Vec<(u64, AffiliationLine)>,
-    faults: Faults,
+    errors: LineErrors,
     /// The ambiguous dates, each with its index in `lines` and its column.
-    open: Vec<(usize, Column, [LocalDate; 2])>,
-    order: date::Order,
+    ambiguous: Vec<(usize, Column, [LocalDate; 2])>,
+    order: date::DateOrder,
 }
 
 impl Feed {
     fn line(&mut self, row: &Row<'_>) -> Result<AffiliationLine, Texts<String>> {
         let person = Some(person(row)?);
-        let coverage = choices::coverage(row.of(Column::Coverage));
-        let coverage = coverage.map_err(|error| at(Column::Coverage, &error))?;
+        let coverage = choices::coverage(row.get(Column::Coverage));
+        let coverage = coverage.map_err(|error| column_error(Column::Coverage, &error))?;
         let from = self.day(row, Column::From)?;
-        let until = match date::is_no_end(row.of(Column::Until)) {
+        let until = match date::is_no_end(row.get(Column::Until)) {
             true => None,
             false => Some(self.day(row, Column::Until)?),
         };
         for (column, days) in [(Column::From, Some(from)), (Column::Until, until)] {
             match days {
                 Some([day, other]) if day != other => {
-                    self.open.push((self.lines.len(), column, [day, other]));
+                    self.ambiguous.push((self.lines.len(), column, [day, other]));
                 }
                 _ => {}
             }
@@ -125,62 +125,65 @@ impl Feed {
 
     /// Returns the two readings of a date, which are equal if it is unambiguous.
     fn day(&mut self, row: &Row<'_>, column: Column) -> Result<[LocalDate; 2], Texts<String>> {
-        let text = row.of(column);
+        let text = row.get(column);
         let readings = readings(text);
         let [day_first, month_first] = readings;
         self.order.learn(readings);
-        let day = day_first.or(month_first).ok_or_else(|| at(column, &date::no_day(text)))?;
+        let day = day_first
+            .or(month_first)
+            .ok_or_else(|| column_error(column, &date::date_error(text)))?;
         if day.day() == Day::MAX {
-            let problem = wrong(t!("import-too-far-ahead"));
-            return Err(at(column, &problem));
+            let problem = invalid(t!("import-too-far-ahead"));
+            return Err(column_error(column, &problem));
         }
-        Ok(readings.map(|reading| LocalDate::of(reading.unwrap_or(day).day())))
+        Ok(readings.map(|reading| LocalDate::from_day(reading.unwrap_or(day).day())))
     }
 
     /// Resolves the ambiguous dates, and checks that no line ends before it starts.
-    fn settle(mut self) -> Result<Vec<AffiliationLine>, TableError> {
-        for (index, column, days) in self.open {
+    fn finish(mut self) -> Result<Vec<AffiliationLine>, TableError> {
+        for (index, column, days) in self.ambiguous {
             let (number, line) = &mut self.lines[index];
-            match self.order.settle(days) {
+            match self.order.resolve(days) {
                 Ok(day) if column == Column::From => line.from_date = day.to_string(),
                 Ok(day) => line.until_date = day.to_string(),
-                Err(error) => self.faults.add(*number, at(column, &error)),
+                Err(error) => self.errors.add(*number, column_error(column, &error)),
             }
         }
         for (number, line) in &self.lines {
             if !line.until_date.is_empty() && line.until_date < line.from_date {
-                let problem = wrong(t!("import-before"));
-                self.faults.add(*number, at(Column::Until, &problem));
+                let problem = invalid(t!("import-before"));
+                self.errors.add(*number, column_error(Column::Until, &problem));
             }
         }
-        self.faults.unless(self.lines.into_iter().map(|(_, line)| line).collect())
+        self.errors.into_result(self.lines.into_iter().map(|(_, line)| line).collect())
     }
 }
 
 /// Describes a broken line without quoting its content, which may identify a person.
-fn unnamed(broken: &Broken) -> Texts<String> {
+fn redacted_error(broken: &RowError) -> Texts<String> {
     match broken {
-        Broken::Damaged { column, .. } => t!("import-damaged-letters-write", column),
+        RowError::Corrupt { column, .. } => t!("import-damaged-letters-write", column),
         _ => broken.texts(),
     }
 }
 
 fn person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
-    let person = match (row.of(Column::Curp), row.of(Column::Number)) {
+    let person = match (row.get(Column::Curp), row.get(Column::Number)) {
         ("", "") => {
-            let problem = wrong(t!("import-neither-curp-nor-number"));
+            let problem = invalid(t!("import-neither-curp-nor-number"));
             return Err(problem.texts());
         }
         (curp, "") => {
-            let curp = values::curp(curp).map_err(|error| at(Column::Curp, &error))?;
+            let curp = values::curp(curp).map_err(|error| column_error(Column::Curp, &error))?;
             person_reference::Person::Curp(curp)
         }
         ("", number) => {
-            let number = values::person(number).map_err(|error| at(Column::Number, &error))?;
+            let number =
+                values::person(number).map_err(|error| column_error(Column::Number, &error))?;
             person_reference::Person::Number(number.as_bytes().to_vec().into())
         }
         _ => {
-            let problem = wrong(t!("import-gives-both-curp-number"));
+            let problem = invalid(t!("import-gives-both-curp-number"));
             return Err(problem.texts());
         }
     };
@@ -254,11 +257,11 @@ mod tests {
         #[track_caller]
         fn check(text: &str, problems: &[&str]) {
             let error = read_feed(text.as_bytes()).expect_err(text);
-            let told = error.to_string();
+            let message = error.to_string();
             for problem in problems {
-                assert!(told.contains(problem), "{told}");
+                assert!(message.contains(problem), "{message}");
             }
-            assert!(!told.contains("HEGG"), "{told}");
+            assert!(!message.contains("HEGG"), "{message}");
         }
         check("name,coverage,from\n", &["no column `curp`"]);
         check(&format!("{CURP},active,2026-01-01\n"), &["no column `curp`"]);
@@ -298,7 +301,7 @@ mod tests {
             let lines = read_feed(format!("curp,coverage,from\n{lines}").as_bytes())?;
             Ok(lines.into_iter().map(|line| line.from_date).collect::<Vec<_>>())
         };
-        let told =
+        let message =
             |read: Result<_, TableError>| read.expect_err("the date is ambiguous").to_string();
         assert_eq!(
             feed(&["05/01/2026", "31/01/2026"]).ok(),
@@ -308,9 +311,9 @@ mod tests {
             feed(&["05/01/2026", "1/31/2026"]).ok(),
             Some(vec!["2026-05-01".into(), "2026-01-31".into()])
         );
-        let open = told(feed(&["07/07/2026", "05/01/2026"]));
+        let open = message(feed(&["07/07/2026", "05/01/2026"]));
         assert!(open.contains("line 3: from: ") && open.contains("2026-01-05"), "{open}");
         assert!(open.contains("2026-05-01"), "{open}");
-        assert!(told(feed(&["05/01/2026", "31/01/2026", "1/31/2026"])).contains("line 2: "));
+        assert!(message(feed(&["05/01/2026", "31/01/2026", "1/31/2026"])).contains("line 2: "));
     }
 }

@@ -22,9 +22,9 @@ mod telephone;
 #[cfg(test)]
 mod tests;
 
-pub use catalogue::{Catalogue, Finding, Remark};
+pub use catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 pub use feed::read_feed;
 pub use institutions::institution_name;
-pub use known::{Known, known_profile};
-pub use remark::{Problem, Refusal};
+pub use known::{ExistingFacilities, fetch_profile};
+pub use remark::{Problem, RowRejection};
 pub use send::{BATCH_ROWS, import_batch, put_institutions};

@@ -1,7 +1,7 @@
 //! Parses a facility's position from a catalogue row, using integer arithmetic.
 
 use super::columns::Column;
-use super::remark::{Problem, Refusal, Warning};
+use super::remark::{Problem, RowRejection, Warning};
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 
@@ -10,7 +10,7 @@ const MEXICO: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];
 
 /// The distance from all main towns of a state beyond which a position gets a warning, in
 /// micro-degrees. It exceeds that of any state's remotest corner.
-const FAR: i32 = 3_200_000;
+const FAR_MICRO_DEGREES: i32 = 3_200_000;
 
 /// Parses degrees into micro-degrees. A decimal comma is accepted, as Spanish spreadsheets write
 /// it. Returns `None` unless the text is a number with at most three integer digits.
@@ -47,41 +47,41 @@ pub fn position(
     longitude: &str,
     state: &'static State,
     municipality: u16,
-) -> Result<(Position, Option<Warning>), Refusal> {
+) -> Result<(Position, Option<Warning>), RowRejection> {
     let read = |text: &str, column| {
         let problem = Problem::NotANumber { text: text.chars().take(32).collect() };
-        micro_degrees(text).ok_or(Refusal::at(column, problem))
+        micro_degrees(text).ok_or(RowRejection::at(column, problem))
     };
     if latitude.is_empty() && longitude.is_empty() {
-        return Ok(guessed(state, municipality));
+        return Ok(default_position(state, municipality));
     }
     if latitude.is_empty() {
-        return Err(Refusal::at(Column::Latitude, Problem::Missing));
+        return Err(RowRejection::at(Column::Latitude, Problem::Missing));
     }
     if longitude.is_empty() {
-        return Err(Refusal::at(Column::Longitude, Problem::Missing));
+        return Err(RowRejection::at(Column::Longitude, Problem::Missing));
     }
     let (north, east) = (read(latitude, Column::Latitude)?, read(longitude, Column::Longitude)?);
     if (north, east) == (0, 0) {
-        return Ok(guessed(state, municipality));
+        return Ok(default_position(state, municipality));
     }
-    let (found, slip) =
-        meant(north, east).ok_or(Refusal::at(Column::Latitude, Problem::OutsideMexico))?;
-    Ok((found, slip.or_else(|| is_far(found, state).then_some(Warning::PositionFar))))
+    let (parsed, correction) = correct_coordinates(north, east)
+        .ok_or(RowRejection::at(Column::Latitude, Problem::OutsideMexico))?;
+    Ok((parsed, correction.or_else(|| is_far(parsed, state).then_some(Warning::PositionFar))))
 }
 
 /// Returns the only position in Mexico that the two numbers can mean, with a warning if they had to
 /// be corrected.
-pub fn meant(north: i32, east: i32) -> Option<(Position, Option<Warning>)> {
+pub fn correct_coordinates(north: i32, east: i32) -> Option<(Position, Option<Warning>)> {
     let readings = [
         (north, east, None),
         (north, -east, Some(Warning::PositionSign)),
         (east, north, Some(Warning::PositionSwapped)),
         (east, -north, Some(Warning::PositionSwapped)),
     ];
-    let (latitude_e6, longitude_e6, slip) =
+    let (latitude_e6, longitude_e6, correction) =
         readings.into_iter().find(|(north, east, _)| in_mexico(*north, *east))?;
-    Some((Position { latitude_e6, longitude_e6 }, slip))
+    Some((Position { latitude_e6, longitude_e6 }, correction))
 }
 
 const fn in_mexico(north: i32, east: i32) -> bool {
@@ -94,13 +94,14 @@ fn is_far(position: Position, state: &State) -> bool {
         let centre = centre(town);
         let north = position.latitude_e6 - centre.latitude_e6;
         let east = position.longitude_e6 - centre.longitude_e6;
-        north.abs().max(east.abs()) > FAR
+        north.abs().max(east.abs()) > FAR_MICRO_DEGREES
     })
 }
 
-fn guessed(state: &'static State, municipality: u16) -> (Position, Option<Warning>) {
+fn default_position(state: &'static State, municipality: u16) -> (Position, Option<Warning>) {
     let same = state.towns.iter().find(|town| town.municipality == municipality % 1_000);
-    let largest = state.towns.iter().max_by_key(|town| town.thousands).unwrap_or(&state.towns[0]);
+    let largest =
+        state.towns.iter().max_by_key(|town| town.population_thousands).unwrap_or(&state.towns[0]);
     let town = same.unwrap_or(largest);
     (centre(town), Some(Warning::PositionMissing { town: town.name }))
 }
@@ -142,12 +143,12 @@ mod tests {
         #[track_caller]
         fn check(
             [latitude, longitude]: [&str; 2],
-            expected: Result<(i32, i32, Option<Warning>), Refusal>,
+            expected: Result<(i32, i32, Option<Warning>), RowRejection>,
         ) {
             let oaxaca = state_by_number(20).expect("Oaxaca");
-            let found = position(latitude, longitude, oaxaca, 20_067)
+            let parsed = position(latitude, longitude, oaxaca, 20_067)
                 .map(|(at, warning)| (at.latitude_e6, at.longitude_e6, warning));
-            assert_eq!(found, expected, "{latitude} {longitude}");
+            assert_eq!(parsed, expected, "{latitude} {longitude}");
         }
         let (north, east) = (17_061_234, -96_725_678);
         check(["17.061234", "-96.725678"], Ok((north, east, None)));
@@ -159,11 +160,11 @@ mod tests {
         check(["0", "0.0"], Ok((17_060_000, -96_720_000, guess)));
         let tijuana = (32_510_000, -117_000_000, Some(Warning::PositionFar));
         check(["32.51", "-117.00"], Ok(tijuana));
-        check(["40.4", "-3.7"], Err(Refusal::at(Column::Latitude, Problem::OutsideMexico)));
-        check(["17.06", ""], Err(Refusal::at(Column::Longitude, Problem::Missing)));
-        check(["", "-96.7"], Err(Refusal::at(Column::Latitude, Problem::Missing)));
+        check(["40.4", "-3.7"], Err(RowRejection::at(Column::Latitude, Problem::OutsideMexico)));
+        check(["17.06", ""], Err(RowRejection::at(Column::Longitude, Problem::Missing)));
+        check(["", "-96.7"], Err(RowRejection::at(Column::Latitude, Problem::Missing)));
         let unreadable = Problem::NotANumber { text: "17°03'".to_owned() };
-        check(["17°03'", "-96.7"], Err(Refusal::at(Column::Latitude, unreadable)));
+        check(["17°03'", "-96.7"], Err(RowRejection::at(Column::Latitude, unreadable)));
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Import diagnostics for a row, in both languages.
 
 use super::columns::Column;
-use crate::table::{self, Broken};
+use crate::table::{self, RowError};
 use i18n::Texts;
 use i18n::t;
 use ledger::limits::ADDRESS_BYTES_MAX;
@@ -86,14 +86,14 @@ pub enum Skip {
     /// The facility is not operating yet.
     NotYetOpen,
     /// The facility provides no care: a court, an office, a warehouse and so on.
-    NotCare {
+    NotCareFacility {
         /// The type or name that shows this.
         what: String,
     },
     /// The facility was closed in the cluster, and an import does not reopen it.
     Closed,
     /// The row uses a former code of the facility.
-    GivenUp {
+    FormerCode {
         /// The current code.
         present: String,
     },
@@ -101,7 +101,7 @@ pub enum Skip {
 
 /// The reason why a row was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refusal {
+pub struct RowRejection {
     /// The invalid column; `None` for the row as a whole.
     pub column: Option<Column>,
     /// The problem found.
@@ -112,7 +112,7 @@ pub struct Refusal {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
     /// The line cannot be parsed as a row.
-    Line(Broken),
+    Line(RowError),
     /// A required cell is empty.
     Missing,
     /// The cell is not a valid CLUES.
@@ -209,9 +209,9 @@ impl Skip {
         match self {
             Self::OutOfOperation => "out-of-operation",
             Self::NotYetOpen => "not-yet-open",
-            Self::NotCare { .. } => "not-care",
+            Self::NotCareFacility { .. } => "not-care",
             Self::Closed => "closed",
-            Self::GivenUp { .. } => "given-up",
+            Self::FormerCode { .. } => "given-up",
         }
     }
 
@@ -221,16 +221,16 @@ impl Skip {
         match self {
             Self::OutOfOperation => t!("import-out-operation").into(),
             Self::NotYetOpen => t!("import-not-yet-open").into(),
-            Self::NotCare { what } => {
+            Self::NotCareFacility { what } => {
                 t!("import-no-place-care", what)
             }
             Self::Closed => t!("import-closed-stays-cupo").into(),
-            Self::GivenUp { present } => t!("import-code-former", present),
+            Self::FormerCode { present } => t!("import-code-former", present),
         }
     }
 }
 
-impl Refusal {
+impl RowRejection {
     pub(crate) const fn at(column: Column, problem: Problem) -> Self {
         Self { column: Some(column), problem }
     }
@@ -239,7 +239,7 @@ impl Refusal {
     #[must_use]
     pub fn heading(&self) -> Option<&'static str> {
         match self.problem {
-            Problem::Line(Broken::Damaged { column, .. }) => Some(column),
+            Problem::Line(RowError::Corrupt { column, .. }) => Some(column),
             _ => self.column.map(table::Column::heading),
         }
     }
@@ -248,10 +248,10 @@ impl Refusal {
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self.problem {
-            Problem::Line(Broken::FieldCount { .. }) => "field-count",
-            Problem::Line(Broken::OpenQuote { .. }) => "open-quote",
-            Problem::Line(Broken::Damaged { .. }) => "damaged",
-            Problem::Line(Broken::Formula { .. }) => "formula-error",
+            Problem::Line(RowError::FieldCount { .. }) => "field-count",
+            Problem::Line(RowError::OpenQuote { .. }) => "open-quote",
+            Problem::Line(RowError::Corrupt { .. }) => "damaged",
+            Problem::Line(RowError::Formula { .. }) => "formula-error",
             Problem::Missing => "missing",
             Problem::BadClues(_) => "bad-clues",
             Problem::NotANumber { .. } => "not-a-number",
@@ -283,16 +283,17 @@ impl Refusal {
             Problem::OutsideMexico => t!("import-position-not-mexico").into(),
             Problem::BadText(error) => bad_text(*error),
             Problem::Duplicate { line } => t!("import-same-code-line", line),
-            Problem::Cluster { reason, details } => by_cluster(*reason, details),
+            Problem::Cluster { reason, details } => cluster_rejection(*reason, details),
         }
     }
 }
 
 /// Describes the cluster's rejection of a row, with its hint.
-fn by_cluster(reason: ErrorReason, details: &[(String, String)]) -> Texts<String> {
-    let (row, facts) = (wire::reason::row(reason), details.iter().cloned().collect());
-    let texts = row.remedy_here(&facts);
-    let what = |language| row.what(&facts, language);
+fn cluster_rejection(reason: ErrorReason, details: &[(String, String)]) -> Texts<String> {
+    let (row, metadata) =
+        (wire::reason::catalogue_entry(reason), details.iter().cloned().collect());
+    let texts = row.cli_hint(&metadata);
+    let what = |language| row.description(&metadata, language);
     t!("import-cluster-refused", name = row.name, what = Texts::each(what), detail = texts)
 }
 
@@ -319,7 +320,7 @@ mod tests {
 
     #[test]
     fn cluster_rejection_is_explained() {
-        let refusal = |reason, details: &[(&str, &str)]| Refusal {
+        let rejection = |reason, details: &[(&str, &str)]| RowRejection {
             column: None,
             problem: Problem::Cluster {
                 reason,
@@ -327,12 +328,15 @@ mod tests {
             },
         };
         let codes = [("one", "OCIMB000123"), ("other", "OCSSA000120")];
-        let told = refusal(ErrorReason::CodesDisagree, &codes).texts();
-        for text in [&told.es, &told.en] {
+        let message = rejection(ErrorReason::CodesDisagree, &codes).texts();
+        for text in [&message.es, &message.en] {
             assert!(text.contains("CODES_DISAGREE") && text.contains("OCSSA000120"), "{text}");
         }
-        assert!(told.es.contains("fusiónalos") && told.en.contains("merge them"), "{told:?}");
-        let told = refusal(ErrorReason::CatalogueFull, &[]).texts();
-        assert!(told.en.contains("close what no longer exists"), "{}", told.en);
+        assert!(
+            message.es.contains("fusiónalos") && message.en.contains("merge them"),
+            "{message:?}"
+        );
+        let message = rejection(ErrorReason::CatalogueFull, &[]).texts();
+        assert!(message.en.contains("close what no longer exists"), "{}", message.en);
     }
 }

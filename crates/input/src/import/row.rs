@@ -2,15 +2,15 @@
 
 use super::columns::Column;
 use super::position::{position, state_by_number};
-use super::remark::{Problem, Refusal, Skip, Warning};
+use super::remark::{Problem, RowRejection, Skip, Warning};
 use super::services::services;
 use super::telephone::telephone;
-use crate::plain::plain;
+use crate::plain::normalize;
 use crate::table;
 use crate::values::state;
 use calendar::zone_of_municipality;
 use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
-use ledger::model::{Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Text};
+use ledger::model::{Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Since, Text};
 use ledger::operations::PutFacility;
 
 /// INEGI's number for an unknown municipality ("no especificado").
@@ -18,13 +18,13 @@ const MUNICIPALITY_UNKNOWN: u16 = 999;
 
 /// The result of parsing a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum ParsedRow {
     /// A facility to register, with its warnings.
     Facility(Box<PutFacility>, Vec<Warning>),
     /// The facility provides no care.
     Skipped(Skip),
     /// The row cannot be imported.
-    Refused(Refusal),
+    Rejected(RowRejection),
 }
 
 /// A row of a catalogue.
@@ -32,22 +32,22 @@ pub type Row<'a> = table::Row<'a, Column>;
 
 /// Returns whether the file lacks facility types, as hospital lists do.
 #[must_use]
-pub fn is_bare(row: &Row<'_>) -> bool {
+pub fn lacks_types(row: &Row<'_>) -> bool {
     ![Column::Level, Column::Typology, Column::Establishment].iter().any(|c| row.has(*c))
 }
 
 /// Parses one row. `since` is the time from which former codes are aliases, which the catalogue
 /// does not provide.
 #[must_use]
-pub fn read(row: &Row<'_>, since: Moment) -> Reading {
+pub fn read(row: &Row<'_>, since: Moment) -> ParsedRow {
     let row = Unit(row);
     if let Some(skip) = row.skip() {
-        return Reading::Skipped(skip);
+        return ParsedRow::Skipped(skip);
     }
     let mut warnings = Vec::new();
     match row.facility(since, &mut warnings) {
-        Ok(facility) => Reading::Facility(Box::new(facility), warnings),
-        Err(refusal) => Reading::Refused(refusal),
+        Ok(facility) => ParsedRow::Facility(Box::new(facility), warnings),
+        Err(rejection) => ParsedRow::Rejected(rejection),
     }
 }
 
@@ -56,21 +56,25 @@ struct Unit<'a>(&'a Row<'a>);
 
 impl Unit<'_> {
     fn of(&self, column: Column) -> &str {
-        self.0.of(column)
+        self.0.get(column)
     }
 
-    fn facility(&self, since: Moment, warnings: &mut Vec<Warning>) -> Result<PutFacility, Refusal> {
+    fn facility(
+        &self,
+        since: Moment,
+        warnings: &mut Vec<Warning>,
+    ) -> Result<PutFacility, RowRejection> {
         let clues = self.clues(warnings)?;
         let aliases = self.former_codes(clues, since, warnings);
         let state = self.state(clues, warnings)?;
         let municipality = state * 1_000 + self.municipality(state, warnings)?;
         let unknown = || Problem::UnknownState { text: state.to_string() };
-        let refused = || Refusal::at(Column::State, unknown());
-        let place = state_by_number(state).ok_or_else(refused)?;
-        let zone = zone_of_municipality(municipality).ok_or_else(refused)?;
+        let rejected = || RowRejection::at(Column::State, unknown());
+        let state_info = state_by_number(state).ok_or_else(rejected)?;
+        let zone = zone_of_municipality(municipality).ok_or_else(rejected)?;
         let (latitude, longitude) = (self.of(Column::Latitude), self.of(Column::Longitude));
-        let (position, mended) = position(latitude, longitude, place, municipality)?;
-        warnings.extend(mended);
+        let (position, correction) = position(latitude, longitude, state_info, municipality)?;
+        warnings.extend(correction);
         self.check_status(warnings);
         let level = self.level(warnings);
         let profile = FacilityProfile {
@@ -81,29 +85,29 @@ impl Unit<'_> {
             position,
             municipality,
             zone: Text::new(zone.name()).expect("Mexican time zone names fit the limit"),
-            telephone: Added(telephone(
+            telephone: Since(telephone(
                 self.of(Column::Telephone),
                 self.of(Column::Extension),
                 warnings,
             )),
-            address: Added(self.address(warnings)),
+            address: Since(self.address(warnings)),
         };
         let services = services(self.0, level, warnings);
         Ok(PutFacility { clues, aliases, profile, services })
     }
 
-    fn clues(&self, warnings: &mut Vec<Warning>) -> Result<Clues, Refusal> {
-        let column = match self.of(Column::CluesNow) {
+    fn clues(&self, warnings: &mut Vec<Warning>) -> Result<Clues, RowRejection> {
+        let column = match self.of(Column::CluesCurrent) {
             "" => Column::Clues,
-            _ => Column::CluesNow,
+            _ => Column::CluesCurrent,
         };
         let text = self.of(column);
         if text.is_empty() {
-            return Err(Refusal::at(column, Problem::Missing));
+            return Err(RowRejection::at(column, Problem::Missing));
         }
-        let clues =
-            Clues::parse(text).map_err(|error| Refusal::at(column, Problem::BadClues(error)))?;
-        if !clues.check_digit_holds() {
+        let clues = Clues::parse(text)
+            .map_err(|error| RowRejection::at(column, Problem::BadClues(error)))?;
+        if !clues.has_valid_check_digit() {
             warnings.push(Warning::CheckDigit { expected: clues.check_digit() });
         }
         Ok(clues)
@@ -113,7 +117,7 @@ impl Unit<'_> {
     /// CLUES.
     fn former_codes(
         &self,
-        present: Clues,
+        current: Clues,
         since: Moment,
         warnings: &mut Vec<Warning>,
     ) -> Vec<Alias> {
@@ -121,10 +125,10 @@ impl Unit<'_> {
         for text in [self.of(Column::CluesFormer), self.of(Column::Clues)] {
             match Clues::parse(text) {
                 Ok(clues) => {
-                    if clues == present || aliases.iter().any(|alias| alias.clues == clues) {
+                    if clues == current || aliases.iter().any(|alias| alias.clues == clues) {
                         continue;
                     }
-                    if !clues.check_digit_holds() {
+                    if !clues.has_valid_check_digit() {
                         warnings.push(Warning::FormerCheckDigit { code: clues.to_string() });
                     }
                     aliases.push(Alias { clues, since });
@@ -140,16 +144,17 @@ impl Unit<'_> {
     }
 
     /// Returns INEGI's number of the state, from the column or else from the code's letters.
-    fn state(&self, clues: Clues, warnings: &mut Vec<Warning>) -> Result<u16, Refusal> {
+    fn state(&self, clues: Clues, warnings: &mut Vec<Warning>) -> Result<u16, RowRejection> {
         let by_letters = state::number(clues.state()).ok();
         let text = self.of(Column::State);
         if text.is_empty() {
             let text = clues.state().to_owned();
-            return by_letters.ok_or(Refusal::at(Column::State, Problem::UnknownState { text }));
+            return by_letters
+                .ok_or(RowRejection::at(Column::State, Problem::UnknownState { text }));
         }
         let unknown = || {
             let text = text.chars().take(32).collect();
-            Refusal::at(Column::State, Problem::UnknownState { text })
+            RowRejection::at(Column::State, Problem::UnknownState { text })
         };
         let number = state::number(text).map_err(|_| unknown())?;
         if by_letters != Some(number) {
@@ -160,51 +165,54 @@ impl Unit<'_> {
 
     /// Returns INEGI's number of the municipality within its state. Some files prefix it with the
     /// state's number.
-    fn municipality(&self, state: u16, warnings: &mut Vec<Warning>) -> Result<u16, Refusal> {
+    fn municipality(&self, state: u16, warnings: &mut Vec<Warning>) -> Result<u16, RowRejection> {
         let text = self.of(Column::Municipality);
         if text.is_empty() {
             warnings.push(Warning::MunicipalityMissing);
             return Ok(MUNICIPALITY_UNKNOWN);
         }
-        let shown = || text.chars().take(32).collect();
+        let excerpt = || text.chars().take(32).collect();
         let problem = match text.parse::<u16>().map(|number| (number / 1_000, number % 1_000)) {
-            Ok((before, number)) if number > 0 && (before == 0 || before == state) => {
+            Ok((state_prefix, number))
+                if number > 0 && (state_prefix == 0 || state_prefix == state) =>
+            {
                 return Ok(number);
             }
-            Ok((_, 1..)) => Problem::OtherState { text: shown(), state },
-            _ => Problem::NotANumber { text: shown() },
+            Ok((_, 1..)) => Problem::OtherState { text: excerpt(), state },
+            _ => Problem::NotANumber { text: excerpt() },
         };
-        Err(Refusal::at(Column::Municipality, problem))
+        Err(RowRejection::at(Column::Municipality, problem))
     }
 
-    fn name(&self) -> Result<Text<NAME_BYTES_MAX>, Refusal> {
+    fn name(&self) -> Result<Text<NAME_BYTES_MAX>, RowRejection> {
         let column = match self.of(Column::Name) {
             "" => Column::CommercialName,
             _ => Column::Name,
         };
         let text = self.of(column);
         if text.is_empty() {
-            return Err(Refusal::at(Column::Name, Problem::Missing));
+            return Err(RowRejection::at(Column::Name, Problem::Missing));
         }
-        Text::new(text).map_err(|error| Refusal::at(column, Problem::BadText(error)))
+        Text::new(text).map_err(|error| RowRejection::at(column, Problem::BadText(error)))
     }
 
     /// Returns the street address, whole or assembled from its parts; `None` without a street.
     fn address(&self, warnings: &mut Vec<Warning>) -> Option<Text<ADDRESS_BYTES_MAX>> {
         use Column::{Address, Number, Postcode, Settlement, Street, StreetKind, Town};
-        let said = |column: &Column| {
+        let non_blank = |column: &Column| {
             let text = self.of(*column);
-            let is_blank = ["", "0", "NINGUNO", "NO ESPECIFICADO"].contains(&plain(text).as_str());
+            let is_blank =
+                ["", "0", "NINGUNO", "NO ESPECIFICADO"].contains(&normalize(text).as_str());
             (!is_blank).then_some(text)
         };
-        let lines: &[&[Column]] = match said(&Address) {
+        let lines: &[&[Column]] = match non_blank(&Address) {
             Some(_) => &[&[Address]],
-            None if said(&Street).is_none() => return None,
+            None if non_blank(&Street).is_none() => return None,
             None => &[&[StreetKind, Street, Number], &[Settlement], &[Postcode, Town]],
         };
         let words = |line: &&[Column]| {
             line.iter()
-                .filter_map(said)
+                .filter_map(non_blank)
                 .flat_map(str::split_whitespace)
                 .collect::<Vec<_>>()
                 .join(" ")
@@ -215,7 +223,7 @@ impl Unit<'_> {
 
     fn level(&self, warnings: &mut Vec<Warning>) -> Level {
         let text = self.of(Column::Level);
-        match plain(text).as_str() {
+        match normalize(text).as_str() {
             "PRIMER NIVEL" | "PRIMERO" | "1" => Level::First,
             "SEGUNDO NIVEL" | "SEGUNDO" | "2" => Level::Second,
             "TERCER NIVEL" | "TERCERO" | "3" => Level::Third,
@@ -230,7 +238,7 @@ impl Unit<'_> {
 
     fn check_status(&self, warnings: &mut Vec<Warning>) {
         let text = self.of(Column::Status);
-        if !text.is_empty() && !plain(text).starts_with("EN OPERACION") {
+        if !text.is_empty() && !normalize(text).starts_with("EN OPERACION") {
             let text = text.chars().take(32).collect();
             warnings.push(Warning::StatusUnknown { text });
         }
@@ -239,8 +247,8 @@ impl Unit<'_> {
     /// Returns the reason to skip a facility that provides no care. The catalogue also lists
     /// support facilities, and courts and prosecutors' offices with their own physician.
     fn skip(&self) -> Option<Skip> {
-        const STATUS_OVER: [&str; 3] = ["FUERA DE OPERACION", "BAJA", "CERRAD"];
-        const STATUS_AHEAD: [&str; 3] = ["EN PROCESO", "PENDIENTE", "EN CONSTRUCCION"];
+        const STATUS_CLOSED: [&str; 3] = ["FUERA DE OPERACION", "BAJA", "CERRAD"];
+        const STATUS_NOT_YET_OPEN: [&str; 3] = ["EN PROCESO", "PENDIENTE", "EN CONSTRUCCION"];
         const TYPES: [&str; 7] = [
             "DE APOYO",
             "ESTABLECIMIENTO DE APOYO",
@@ -263,23 +271,23 @@ impl Unit<'_> {
             "DIRECCION GENERAL",
             "TRANSPORTE",
         ];
-        let status = plain(self.of(Column::Status));
-        if STATUS_OVER.iter().any(|word| status.starts_with(word)) {
+        let status = normalize(self.of(Column::Status));
+        if STATUS_CLOSED.iter().any(|word| status.starts_with(word)) {
             return Some(Skip::OutOfOperation);
         }
-        if STATUS_AHEAD.iter().any(|word| status.starts_with(word)) {
+        if STATUS_NOT_YET_OPEN.iter().any(|word| status.starts_with(word)) {
             return Some(Skip::NotYetOpen);
         }
         let typed = |column| {
-            let text = plain(self.of(column));
+            let text = normalize(self.of(column));
             TYPES.iter().any(|word| text.starts_with(word)).then(|| self.of(column))
         };
         let named = || {
-            let text = plain(self.of(Column::Name));
+            let text = normalize(self.of(Column::Name));
             NAMES.iter().any(|word| text.starts_with(word)).then(|| self.of(Column::Name))
         };
         let what =
             typed(Column::Typology).or_else(|| typed(Column::Establishment)).or_else(named)?;
-        Some(Skip::NotCare { what: what.chars().take(80).collect() })
+        Some(Skip::NotCareFacility { what: what.chars().take(80).collect() })
     }
 }

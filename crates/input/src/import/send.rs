@@ -32,7 +32,7 @@ pub async fn put_institutions(
             request_id: Uuid::now_v7().to_string(),
             ..Default::default()
         };
-        session.ask(call!(CatalogueServiceClient::put_institution, request)).await?;
+        session.send(call!(CatalogueServiceClient::put_institution, request)).await?;
     }
     Ok(())
 }
@@ -52,22 +52,22 @@ pub async fn import_batch(
         request_id: Uuid::now_v7().to_string(),
         ..Default::default()
     };
-    let answer = session.ask(call!(CatalogueServiceClient::import_facilities, request)).await?;
-    if answer.outcomes.len() != batch.len() {
-        return Err(ClientError::Incomplete { what: "outcomes" });
+    let response = session.send(call!(CatalogueServiceClient::import_facilities, request)).await?;
+    if response.outcomes.len() != batch.len() {
+        return Err(ClientError::IncompleteResponse { what: "outcomes" });
     }
-    Ok(answer.outcomes)
+    Ok(response.outcomes)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use synthetic::Nation;
+    use synthetic::SyntheticCountry;
 
     #[test]
     fn facility_record_round_trips() {
-        let nation = Nation { seed: 3, facilities: 500 };
-        for establishment in nation.establishments() {
+        let country = SyntheticCountry { seed: 3, facilities: 500 };
+        for establishment in country.establishments() {
             let read =
                 wire::convert::catalogue::put_facility(&facility_record(&establishment.record));
             assert_eq!(read.as_ref(), Ok(&establishment.record));

@@ -6,8 +6,8 @@
 
 use super::columns::Column;
 use super::remark::Warning;
-use super::row::{Row, is_bare};
-use crate::plain::plain;
+use super::row::{Row, lacks_types};
+use crate::plain::normalize;
 use crate::values::units;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::{BedArea, BedType, Level, ServiceKind, Specialty};
@@ -24,19 +24,19 @@ const SPECIALTY_GENERAL_PRACTICE: u16 = 1;
 
 /// Returns the default services for a row.
 pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec<PutService> {
-    let typology = plain(row.of(Column::Typology));
-    let establishment = plain(row.of(Column::Establishment));
-    let name = plain(row.of(Column::Name));
+    let typology = normalize(row.get(Column::Typology));
+    let establishment = normalize(row.get(Column::Establishment));
+    let name = normalize(row.get(Column::Name));
     // A mobile unit moves every day; its position is only where it is parked.
     if typology == "UNIDAD MOVIL" || row.has(Column::Services) {
         return Vec::new();
     }
-    let says_nothing = typology.is_empty() && establishment.is_empty() && is_bare(row);
+    let has_no_type = typology.is_empty() && establishment.is_empty() && lacks_types(row);
     let hospital = typology.contains("HOSPITAL")
         || establishment.contains("HOSPITALIZACION")
-        || (says_nothing && names_a_hospital(&name));
+        || (has_no_type && names_a_hospital(&name));
     if hospital {
-        let kind = ServiceKind::Bed(BedType::usual(BedArea::General));
+        let kind = ServiceKind::Bed(BedType::standard(BedArea::General));
         let beds = beds(row, warnings);
         return vec![PutService { beds, ..PutService::new(GENERAL_BEDS, kind) }];
     }
@@ -50,8 +50,8 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
 /// Returns the row's number of beds: an exact count, or the upper end of a range. An operator then
 /// only has to lower the proposal, and nothing is granted before it is confirmed.
 fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
-    let order = [Column::Beds, Column::BedsMost, Column::BedsLeast];
-    for text in order.map(|column| row.of(column)) {
+    let order = [Column::Beds, Column::BedsMax, Column::BedsMin];
+    for text in order.map(|column| row.get(column)) {
         if text.is_empty() {
             continue;
         }
@@ -70,9 +70,9 @@ fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
 /// Returns whether a name indicates a hospital. Hospital lists use abbreviations: `Hgz 2
 /// Aguascalientes`.
 fn names_a_hospital(name: &str) -> bool {
-    const SHORT: [&str; 13] = [
+    const ABBREVIATIONS: [&str; 13] = [
         "HG", "HGZ", "HGR", "HGSZ", "HGO", "HGP", "HGC", "HR", "HE", "HRAE", "HGZMF", "UMAE",
         "HOSP",
     ];
-    name.split(' ').any(|word| word.starts_with("HOSPITAL") || SHORT.contains(&word))
+    name.split(' ').any(|word| word.starts_with("HOSPITAL") || ABBREVIATIONS.contains(&word))
 }

@@ -19,7 +19,7 @@ pub fn telephone(
 ) -> Option<Text<TELEPHONE_BYTES_MAX>> {
     let (number, extension) = number.split_once(" ext. ").unwrap_or((number, extension));
     // A number in scientific notation, such as `9.19674E+09`, has lost digits.
-    let is_whole = !number.contains("E+");
+    let is_complete = !number.contains("E+");
     let digits: String = number.chars().filter(char::is_ascii_digit).collect();
     let first = digits.chars().next()?;
     if digits.chars().all(|digit| digit == first) {
@@ -27,18 +27,18 @@ pub fn telephone(
         return None;
     }
     let prefix = digits.len().checked_sub(DIGITS).map(|end| digits.split_at(end));
-    let Some(("" | "01" | "52" | "521" | "0052", own)) = prefix.filter(|_| is_whole) else {
+    let Some(("" | "01" | "52" | "521" | "0052", national)) = prefix.filter(|_| is_complete) else {
         let text = number.chars().take(32).collect();
         warnings.push(Warning::TelephoneUnreadable { text });
         return None;
     };
-    let area = if SHORT_AREAS.iter().any(|area| own.starts_with(area)) { 2 } else { 3 };
-    let (area, (middle, last)) = (&own[..area], own[area..].split_at(DIGITS - area - 4));
+    let area = if SHORT_AREAS.iter().any(|area| national.starts_with(area)) { 2 } else { 3 };
+    let (area, (middle, last)) = (&national[..area], national[area..].split_at(DIGITS - area - 4));
     let extension = extension.trim();
-    let inner = (1..=6).contains(&extension.len())
+    let is_valid_extension = (1..=6).contains(&extension.len())
         && extension.bytes().all(|byte| byte.is_ascii_digit())
         && extension.bytes().any(|byte| byte != b'0');
-    let extension = if inner { format!(" ext. {extension}") } else { String::new() };
+    let extension = if is_valid_extension { format!(" ext. {extension}") } else { String::new() };
     Text::new(&format!("{area} {middle} {last}{extension}")).ok()
 }
 

@@ -1,15 +1,15 @@
 //! Tests of importing whole catalogue files, valid and invalid.
 
-use super::catalogue::{Catalogue, Finding, Remark};
+use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::columns::Column;
-use super::remark::{Problem, Refusal, Skip, Warning};
-use crate::table::{Broken, TableError};
+use super::remark::{Problem, RowRejection, Skip, Warning};
+use crate::table::{RowError, TableError};
 use errors::Explain;
 use ledger::model::{Level, Moment, TextError};
 use proptest::prelude::*;
 use std::fmt::Write;
 use std::path::PathBuf;
-use synthetic::{Establishment, Nation};
+use synthetic::{Establishment, SyntheticCountry};
 
 const SINCE: Moment = Moment::from_seconds(1_790_000_000);
 
@@ -33,8 +33,8 @@ fn row(changes: &[(usize, &str)]) -> String {
         "",
         "",
     ];
-    for (place, value) in changes {
-        fields[*place] = value;
+    for (index, value) in changes {
+        fields[*index] = value;
     }
     fields.join(",")
 }
@@ -44,8 +44,8 @@ fn read(rows: &[String]) -> Catalogue {
     Catalogue::read(text.as_bytes(), SINCE).expect("valid heading")
 }
 
-fn findings(catalogue: &Catalogue) -> Vec<Finding> {
-    catalogue.remarks.iter().map(|remark| remark.finding.clone()).collect()
+fn diagnostic_kinds(catalogue: &Catalogue) -> Vec<DiagnosticKind> {
+    catalogue.diagnostics.iter().map(|diagnostic| diagnostic.kind.clone()).collect()
 }
 
 #[test]
@@ -57,14 +57,15 @@ fn line_numbers_match_spreadsheet_rows() {
             .chain(&rows)
             .fold(String::new(), |text, line| text + line + end);
         let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
-        let lines: Vec<u64> = catalogue.remarks.iter().map(|remark| remark.line).collect();
+        let lines: Vec<u64> =
+            catalogue.diagnostics.iter().map(|diagnostic| diagnostic.line).collect();
         assert_eq!(catalogue.facilities[0].0, 2, "{end:?}");
         assert_eq!(lines[lines.len() - 2..], [4, 5], "{end:?}");
     }
     // A field may contain a line break.
     let text = format!("{HEADING}\r\n{}\r\nwrong\r\n", row(&[(4, "\"Centro\r\nde Salud\"")]));
     let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("valid heading");
-    assert_eq!(catalogue.remarks.last().map(|remark| remark.line), Some(3));
+    assert_eq!(catalogue.diagnostics.last().map(|diagnostic| diagnostic.line), Some(3));
     assert_eq!(&*catalogue.facilities[0].1.profile.name, "Centro de Salud");
 }
 
@@ -75,18 +76,21 @@ fn unclosed_quote_reports_every_lost_row() {
     rows[1] = row(&[(0, codes[1]), (4, "\"El Centro 9")]);
     let catalogue = read(&rows);
     assert_eq!((catalogue.rows, catalogue.accepted()), (4, 1));
-    let lost = |remark: &&Remark| matches!(&remark.finding, Finding::Refused(_));
-    let lost: Vec<_> = catalogue.remarks.iter().filter(lost).collect();
-    assert_eq!(lost.iter().map(|remark| remark.clues.as_str()).collect::<Vec<_>>(), codes[1..]);
-    let problem = Problem::Line(Broken::OpenQuote { line: 3 });
-    assert_eq!(lost[2].finding, Finding::Refused(Refusal { column: None, problem }));
+    let lost = |diagnostic: &&Diagnostic| matches!(&diagnostic.kind, DiagnosticKind::Rejected(_));
+    let lost: Vec<_> = catalogue.diagnostics.iter().filter(lost).collect();
+    assert_eq!(
+        lost.iter().map(|diagnostic| diagnostic.clues.as_str()).collect::<Vec<_>>(),
+        codes[1..]
+    );
+    let problem = Problem::Line(RowError::OpenQuote { line: 3 });
+    assert_eq!(lost[2].kind, DiagnosticKind::Rejected(RowRejection { column: None, problem }));
     assert_eq!(lost[2].line, 5);
 }
 
 #[test]
 fn valid_row_becomes_a_facility() {
     let catalogue = read(&[row(&[(0, "BCIMB000010"), (1, "BCSSA000015"), (2, "02")])]);
-    assert_eq!(findings(&catalogue), [Finding::Warned(Warning::PositionFar)]);
+    assert_eq!(diagnostic_kinds(&catalogue), [DiagnosticKind::Warned(Warning::PositionFar)]);
     let (line, facility) = &catalogue.facilities[0];
     assert_eq!(*line, 2);
     assert_eq!(facility.clues.as_str(), "BCIMB000010");
@@ -101,66 +105,67 @@ fn valid_row_becomes_a_facility() {
 #[test]
 fn row_problems_give_expected_diagnostics() {
     #[track_caller]
-    fn check(changes: &[(usize, &str)], expected: Finding) {
+    fn check(changes: &[(usize, &str)], expected: DiagnosticKind) {
         let clean = [(1, "")];
         let all: Vec<_> = clean.iter().chain(changes).copied().collect();
-        let found = findings(&read(&[row(&all)]));
-        assert_eq!(found, [expected], "{changes:?}");
+        let actual = diagnostic_kinds(&read(&[row(&all)]));
+        assert_eq!(actual, [expected], "{changes:?}");
     }
-    let refused = |column, problem| Finding::Refused(Refusal::at(column, problem));
-    let not_care = |what: &str| Finding::Skipped(Skip::NotCare { what: what.to_owned() });
+    let rejected = |column, problem| DiagnosticKind::Rejected(RowRejection::at(column, problem));
+    let not_care =
+        |what: &str| DiagnosticKind::Skipped(Skip::NotCareFacility { what: what.to_owned() });
     let text = |text: &str| text.to_owned();
 
-    check(&[(0, "OCIMB000122")], Finding::Warned(Warning::CheckDigit { expected: 3 }));
+    check(&[(0, "OCIMB000122")], DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }));
     let former = Warning::FormerCheckDigit { code: text("OCSSA000120") };
-    check(&[(1, "OCSSA000120")], Finding::Warned(former));
-    check(&[(1, "s/d")], Finding::Warned(Warning::FormerMalformed { text: text("s/d") }));
-    check(&[(2, "21"), (3, "019")], Finding::Warned(Warning::StateDiffers));
-    check(&[(3, "")], Finding::Warned(Warning::MunicipalityMissing));
-    check(&[(6, "CUARTO")], Finding::Warned(Warning::LevelUnknown { text: text("CUARTO") }));
+    check(&[(1, "OCSSA000120")], DiagnosticKind::Warned(former));
+    check(&[(1, "s/d")], DiagnosticKind::Warned(Warning::FormerMalformed { text: text("s/d") }));
+    check(&[(2, "21"), (3, "019")], DiagnosticKind::Warned(Warning::StateDiffers));
+    check(&[(3, "")], DiagnosticKind::Warned(Warning::MunicipalityMissing));
+    check(&[(6, "CUARTO")], DiagnosticKind::Warned(Warning::LevelUnknown { text: text("CUARTO") }));
     check(
         &[(5, "QUIÉN SABE")],
-        Finding::Warned(Warning::StatusUnknown { text: text("QUIÉN SABE") }),
+        DiagnosticKind::Warned(Warning::StatusUnknown { text: text("QUIÉN SABE") }),
     );
-    check(&[(8, "-96.7"), (9, "17.06")], Finding::Warned(Warning::PositionSwapped));
-    check(&[(9, "96.7")], Finding::Warned(Warning::PositionSign));
+    check(&[(8, "-96.7"), (9, "17.06")], DiagnosticKind::Warned(Warning::PositionSwapped));
+    check(&[(9, "96.7")], DiagnosticKind::Warned(Warning::PositionSign));
     let guessed = Warning::PositionMissing { town: "Oaxaca" };
-    check(&[(8, ""), (9, "")], Finding::Warned(guessed));
+    check(&[(8, ""), (9, "")], DiagnosticKind::Warned(guessed));
     let beds = Warning::BedsUnreadable { text: text("muchas") };
-    check(&[(7, "HOSPITAL GENERAL"), (11, "muchas")], Finding::Warned(beds));
+    check(&[(7, "HOSPITAL GENERAL"), (11, "muchas")], DiagnosticKind::Warned(beds));
 
-    check(&[(5, "FUERA DE OPERACIÓN")], Finding::Skipped(Skip::OutOfOperation));
-    check(&[(5, "PENDIENTE DE ENTRAR EN OPERACION")], Finding::Skipped(Skip::NotYetOpen));
-    check(&[(5, "EN PROCESO DE CONSTRUCCION")], Finding::Skipped(Skip::NotYetOpen));
+    check(&[(5, "FUERA DE OPERACIÓN")], DiagnosticKind::Skipped(Skip::OutOfOperation));
+    check(&[(5, "PENDIENTE DE ENTRAR EN OPERACION")], DiagnosticKind::Skipped(Skip::NotYetOpen));
+    check(&[(5, "EN PROCESO DE CONSTRUCCION")], DiagnosticKind::Skipped(Skip::NotYetOpen));
     check(&[(7, "OFICINAS ADMINISTRATIVAS")], not_care("OFICINAS ADMINISTRATIVAS"));
     check(&[(4, "JUZGADO CÍVICO 3")], not_care("JUZGADO CÍVICO 3"));
     check(&[(4, "Fiscalía Regional")], not_care("Fiscalía Regional"));
 
-    check(&[(0, "")], refused(Column::Clues, Problem::Missing));
+    check(&[(0, "")], rejected(Column::Clues, Problem::Missing));
     let short = ledger::model::CluesError::Length { bytes: 10 };
-    check(&[(0, "OCIMB00012")], refused(Column::CluesNow, Problem::BadClues(short)));
+    check(&[(0, "OCIMB00012")], rejected(Column::CluesCurrent, Problem::BadClues(short)));
     let state = Problem::UnknownState { text: text("33") };
-    check(&[(2, "33")], refused(Column::State, state));
+    check(&[(2, "33")], rejected(Column::State, state));
     let municipality = Problem::NotANumber { text: text("0") };
-    check(&[(3, "0")], refused(Column::Municipality, municipality));
+    check(&[(3, "0")], rejected(Column::Municipality, municipality));
     let other = Problem::OtherState { text: text("21067"), state: 20 };
-    check(&[(3, "21067")], refused(Column::Municipality, other));
+    check(&[(3, "21067")], rejected(Column::Municipality, other));
     check(
         &[(2, "20.0"), (3, "20067"), (0, "OCIMB000122")],
-        Finding::Warned(Warning::CheckDigit { expected: 3 }),
+        DiagnosticKind::Warned(Warning::CheckDigit { expected: 3 }),
     );
-    check(&[(4, "")], refused(Column::Name, Problem::Missing));
+    check(&[(4, "")], rejected(Column::Name, Problem::Missing));
     let latitude = Problem::NotANumber { text: text("norte") };
-    check(&[(8, "norte")], refused(Column::Latitude, latitude));
-    check(&[(8, "40.41"), (9, "-3.70")], refused(Column::Latitude, Problem::OutsideMexico));
+    check(&[(8, "norte")], rejected(Column::Latitude, latitude));
+    check(&[(8, "40.41"), (9, "-3.70")], rejected(Column::Latitude, Problem::OutsideMexico));
     let long = "x".repeat(201);
     let problem = Problem::BadText(TextError::TooLong { bytes: 201, bytes_max: 200 });
-    check(&[(4, &long)], refused(Column::Name, problem));
+    check(&[(4, &long)], rejected(Column::Name, problem));
     check(
         &[(4, "a,b")],
-        Finding::Refused(Refusal {
+        DiagnosticKind::Rejected(RowRejection {
             column: None,
-            problem: Problem::Line(Broken::FieldCount { expected: 12, found: 13 }),
+            problem: Problem::Line(RowError::FieldCount { expected: 12, found: 13 }),
         }),
     );
 }
@@ -168,8 +173,8 @@ fn row_problems_give_expected_diagnostics() {
 #[test]
 fn imported_beds_are_proposed_not_confirmed() {
     #[track_caller]
-    fn check([least, most]: [&str; 2], expected: Option<u32>) {
-        let changes = [(7, "HOSPITAL GENERAL"), (10, least), (11, most)];
+    fn check([min, max]: [&str; 2], expected: Option<u32>) {
+        let changes = [(7, "HOSPITAL GENERAL"), (10, min), (11, max)];
         let catalogue = read(&[row(&changes)]);
         let service = &catalogue.facilities[0].1.services[0];
         assert_eq!((service.code.as_str(), service.beds), ("bed-general", expected));
@@ -193,12 +198,15 @@ fn duplicate_codes_are_resolved() {
     ];
     let catalogue = read(&rows);
     assert_eq!((catalogue.rows, catalogue.accepted()), (4, 3));
-    let twice = catalogue.remarks.iter().find(|remark| remark.line == 3).expect("remarked");
+    let twice =
+        catalogue.diagnostics.iter().find(|diagnostic| diagnostic.line == 3).expect("remarked");
     let problem = Problem::Duplicate { line: 2 };
-    assert_eq!(twice.finding, Finding::Refused(Refusal { column: None, problem }));
+    assert_eq!(twice.kind, DiagnosticKind::Rejected(RowRejection { column: None, problem }));
     let taken = |line: u64| {
-        catalogue.remarks.iter().find_map(|remark| match &remark.finding {
-            Finding::Warned(Warning::FormerTaken { line: owner, .. }) if remark.line == line => {
+        catalogue.diagnostics.iter().find_map(|diagnostic| match &diagnostic.kind {
+            DiagnosticKind::Warned(Warning::FormerTaken { line: owner, .. })
+                if diagnostic.line == line =>
+            {
                 Some(*owner)
             }
             _ => None,
@@ -214,7 +222,7 @@ fn encodings_and_delimiters_are_detected() {
     fn check(bytes: &[u8], expected: &str) {
         let catalogue = Catalogue::read(bytes, SINCE).expect("readable");
         assert_eq!(&*catalogue.facilities[0].1.profile.name, expected);
-        assert_eq!((catalogue.rows, catalogue.accepted()), (1, 1), "{:?}", catalogue.remarks);
+        assert_eq!((catalogue.rows, catalogue.accepted()), (1, 1), "{:?}", catalogue.diagnostics);
     }
     let utf8 = "\u{feff}CLUES,UNIDAD,LATITUD,LONGITUD\r\n\
         ocims000124,\"Clínica \"\"La Ñ\"\", anexo\",\"17,06\",\"-96,72\"\r\n\r\n";
@@ -246,8 +254,8 @@ fn non_catalogue_files_are_rejected() {
     assert!(matches!(none, Err(TableError::ColumnMissing { column, .. }) if column == name));
     assert!(matches!(Catalogue::read(b"", SINCE), Err(TableError::Empty)));
     let error = Catalogue::read(&[0x1f, 0x8b, 0], SINCE).expect_err("compressed");
-    let remedy = error.explain().remedy;
-    assert!(remedy.es.contains("zcat ARCHIVO"), "{remedy:?}");
+    let hint = error.explain().hint;
+    assert!(hint.es.contains("zcat ARCHIVO"), "{hint:?}");
 }
 
 proptest! {
@@ -269,9 +277,9 @@ proptest! {
 }
 
 /// Renders the synthetic country in the format of the IMSS-Bienestar list.
-fn rendered(nation: Nation) -> String {
+fn rendered(country: SyntheticCountry) -> String {
     let mut text = format!("{HEADING}\n");
-    for Establishment { record, .. } in nation.establishments() {
+    for Establishment { record, .. } in country.establishments() {
         let profile = &record.profile;
         let former = record.aliases.first().map(|alias| alias.clues.to_string());
         let (north, east) = (profile.position.latitude_e6, profile.position.longitude_e6);
@@ -300,16 +308,19 @@ fn rendered(nation: Nation) -> String {
 
 #[test]
 fn synthetic_country_round_trips() {
-    let nation = Nation { seed: 7, facilities: 3_000 };
-    let catalogue = Catalogue::read(rendered(nation).as_bytes(), SINCE).expect("good");
-    assert_eq!(catalogue.remarks, []);
+    let country = SyntheticCountry { seed: 7, facilities: 3_000 };
+    let catalogue = Catalogue::read(rendered(country).as_bytes(), SINCE).expect("good");
+    assert_eq!(catalogue.diagnostics, []);
     assert_eq!(catalogue.accepted(), 3_000);
-    for ((_, read), drawn) in catalogue.facilities.iter().zip(nation.establishments()) {
-        assert_eq!((read.clues, &read.profile), (drawn.record.clues, &drawn.record.profile));
+    for ((_, read), generated) in catalogue.facilities.iter().zip(country.establishments()) {
+        assert_eq!(
+            (read.clues, &read.profile),
+            (generated.record.clues, &generated.record.profile)
+        );
         let codes = |facility: &ledger::operations::PutFacility| -> Vec<_> {
             facility.aliases.iter().map(|alias| alias.clues).collect()
         };
-        assert_eq!(codes(read), codes(&drawn.record));
+        assert_eq!(codes(read), codes(&generated.record));
     }
 }
 
@@ -322,15 +333,15 @@ fn published_list_is_imported() {
     let file = PathBuf::from(folder).join("clues_imss_bienestar.csv.gz");
     let unpacked = std::process::Command::new("zcat").arg(&file).output().expect("zcat");
     let catalogue = Catalogue::read(&unpacked.stdout, SINCE).expect("good");
-    let count = |wanted: fn(&Finding) -> bool| {
-        catalogue.remarks.iter().filter(|remark| wanted(&remark.finding)).count()
+    let count = |wanted: fn(&DiagnosticKind) -> bool| {
+        catalogue.diagnostics.iter().filter(|diagnostic| wanted(&diagnostic.kind)).count()
     };
     assert_eq!(catalogue.rows, 10_573);
-    assert_eq!(count(|f| matches!(f, Finding::Refused(_))), 0);
-    assert_eq!(count(|f| matches!(f, Finding::Skipped(Skip::OutOfOperation))), 200);
-    assert_eq!(count(|f| matches!(f, Finding::Skipped(Skip::NotYetOpen))), 7);
-    assert_eq!(count(|f| matches!(f, Finding::Warned(Warning::CheckDigit { .. }))), 0);
-    assert_eq!(count(|f| matches!(f, Finding::Warned(Warning::PositionFar))), 0);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Rejected(_))), 0);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Skipped(Skip::OutOfOperation))), 200);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Skipped(Skip::NotYetOpen))), 7);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Warned(Warning::CheckDigit { .. }))), 0);
+    assert_eq!(count(|f| matches!(f, DiagnosticKind::Warned(Warning::PositionFar))), 0);
     let beds = |(_, f): &&(u64, ledger::operations::PutFacility)| {
         f.services.iter().any(|service| service.beds.is_some())
     };

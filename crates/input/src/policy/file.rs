@@ -20,12 +20,12 @@ pub enum PolicyFileError {
     #[error("{}", .0.en)]
     Malformed(Texts<String>),
     /// A value is invalid.
-    #[error("{key} = {given:?}: {problem}")]
+    #[error("{key} = {input:?}: {problem}")]
     Value {
         /// The key of the invalid value.
         key: &'static str,
         /// The value as written in the file.
-        given: String,
+        input: String,
         /// A description of the accepted values.
         problem: String,
     },
@@ -48,7 +48,7 @@ impl Explain for PolicyFileError {
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
+struct PolicyFile {
     source: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     unaffiliated_institution: String,
@@ -141,29 +141,29 @@ struct Cohort {
 /// # Errors
 /// Fails if the TOML is malformed or contains an invalid keyword, timestamp or duration.
 pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
-    let file: File = i18n::from_toml(text, &[]).map_err(PolicyFileError::Malformed)?;
+    let file: PolicyFile = i18n::from_toml(text, &[]).map_err(PolicyFileError::Malformed)?;
     let institution = match file.unaffiliated_institution.as_str() {
         "" => String::new(),
-        code => value("unaffiliated_institution", code, choices::institution)?,
+        code => parse_value("unaffiliated_institution", code, choices::institution)?,
     };
     Ok(v1::Policy {
         source: file.source,
         rules: file.rules.iter().map(rule).collect::<Result<_, _>>()?,
         unaffiliated_institution_code: institution,
-        person_required_time: moment("person_required", &file.person_required)?,
-        emergency_triage: value("emergency_triage", &file.emergency_triage, choices::triage)?,
-        answer_within: length("answer_within", &file.answer_within)?,
-        decide_within: length("decide_within", &file.decide_within)?,
-        undecided: value("undecided", &file.undecided, choices::disposal)?,
-        justify_within: length("justify_within", &file.justify_within)?,
-        order_roles: words("order_roles", &file.order_roles, choices::role)?,
+        person_required_time: parse_timestamp("person_required", &file.person_required)?,
+        emergency_triage: parse_value("emergency_triage", &file.emergency_triage, choices::triage)?,
+        answer_within: parse_duration("answer_within", &file.answer_within)?,
+        decide_within: parse_duration("decide_within", &file.decide_within)?,
+        undecided: parse_value("undecided", &file.undecided, choices::disposition)?,
+        justify_within: parse_duration("justify_within", &file.justify_within)?,
+        order_roles: parse_list("order_roles", &file.order_roles, choices::role)?,
         credential_days: file.credential_days,
         journal_days: file.journal_days,
         overdue_within: match file.overdue_within.as_str() {
             "" => None,
-            given => length("overdue_within", given)?,
+            input => parse_duration("overdue_within", input)?,
         },
-        affiliation_feeders: words(
+        affiliation_feeders: parse_list(
             "affiliation_feeders",
             &file.affiliation_feeders,
             values::author,
@@ -177,8 +177,8 @@ pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
 
 fn evidence(file: &Evidence) -> Result<v1::EvidenceRules, PolicyFileError> {
     Ok(v1::EvidenceRules {
-        staff_statement: words("staff_statement", &file.staff_statement, choices::purpose)?,
-        countersigned: words("countersigned", &file.countersigned, choices::purpose)?,
+        staff_statement: parse_list("staff_statement", &file.staff_statement, choices::purpose)?,
+        countersigned: parse_list("countersigned", &file.countersigned, choices::purpose)?,
     })
 }
 
@@ -203,101 +203,105 @@ fn routing(file: Routing) -> v1::Routing {
 
 fn rule(rule: &Rule) -> Result<v1::Rule, PolicyFileError> {
     Ok(v1::Rule {
-        basis: value("basis", &rule.basis, choices::basis)?,
-        deeds: words("deeds", &rule.deeds, choices::deed)?,
-        purposes: words("purposes", &rule.purposes, choices::purpose)?,
-        from_time: moment("from", &rule.from)?,
-        until_time: moment("until", &rule.until)?,
+        basis: parse_value("basis", &rule.basis, choices::basis)?,
+        deeds: parse_list("deeds", &rule.deeds, choices::action)?,
+        purposes: parse_list("purposes", &rule.purposes, choices::purpose)?,
+        from_time: parse_timestamp("from", &rule.from)?,
+        until_time: parse_timestamp("until", &rule.until)?,
     })
 }
 
 fn cohort(cohort: &Cohort) -> Result<v1::Cohort, PolicyFileError> {
     let Cohort { born_from, born_through, .. } = *cohort;
-    Ok(v1::Cohort { born_from, born_through, open_time: moment("opens", &cohort.opens)? })
+    Ok(v1::Cohort { born_from, born_through, open_time: parse_timestamp("opens", &cohort.opens)? })
 }
 
-pub(super) fn value<T>(
+pub(super) fn parse_value<T>(
     key: &'static str,
-    given: &str,
-    reader: fn(&str) -> Result<T, ValueError>,
+    input: &str,
+    parse: fn(&str) -> Result<T, ValueError>,
 ) -> Result<T, PolicyFileError> {
-    let wrong = |problem: String| PolicyFileError::Value { key, given: given.to_owned(), problem };
-    reader(given).map_err(|error| wrong(error.to_string()))
+    let invalid =
+        |problem: String| PolicyFileError::Value { key, input: input.to_owned(), problem };
+    parse(input).map_err(|error| invalid(error.to_string()))
 }
 
-fn words<T>(
+fn parse_list<T>(
     key: &'static str,
-    given: &[String],
-    reader: fn(&str) -> Result<T, ValueError>,
+    input: &[String],
+    parse: fn(&str) -> Result<T, ValueError>,
 ) -> Result<Vec<T>, PolicyFileError> {
-    given.iter().map(|word| value(key, word, reader)).collect()
+    input.iter().map(|word| parse_value(key, word, parse)).collect()
 }
 
 /// Parses a timestamp. Returns `None` for an empty string.
-fn moment(key: &'static str, given: &str) -> Result<Option<Timestamp>, PolicyFileError> {
-    if given.is_empty() {
+fn parse_timestamp(key: &'static str, input: &str) -> Result<Option<Timestamp>, PolicyFileError> {
+    if input.is_empty() {
         return Ok(None);
     }
-    Ok(wire::time::timestamp(value(key, given, time::moment)?))
+    Ok(wire::time::timestamp(parse_value(key, input, time::moment)?))
 }
 
 /// Parses a duration such as `15m`, `72h` or `30d`.
-fn length(key: &'static str, given: &str) -> Result<Option<Duration>, PolicyFileError> {
-    Ok(Some(Duration { seconds: seconds(key, given)?.into(), nanos: 0 }))
+fn parse_duration(key: &'static str, input: &str) -> Result<Option<Duration>, PolicyFileError> {
+    Ok(Some(Duration { seconds: parse_seconds(key, input)?.into(), nanos: 0 }))
 }
 
 /// Parses a duration such as `15m`, `72h` or `30d` into seconds.
-pub(super) fn seconds(key: &'static str, given: &str) -> Result<u32, PolicyFileError> {
-    let wrong = || PolicyFileError::Value {
+pub(super) fn parse_seconds(key: &'static str, input: &str) -> Result<u32, PolicyFileError> {
+    let invalid = || PolicyFileError::Value {
         key,
-        given: given.to_owned(),
+        input: input.to_owned(),
         problem: "90s, 15m, 72h, 30d".to_owned(),
     };
     let units = [("s", 1), ("m", 60), ("h", 3_600), ("d", 86_400)];
     let parsed = units.into_iter().find_map(|(unit, factor)| {
-        let number: u32 = given.strip_suffix(unit)?.parse().ok()?;
+        let number: u32 = input.strip_suffix(unit)?.parse().ok()?;
         number.checked_mul(factor)
     });
-    parsed.ok_or_else(wrong)
+    parsed.ok_or_else(invalid)
 }
 
 /// Formats a policy as TOML that [`read`] parses back to the same policy.
 ///
 /// # Errors
 /// Fails if the policy, received from a newer server, cannot be serialised.
-pub fn text(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
-    toml::to_string(&File {
+pub fn to_toml(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
+    toml::to_string(&PolicyFile {
         source: policy.source.clone(),
         unaffiliated_institution: policy.unaffiliated_institution_code.clone(),
-        person_required: stamp(policy.person_required_time.as_ref()),
-        emergency_triage: word(policy.emergency_triage().as_str_name(), "TRIAGE_"),
-        answer_within: written(policy.answer_within.as_ref()),
-        decide_within: written(policy.decide_within.as_ref()),
-        undecided: word(policy.undecided().as_str_name(), "DISPOSAL_"),
-        justify_within: written(policy.justify_within.as_ref()),
-        order_roles: policy.order_roles().map(|role| word(role.as_str_name(), "ROLE_")).collect(),
+        person_required: format_timestamp(policy.person_required_time.as_ref()),
+        emergency_triage: enum_keyword(policy.emergency_triage().as_str_name(), "TRIAGE_"),
+        answer_within: format_duration(policy.answer_within.as_ref()),
+        decide_within: format_duration(policy.decide_within.as_ref()),
+        undecided: enum_keyword(policy.undecided().as_str_name(), "DISPOSAL_"),
+        justify_within: format_duration(policy.justify_within.as_ref()),
+        order_roles: policy
+            .order_roles()
+            .map(|role| enum_keyword(role.as_str_name(), "ROLE_"))
+            .collect(),
         credential_days: policy.credential_days,
         journal_days: policy.journal_days,
         overdue_within: policy
             .overdue_within
-            .map_or_else(String::new, |length| written(Some(&length))),
+            .map_or_else(String::new, |duration| format_duration(Some(&duration))),
         affiliation_feeders: policy
             .affiliation_feeders
             .iter()
             .map(wire::convert::request::author_text)
             .collect(),
         evidence: policy.evidence.as_ref().map(|rules| Evidence {
-            staff_statement: rules.staff_statement().map(purpose_word).collect(),
-            countersigned: rules.countersigned().map(purpose_word).collect(),
+            staff_statement: rules.staff_statement().map(purpose_keyword).collect(),
+            countersigned: rules.countersigned().map(purpose_keyword).collect(),
         }),
-        rules: policy.rules.iter().map(rule_of).collect(),
-        cohorts: policy.cohorts.iter().map(cohort_of).collect(),
-        routing: policy.routing.as_ref().map(routing_of),
-        referral: policy.referral.as_ref().map(referral::text),
+        rules: policy.rules.iter().map(rule_to_file).collect(),
+        cohorts: policy.cohorts.iter().map(cohort_to_file).collect(),
+        routing: policy.routing.as_ref().map(routing_to_file),
+        referral: policy.referral.as_ref().map(referral::to_file),
     })
 }
 
-fn routing_of(routing: &v1::Routing) -> Routing {
+fn routing_to_file(routing: &v1::Routing) -> Routing {
     let detours = routing.detours.iter();
     Routing {
         detour_permille: routing.detour_permille,
@@ -316,39 +320,39 @@ fn routing_of(routing: &v1::Routing) -> Routing {
     }
 }
 
-fn rule_of(rule: &v1::Rule) -> Rule {
+fn rule_to_file(rule: &v1::Rule) -> Rule {
     Rule {
-        basis: word(rule.basis().as_str_name(), "BASIS_KIND_"),
-        deeds: rule.deeds().map(|deed| word(deed.as_str_name(), "DEED_")).collect(),
-        purposes: rule.purposes().map(purpose_word).collect(),
-        from: stamp(rule.from_time.as_ref()),
-        until: stamp(rule.until_time.as_ref()),
+        basis: enum_keyword(rule.basis().as_str_name(), "BASIS_KIND_"),
+        deeds: rule.deeds().map(|deed| enum_keyword(deed.as_str_name(), "DEED_")).collect(),
+        purposes: rule.purposes().map(purpose_keyword).collect(),
+        from: format_timestamp(rule.from_time.as_ref()),
+        until: format_timestamp(rule.until_time.as_ref()),
     }
 }
 
-fn cohort_of(cohort: &v1::Cohort) -> Cohort {
+fn cohort_to_file(cohort: &v1::Cohort) -> Cohort {
     Cohort {
         born_from: cohort.born_from,
         born_through: cohort.born_through,
-        opens: stamp(cohort.open_time.as_ref()),
+        opens: format_timestamp(cohort.open_time.as_ref()),
     }
 }
 
-fn purpose_word(purpose: v1::Purpose) -> String {
-    word(purpose.as_str_name(), "PURPOSE_")
+fn purpose_keyword(purpose: v1::Purpose) -> String {
+    enum_keyword(purpose.as_str_name(), "PURPOSE_")
 }
 
-fn word(name: &str, prefix: &str) -> String {
+fn enum_keyword(name: &str, prefix: &str) -> String {
     name.trim_start_matches(prefix).to_ascii_lowercase().replace('_', "-")
 }
 
-fn stamp(time: Option<&Timestamp>) -> String {
+fn format_timestamp(time: Option<&Timestamp>) -> String {
     let moment: Option<Moment> = time.and_then(|time| wire::time::moment("", time).ok());
     moment.map_or_else(String::new, calendar::rfc3339::format)
 }
 
-pub(super) fn written(length: Option<&Duration>) -> String {
-    let seconds = length.map_or(0, |length| length.seconds);
+pub(super) fn format_duration(duration: Option<&Duration>) -> String {
+    let seconds = duration.map_or(0, |duration| duration.seconds);
     let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
     let whole = units.into_iter().find(|(_, factor)| seconds > 0 && seconds % factor == 0);
     whole.map_or_else(
@@ -360,36 +364,40 @@ pub(super) fn written(length: Option<&Duration>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::{SHIPPED, shipped};
+    use crate::policy::{DEFAULT_TOML, default_policy};
 
     #[test]
     fn default_policy_is_valid_and_round_trips() {
-        let policy = shipped();
-        let known = wire::convert::policy::read(Some(&policy))
+        let policy = default_policy();
+        let validated = wire::convert::policy::read(Some(&policy))
             .expect("the policy passes server validation");
-        assert_eq!(wire::convert::policy::message(&known), policy, "the conversion is lossless");
+        assert_eq!(
+            wire::convert::policy::message(&validated),
+            policy,
+            "the conversion is lossless"
+        );
         let again =
-            read(&text(&policy).expect("the policy serialises")).expect("the policy parses");
+            read(&to_toml(&policy).expect("the policy serialises")).expect("the policy parses");
         assert_eq!(again, policy);
     }
 
     /// An emergency justifies care, never the disclosure of records.
     #[test]
     fn emergency_rule_cannot_permit_disclosure() {
-        let mut policy = shipped();
+        let mut policy = default_policy();
         let rules = &mut policy.rules;
         let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
         let at = at.expect("the policy has an emergency rule");
         rules[at].deeds.push(v1::Deed::Disclose.into());
-        let refused = wire::convert::policy::read(Some(&policy))
+        let error = wire::convert::policy::read(Some(&policy))
             .expect_err("the policy fails server validation");
-        assert_eq!(refused.field, format!("policy.rules[{at}].deeds"));
+        assert_eq!(error.field, format!("policy.rules[{at}].deeds"));
     }
 
     /// An anonymous commitment cannot be checked against the patient's affiliation.
     #[test]
     fn anonymous_bookings_end_when_service_exchange_starts() {
-        let policy = shipped();
+        let policy = default_policy();
         let begins = policy.rules.iter().filter_map(|rule| rule.from_time.as_ref());
         let exchange = begins.map(|from| from.seconds).min();
         assert_eq!(policy.person_required_time.map(|from| from.seconds), exchange);
@@ -398,7 +406,7 @@ mod tests {
 
     #[test]
     fn cohorts_cover_all_birth_years_oldest_first() {
-        let cohorts = shipped().cohorts;
+        let cohorts = default_policy().cohorts;
         let opens = |cohort: &v1::Cohort| cohort.open_time.as_ref().expect("a date").seconds;
         assert_eq!(
             calendar::rfc3339::format(Moment::from_seconds(
@@ -419,8 +427,8 @@ mod tests {
     fn invalid_value_error_names_key_or_accepted_values() {
         #[track_caller]
         fn check(from: &str, to: &str, problem: &str) {
-            assert!(SHIPPED.contains(from), "{from}");
-            let error = read(&SHIPPED.replace(from, to)).expect_err(to);
+            assert!(DEFAULT_TOML.contains(from), "{from}");
+            let error = read(&DEFAULT_TOML.replace(from, to)).expect_err(to);
             assert!(error.to_string().contains(problem), "{error}");
             assert_eq!(error.explain().exit, Exit::Usage);
         }

@@ -1,6 +1,6 @@
 //! The referral deadlines section of the policy file.
 
-use super::file::{PolicyFileError, seconds, value, written};
+use super::file::{PolicyFileError, format_duration, parse_seconds, parse_value};
 use crate::values::choices;
 use prost_types::Duration;
 use serde::{Deserialize, Serialize};
@@ -51,10 +51,14 @@ struct Institution {
 
 /// Converts the file section to its API message.
 pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError> {
-    let institutions = file.institutions.iter().map(|own| {
+    let institutions = file.institutions.iter().map(|institution| {
         Ok(v1::InstitutionTimes {
-            institution_code: value("institution", &own.institution, choices::institution)?,
-            within: Some(by_triage("within", &own.within)?),
+            institution_code: parse_value(
+                "institution",
+                &institution.institution,
+                choices::institution,
+            )?,
+            within: Some(by_triage("within", &institution.within)?),
         })
     });
     let reach = file.reach.as_ref().map(|reach| {
@@ -64,11 +68,11 @@ pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError
             growth: reach.growth,
         })
     });
-    let overcapacity = file.overcapacity.as_ref().map(|beyond| {
+    let overcapacity = file.overcapacity.as_ref().map(|overcapacity| {
         Ok::<_, PolicyFileError>(v1::Overcapacity {
-            way_seconds: seconds("way", &beyond.way)?,
-            beds: beyond.beds,
-            reason: beyond.reason.clone(),
+            way_seconds: parse_seconds("way", &overcapacity.way)?,
+            beds: overcapacity.beds,
+            reason: overcapacity.reason.clone(),
         })
     });
     Ok(v1::ReferralTimes {
@@ -76,55 +80,55 @@ pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError
         institutions: institutions.collect::<Result<_, PolicyFileError>>()?,
         answer: Some(by_triage("answer", &file.answer)?),
         invitations: file.invitations,
-        triage_seconds: seconds("triage", &file.triage)?,
-        return_seconds: seconds("return", &file.returned)?,
-        expire_seconds: seconds("expire", &file.expire)?,
+        triage_seconds: parse_seconds("triage", &file.triage)?,
+        return_seconds: parse_seconds("return", &file.returned)?,
+        expire_seconds: parse_seconds("expire", &file.expire)?,
         reach: reach.transpose()?,
         overcapacity: overcapacity.transpose()?,
     })
 }
 
-fn by_triage(key: &'static str, given: &[String; 5]) -> Result<v1::TriageSeconds, PolicyFileError> {
-    let [red, orange, yellow, green, blue] = given;
+fn by_triage(key: &'static str, input: &[String; 5]) -> Result<v1::TriageSeconds, PolicyFileError> {
+    let [red, orange, yellow, green, blue] = input;
     Ok(v1::TriageSeconds {
-        red_seconds: seconds(key, red)?,
-        orange_seconds: seconds(key, orange)?,
-        yellow_seconds: seconds(key, yellow)?,
-        green_seconds: seconds(key, green)?,
-        blue_seconds: seconds(key, blue)?,
+        red_seconds: parse_seconds(key, red)?,
+        orange_seconds: parse_seconds(key, orange)?,
+        yellow_seconds: parse_seconds(key, yellow)?,
+        green_seconds: parse_seconds(key, green)?,
+        blue_seconds: parse_seconds(key, blue)?,
     })
 }
 
 /// Converts the API message to its file section.
-pub(super) fn text(times: &v1::ReferralTimes) -> Referral {
+pub(super) fn to_file(times: &v1::ReferralTimes) -> Referral {
     let institutions = times.institutions.iter();
     Referral {
-        within: lengths(times.within.as_ref()),
-        answer: lengths(times.answer.as_ref()),
+        within: format_by_triage(times.within.as_ref()),
+        answer: format_by_triage(times.answer.as_ref()),
         invitations: times.invitations,
-        triage: length(times.triage_seconds),
-        returned: length(times.return_seconds),
-        expire: length(times.expire_seconds),
+        triage: format_seconds(times.triage_seconds),
+        returned: format_seconds(times.return_seconds),
+        expire: format_seconds(times.expire_seconds),
         reach: times.reach.as_ref().map(|reach| Reach {
-            way: lengths(reach.way.as_ref()),
-            stay: lengths(reach.stay.as_ref()),
+            way: format_by_triage(reach.way.as_ref()),
+            stay: format_by_triage(reach.stay.as_ref()),
             growth: reach.growth,
         }),
-        overcapacity: times.overcapacity.as_ref().map(|beyond| Overcapacity {
-            way: length(beyond.way_seconds),
-            beds: beyond.beds,
-            reason: beyond.reason.clone(),
+        overcapacity: times.overcapacity.as_ref().map(|overcapacity| Overcapacity {
+            way: format_seconds(overcapacity.way_seconds),
+            beds: overcapacity.beds,
+            reason: overcapacity.reason.clone(),
         }),
         institutions: institutions
-            .map(|own| Institution {
-                institution: own.institution_code.clone(),
-                within: lengths(own.within.as_ref()),
+            .map(|institution| Institution {
+                institution: institution.institution_code.clone(),
+                within: format_by_triage(institution.within.as_ref()),
             })
             .collect(),
     }
 }
 
-fn lengths(times: Option<&v1::TriageSeconds>) -> [String; 5] {
+fn format_by_triage(times: Option<&v1::TriageSeconds>) -> [String; 5] {
     let times = times.copied().unwrap_or_default();
     let seconds = [
         times.red_seconds,
@@ -133,9 +137,9 @@ fn lengths(times: Option<&v1::TriageSeconds>) -> [String; 5] {
         times.green_seconds,
         times.blue_seconds,
     ];
-    seconds.map(length)
+    seconds.map(format_seconds)
 }
 
-fn length(seconds: u32) -> String {
-    written(Some(&Duration { seconds: seconds.into(), nanos: 0 }))
+fn format_seconds(seconds: u32) -> String {
+    format_duration(Some(&Duration { seconds: seconds.into(), nanos: 0 }))
 }

@@ -1,12 +1,12 @@
 //! Cleans cell text of the artefacts that spreadsheets and databases add.
 
 use identity::limits::CURP_CHARACTERS;
-use output::unguarded;
+use output::unescape_formula;
 use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;
 
 /// Markers that programs write for a missing value.
-const NOTHING: [&str; 6] = ["NULL", "None", "NaN", "<NA>", "N/A", "\\N"];
+const NULL_MARKERS: [&str; 6] = ["NULL", "None", "NaN", "<NA>", "N/A", "\\N"];
 
 /// Maximum number of characters of a cell quoted in a message.
 const EXCERPT_CHARACTERS_MAX: usize = 80;
@@ -32,15 +32,15 @@ pub(super) fn excerpt(cell: &str) -> String {
 
 /// Cleans a cell: trims whitespace, replaces line breaks with spaces, and composes accents (NFC).
 /// `7.0` becomes 7, `="07"` becomes 07, and `NULL` becomes empty.
-pub(super) fn said(cell: &str) -> Cow<'_, str> {
+pub(super) fn clean(cell: &str) -> Cow<'_, str> {
     let is_blank = |letter: char| {
         letter.is_whitespace() || matches!(letter, '\0' | '\u{200b}'..='\u{200f}' | '\u{feff}')
     };
     let bare = cell.trim_matches(is_blank);
     // Exports use this form to make spreadsheets keep leading zeros.
     let quoted = bare.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
-    let bare = quoted.unwrap_or_else(|| unguarded(bare));
-    if NOTHING.iter().any(|nothing| bare.eq_ignore_ascii_case(nothing)) {
+    let bare = quoted.unwrap_or_else(|| unescape_formula(bare));
+    if NULL_MARKERS.iter().any(|marker| bare.eq_ignore_ascii_case(marker)) {
         return Cow::Borrowed("");
     }
     let is_break = |letter: char| letter != ' ' && letter.is_whitespace();
@@ -63,13 +63,13 @@ fn number(text: &str) -> Cow<'_, str> {
     if digits(decimals) && decimals.bytes().all(|byte| byte == b'0') {
         return Cow::Borrowed(whole);
     }
-    let written_out = || {
+    let expanded = || {
         let (decimals, exponent) = decimals.split_once(['E', 'e'])?;
         let exponent: i32 = exponent.parse().ok()?;
         let is_whole = digits(decimals) && usize::try_from(exponent).unwrap_or(0) <= decimals.len();
         is_whole.then(|| text.parse().ok().map(decimal))?
     };
-    written_out().map_or(Cow::Borrowed(text), Cow::Owned)
+    expanded().map_or(Cow::Borrowed(text), Cow::Owned)
 }
 
 /// Formats a number as spreadsheets do: 15 significant digits and no exponent.
@@ -85,7 +85,7 @@ mod tests {
     fn cleaning_removes_export_artefacts() {
         #[track_caller]
         fn check(cell: &str, expected: &str) {
-            assert_eq!(said(cell), expected, "{cell:?}");
+            assert_eq!(clean(cell), expected, "{cell:?}");
         }
         check(" \u{feff}HOSPITAL  GENERAL\u{a0}\0", "HOSPITAL  GENERAL");
         check("HOSPITAL GENERAL \r\nYAJALÓN", "HOSPITAL GENERAL YAJALÓN");
@@ -94,8 +94,8 @@ mod tests {
         check("=\"07\"", "07");
         check("'=1+1", "=1+1");
         check("'20 de Noviembre'", "'20 de Noviembre'");
-        for nothing in ["null", "NaN", "n/a", " \t"] {
-            check(nothing, "");
+        for marker in ["null", "NaN", "n/a", " \t"] {
+            check(marker, "");
         }
     }
 
@@ -113,7 +113,7 @@ mod tests {
     fn numbers_are_normalised() {
         #[track_caller]
         fn check(cell: &str, expected: &str) {
-            assert_eq!(said(cell), expected, "{cell:?}");
+            assert_eq!(clean(cell), expected, "{cell:?}");
         }
         check("7.0", "7");
         check("-7.00", "-7");

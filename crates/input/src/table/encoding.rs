@@ -12,42 +12,42 @@ const CODE_PAGE_850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿ�
 /// the most plausible Spanish: Windows-1252, 850 or Mac Roman. In a mostly valid UTF-8 file, bad
 /// bytes become U+FFFD and other characters are unaffected.
 #[must_use]
-pub fn text(bytes: &[u8]) -> Cow<'_, str> {
+pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
     let (encoding, bare) = match Encoding::for_bom(bytes) {
-        Some((encoding, mark)) => (encoding, &bytes[mark..]),
-        None => (unmarked(bytes), bytes),
+        Some((encoding, bom_len)) => (encoding, &bytes[bom_len..]),
+        None => (detect_without_bom(bytes), bytes),
     };
     if encoding != UTF_8 {
         return encoding.decode_without_bom_handling(bare).0;
     }
     match std::str::from_utf8(bare) {
-        Ok(text) => Cow::Borrowed(text),
+        Ok(decode) => Cow::Borrowed(decode),
         Err(_) if has_utf8(bare) => String::from_utf8_lossy(bare),
-        Err(_) => Cow::Owned(in_code_page(bare)),
+        Err(_) => Cow::Owned(decode_code_page(bare)),
     }
 }
 
 /// Whether a file starts like a JSON array or object, in any of these encodings.
 #[must_use]
 pub fn is_json(bytes: &[u8]) -> bool {
-    text(&bytes[..bytes.len().min(1_024)]).trim_start().starts_with(['[', '{'])
+    decode(&bytes[..bytes.len().min(1_024)]).trim_start().starts_with(['[', '{'])
 }
 
 /// Returns the text in Unicode NFC, with accents composed as fonts expect.
 #[must_use]
-pub fn composed(text: String) -> String {
+pub fn to_nfc(text: String) -> String {
     if is_nfc(&text) { text } else { text.nfc().collect() }
 }
 
 /// Detects the encoding of a file without a BOM. Latin text in UTF-16 has a zero in every other
 /// byte.
-fn unmarked(bytes: &[u8]) -> &'static Encoding {
+fn detect_without_bom(bytes: &[u8]) -> &'static Encoding {
     let head = &bytes[..bytes.len().min(256)];
     let zeros = |from: usize| head.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count();
     let [even, odd] = [zeros(0), zeros(1)];
     match head.len() / 4 {
-        many if even == 0 && odd > many => UTF_16LE,
-        many if odd == 0 && even > many => UTF_16BE,
+        threshold if even == 0 && odd > threshold => UTF_16LE,
+        threshold if odd == 0 && even > threshold => UTF_16BE,
         _ => UTF_8,
     }
 }
@@ -60,7 +60,7 @@ fn has_utf8(bytes: &[u8]) -> bool {
 }
 
 /// Decodes with the code page that gives the most plausible Spanish.
-fn in_code_page(bytes: &[u8]) -> String {
+fn decode_code_page(bytes: &[u8]) -> String {
     let letter = |encoding: &'static Encoding, byte: u8| {
         let byte = [byte];
         let (text, _) = encoding.decode_without_bom_handling(&byte);
@@ -69,16 +69,17 @@ fn in_code_page(bytes: &[u8]) -> String {
     let page = |encoding| (128..=255).map(|byte| letter(encoding, byte)).collect();
     let pages: [Vec<char>; 3] =
         [page(WINDOWS_1252), CODE_PAGE_850.chars().collect(), page(MACINTOSH)];
-    let mut fits = [0_i64; 3];
+    let mut scores = [0_i64; 3];
     for (at, byte) in bytes.iter().enumerate().filter(|(_, byte)| !byte.is_ascii()) {
         let before = at.checked_sub(1).and_then(|at| bytes.get(at)).copied();
         let around = [before, bytes.get(at + 1).copied()].map(Option::unwrap_or_default);
-        for (fit, page) in fits.iter_mut().zip(&pages) {
-            *fit += if is_spanish(page[usize::from(byte - 128)], around) { 1 } else { -1 };
+        for (score, page) in scores.iter_mut().zip(&pages) {
+            *score +=
+                if is_plausible_spanish(page[usize::from(byte - 128)], around) { 1 } else { -1 };
         }
     }
     // On a tie, the first code page wins.
-    let best = (0..pages.len()).rev().max_by_key(|at| fits[*at]).unwrap_or_default();
+    let best = (0..pages.len()).rev().max_by_key(|at| scores[*at]).unwrap_or_default();
     let read = |byte: &u8| match byte.checked_sub(128) {
         Some(high) => pages[best][usize::from(high)],
         None => char::from(*byte),
@@ -88,7 +89,7 @@ fn in_code_page(bytes: &[u8]) -> String {
 
 /// Returns whether this character is plausible in Spanish between these bytes: letter case must
 /// match its neighbours, and punctuation must be at a word boundary.
-fn is_spanish(letter: char, [before, after]: [u8; 2]) -> bool {
+fn is_plausible_spanish(letter: char, [before, after]: [u8; 2]) -> bool {
     match letter {
         'á' | 'é' | 'í' | 'ó' | 'ú' | 'ü' | 'ñ' => {
             let ends_capitals = !after.is_ascii_alphabetic() && before.is_ascii_uppercase();
@@ -111,33 +112,36 @@ mod tests {
 
     #[test]
     fn all_encodings_decode_to_the_same_text() {
-        const WRITTEN: &str = "Clínica del Niño “Ávila”,MÚSICA,CAMIÓN,Güémez";
+        const SAMPLE: &str = "Clínica del Niño “Ávila”,MÚSICA,CAMIÓN,Güémez";
         let utf16 = |big: bool| -> Vec<u8> {
             let order = |unit: u16| if big { unit.to_be_bytes() } else { unit.to_le_bytes() };
-            WRITTEN.encode_utf16().flat_map(order).collect()
+            SAMPLE.encode_utf16().flat_map(order).collect()
         };
-        let marked = |mark: &[u8], text: &[u8]| [mark, text].concat();
-        let page = |encoding: &'static Encoding| encoding.encode(WRITTEN).0.into_owned();
+        let marked = |bom_len: &[u8], decode: &[u8]| [bom_len, decode].concat();
+        let page = |encoding: &'static Encoding| encoding.encode(SAMPLE).0.into_owned();
         for bytes in [
-            WRITTEN.as_bytes().to_vec(),
-            marked(b"\xef\xbb\xbf", WRITTEN.as_bytes()),
+            SAMPLE.as_bytes().to_vec(),
+            marked(b"\xef\xbb\xbf", SAMPLE.as_bytes()),
             marked(b"\xff\xfe", &utf16(false)),
             marked(b"\xfe\xff", &utf16(true)),
             utf16(false),
             utf16(true),
             page(WINDOWS_1252),
         ] {
-            assert_eq!(text(&bytes), WRITTEN, "{bytes:?}");
+            assert_eq!(decode(&bytes), SAMPLE, "{bytes:?}");
         }
-        assert_eq!(text(b"Cl\x92nica Ni\x96o,M\xf2SICA"), "Clínica Niño,MÚSICA");
-        assert_eq!(text(b"Cl\xa1nica Ni\xa4o,M\xe9SICA,YAJAL\xe0N"), "Clínica Niño,MÚSICA,YAJALÓN");
-        assert_eq!(text(b"M\xe9dica \x96 \xd1"), "Médica – Ñ");
+        assert_eq!(decode(b"Cl\x92nica Ni\x96o,M\xf2SICA"), "Clínica Niño,MÚSICA");
+        assert_eq!(
+            decode(b"Cl\xa1nica Ni\xa4o,M\xe9SICA,YAJAL\xe0N"),
+            "Clínica Niño,MÚSICA,YAJALÓN"
+        );
+        assert_eq!(decode(b"M\xe9dica \x96 \xd1"), "Médica – Ñ");
     }
 
     #[test]
     fn bad_byte_does_not_affect_other_characters() {
         let mut bytes = "YAJALÓN,ATENCI".as_bytes().to_vec();
         bytes.extend(b"\xc3,NI\xd1O");
-        assert_eq!(text(&bytes), "YAJALÓN,ATENCI\u{fffd},NI\u{fffd}O");
+        assert_eq!(decode(&bytes), "YAJALÓN,ATENCI\u{fffd},NI\u{fffd}O");
     }
 }

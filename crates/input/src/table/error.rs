@@ -52,9 +52,9 @@ pub enum TableError {
         sheet: String,
     },
     /// The file is compressed.
-    Packed {
+    Compressed {
         /// The command that decompresses it.
-        with: &'static str,
+        command: &'static str,
     },
     /// The workbook cannot be opened.
     Workbook {
@@ -66,12 +66,12 @@ pub enum TableError {
         /// The heading of the missing column.
         column: &'static str,
         /// The headings found in the file.
-        seen: String,
+        headings: String,
     },
     /// A table of holidays has no rows, so it would erase the list.
     NoHolidays,
     /// Some lines are invalid.
-    Lines(Faults),
+    Lines(LineErrors),
 }
 
 impl TableError {
@@ -96,11 +96,13 @@ impl TableError {
             Self::HiddenSheet { sheet } => {
                 t!("import-only-hidden-sheet-table", sheet = format!("{sheet:?}"))
             }
-            Self::Packed { .. } => t!("import-file-compressed").into(),
+            Self::Compressed { .. } => t!("import-file-compressed").into(),
             Self::Workbook { problem } => t!("import-workbook-cannot-opened", problem),
-            Self::ColumnMissing { column, seen } => t!("import-no-column", column, seen),
+            Self::ColumnMissing { column, headings } => {
+                t!("import-no-column", column, seen = headings)
+            }
             Self::NoHolidays => t!("import-table-no-days-erase").into(),
-            Self::Lines(faults) => faults.texts(),
+            Self::Lines(errors) => errors.texts(),
         }
     }
 
@@ -116,8 +118,8 @@ impl TableError {
             Self::CorruptGzip => t!("import-copy-compress-again").into(),
             Self::NoHolidays => t!("import-write-day-each-row").into(),
             Self::HiddenSheet { .. } => t!("import-right-sheet-unhide-save").into(),
-            Self::Packed { with } => {
-                t!("import-unpack-first", with)
+            Self::Compressed { command } => {
+                t!("import-unpack-first", with = command)
             }
             Self::Lines(_) => t!("import-correct-lines-run-command").into(),
             _ => t!("import-give-whole-table-headings").into(),
@@ -127,17 +129,17 @@ impl TableError {
 
 impl Explain for TableError {
     fn explain(&self) -> Explanation {
-        let (reason, what) = match self {
+        let (reason, summary) = match self {
             Self::Lines(_) => ("LINE_WRONG", t!("import-lines-not-valid")),
             _ => ("IMPORT", t!("import-file-cannot-imported")),
         };
-        Explanation::new(Exit::Usage, reason, what, self.texts(), self.remedy())
+        Explanation::new(Exit::Usage, reason, summary, self.texts(), self.remedy())
     }
 }
 
 /// A structural error in a line, independent of the table's schema.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Broken {
+pub enum RowError {
     /// The line has more or fewer cells than the heading.
     FieldCount {
         /// The number of cells in the heading.
@@ -151,7 +153,7 @@ pub enum Broken {
         line: u64,
     },
     /// A cell contains undecodable bytes.
-    Damaged {
+    Corrupt {
         /// The heading of its column.
         column: &'static str,
         /// The readable part of the cell.
@@ -166,34 +168,34 @@ pub enum Broken {
     },
 }
 
-impl Broken {
+impl RowError {
     /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::FieldCount { expected, found } => t!("import-fields-heading", found, expected),
             Self::OpenQuote { line } => t!("import-line-quotation-mark-opened", line),
-            Self::Damaged { column, text } => t!("import-damaged-letters", column, text),
+            Self::Corrupt { column, text } => t!("import-damaged-letters", column, text),
             Self::Formula { column, text } => t!("import-formula-error", column, text),
         }
     }
 }
 
 /// Maximum number of line errors reported in full. The rest are only counted.
-const TOLD_MAX: usize = 20;
+const REPORTED_MAX: usize = 20;
 
 /// The errors collected from individual lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Faults {
-    told: Vec<(u64, Texts<String>)>,
+pub struct LineErrors {
+    reported: Vec<(u64, Texts<String>)>,
     count: u64,
 }
 
-impl Faults {
+impl LineErrors {
     /// Records an error for a line.
     pub fn add(&mut self, line: u64, problem: Texts<String>) {
-        if self.told.len() < TOLD_MAX {
-            self.told.push((line, problem));
+        if self.reported.len() < REPORTED_MAX {
+            self.reported.push((line, problem));
         }
         self.count += 1;
     }
@@ -202,19 +204,19 @@ impl Faults {
     ///
     /// # Errors
     /// Returns [`TableError::Lines`] with the recorded errors.
-    pub fn unless<T>(self, read: T) -> Result<T, TableError> {
-        if self.count == 0 { Ok(read) } else { Err(TableError::Lines(self)) }
+    pub fn into_result<T>(self, value: T) -> Result<T, TableError> {
+        if self.count == 0 { Ok(value) } else { Err(TableError::Lines(self)) }
     }
 
     /// Formats the errors, one per line, in line order.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let mut told: Vec<_> = self.told.iter().collect();
-        told.sort_by_key(|(line, _)| *line);
+        let mut reported: Vec<_> = self.reported.iter().collect();
+        reported.sort_by_key(|(line, _)| *line);
         let line =
             |(line, problem): &(u64, Texts<String>)| t!("import-line-problem", line, problem);
-        let mut lines: Vec<_> = told.into_iter().map(line).collect();
-        let others = self.count - self.told.len() as u64;
+        let mut lines: Vec<_> = reported.into_iter().map(line).collect();
+        let others = self.count - self.reported.len() as u64;
         if others > 0 {
             lines.push(t!("import-others-more", others));
         }
@@ -223,7 +225,7 @@ impl Faults {
 }
 
 /// Prefixes a problem with its column's heading.
-pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<String> {
+pub(crate) fn column_error(column: impl table::Column, problem: &ValueError) -> Texts<String> {
     let (column, texts) = (column.heading(), problem.texts());
     t!("input-column-detail", column, detail = texts)
 }

@@ -1,9 +1,9 @@
 //! Matches a table's headings to known columns, and gives access to a row's cells by column.
 
 use super::Line;
-use super::cell::{excerpt, is_formula_error, said};
-use super::error::Broken;
-use crate::plain::plain;
+use super::cell::{clean, excerpt, is_formula_error};
+use super::error::RowError;
+use crate::plain::normalize;
 use csv::StringRecord;
 use std::borrow::Cow;
 
@@ -13,7 +13,7 @@ pub trait Column: Copy + Eq + 'static {
     /// heading. If a table has several headings for one column, the one listed first is read.
     const HEADINGS: &'static [(Self, &'static [&'static str])];
     /// The required columns: a table must have at least one column of each group.
-    const NEEDED: &'static [&'static [Self]];
+    const REQUIRED: &'static [&'static [Self]];
     /// Upper-case words that do not change the meaning of a heading.
     const FILLERS: &'static [&'static str] = &[];
     /// Whether a formula error such as `#REF!` counts as an empty cell instead of failing its line.
@@ -22,14 +22,14 @@ pub trait Column: Copy + Eq + 'static {
     /// Returns the heading that messages use for this column.
     #[must_use]
     fn heading(self) -> &'static str {
-        let found = Self::HEADINGS.iter().find(|(column, _)| *column == self);
-        found.and_then(|(_, headings)| headings.first()).unwrap_or(&"?")
+        let entry = Self::HEADINGS.iter().find(|(column, _)| *column == self);
+        entry.and_then(|(_, headings)| headings.first()).unwrap_or(&"?")
     }
 
     /// Returns the output columns of the command that prints this kind of table. The informational
     /// ones cause no warning when that output is read back.
     #[must_use]
-    fn printed() -> Vec<&'static str> {
+    fn output_columns() -> Vec<&'static str> {
         Vec::new()
     }
 
@@ -39,13 +39,13 @@ pub trait Column: Copy + Eq + 'static {
         // A printed time is followed by a column with its local time.
         let key = heading.strip_suffix("_local").unwrap_or(heading);
         let is_read = Self::HEADINGS.iter().any(|(_, headings)| headings.contains(&heading));
-        !is_read && Self::printed().contains(&key)
+        !is_read && Self::output_columns().contains(&key)
     }
 }
 
 /// Normalises a heading for comparison. A percentage never matches a count.
 fn key<C: Column>(heading: &str) -> String {
-    let plain = plain(&heading.replace('%', " percent "));
+    let plain = normalize(&heading.replace('%', " percent "));
     // "No. de camas" is a number, whereas "No disponibles" is a negation.
     let words = plain.strip_prefix("NO DE ").unwrap_or(&plain).split(' ');
     let words: Vec<_> = words.filter(|word| !C::FILLERS.contains(word)).collect();
@@ -59,7 +59,7 @@ pub(super) struct Heading<C> {
     pub cells: StringRecord,
     /// The first line above the heading; empty if there is none.
     pub title: String,
-    places: Vec<(C, usize)>,
+    positions: Vec<(C, usize)>,
     /// The number of cells up to the last non-empty heading.
     pub width: usize,
 }
@@ -68,37 +68,40 @@ impl<C: Column> Heading<C> {
     /// Matches a row's cells to known columns. If a heading appears twice, the first is used.
     pub fn find(cells: StringRecord) -> Self {
         let keys: Vec<String> = cells.iter().map(key::<C>).collect();
-        let place = |(column, known): &(C, &[&str])| {
-            let at = |heading: String| keys.iter().position(|key| *key == heading);
-            Some((*column, known.iter().copied().map(key::<C>).find_map(at)?))
+        let position = |(column, headings): &(C, &[&str])| {
+            let index = |heading: String| keys.iter().position(|key| *key == heading);
+            Some((*column, headings.iter().copied().map(key::<C>).find_map(index)?))
         };
         let width = keys.iter().rposition(|key| !key.is_empty()).map_or(0, |last| last + 1);
-        let places = C::HEADINGS.iter().filter_map(place).collect();
-        Self { cells, title: String::new(), places, width }
+        let positions = C::HEADINGS.iter().filter_map(position).collect();
+        Self { cells, title: String::new(), positions, width }
     }
 
     /// Returns the first required column that is missing.
     pub fn missing(&self) -> Option<C> {
-        let missing = C::NEEDED.iter().find(|some| !some.iter().any(|column| self.has(*column)));
-        missing.and_then(|some| some.first()).copied()
+        let missing =
+            C::REQUIRED.iter().find(|group| !group.iter().any(|column| self.has(*column)));
+        missing.and_then(|group| group.first()).copied()
     }
 
     /// The indexes of the cells that are read.
     pub fn indexes(&self) -> impl Iterator<Item = usize> {
-        self.places.iter().map(|(_, at)| *at)
+        self.positions.iter().map(|(_, index)| *index)
     }
 
     /// The headings that are not read, except informational ones that cupo printed.
     pub fn unread(&self) -> Vec<String> {
-        let cells = self.cells.iter().map(said).enumerate();
-        let unread = cells.filter(|(at, name)| {
-            !name.is_empty() && !C::is_informational(name) && self.indexes().all(|read| read != *at)
+        let cells = self.cells.iter().map(clean).enumerate();
+        let unread = cells.filter(|(index, name)| {
+            !name.is_empty()
+                && !C::is_informational(name)
+                && self.indexes().all(|read| read != *index)
         });
         unread.map(|(_, name)| name.into_owned()).collect()
     }
 
     fn has(&self, column: C) -> bool {
-        self.places.iter().any(|(known, _)| *known == column)
+        self.positions.iter().any(|(candidate, _)| *candidate == column)
     }
 
     /// Whether a line has the right number of cells.
@@ -108,19 +111,22 @@ impl<C: Column> Heading<C> {
         line.raw.is_empty() || (self.width..=self.cells.len()).contains(&line.cells.len())
     }
 
-    pub fn row<'a>(&'a self, line: &Line<'a>) -> Result<Row<'a, C>, Broken> {
+    pub fn row<'a>(&'a self, line: &Line<'a>) -> Result<Row<'a, C>, RowError> {
         if !self.fits(line) {
-            return Err(Broken::FieldCount { expected: self.cells.len(), found: line.cells.len() });
+            return Err(RowError::FieldCount {
+                expected: self.cells.len(),
+                found: line.cells.len(),
+            });
         }
-        let cells = self.places.iter().map(|(column, at)| {
-            let cell = line.cells.get(*at).unwrap_or_default();
+        let cells = self.positions.iter().map(|(column, index)| {
+            let cell = line.cells.get(*index).unwrap_or_default();
             if is_formula_error(cell) {
-                let error = Broken::Formula { column: column.heading(), text: excerpt(cell) };
+                let error = RowError::Formula { column: column.heading(), text: excerpt(cell) };
                 return if C::IGNORES_FORMULA_ERRORS { Ok(Cow::Borrowed("")) } else { Err(error) };
             }
-            let text = said(cell);
+            let text = clean(cell);
             if text.contains(char::REPLACEMENT_CHARACTER) {
-                return Err(Broken::Damaged { column: column.heading(), text: excerpt(&text) });
+                return Err(RowError::Corrupt { column: column.heading(), text: excerpt(&text) });
             }
             Ok(text)
         });
@@ -152,14 +158,17 @@ impl<C: Column> Row<'_, C> {
     /// Whether this column's value comes from a cell that is merged with a row above.
     #[must_use]
     pub fn is_merged(&self, column: C) -> bool {
-        self.heading.places.iter().any(|(known, at)| *known == column && self.merged.contains(at))
+        self.heading
+            .positions
+            .iter()
+            .any(|(candidate, index)| *candidate == column && self.merged.contains(index))
     }
 
     /// Returns the trimmed text of a column, or an empty string if the cell is empty or the column
     /// is absent.
     #[must_use]
-    pub fn of(&self, column: C) -> &str {
-        let at = self.heading.places.iter().position(|(known, _)| *known == column);
-        at.and_then(|at| self.cells.get(at)).map_or("", |cell| cell)
+    pub fn get(&self, column: C) -> &str {
+        let index = self.heading.positions.iter().position(|(candidate, _)| *candidate == column);
+        index.and_then(|index| self.cells.get(index)).map_or("", |cell| cell)
     }
 }

@@ -14,20 +14,20 @@ pub(super) const GZIP: [u8; 2] = [0x1f, 0x8b];
 ///
 /// # Errors
 /// Fails if the input cannot be read or is too large.
-pub fn load(from: impl Read) -> Result<Vec<u8>, TableError> {
-    load_within(from, None)
+pub fn load(reader: impl Read) -> Result<Vec<u8>, TableError> {
+    load_within(reader, None)
 }
 
 /// Like [`load`], but also accepts JSON, which can be one long line and has its own size limit.
 ///
 /// # Errors
 /// Fails if the input cannot be read or is too large.
-pub fn load_list(from: impl Read, json_bytes_max: usize) -> Result<Vec<u8>, TableError> {
-    load_within(from, Some(json_bytes_max))
+pub fn load_list(reader: impl Read, json_bytes_max: usize) -> Result<Vec<u8>, TableError> {
+    load_within(reader, Some(json_bytes_max))
 }
 
-fn load_within(from: impl Read, json_bytes_max: Option<usize>) -> Result<Vec<u8>, TableError> {
-    let bytes = read_lines(from, TABLE_BYTES_MAX, json_bytes_max)?;
+fn load_within(reader: impl Read, json_bytes_max: Option<usize>) -> Result<Vec<u8>, TableError> {
+    let bytes = read_lines(reader, TABLE_BYTES_MAX, json_bytes_max)?;
     if !bytes.starts_with(&GZIP) {
         return Ok(bytes);
     }
@@ -42,14 +42,14 @@ fn load_within(from: impl Read, json_bytes_max: Option<usize>) -> Result<Vec<u8>
 
 /// Reads to the end, and checks the length of each line unless the format has no lines.
 fn read_lines(
-    mut from: impl Read,
+    mut reader: impl Read,
     bytes_max: usize,
     json_bytes_max: Option<usize>,
 ) -> Result<Vec<u8>, TableError> {
-    let (mut bytes, mut begins) = (Vec::new(), 0);
+    let (mut bytes, mut line_start) = (Vec::new(), 0);
     loop {
-        let old = bytes.len();
-        if from.by_ref().take(LINE_BYTES_MAX as u64).read_to_end(&mut bytes)? == 0 {
+        let previous_len = bytes.len();
+        if reader.by_ref().take(LINE_BYTES_MAX as u64).read_to_end(&mut bytes)? == 0 {
             return Ok(bytes);
         }
         let json_bytes_max = json_bytes_max.filter(|_| is_json(&bytes));
@@ -60,13 +60,19 @@ fn read_lines(
         if is_workbook(&bytes) || bytes.starts_with(&GZIP) || json_bytes_max.is_some() {
             continue;
         }
-        let ends = |byte: &u8| matches!(byte, b'\n' | b'\r');
-        let end = bytes[old..].iter().position(ends).map_or(bytes.len(), |at| old + at);
-        if end - begins > LINE_BYTES_MAX {
-            let line = 1 + bytes[..begins].iter().filter(|byte| **byte == b'\n').count();
+        let is_line_end = |byte: &u8| matches!(byte, b'\n' | b'\r');
+        let end = bytes[previous_len..]
+            .iter()
+            .position(is_line_end)
+            .map_or(bytes.len(), |at| previous_len + at);
+        if end - line_start > LINE_BYTES_MAX {
+            let line = 1 + bytes[..line_start].iter().filter(|byte| **byte == b'\n').count();
             return Err(TableError::LineTooLong { line, bytes_max: LINE_BYTES_MAX });
         }
-        begins = bytes[old..].iter().rposition(ends).map_or(begins, |at| old + at + 1);
+        line_start = bytes[previous_len..]
+            .iter()
+            .rposition(is_line_end)
+            .map_or(line_start, |at| previous_len + at + 1);
     }
 }
 

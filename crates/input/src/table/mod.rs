@@ -24,21 +24,22 @@ mod warnings;
 #[cfg(test)]
 mod tests;
 
-pub use error::{Broken, Faults, TableError};
+pub use error::{LineErrors, RowError, TableError};
 pub use heading::{Column, Row};
 pub use limits::{LINE_BYTES_MAX, TABLE_BYTES_MAX};
 pub use load::{load, load_list};
 pub use warnings::Warnings;
 
-use crate::table::encoding::text;
+use crate::table::encoding::decode;
 use csv::StringRecord;
 use i18n::t;
-use search::Search;
+use search::HeadingSearch;
 use sheet::Workbook;
 use std::ops::ControlFlow;
 
 /// The magic bytes of gzip and zstd files, and the command that decompresses each.
-const PACKED: [(&[u8], &str); 2] = [(&load::GZIP, "zcat"), (&[0x28, 0xb5, 0x2f, 0xfd], "zstdcat")];
+const COMPRESSED_FORMATS: [(&[u8], &str); 2] =
+    [(&load::GZIP, "zcat"), (&[0x28, 0xb5, 0x2f, 0xfd], "zstdcat")];
 
 /// An unparsed line of the file.
 #[derive(Clone, Copy, Debug)]
@@ -55,49 +56,51 @@ pub struct Line<'a> {
     merged: &'a [usize],
 }
 
-/// Reads a table, calling `each` for every non-empty line below the heading with its row or its
+/// Reads a table, calling `on_row` for every non-empty line below the heading with its row or its
 /// error. Titles above the heading and total rows are skipped.
 ///
 /// Returns the warnings that the caller must show to the user.
 ///
 /// # Errors
-/// Fails if no sheet or text has the required columns, without calling `each`. A corrupt workbook
+/// Fails if no sheet or text has the required columns, without calling `on_row`. A corrupt workbook
 /// can also fail after some rows were read.
 pub fn read<C: Column>(
     bytes: &[u8],
-    mut each: impl FnMut(&Line<'_>, Result<Row<'_, C>, Broken>),
+    mut on_row: impl FnMut(&Line<'_>, Result<Row<'_, C>, RowError>),
 ) -> Result<Warnings, TableError> {
-    if let Some((_, with)) = PACKED.iter().find(|(magic, _)| bytes.starts_with(magic)) {
-        return Err(TableError::Packed { with });
+    if let Some((_, command)) =
+        COMPRESSED_FORMATS.iter().find(|(magic, _)| bytes.starts_with(magic))
+    {
+        return Err(TableError::Compressed { command });
     }
     if sheet::is_workbook(bytes) {
-        return read_workbook(bytes, each);
+        return read_workbook(bytes, on_row);
     }
-    let mut search = Search::default();
-    let text = text(bytes);
+    let mut search = HeadingSearch::default();
+    let text = decode(bytes);
     let (separators, text) = lines::separators(&text);
     for separator in separators {
-        lines::each_line(text, *separator, |line| search.take(line, &mut each))?;
+        lines::each_line(text, *separator, |line| search.process_line(line, &mut on_row))?;
         if search.is_found() {
             break;
         }
         search.restart();
     }
-    search.end()
+    search.finish()
 }
 
 /// Reads the first visible sheet that has the columns, and warns of every other sheet that has
 /// them.
 fn read_workbook<C: Column>(
     bytes: &[u8],
-    mut each: impl FnMut(&Line<'_>, Result<Row<'_, C>, Broken>),
+    mut on_row: impl FnMut(&Line<'_>, Result<Row<'_, C>, RowError>),
 ) -> Result<Warnings, TableError> {
     let mut book = Workbook::open(bytes)?;
-    let (mut search, mut chosen, mut skipped) = (Search::default(), None, Vec::new());
+    let (mut search, mut chosen, mut skipped) = (HeadingSearch::default(), None, Vec::new());
     for (name, is_visible) in book.sheets() {
         if is_visible && chosen.is_none() {
             search.restart();
-            book.each_row(&name, |line| search.take(line, &mut each))?;
+            book.each_row(&name, |line| search.process_line(line, &mut on_row))?;
             chosen = search.is_found().then_some(name);
         } else if has_columns::<C>(&mut book, &name) {
             skipped.push(name);
@@ -106,10 +109,10 @@ fn read_workbook<C: Column>(
     let Some(chosen) = chosen else {
         return match skipped.first() {
             Some(sheet) => Err(TableError::HiddenSheet { sheet: cell::excerpt(sheet) }),
-            None => search.end(),
+            None => search.finish(),
         };
     };
-    let mut warnings = search.end()?;
+    let mut warnings = search.finish()?;
     warnings.skipped_sheets(&chosen, &skipped);
     if book.has_hidden_rows() {
         warnings.add(t!("import-workbook-hidden-filtered"));
@@ -119,9 +122,9 @@ fn read_workbook<C: Column>(
 
 /// Returns whether a sheet has the required columns; `false` if it is corrupt.
 fn has_columns<C: Column>(book: &mut Workbook<'_>, name: &str) -> bool {
-    let mut search = Search::<C>::default();
+    let mut search = HeadingSearch::<C>::default();
     let read = book.each_row(name, |line| {
-        search.take(line, &mut |_, _| ())?;
+        search.process_line(line, &mut |_, _| ())?;
         if search.is_found() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     });
     read.is_ok() && search.is_found()

@@ -1,10 +1,10 @@
 //! Finds the heading of a table, and separates the data rows below it from totals and other rows.
 
-use super::cell::{excerpt, is_formula_error, said};
-use super::error::{Broken, TableError};
+use super::cell::{clean, excerpt, is_formula_error};
+use super::error::{RowError, TableError};
 use super::heading::{Column, Heading, Row};
 use super::{LINE_BYTES_MAX, Line, Warnings};
-use crate::plain::plain;
+use crate::plain::normalize;
 use csv::StringRecord;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -25,7 +25,7 @@ const TOTALS: [&str; 8] = [
 ];
 
 /// Finds the heading row, then passes on the data rows below it.
-pub(super) struct Search<C> {
+pub(super) struct HeadingSearch<C> {
     heading: Option<Heading<C>>,
     /// The number of rows seen before the heading.
     titles: usize,
@@ -35,27 +35,27 @@ pub(super) struct Search<C> {
     above: Option<StringRecord>,
     /// The closest match among rows that lack a required column: its number of known columns, the
     /// missing column, and its headings.
-    nearest: Option<(usize, &'static str, String)>,
+    closest_match: Option<(usize, &'static str, String)>,
     /// Indexes of the columns that have values but no heading.
     unnamed: BTreeSet<usize>,
 }
 
-impl<C> Default for Search<C> {
+impl<C> Default for HeadingSearch<C> {
     fn default() -> Self {
         let (title, unnamed) = Default::default();
-        Self { heading: None, titles: 0, title, above: None, nearest: None, unnamed }
+        Self { heading: None, titles: 0, title, above: None, closest_match: None, unnamed }
     }
 }
 
-impl<C: Column> Search<C> {
+impl<C: Column> HeadingSearch<C> {
     /// Processes a line. Breaks once a heading can no longer be expected.
-    pub(super) fn take(
+    pub(super) fn process_line(
         &mut self,
         line: &Line<'_>,
-        each: &mut impl FnMut(&Line<'_>, Result<Row<'_, C>, Broken>),
+        on_row: &mut impl FnMut(&Line<'_>, Result<Row<'_, C>, RowError>),
     ) -> ControlFlow<()> {
-        let is_endless = line.raw.len() > LINE_BYTES_MAX;
-        if is_endless {
+        let is_oversized = line.raw.len() > LINE_BYTES_MAX;
+        if is_oversized {
             if self.heading.is_none() {
                 return ControlFlow::Break(());
             }
@@ -66,11 +66,11 @@ impl<C: Column> Search<C> {
         // Long tables repeat their heading on each printed page.
         let is_skipped =
             is_total(line) || *line.cells == heading.cells || only_continues(heading, line);
-        if is_skipped || torn(heading, line, each) {
+        if is_skipped || report_open_quote(heading, line, on_row) {
             return ControlFlow::Continue(());
         }
-        let row = if is_endless {
-            Err(Broken::OpenQuote { line: line.number })
+        let row = if is_oversized {
+            Err(RowError::OpenQuote { line: line.number })
         } else {
             heading.row(line)
         };
@@ -80,7 +80,7 @@ impl<C: Column> Search<C> {
             let unnamed = values.filter(|(at, cell)| has_no_heading(*at) && !is_empty(cell));
             self.unnamed.extend(unnamed.map(|(at, _)| at));
         }
-        each(line, row);
+        on_row(line, row);
         ControlFlow::Continue(())
     }
 
@@ -112,16 +112,16 @@ impl<C: Column> Search<C> {
     /// Records a line above the heading.
     fn take_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
         let heading = Heading::<C>::find(line.cells.clone());
-        let known = heading.indexes().count();
+        let matched_count = heading.indexes().count();
         if let Some(missing) = heading.missing()
-            && self.nearest.as_ref().is_none_or(|(most, ..)| known > *most)
+            && self.closest_match.as_ref().is_none_or(|(most, ..)| matched_count > *most)
         {
             let seen: Vec<_> =
-                line.cells.iter().take(12).map(|cell| excerpt(&said(cell))).collect();
-            self.nearest = Some((known, missing.heading(), seen.join(", ")));
+                line.cells.iter().take(12).map(|cell| excerpt(&clean(cell))).collect();
+            self.closest_match = Some((matched_count, missing.heading(), seen.join(", ")));
         }
         if self.titles == 0 {
-            let cells = line.cells.iter().map(said).filter(|cell| !cell.is_empty());
+            let cells = line.cells.iter().map(clean).filter(|cell| !cell.is_empty());
             self.title = cells.collect::<Vec<_>>().join(" ");
         }
         (self.above, self.titles) = (Some(heading.cells), self.titles + 1);
@@ -139,21 +139,24 @@ impl<C: Column> Search<C> {
 
     /// Starts on another sheet, or on the same text with another separator.
     pub(super) fn restart(&mut self) {
-        *self = Self { nearest: self.nearest.take(), ..Self::default() };
+        *self = Self { closest_match: self.closest_match.take(), ..Self::default() };
     }
 
     /// Returns warnings for unused columns, or an error if no heading was found.
-    pub(super) fn end(self) -> Result<Warnings, TableError> {
-        match (self.heading, self.nearest) {
+    pub(super) fn finish(self) -> Result<Warnings, TableError> {
+        match (self.heading, self.closest_match) {
             (Some(heading), _) => {
                 let mut unread = heading.unread();
-                unread.extend(self.unnamed.into_iter().map(|at| format!("({})", letters(at))));
+                unread
+                    .extend(self.unnamed.into_iter().map(|at| format!("({})", column_letters(at))));
                 let mut warnings = Warnings::default();
                 warnings.unread_columns(&unread);
                 Ok(warnings)
             }
             (None, None) => Err(TableError::Empty),
-            (None, Some((_, column, seen))) => Err(TableError::ColumnMissing { column, seen }),
+            (None, Some((_, column, headings))) => {
+                Err(TableError::ColumnMissing { column, headings })
+            }
         }
     }
 }
@@ -174,9 +177,9 @@ fn overlay(upper: &StringRecord, lower: &StringRecord) -> StringRecord {
 }
 
 /// A column's name in a spreadsheet: `A` for index 0, `AA` for 26.
-fn letters(index: usize) -> String {
+fn column_letters(index: usize) -> String {
     let last = ('A'..='Z').nth(index % 26).unwrap_or_default();
-    let first = (index / 26).checked_sub(1).map(letters).unwrap_or_default();
+    let first = (index / 26).checked_sub(1).map(column_letters).unwrap_or_default();
     format!("{first}{last}")
 }
 
@@ -191,33 +194,33 @@ fn only_continues<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> bool {
 fn is_total(line: &Line<'_>) -> bool {
     let own = line.cells.iter().enumerate().filter(|(at, _)| !line.merged.contains(at));
     let mut cells = own.map(|(_, cell)| cell.trim()).filter(|cell| !cell.is_empty());
-    let is_figure = |cell| is_formula_error(cell) || !said(cell).contains(char::is_alphabetic);
+    let is_numeric = |cell| is_formula_error(cell) || !clean(cell).contains(char::is_alphabetic);
     cells.next().is_some_and(|label| {
-        label.starts_with(['T', 'G', 'S']) && TOTALS.contains(&plain(label).as_str())
-    }) && cells.all(is_figure)
+        label.starts_with(['T', 'G', 'S']) && TOTALS.contains(&normalize(label).as_str())
+    }) && cells.all(is_numeric)
 }
 
 /// Whether an unclosed quotation mark has merged this line with others into one row, which shows
 /// as another line in it with all its separators. None of them is read, and each is reported.
-fn torn<C: Column>(
+fn report_open_quote<C: Column>(
     heading: &Heading<C>,
     line: &Line<'_>,
-    each: &mut impl FnMut(&Line<'_>, Result<Row<'_, C>, Broken>),
+    on_row: &mut impl FnMut(&Line<'_>, Result<Row<'_, C>, RowError>),
 ) -> bool {
     let width = heading.width;
     let separators = |raw: &str| raw.bytes().filter(|byte| *byte == line.separator).count();
     let is_whole_row = |text: &str| width > 1 && separators(text) + 1 >= width;
     // A line break in the first cell also leaves all separators on the next line, but outside the
     // quotation marks.
-    let is_torn = line.raw.lines().skip(1).any(is_whole_row)
+    let has_open_quote = line.raw.lines().skip(1).any(is_whole_row)
         && (!heading.fits(line)
             || line.cells.iter().any(|cell| cell.contains('\n') && is_whole_row(cell)));
-    if is_torn {
+    if has_open_quote {
         for (number, raw) in (line.number..).zip(line.raw.lines()) {
             let cells = raw.split(char::from(line.separator)).collect();
-            let lost = Line { number, cells: &cells, raw, ..*line };
-            each(&lost, Err(Broken::OpenQuote { line: line.number }));
+            let merged_line = Line { number, cells: &cells, raw, ..*line };
+            on_row(&merged_line, Err(RowError::OpenQuote { line: line.number }));
         }
     }
-    is_torn
+    has_open_quote
 }

@@ -8,12 +8,12 @@ const DAY_SECONDS: f64 = 86_400.0;
 /// A value as text, whatever the cell's format: a date as `2026-11-22`, a time or duration as
 /// `8:30`. The hour has no leading zero, because a time cell does not record whether the user
 /// typed `2:00` or `02:00`.
-pub(super) fn shown(value: &impl DataType) -> String {
+pub(super) fn to_text(value: &impl DataType) -> String {
     if let Some(text) = value.get_string().or_else(|| value.get_datetime_iso()) {
         return text.to_owned();
     }
     if let Some(text) = value.get_duration_iso() {
-        return iso_seconds(text).map_or_else(|| text.to_owned(), hours);
+        return iso_seconds(text).map_or_else(|| text.to_owned(), format_hours);
     }
     None.or_else(|| value.get_float().map(decimal))
         .or_else(|| value.get_int().map(|number| number.to_string()))
@@ -27,10 +27,10 @@ fn date_or_time(value: ExcelDateTime) -> String {
     let days = value.as_f64();
     // A time without a date is stored as a fraction of day 0, or of day 1 after midnight.
     if value.is_duration() || days <= 1.0 {
-        return hours(days * DAY_SECONDS);
+        return format_hours(days * DAY_SECONDS);
     }
     if days < 2.0 {
-        return hours(days.fract() * DAY_SECONDS);
+        return format_hours(days.fract() * DAY_SECONDS);
     }
     let (year, month, day, hour, minute, second, _) = value.to_ymd_hms_milli();
     let day = format!("{year:04}-{month:02}-{day:02}");
@@ -41,7 +41,7 @@ fn date_or_time(value: ExcelDateTime) -> String {
 }
 
 /// Seconds as `H:MM`, or `H:MM:SS` if they are not whole minutes.
-fn hours(seconds: f64) -> String {
+fn format_hours(seconds: f64) -> String {
     let sign = if seconds < 0.0 { "-" } else { "" };
     let seconds = seconds.abs().round();
     let (hour, minute) = ((seconds / 3_600.0).floor(), (seconds / 60.0).floor() % 60.0);

@@ -1,42 +1,44 @@
 //! Tests of reading one small table in many export formats.
 
-use super::{Broken, Column, LINE_BYTES_MAX, TableError, load, read};
+use super::{Column, LINE_BYTES_MAX, RowError, TableError, load, read};
 use std::io::{self, Read};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Told {
+enum TestColumn {
     Code,
     Name,
     Beds,
 }
 
-impl Column for Told {
+impl Column for TestColumn {
     const HEADINGS: &'static [(Self, &'static [&'static str])] =
         &[(Self::Code, &["clave"]), (Self::Name, &["nombre"]), (Self::Beds, &["camas"])];
-    const NEEDED: &'static [&'static [Self]] = &[&[Self::Code], &[Self::Name]];
+    const REQUIRED: &'static [&'static [Self]] = &[&[Self::Code], &[Self::Name]];
 }
 
 /// Returns each line's number with its cells or its error.
-pub(super) fn told(bytes: &[u8]) -> Result<Vec<String>, TableError> {
-    let mut told = Vec::new();
-    let _warnings = read::<Told>(bytes, |line, row| {
-        let said = match row {
-            Ok(row) => [Told::Code, Told::Name, Told::Beds].map(|column| row.of(column)).join("/"),
-            Err(broken) => broken.texts().en,
+pub(super) fn read_rows(bytes: &[u8]) -> Result<Vec<String>, TableError> {
+    let mut rows = Vec::new();
+    let _warnings = read::<TestColumn>(bytes, |line, row| {
+        let text = match row {
+            Ok(row) => [TestColumn::Code, TestColumn::Name, TestColumn::Beds]
+                .map(|column| row.get(column))
+                .join("/"),
+            Err(error) => error.texts().en,
         };
-        told.push(format!("{} {said}", line.number));
+        rows.push(format!("{} {text}", line.number));
     })?;
-    Ok(told)
+    Ok(rows)
 }
 
 #[track_caller]
 pub(super) fn check(bytes: &[u8], expected: &[&str]) {
-    assert_eq!(told(bytes).expect("a table"), expected, "{}", String::from_utf8_lossy(bytes));
+    assert_eq!(read_rows(bytes).expect("a table"), expected, "{}", String::from_utf8_lossy(bytes));
 }
 
 /// The English warnings about a table.
 pub(super) fn warnings(bytes: &[u8]) -> String {
-    read::<Told>(bytes, |_, _| ()).expect("a table").english()
+    read::<TestColumn>(bytes, |_, _| ()).expect("a table").english()
 }
 
 const PLAIN: &str = "Clave,Nombre,Camas\r\n07,Clínica del Niño,12\r\n08,\"Uno, dos\",\r\n";
@@ -92,8 +94,8 @@ fn heading_may_span_two_rows_or_repeat() {
 fn line_break_in_the_first_cell_is_not_an_open_quote() {
     check(b"nombre,clave,camas\n\"Medicina\nInterna\",1,3\n", &["2 1/Medicina Interna/3"]);
     let open = "on line 2 a quotation mark is opened and not closed; remove it";
-    let lost = [2, 3].map(|line| format!("{line} {open}"));
-    check(b"nombre,clave,camas\n\"Uno,1,3\n\"Dos,2,4\n", &[&lost[0], &lost[1]]);
+    let errors = [2, 3].map(|line| format!("{line} {open}"));
+    check(b"nombre,clave,camas\n\"Uno,1,3\n\"Dos,2,4\n", &[&errors[0], &errors[1]]);
 }
 
 #[test]
@@ -135,18 +137,22 @@ fn malformed_lines_are_reported() {
     check(&bytes, &expected);
     let open = "on line 3 a quotation mark is opened and not closed; remove it";
     let text = "clave,nombre,camas\n1,Uno,1\n2,\"Dos,2\n3,Tres,3\n4,Cuatro,4\n";
-    let lost = [3, 4, 5].map(|line| format!("{line} {open}"));
-    check(text.as_bytes(), &["2 1/Uno/1", &lost[0], &lost[1], &lost[2]]);
+    let errors = [3, 4, 5].map(|line| format!("{line} {open}"));
+    check(text.as_bytes(), &["2 1/Uno/1", &errors[0], &errors[1], &errors[2]]);
 }
 
 #[test]
 fn file_without_the_table_is_rejected() {
-    let missing = told(b"Unidades\nclave;camas\n1;2\n").expect_err("the name column is missing");
+    let missing =
+        read_rows(b"Unidades\nclave;camas\n1;2\n").expect_err("the name column is missing");
     assert_eq!(missing.to_string(), "there is no column `nombre`; the heading has: clave, camas");
-    assert!(matches!(told(b" \r\n"), Err(TableError::Empty)));
-    assert!(matches!(told(b"PK\x03\x04 notes.txt"), Err(TableError::Packed { .. })));
-    assert!(matches!(told(b"PK\x03\x04 [Content_Types].xml"), Err(TableError::Workbook { .. })));
-    assert!(matches!(told(b"\xd0\xcf\x11\xe0"), Err(TableError::Workbook { .. })));
+    assert!(matches!(read_rows(b" \r\n"), Err(TableError::Empty)));
+    assert!(matches!(read_rows(b"PK\x03\x04 notes.txt"), Err(TableError::Compressed { .. })));
+    assert!(matches!(
+        read_rows(b"PK\x03\x04 [Content_Types].xml"),
+        Err(TableError::Workbook { .. })
+    ));
+    assert!(matches!(read_rows(b"\xd0\xcf\x11\xe0"), Err(TableError::Workbook { .. })));
 }
 
 #[test]
@@ -163,13 +169,13 @@ fn oversized_cell_is_reported_as_unclosed_quote() {
     let text = format!("clave,nombre\n1,\"{}", "Uno dos\n".repeat(LINE_BYTES_MAX / 8));
     check(text.as_bytes(), &["2 on line 2 a quotation mark is opened and not closed; remove it"]);
     let above = format!("\"{}", "Uno dos\n".repeat(LINE_BYTES_MAX / 8 + 1));
-    assert!(matches!(told(above.as_bytes()), Err(TableError::Empty)));
+    assert!(matches!(read_rows(above.as_bytes()), Err(TableError::Empty)));
 }
 
 #[test]
 fn corrupt_cell_error_names_its_column() {
-    let mut found = None;
+    let mut error = None;
     let bytes = b"clave,nombre\n\xc3\x91,Ni\xf1o\n";
-    let _warnings = read::<Told>(bytes, |_, row| found = row.err()).expect("a table");
-    assert!(matches!(found, Some(Broken::Damaged { column: "nombre", .. })), "{found:?}");
+    let _warnings = read::<TestColumn>(bytes, |_, row| error = row.err()).expect("a table");
+    assert!(matches!(error, Some(RowError::Corrupt { column: "nombre", .. })), "{error:?}");
 }

@@ -44,14 +44,14 @@ impl Warnings {
 
     /// Warns of the columns that are not read, if there are any.
     pub fn unread_columns(&mut self, headings: &[String]) {
-        if let Some(texts) = listed(headings) {
+        if let Some(texts) = quoted_list(headings) {
             self.add(t!("import-columns-not-read", columns = texts));
         }
     }
 
     /// Warns of the sheets that have the same columns as the one that was read, if there are any.
     pub(super) fn skipped_sheets(&mut self, chosen: &str, skipped: &[String]) {
-        if let Some(texts) = listed(skipped) {
+        if let Some(texts) = quoted_list(skipped) {
             let chosen = excerpt(chosen);
             self.add(t!(
                 "import-only-first-visible-sheet",
@@ -77,7 +77,7 @@ impl Warnings {
 }
 
 /// Quoted names, with control characters escaped; `None` if there are none.
-fn listed(names: &[String]) -> Option<Texts<String>> {
+fn quoted_list(names: &[String]) -> Option<Texts<String>> {
     let shown: Vec<_> = names.iter().take(NAMES_MAX).map(|name| excerpt(name)).collect();
     match names.len() - shown.len() {
         _ if names.is_empty() => None,

@@ -1,8 +1,8 @@
 //! Parsers for the API's enum values, as users write them.
 
-use super::error::{ValueError, wrong};
-use super::published;
-use crate::plain::plain;
+use super::enum_value_name;
+use super::error::{ValueError, invalid};
+use crate::plain::normalize;
 use i18n::Texts;
 use i18n::t;
 use output::Cell;
@@ -19,10 +19,10 @@ macro_rules! choices {
         $(
             $(#[$doc])*
             pub fn $function(text: &str) -> Result<i32, ValueError> {
-                let named = <$list>::from_str_name(&published($prefix, text)).map(i32::from);
+                let named = <$list>::from_str_name(&enum_value_name($prefix, text)).map(i32::from);
                 match named.filter(|number| *number != 0) {
                     Some(number) => Ok(number),
-                    None => shown(text, &[$($shown)?], wrong($wrong)),
+                    None => match_label(text, &[$($shown)?], invalid($wrong)),
                 }
             }
         )*
@@ -33,7 +33,7 @@ macro_rules! choices {
 const NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
-const ALSO: [(&str, &str); 16] = [
+const SYNONYMS: [(&str, &str); 16] = [
     ("dentista", "dentistry"),
     ("odontología", "dentistry"),
     ("pediatra", "paediatrics"),
@@ -56,35 +56,38 @@ const ALSO: [(&str, &str); 16] = [
 /// all its words. Case, accents and inflection are ignored: `Roja` matches red.
 ///
 /// # Errors
-/// Returns `wrong` if nothing matches, or lists the matches if there are several.
-pub(crate) fn shown(
+/// Returns `no_match` if nothing matches, or lists the matches if there are several.
+pub(crate) fn match_label(
     text: &str,
     names: &[fn(i32) -> Cell],
-    wrong: ValueError,
+    no_match: ValueError,
 ) -> Result<i32, ValueError> {
-    let also = ALSO.iter().find(|(word, _)| plain(word) == plain(text));
-    let wanted = stems(also.map_or(text, |(_, word)| word));
+    let synonym = SYNONYMS.iter().find(|(word, _)| normalize(word) == normalize(text));
+    let wanted = stems(synonym.map_or(text, |(_, word)| word));
     let words = names.iter().flat_map(|name| NUMBERS.map(move |number| (number, name(number))));
-    let known: Vec<_> = words
+    let labels: Vec<_> = words
         .filter_map(|(number, cell)| match cell {
-            Cell::Word { code, names } => {
+            Cell::Label { code, names } => {
                 Some((number, [code, names.texts().es, names.texts().en]))
             }
             _ => None,
         })
         .collect();
-    let find = |is: &dyn Fn(&[String]) -> bool| -> Vec<_> {
-        known.iter().filter(|(_, names)| names.iter().any(|name| is(&stems(name)))).collect()
+    let find = |predicate: &dyn Fn(&[String]) -> bool| -> Vec<_> {
+        labels
+            .iter()
+            .filter(|(_, names)| names.iter().any(|name| predicate(&stems(name))))
+            .collect()
     };
     let exact = find(&|name| *name == wanted);
     let has_all = |name: &[String]| wanted.iter().all(|word| name.contains(word));
-    let found = if exact.is_empty() && !wanted.is_empty() { find(&has_all) } else { exact };
-    match found[..] {
-        [] => Err(wrong),
+    let matches = if exact.is_empty() && !wanted.is_empty() { find(&has_all) } else { exact };
+    match matches[..] {
+        [] => Err(no_match),
         [(number, _)] => Ok(*number),
         _ => {
             let choices = Texts::each(|language| {
-                let names = found
+                let names = matches
                     .iter()
                     .map(|(_, [_, es, en])| Texts { es: *es, en: *en }.into_language(language));
                 names.collect::<Vec<_>>().join(t!(language, "input-or"))
@@ -97,7 +100,7 @@ pub(crate) fn shown(
 /// Splits text into words and strips their gender and plural endings.
 fn stems(text: &str) -> Vec<String> {
     let stem = |word: &str| word.trim_end_matches(['A', 'E', 'O', 'S']).to_owned();
-    plain(text).split(' ').map(stem).filter(|stem| !stem.is_empty()).collect()
+    normalize(text).split(' ').map(stem).filter(|stem| !stem.is_empty()).collect()
 }
 
 choices! {
@@ -109,7 +112,7 @@ choices! {
     purpose(v1::Purpose, "PURPOSE", words::purpose;
         t!("input-purpose-availability-booking"));
     /// Parses an action that a policy rule can permit.
-    deed(v1::Deed, "DEED";
+    action(v1::Deed, "DEED";
         t!("input-deed-hold-book-receive"));
     /// Parses a kind of legal basis.
     basis(v1::BasisKind, "BASIS_KIND", words::basis_kind;
@@ -127,7 +130,7 @@ choices! {
     channel(v1::Channel, "CHANNEL", words::channel;
         t!("input-channel-app-counter-kiosk"));
     /// Parses the disposition of a booking.
-    disposal(v1::Disposal, "DISPOSAL";
+    disposition(v1::Disposal, "DISPOSAL";
         t!("input-booking-kept-keep-given"));
     /// Parses a caller's role.
     role(v1::Role, "ROLE";
@@ -148,7 +151,7 @@ choices! {
     return_reason(v1::ReturnReason, "RETURN_REASON";
         t!("input-reason-not-needed-followed"));
     /// Parses the reason for declining an offer.
-    refusal(v1::OfferRefusal, "OFFER_REFUSAL", words::offer_refusal;
+    decline_reason(v1::OfferRefusal, "OFFER_REFUSAL", words::offer_refusal;
         t!("input-reason-no-bed-staff"));
     /// Parses the reason why consent could not be requested in an emergency.
     justification(v1::JustificationReason, "JUSTIFICATION_REASON";
@@ -161,7 +164,7 @@ pub fn institution(text: &str) -> Result<String, ValueError> {
     if ledger::model::InstitutionCode::parse(&code).is_some() {
         return Ok(code);
     }
-    Err(wrong(t!("input-institution-three-letters")))
+    Err(invalid(t!("input-institution-three-letters")))
 }
 
 #[cfg(test)]
@@ -192,8 +195,8 @@ mod tests {
 
     #[test]
     fn ambiguous_text_is_rejected_with_all_matches() {
-        let told = values::specialty("cirugía").expect_err("several specialties match").texts();
-        assert!(told.es.contains("cirugía general o ") && told.en.contains("plastic surgery"));
+        let error = values::specialty("cirugía").expect_err("several specialties match").texts();
+        assert!(error.es.contains("cirugía general o ") && error.en.contains("plastic surgery"));
         for text in ["", "purpura", "unspecified", "o", "sin decir"] {
             assert!(triage(text).is_err(), "{text}");
         }

@@ -1,27 +1,27 @@
 //! Parses dates in the formats that people use.
 
-use crate::plain::plain;
-use crate::values::error::{ValueError, wrong};
+use crate::plain::normalize;
+use crate::values::error::{ValueError, invalid};
 use crate::values::weekdays;
 use calendar::LocalDate;
 use i18n::t;
 use ledger::model::Day;
 
 /// The error for text that is not a date.
-pub const NO_DAY: ValueError = wrong(t!("input-calendar-day-written-2026"));
+pub const NOT_A_DATE: ValueError = invalid(t!("input-calendar-day-written-2026"));
 
 /// Returns the error for an ambiguous date.
 #[must_use]
-pub fn either([day_first, month_first]: [LocalDate; 2]) -> ValueError {
+pub fn ambiguous_date([day_first, month_first]: [LocalDate; 2]) -> ValueError {
     ValueError::Formatted(t!("input-either-write-like", day_first, month_first))
 }
 
 /// Evidence of a table's date order: whether some dates are valid only day-first, and whether some
 /// are valid only month-first.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Order([bool; 2]);
+pub(crate) struct DateOrder([bool; 2]);
 
-impl Order {
+impl DateOrder {
     /// Records the [`readings`] of one more date.
     pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
         self.0[0] |= month_first.is_none() && day_first.is_some();
@@ -29,28 +29,28 @@ impl Order {
     }
 
     /// Picks the reading that is consistent with the table's other dates.
-    pub fn settle(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
+    pub fn resolve(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
         match self.0 {
             [true, false] => Ok(days[0]),
             [false, true] => Ok(days[1]),
-            _ => Err(either(days)),
+            _ => Err(ambiguous_date(days)),
         }
     }
 
     /// Parses a date, resolving ambiguity by the order learned.
     pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
         match readings(text) {
-            [Some(day), Some(other)] if day != other => self.settle([day, other]),
-            [day, other] => day.or(other).ok_or_else(|| no_day(text)),
+            [Some(day), Some(other)] if day != other => self.resolve([day, other]),
+            [day, other] => day.or(other).ok_or_else(|| date_error(text)),
         }
     }
 }
 
 /// Parses a relative date such as "tomorrow" or a weekday. Returns `None` for other text.
 #[must_use]
-pub fn said_from(text: &str, today: LocalDate) -> Option<LocalDate> {
-    let said = plain(text);
-    let ahead = match said.as_str() {
+pub fn parse_relative(text: &str, today: LocalDate) -> Option<LocalDate> {
+    let normalized = normalize(text);
+    let ahead = match normalized.as_str() {
         "HOY" | "TODAY" => 0,
         "MANANA" | "TOMORROW" => 1,
         "PASADO MANANA" => 2,
@@ -79,9 +79,9 @@ pub(crate) const MONTHS: [&[&str]; 12] = [
     &["DICIEMBRE", "DECEMBER"],
 ];
 
-const SERIAL: ValueError = wrong(t!("input-looks-like-serial-number"));
+const SERIAL: ValueError = invalid(t!("input-looks-like-serial-number"));
 
-const WRONG_WEEKDAY: ValueError = wrong(t!("input-date-not-fall-weekday"));
+const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
 
 /// Returns the day-first (Mexican) and month-first readings of a date. They are equal if the text
 /// is unambiguous: `2027-01-05`, `2027/1/5`, `05-ene-2027`, `5 de enero de 2027`. `05/01/2027` has
@@ -90,16 +90,17 @@ const WRONG_WEEKDAY: ValueError = wrong(t!("input-date-not-fall-weekday"));
 #[must_use]
 pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
     let (readings, weekday) = readings_and_weekday(text).unwrap_or_default();
-    let fits = |day: &LocalDate| weekday.is_none_or(|weekday| day.weekday() as i32 + 1 == weekday);
-    readings.map(|day| day.filter(fits))
+    let is_match =
+        |day: &LocalDate| weekday.is_none_or(|weekday| day.weekday() as i32 + 1 == weekday);
+    readings.map(|day| day.filter(is_match))
 }
 
 /// Returns the error for text without [`readings`].
-pub(crate) fn no_day(text: &str) -> ValueError {
+pub(crate) fn date_error(text: &str) -> ValueError {
     match readings_and_weekday(text) {
         Some((readings, Some(_))) if readings != [None; 2] => WRONG_WEEKDAY,
         _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL,
-        _ => NO_DAY,
+        _ => NOT_A_DATE,
     }
 }
 
@@ -110,31 +111,31 @@ pub(crate) fn is_no_end(text: &str) -> bool {
         ["INDEFINIDO", "INDEFINIDA", "PERMANENTE", "SIN FIN", "NO END", "VIGENTE"];
     let is_beyond = |day: LocalDate| day.day() == Day::MAX;
     ["", "-"].contains(&text)
-        || WORDS.contains(&plain(text).as_str())
+        || WORDS.contains(&normalize(text).as_str())
         || readings(split_time(text).0).into_iter().flatten().any(is_beyond)
 }
 
 /// Splits text into a date and a time of day, which may be empty.
 fn split_time(text: &str) -> (&str, &str) {
-    let begins = text.find(':').map(|colon| text[..colon].rfind([' ', 'T']).unwrap_or(0));
-    text.split_at(begins.unwrap_or(text.len()))
+    let time_start = text.find(':').map(|colon| text[..colon].rfind([' ', 'T']).unwrap_or(0));
+    text.split_at(time_start.unwrap_or(text.len()))
 }
 
 fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
     // Database exports append midnight to dates.
-    if !["", "T", "Z", "TZ", "12AM"].contains(&plain(time).replace(['0', ' '], "").as_str()) {
+    if !["", "T", "Z", "TZ", "12AM"].contains(&normalize(time).replace(['0', ' '], "").as_str()) {
         return None;
     }
-    let date = plain(date);
+    let date = normalize(date);
     let is_filler = |word: &&str| ["DE", "DEL", "EL", "OF", "THE"].contains(word);
     let words: Vec<&str> = date.split(' ').filter(|word| !is_filler(word)).map(cardinal).collect();
     Some(match words[..] {
-        [all] if all.len() == 8 => (both([&all[..4], &all[4..6], &all[6..]]), None),
-        [first, second, third] => (both([first, second, third]), None),
+        [all] if all.len() == 8 => (both_orders([&all[..4], &all[4..6], &all[6..]]), None),
+        [first, second, third] => (both_orders([first, second, third]), None),
         [first, second, third, last] => match weekdays::day(first) {
-            Some(weekday) => (both([second, third, last]), Some(weekday)),
-            None => (both([first, second, third]), Some(weekdays::day(last)?)),
+            Some(weekday) => (both_orders([second, third, last]), Some(weekday)),
+            None => (both_orders([first, second, third]), Some(weekdays::day(last)?)),
         },
         _ => return None,
     })
@@ -151,7 +152,7 @@ fn cardinal(word: &str) -> &str {
 }
 
 /// Returns the day-first and month-first readings of three words.
-fn both([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
+fn both_orders([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     let day = |[year, month, day]: [&str; 3]| {
         let number = |part: &str| part.parse::<u16>().ok().map(u32::from);
         let is_year = year.len() == 4;
@@ -162,11 +163,11 @@ fn both([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     if first.len() == 4 && is_number(first) {
         return [day([first, second, third]); 2];
     }
-    let both = [day([third, second, first]), day([third, first, second])];
+    let readings = [day([third, second, first]), day([third, first, second])];
     match is_number(first) && is_number(second) {
-        true => both,
+        true => readings,
         // A month name is unambiguous.
-        false => [both[0].or(both[1]); 2],
+        false => [readings[0].or(readings[1]); 2],
     }
 }
 
@@ -175,8 +176,8 @@ fn month_of(word: &str) -> Option<u32> {
     if let Ok(number) = word.parse::<u8>() {
         return Some(number.into());
     }
-    let fits = |name: &&str| word.len() >= 3 && name.starts_with(word);
-    u32::try_from(MONTHS.iter().position(|names| names.iter().any(fits))? + 1).ok()
+    let is_match = |name: &&str| word.len() >= 3 && name.starts_with(word);
+    u32::try_from(MONTHS.iter().position(|names| names.iter().any(is_match))? + 1).ok()
 }
 
 #[cfg(test)]
@@ -187,7 +188,7 @@ mod tests {
     fn relative_dates_count_from_today() {
         // A Tuesday.
         let today = LocalDate::parse("2027-01-05").expect("valid date");
-        let said = |text| said_from(text, today).map_or(String::new(), |day| day.to_string());
+        let parse = |text| parse_relative(text, today).map_or(String::new(), |day| day.to_string());
         for (text, expected) in [
             ("hoy", "2027-01-05"),
             ("Mañana", "2027-01-06"),
@@ -199,7 +200,7 @@ mod tests {
             ("ayer", ""),
             ("2027-01-05", ""),
         ] {
-            assert_eq!(said(text), expected, "{text}");
+            assert_eq!(parse(text), expected, "{text}");
         }
     }
 
@@ -207,8 +208,8 @@ mod tests {
     fn date_formats_give_expected_readings() {
         #[track_caller]
         fn check(text: &str, expected: [&str; 2]) {
-            let found = readings(text).map(|day| day.map_or(String::new(), |day| day.to_string()));
-            assert_eq!(found, expected, "{text}");
+            let actual = readings(text).map(|day| day.map_or(String::new(), |day| day.to_string()));
+            assert_eq!(actual, expected, "{text}");
         }
         for text in [
             "2027-01-05",
@@ -232,9 +233,9 @@ mod tests {
             check(text, ["2027-05-01"; 2]);
         }
         check("Martes 05/01/2027", ["2027-01-05", ""]);
-        let wrong_weekday = Order::default().day("lunes 5 de enero de 2027");
+        let wrong_weekday = DateOrder::default().day("lunes 5 de enero de 2027");
         assert_eq!(wrong_weekday, Err(WRONG_WEEKDAY));
-        assert_eq!(Order::default().day("46392"), Err(SERIAL));
+        assert_eq!(DateOrder::default().day("46392"), Err(SERIAL));
         check("5.1.2027", ["2027-01-05", "2027-05-01"]);
         check("31/01/2027", ["2027-01-31", ""]);
         check("1/31/2027", ["", "2027-01-31"]);

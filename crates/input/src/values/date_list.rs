@@ -1,7 +1,7 @@
 //! Parses several dates in one cell: `25 y 26 de marzo de 2027`, `25/03/2027 al 26/03/2027`.
 
-use crate::values::date::{MONTHS, Order, readings};
-use crate::values::error::{ValueError, wrong};
+use crate::values::date::{DateOrder, MONTHS, readings};
+use crate::values::error::{ValueError, invalid};
 use calendar::LocalDate;
 use i18n::t;
 
@@ -13,10 +13,10 @@ const LISTS: [&str; 3] = [" y ", " and ", ";"];
 
 /// Splits a list into items, each with one date or the two ends of a range.
 fn items(text: &str) -> Vec<Vec<String>> {
-    let marked = |text: String, separators: &[&str], mark| {
+    let replace_all = |text: String, separators: &[&str], mark| {
         separators.iter().fold(text, |text, separator| text.replace(separator, mark))
     };
-    let text = marked(marked(text.to_lowercase(), &RANGES, "\t"), &LISTS, "\n");
+    let text = replace_all(replace_all(text.to_lowercase(), &RANGES, "\t"), &LISTS, "\n");
     // A comma after a weekday or before an English year is not a separator.
     let is_separator = |before: &str, after: &str| {
         let after = after.trim().split('\t').next().unwrap_or_default().trim();
@@ -35,9 +35,9 @@ fn items(text: &str) -> Vec<Vec<String>> {
 }
 
 /// Learns from a cell whether its table writes the day or the month first.
-pub(crate) fn learn(order: &mut Order, text: &str, year: Option<&str>) {
+pub(crate) fn learn(order: &mut DateOrder, text: &str, year: Option<&str>) {
     for date in items(text).iter().flatten() {
-        order.learn(readings(&completed(date, None, year)));
+        order.learn(readings(&complete_date(date, None, year)));
     }
 }
 
@@ -45,15 +45,15 @@ pub(crate) fn learn(order: &mut Order, text: &str, year: Option<&str>) {
 /// them from the following date; the last one takes `year`.
 pub(crate) fn ranges(
     text: &str,
-    order: Order,
+    order: DateOrder,
     year: Option<&str>,
 ) -> Result<Vec<[LocalDate; 2]>, ValueError> {
-    const REVERSED: ValueError = wrong(t!("input-period-written-2027-03"));
+    const REVERSED: ValueError = invalid(t!("input-period-written-2027-03"));
     let (mut ranges, mut next) = (Vec::new(), None);
     for item in items(text).iter().rev() {
         let mut ends = Vec::new();
         for date in item.iter().rev() {
-            next = Some(order.day(&completed(date, next, year))?);
+            next = Some(order.day(&complete_date(date, next, year))?);
             ends.extend(next);
         }
         ranges.push(match ends[..] {
@@ -63,12 +63,12 @@ pub(crate) fn ranges(
         });
     }
     ranges.reverse();
-    if ranges.is_empty() { Err(crate::values::date::NO_DAY) } else { Ok(ranges) }
+    if ranges.is_empty() { Err(crate::values::date::NOT_A_DATE) } else { Ok(ranges) }
 }
 
 /// Fills in a date's missing month and year. Returns it unchanged if that does not give a valid
 /// date.
-fn completed(date: &str, next: Option<LocalDate>, year: Option<&str>) -> String {
+fn complete_date(date: &str, next: Option<LocalDate>, year: Option<&str>) -> String {
     let next = next.map(|next| next.to_string());
     let year = next.as_deref().map(|next| &next[..4]).or(year).unwrap_or_default();
     let month = next.as_deref().and_then(|next| MONTHS.get(next[5..7].parse::<usize>().ok()? - 1));
@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str, year: Option<&str>) -> Result<String, ValueError> {
-        let mut order = Order::default();
+        let mut order = DateOrder::default();
         learn(&mut order, text, year);
         let ranges = ranges(text, order, year)?.into_iter();
         Ok(ranges.map(|[first, last]| format!("{first}..{last}")).collect::<Vec<_>>().join(" "))

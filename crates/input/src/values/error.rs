@@ -27,13 +27,13 @@ impl ValueError {
 
 impl fmt::Display for ValueError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.texts().into_language(process::spoken()))
+        f.write_str(&self.texts().into_language(process::current()))
     }
 }
 
 impl std::error::Error for ValueError {}
 
 /// Creates an error from its Spanish and English messages.
-pub const fn wrong(message: Message) -> ValueError {
+pub const fn invalid(message: Message) -> ValueError {
     ValueError::Fixed(message)
 }

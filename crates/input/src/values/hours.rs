@@ -1,15 +1,15 @@
 //! Parses weekdays and parts of the day.
 
-use crate::plain::plain;
-use crate::values::choices::shown;
-use crate::values::error::{ValueError, wrong};
+use crate::plain::normalize;
+use crate::values::choices::match_label;
+use crate::values::error::{ValueError, invalid};
 use calendar::{DAY_MINUTES, LocalTime};
 use i18n::t;
 use output::tables;
 
 /// A part of the day, in minutes since midnight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Part {
+pub struct DayPart {
     /// The start, inclusive.
     pub from_minute: u32,
     /// The end, exclusive; 0 for the end of the day.
@@ -17,33 +17,34 @@ pub struct Part {
 }
 
 /// The error for text that is not a part of the day.
-const NO_PART: ValueError = wrong(t!("input-part-day-morning-until"));
+const NOT_A_DAY_PART: ValueError = invalid(t!("input-part-day-morning-until"));
 
 /// Parses a weekday in Spanish or English.
 ///
 /// # Errors
 /// Fails if the text is not a weekday.
 pub fn weekday(text: &str) -> Result<i32, ValueError> {
-    let none = wrong(t!("input-weekday-monday-tuesday"));
-    shown(text, &[tables::weekday], none)
+    let no_match = invalid(t!("input-weekday-monday-tuesday"));
+    match_label(text, &[tables::weekday], no_match)
 }
 
 /// Parses a part of the day from its name or a time range.
 ///
 /// # Errors
 /// Fails if the text is invalid or the range ends before it starts.
-pub fn part(text: &str) -> Result<Part, ValueError> {
-    let hours = |from: u32, until: u32| Part { from_minute: 60 * from, until_minute: 60 * until };
-    match plain(text).as_str() {
+pub fn part(text: &str) -> Result<DayPart, ValueError> {
+    let hours =
+        |from: u32, until: u32| DayPart { from_minute: 60 * from, until_minute: 60 * until };
+    match normalize(text).as_str() {
         "MANANA" | "MATUTINO" | "MORNING" => return Ok(hours(0, 12)),
         "TARDE" | "VESPERTINO" | "AFTERNOON" => return Ok(hours(12, 19)),
         "NOCHE" | "NOCTURNO" | "EVENING" | "NIGHT" => return Ok(hours(19, 0)),
         _ => {}
     }
-    let (from, until) = text.split_once(['-', '–']).ok_or(NO_PART)?;
+    let (from, until) = text.split_once(['-', '–']).ok_or(NOT_A_DAY_PART)?;
     let (from_minute, until_minute) = (minute(from)?, minute(until)?);
     let ends = if until_minute == 0 { u32::from(DAY_MINUTES) } else { until_minute };
-    (from_minute < ends).then_some(Part { from_minute, until_minute }).ok_or(NO_PART)
+    (from_minute < ends).then_some(DayPart { from_minute, until_minute }).ok_or(NOT_A_DAY_PART)
 }
 
 /// Parses `8`, `8:30` or `08:30` into minutes since midnight. `24:00` is the next midnight, 0.
@@ -53,7 +54,7 @@ pub(crate) fn minute(text: &str) -> Result<u32, ValueError> {
     let time = LocalTime::parse(&format!("{hour:0>2}:{minute}"));
     match (hour, minute) {
         ("24", "00") => Ok(0),
-        _ => time.map(|time| time.second_of_day() / 60).map_err(|_| NO_PART),
+        _ => time.map(|time| time.second_of_day() / 60).map_err(|_| NOT_A_DAY_PART),
     }
 }
 
@@ -68,13 +69,13 @@ mod tests {
         }
         assert_eq!(weekday("miercoles"), Ok(3));
         assert!(weekday("mañana").is_err());
-        let told = |text| part(text).map(|part| [part.from_minute, part.until_minute]);
-        assert_eq!(told("mañana"), Ok([0, 720]));
-        assert_eq!(told("Evening"), Ok([1_140, 0]));
-        assert_eq!(told("8-12:30"), Ok([480, 750]));
-        assert_eq!(told("08:00 - 24:00"), Ok([480, 0]));
+        let parse = |text| part(text).map(|part| [part.from_minute, part.until_minute]);
+        assert_eq!(parse("mañana"), Ok([0, 720]));
+        assert_eq!(parse("Evening"), Ok([1_140, 0]));
+        assert_eq!(parse("8-12:30"), Ok([480, 750]));
+        assert_eq!(parse("08:00 - 24:00"), Ok([480, 0]));
         for text in ["", "8", "12-8", "8-8", "8:60-9", "25-26"] {
-            assert_eq!(told(text), Err(NO_PART), "{text}");
+            assert_eq!(parse(text), Err(NOT_A_DAY_PART), "{text}");
         }
     }
 }

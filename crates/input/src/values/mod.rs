@@ -12,10 +12,10 @@ pub mod time;
 pub mod units;
 pub(crate) mod weekdays;
 
-use crate::values::choices::shown;
+use crate::values::choices::match_label;
 use audit::Jurisdiction;
 use calendar::{LocalDate, Zone};
-pub use error::{ValueError, wrong};
+pub use error::{ValueError, invalid};
 use geography::STATES;
 use i18n::t;
 use identity::{Curp, Spanish};
@@ -36,20 +36,20 @@ pub struct MemberValue {
 
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn duration(text: &str) -> Result<Duration, ValueError> {
-    const WRONG: ValueError = wrong(t!("input-time-written-500ms-10s"));
+    const INVALID: ValueError = invalid(t!("input-time-written-500ms-10s"));
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
-    let number: u64 = number.parse().map_err(|_| WRONG)?;
+    let number: u64 = number.parse().map_err(|_| INVALID)?;
     let factor: u64 = match unit {
         "ms" => 1,
         "s" | "" => 1_000,
         "m" | "min" => 60_000,
         "h" => 3_600_000,
-        _ => return Err(WRONG),
+        _ => return Err(INVALID),
     };
     match number.checked_mul(factor) {
         Some(millis @ 1..=86_400_000) => Ok(Duration::from_millis(millis)),
-        _ => Err(WRONG),
+        _ => Err(INVALID),
     }
 }
 
@@ -57,7 +57,7 @@ pub fn duration(text: &str) -> Result<Duration, ValueError> {
 pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if id.get_version_num() == 7 => Ok(id),
-        _ => Err(wrong(t!("input-request-identified-uuidv7"))),
+        _ => Err(invalid(t!("input-request-identified-uuidv7"))),
     }
 }
 
@@ -65,13 +65,13 @@ pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
 pub fn person(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if !id.is_nil() => Ok(id),
-        _ => Err(wrong(t!("input-person-random-uuid-not"))),
+        _ => Err(invalid(t!("input-person-random-uuid-not"))),
     }
 }
 
 /// Parses a CLUES (facility code), ignoring case.
 pub fn clues(text: &str) -> Result<Clues, ValueError> {
-    Clues::parse(text).map_err(|_| wrong(t!("input-clues-five-letters-six")))
+    Clues::parse(text).map_err(|_| invalid(t!("input-clues-five-letters-six")))
 }
 
 /// Parses a state's name, number, code or abbreviation into its two-letter CLUES prefix. The error
@@ -88,7 +88,7 @@ pub fn member(text: &str) -> Result<MemberValue, ValueError> {
         let address: std::net::SocketAddr = address.parse().ok()?;
         Some(MemberValue { node, address: address.to_string() })
     });
-    parsed.ok_or_else(|| wrong(t!("input-member-written-1-127")))
+    parsed.ok_or_else(|| invalid(t!("input-member-written-1-127")))
 }
 
 /// Parses kilometres into metres. The distance must be positive and at most half the Earth's
@@ -100,7 +100,7 @@ pub fn kilometres(text: &str) -> Result<u32, ValueError> {
             let metres = (km * 1_000.0).round().max(1.0) as u32;
             Ok(metres)
         }
-        _ => Err(wrong(t!("input-distance-kilometres-more-0"))),
+        _ => Err(invalid(t!("input-distance-kilometres-more-0"))),
     }
 }
 
@@ -108,7 +108,7 @@ pub fn kilometres(text: &str) -> Result<u32, ValueError> {
 pub fn commitment(text: &str) -> Result<u64, ValueError> {
     let bare = text.strip_prefix("holds/").or_else(|| text.strip_prefix("bookings/"));
     // IDs start at 0.
-    bare.unwrap_or(text).parse().map_err(|_| wrong(t!("input-hold-booking-named-1234")))
+    bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-hold-booking-named-1234")))
 }
 
 /// Parses the ID of a referral, with or without its resource name prefix.
@@ -116,19 +116,19 @@ pub fn referral(text: &str) -> Result<u64, ValueError> {
     text.strip_prefix("referrals/")
         .unwrap_or(text)
         .parse()
-        .map_err(|_| wrong(t!("input-referral-named-1234")))
+        .map_err(|_| invalid(t!("input-referral-named-1234")))
 }
 
 /// Parses a date. The error for an ambiguous date gives both readings.
 pub fn day(text: &str) -> Result<LocalDate, ValueError> {
-    date::Order::default().day(text)
+    date::DateOrder::default().day(text)
 }
 
 /// Parses a date, or a day relative to today in Mexico City: `hoy`, `mañana`, or a weekday such as
 /// `jueves` for its next occurrence, including today.
-pub fn near_day(text: &str) -> Result<LocalDate, ValueError> {
+pub fn relative_day(text: &str) -> Result<LocalDate, ValueError> {
     let today = Zone::CAPITAL.local(tables::now()).date;
-    date::said_from(text, today).map_or_else(|| day(text), Ok)
+    date::parse_relative(text, today).map_or_else(|| day(text), Ok)
 }
 
 /// Parses a CURP, ignoring spaces and hyphens.
@@ -144,30 +144,30 @@ pub fn curp(text: &str) -> Result<String, ValueError> {
 /// Parses a public key of 64 hexadecimal digits.
 pub fn public_key(text: &str) -> Result<[u8; 32], ValueError> {
     audit::from_hexadecimal(&text.to_ascii_lowercase())
-        .ok_or_else(|| wrong(t!("input-public-key-64-hexadecimal")))
+        .ok_or_else(|| invalid(t!("input-public-key-64-hexadecimal")))
 }
 
 /// Parses a jurisdiction such as `MX`.
 pub fn jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
-    text.parse().map_err(|_| wrong(t!("input-jurisdiction-two-capital")))
+    text.parse().map_err(|_| invalid(t!("input-jurisdiction-two-capital")))
 }
 
 /// Parses a bed area, such as `neonatal-intensive`, or its display name.
 pub fn area(text: &str) -> Result<i32, ValueError> {
-    let wrong = wrong(t!("input-area-general-intensive"));
-    shown(text, &[words::area], wrong)
+    let error = invalid(t!("input-area-general-intensive"));
+    match_label(text, &[words::area], error)
 }
 
 /// Parses the age group of a bed.
 pub fn age_group(text: &str) -> Result<i32, ValueError> {
-    if ["NINO", "NINA", "CHILD"].contains(&crate::plain::plain(text).as_str()) {
+    if ["NINO", "NINA", "CHILD"].contains(&crate::plain::normalize(text).as_str()) {
         return Ok(wire::v1::AgeGroup::Paediatric.into());
     }
     let name = |age_group| {
         let bed = BedType { age_group, ..BedType::default() };
         tables::attributes(&bed).pop().unwrap_or_default()
     };
-    shown(text, &[name], wrong(t!("input-age-adult-paediatric")))
+    match_label(text, &[name], invalid(t!("input-age-adult-paediatric")))
 }
 
 /// Parses a specialty: its keyword (`internal-medicine`), its API number, or its display name with
@@ -177,25 +177,25 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
     if let Some(specialty) = numbered.filter(|named| *named != Specialty::Unspecified) {
         return Ok(specialty.into());
     }
-    let wrong = wrong(t!("input-specialty-name-cardiology"));
-    shown(text, &[words::specialty], wrong)
+    let error = invalid(t!("input-specialty-name-cardiology"));
+    match_label(text, &[words::specialty], error)
 }
 
 /// Parses an author (the caller's role and ID): `desk:17`.
 pub fn author(text: &str) -> Result<Author, ValueError> {
     let parsed = ledger::model::Author::parse(&text.to_ascii_lowercase())
         .map(wire::convert::request::author_message);
-    parsed.ok_or_else(|| wrong(t!("input-asks-desk-17")))
+    parsed.ok_or_else(|| invalid(t!("input-asks-desk-17")))
 }
 
 /// Returns the protobuf enum value name for a keyword.
-pub(super) fn published(list: &str, text: &str) -> String {
-    format!("{list}_{}", text.to_ascii_uppercase().replace('-', "_"))
+pub(super) fn enum_value_name(prefix: &str, text: &str) -> String {
+    format!("{prefix}_{}", text.to_ascii_uppercase().replace('-', "_"))
 }
 
 /// A geographic position in Mexico, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Near {
+pub struct Location {
     /// Degrees north.
     pub latitude: f64,
     /// Degrees east.

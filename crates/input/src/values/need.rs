@@ -1,9 +1,9 @@
 //! Parses a free-text care need as a clerk types it: `UCI adulto con ventilador, rojo`.
 
-use crate::plain::plain;
+use crate::plain::normalize;
 use crate::values;
 use crate::values::choices;
-use crate::values::error::{ValueError, wrong};
+use crate::values::error::{ValueError, invalid};
 use i18n::Texts;
 use i18n::t;
 use wire::v1::need::Kind;
@@ -14,7 +14,7 @@ pub const CHARACTERS_MAX: usize = 120;
 
 /// Parser state: the attributes collected from the words read so far.
 #[derive(Default)]
-struct Said<'a> {
+struct NeedParser<'a> {
     bed: BedNeed,
     is_bed: bool,
     is_visit: bool,
@@ -24,7 +24,7 @@ struct Said<'a> {
     /// The words that name an area or a specialty.
     name: Vec<&'a str>,
     /// Like `name`, but including age words, which are part of some specialty names.
-    aged_name: Vec<&'a str>,
+    name_with_age: Vec<&'a str>,
 }
 
 /// Parses a need and its triage level (0 if absent). Words may be in Spanish or English, in any
@@ -34,51 +34,51 @@ struct Said<'a> {
 /// Fails on an unknown or contradictory word. No word is ignored.
 pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
     if text.chars().count() > CHARACTERS_MAX {
-        return Err(wrong(t!("input-say-120-characters-fewer")));
+        return Err(invalid(t!("input-say-120-characters-fewer")));
     }
-    let (text, mut said) = (plain(text), Said::default());
+    let (text, mut parser) = (normalize(text), NeedParser::default());
     let mut words = text.split_whitespace();
     while let Some(word) = words.next() {
         match word {
             "SIN" | "WITHOUT" | "NO" => match words.next() {
                 Some("VENTILADOR" | "VENTILATOR" | "AISLAMIENTO" | "ISOLATION") => {}
-                _ => return Err(unknown(word)),
+                _ => return Err(unknown_words_error(word)),
             },
-            word => said.hear(word)?,
+            word => parser.push_word(word)?,
         }
     }
-    Ok((Need { kind: Some(said.kind()?), sex: said.sex, ..Need::default() }, said.triage))
+    Ok((Need { kind: Some(parser.kind()?), sex: parser.sex, ..Need::default() }, parser.triage))
 }
 
-impl<'a> Said<'a> {
-    fn hear(&mut self, word: &'a str) -> Result<(), ValueError> {
+impl<'a> NeedParser<'a> {
+    fn push_word(&mut self, word: &'a str) -> Result<(), ValueError> {
         match word {
             "CON" | "DE" | "EN" | "PARA" | "Y" | "UN" | "UNA" | "TRIAGE" | "PACIENTE" | "WITH"
             | "FOR" | "AND" | "A" | "AN" | "IN" | "PATIENT" => {}
             "URGENTE" | "URGENT" => {
-                return Err(wrong(t!("input-say-how-urgent-colour")));
+                return Err(invalid(t!("input-say-how-urgent-colour")));
             }
             "CAMA" | "BED" => self.is_bed = true,
             "CITA" | "CONSULTA" | "APPOINTMENT" | "VISIT" => self.is_visit = true,
             "TELECONSULTA" | "TELECONSULTATION" => self.is_remote = true,
             "VENTILADOR" | "VENTILATOR" | "INTUBADO" | "INTUBADA" => self.bed.ventilator = true,
             "AISLAMIENTO" | "AISLADO" | "AISLADA" | "ISOLATION" => self.bed.isolation = true,
-            "MUJER" | "WOMAN" | "FEMALE" => once(&mut self.sex, Sex::Female.into())?,
-            "HOMBRE" | "MAN" | "MALE" => once(&mut self.sex, Sex::Male.into())?,
+            "MUJER" | "WOMAN" | "FEMALE" => set_once(&mut self.sex, Sex::Female.into())?,
+            "HOMBRE" | "MAN" | "MALE" => set_once(&mut self.sex, Sex::Male.into())?,
             "ADULTO" | "ADULTA" | "ADULTOS" | "ADULT" => {
-                once(&mut self.bed.age_group, AgeGroup::Adult.into())?;
+                set_once(&mut self.bed.age_group, AgeGroup::Adult.into())?;
             }
             "NINO" | "NINA" | "CHILD" | "PEDIATRICO" | "PEDIATRICA" | "PEDIATRICOS"
             | "PAEDIATRIC" | "PEDIATRIC" => {
-                once(&mut self.bed.age_group, AgeGroup::Paediatric.into())?;
-                self.aged_name.push(if word.ends_with(['C', 'D']) {
+                set_once(&mut self.bed.age_group, AgeGroup::Paediatric.into())?;
+                self.name_with_age.push(if word.ends_with(['C', 'D']) {
                     "PAEDIATRIC"
                 } else {
                     "PEDIATRICA"
                 });
             }
             word => match choices::triage(word) {
-                Ok(triage) => once(&mut self.triage, triage)?,
+                Ok(triage) => set_once(&mut self.triage, triage)?,
                 Err(_) => {
                     let word = match word {
                         "ICU" => "UCI",
@@ -88,7 +88,7 @@ impl<'a> Said<'a> {
                         word => word,
                     };
                     self.name.push(word);
-                    self.aged_name.push(word);
+                    self.name_with_age.push(word);
                 }
             },
         }
@@ -106,30 +106,36 @@ impl<'a> Said<'a> {
         match area.filter(|_| !self.is_visit && !self.is_remote) {
             Some(area) => return Ok(Kind::Bed(BedNeed { area, ..self.bed })),
             // A bare number may be an age.
-            None if is_bed || name.parse::<u32>().is_ok() => return Err(unknown(&name)),
+            None if is_bed || name.parse::<u32>().is_ok() => {
+                return Err(unknown_words_error(&name));
+            }
             None => {}
         }
-        let aged = values::specialty(&self.aged_name.join(" "));
-        let specialty = aged.or_else(|_| values::specialty(&name)).map_err(|error| {
+        let with_age = values::specialty(&self.name_with_age.join(" "));
+        let specialty = with_age.or_else(|_| values::specialty(&name)).map_err(|error| {
             // An owned message lists the candidates of an ambiguous name, so keep it.
-            if matches!(error, ValueError::Formatted(_)) { error } else { unknown(&name) }
+            if matches!(error, ValueError::Formatted(_)) {
+                error
+            } else {
+                unknown_words_error(&name)
+            }
         })?;
         if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
-            return Err(wrong(t!("input-red-orange-wait-no")));
+            return Err(invalid(t!("input-red-orange-wait-no")));
         }
         let slot = SlotNeed { specialty, ..SlotNeed::default() };
         Ok(if self.is_remote { Kind::Teleconsultation(slot) } else { Kind::Outpatient(slot) })
     }
 }
 
-fn once(known: &mut i32, said: i32) -> Result<(), ValueError> {
-    match std::mem::replace(known, said) {
-        before if before == 0 || before == said => Ok(()),
-        _ => Err(wrong(t!("input-say-triage-colour-age"))),
+fn set_once(field: &mut i32, value: i32) -> Result<(), ValueError> {
+    match std::mem::replace(field, value) {
+        before if before == 0 || before == value => Ok(()),
+        _ => Err(invalid(t!("input-say-triage-colour-age"))),
     }
 }
 
-fn unknown(words: &str) -> ValueError {
+fn unknown_words_error(words: &str) -> ValueError {
     let prefix = match words.to_lowercase() {
         words if words.is_empty() => Texts::default(),
         words => t!("input-not-understood", words),
@@ -169,7 +175,7 @@ mod tests {
     #[test]
     fn unknown_or_contradictory_word_is_rejected() {
         let long = "cama ".repeat(25);
-        for (text, told) in [
+        for (text, expected) in [
             ("", "di un tipo de cama"),
             ("rojo", "di un tipo de cama"),
             ("uci ventilaodr", "ventilaodr"),
@@ -183,7 +189,7 @@ mod tests {
             (&long, "120"),
         ] {
             let said = read(text).expect_err(text).texts().es;
-            assert!(said.contains(told), "{text}: {said}");
+            assert!(said.contains(expected), "{text}: {said}");
         }
     }
 }

@@ -3,7 +3,7 @@
 //! Many people write 12-hour times without a.m. or p.m.: "de 8 a 2" ends after lunch. Such a time
 //! is rejected wherever both readings make a plausible shift.
 
-use crate::values::error::{ValueError, wrong};
+use crate::values::error::{ValueError, invalid};
 use i18n::t;
 
 const NOON: u32 = 12 * 60;
@@ -15,15 +15,15 @@ const NIGHT: u32 = 18 * 60;
 /// The dates that spreadsheets export with a time that has no date.
 const EPOCHS: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
 
-const NO_HOUR: ValueError = wrong(t!("input-hour-written-9-00"));
+const INVALID_TIME: ValueError = invalid(t!("input-hour-written-9-00"));
 
-const NO_RANGE: ValueError = wrong(t!("input-hours-written-8-00"));
+const INVALID_RANGE: ValueError = invalid(t!("input-hours-written-8-00"));
 
-const AMBIGUOUS: ValueError = wrong(t!("input-afternoon-night"));
+const AMBIGUOUS: ValueError = invalid(t!("input-afternoon-night"));
 
 /// A time of day as it was typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Hour {
+pub struct TypedTime {
     /// Minutes since midnight, on the 24-hour clock.
     minute: u32,
     form: Form,
@@ -39,9 +39,9 @@ enum Form {
     Explicit,
 }
 
-impl Hour {
+impl TypedTime {
     /// Whether it is more likely to mean the afternoon than the night.
-    fn is_small(self) -> bool {
+    fn is_likely_afternoon(self) -> bool {
         self.form == Form::Bare && self.minute < 6 * 60
     }
 }
@@ -53,43 +53,47 @@ impl Hour {
 /// Fails if the text is not a time, or could be either a.m. or p.m.
 pub fn minute(text: &str) -> Result<u32, ValueError> {
     let hour = hour(text)?;
-    if hour.is_small() { Err(AMBIGUOUS) } else { Ok(hour.minute) }
+    if hour.is_likely_afternoon() { Err(AMBIGUOUS) } else { Ok(hour.minute) }
 }
 
 /// Parses one time of day.
 ///
 /// # Errors
 /// Fails if the text is not a time.
-pub fn hour(text: &str) -> Result<Hour, ValueError> {
+pub fn hour(text: &str) -> Result<TypedTime, ValueError> {
     let text = match EPOCHS.iter().find_map(|day| text.strip_prefix(day)) {
         Some("") => "0:00",
         Some(time) => time.trim_start_matches('T'),
         None => text,
     };
-    parse(&tokens(text)).ok_or(NO_HOUR)
+    parse(&tokens(text)).ok_or(INVALID_TIME)
 }
 
 /// The two ends of a range such as `07:30 a 14:00 hrs.` or `8-14`.
-pub(crate) fn range(text: &str) -> Result<[Hour; 2], ValueError> {
+pub(crate) fn range(text: &str) -> Result<[TypedTime; 2], ValueError> {
     let tokens = tokens(text);
-    let is_between = |token: &String| ["-", "–", "—", "a", "hasta", "to"].contains(&token.as_str());
-    let ends: Option<Vec<_>> = tokens.split(is_between).map(parse).collect();
-    ends.and_then(|ends| ends.try_into().ok()).ok_or(NO_RANGE)
+    let is_separator =
+        |token: &String| ["-", "–", "—", "a", "hasta", "to"].contains(&token.as_str());
+    let ends: Option<Vec<_>> = tokens.split(is_separator).map(parse).collect();
+    ends.and_then(|ends| ends.try_into().ok()).ok_or(INVALID_RANGE)
 }
 
 /// Returns the start and end of a shift, in minutes since midnight.
 ///
 /// # Errors
 /// Returns the index of the ambiguous time: 0 for the start, 1 for the end.
-pub fn span([from, to]: [Hour; 2]) -> Result<[u32; 2], (usize, ValueError)> {
+pub fn span([from, to]: [TypedTime; 2]) -> Result<[u32; 2], (usize, ValueError)> {
     let could_start_later = from.form == Form::Bare && from.minute + NOON < to.minute;
-    let is_from_ambiguous = (from.is_small() && (could_start_later || to.minute < NOON))
+    let is_from_ambiguous = (from.is_likely_afternoon() && (could_start_later || to.minute < NOON))
         || (could_start_later && to.form == Form::Afternoon);
     if is_from_ambiguous {
         return Err((0, AMBIGUOUS));
     }
     let could_end_later = to.form == Form::Bare && from.minute < to.minute + NOON;
-    if could_end_later && from.minute < NIGHT && (to.is_small() || to.minute < from.minute) {
+    if could_end_later
+        && from.minute < NIGHT
+        && (to.is_likely_afternoon() || to.minute < from.minute)
+    {
         return Err((1, AMBIGUOUS));
     }
     Ok([from.minute, to.minute])
@@ -114,13 +118,17 @@ fn tokens(text: &str) -> Vec<String> {
     tokens
 }
 
-fn parse(tokens: &[String]) -> Option<Hour> {
+fn parse(tokens: &[String]) -> Option<TypedTime> {
     let tokens: Vec<&str> = tokens.iter().map(String::as_str).collect();
     let is_number = |token: &&&str| token.starts_with(|letter: char| letter.is_ascii_digit());
     let (numbers, words) = tokens.split_at(tokens.iter().take_while(is_number).count());
     let (hour, minute) = match (numbers, words) {
-        ([], ["mediodia" | "noon"]) => return Some(Hour { minute: NOON, form: Form::Explicit }),
-        ([], ["medianoche" | "midnight"]) => return Some(Hour { minute: 0, form: Form::Explicit }),
+        ([], ["mediodia" | "noon"]) => {
+            return Some(TypedTime { minute: NOON, form: Form::Explicit });
+        }
+        ([], ["medianoche" | "midnight"]) => {
+            return Some(TypedTime { minute: 0, form: Form::Explicit });
+        }
         ([both], _) if both.len() == 4 => both.split_at(2),
         ([hour], _) => (*hour, "00"),
         ([hour, minute], _) => (*hour, *minute),
@@ -140,7 +148,7 @@ fn parse(tokens: &[String]) -> Option<Hour> {
         _ => return None,
     };
     let minute = hour * 60 + minute.parse::<u32>().ok()?;
-    (minute <= DAY).then_some(Hour { minute: minute % DAY, form })
+    (minute <= DAY).then_some(TypedTime { minute: minute % DAY, form })
 }
 
 #[cfg(test)]
@@ -158,7 +166,7 @@ mod tests {
         assert_eq!(["24:00", "12 a.m.", "02:30", "mediodía"].map(minute), [0, 0, 150, 720].map(Ok));
         for text in ["", "25", "24:30", "8.5", "8:60", "13 am", "-8", "8 y media", "0.3333", "800"]
         {
-            assert_eq!(minute(text), Err(NO_HOUR), "{text}");
+            assert_eq!(minute(text), Err(INVALID_TIME), "{text}");
         }
         for text in ["2", "2:30", "2:30 hrs", "2:30:00"] {
             assert_eq!(minute(text), Err(AMBIGUOUS), "{text}");
@@ -189,7 +197,7 @@ mod tests {
             assert_eq!(read(text), expected, "{text}");
         }
         for text in ["matutino", "8", "8 a", "8 a 12 y 16 a 19"] {
-            assert_eq!(range(text), Err(NO_RANGE), "{text}");
+            assert_eq!(range(text), Err(INVALID_RANGE), "{text}");
         }
     }
 }

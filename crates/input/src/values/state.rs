@@ -1,17 +1,17 @@
 //! Parses the names and abbreviations of Mexico's 32 states.
 
-use crate::plain::plain;
-use crate::values::error::{ValueError, wrong};
+use crate::plain::normalize;
+use crate::values::error::{ValueError, invalid};
 use geography::STATES;
 use i18n::Texts;
 use i18n::t;
 
 /// The error for text that matches no state.
-const WRONG: ValueError = wrong(t!("input-state-name-inegi-number"));
+const UNKNOWN_STATE: ValueError = invalid(t!("input-state-name-inegi-number"));
 
 /// Abbreviations and former names that are not a prefix of the state's name, without spaces or
 /// dots.
-const ALSO: [(&str, &str); 30] = [
+const ALIASES: [(&str, &str); 30] = [
     ("AGS", "AS"),
     ("BCN", "BC"),
     ("BCS", "BS"),
@@ -50,40 +50,43 @@ const ALSO: [(&str, &str); 30] = [
 /// # Errors
 /// Fails if no state matches, or if several do, in which case the error lists them.
 pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
-    let words = plain(text);
+    let words = normalize(text);
     let short = words.replace(' ', "");
     if let Ok(number @ 1..=32) = short.parse() {
         return Ok(number);
     }
-    let numbered = |at: usize| u16::try_from(at + 1).map_err(|_| WRONG);
-    if let Some(at) = STATES.iter().position(|state| state.letters == short) {
-        return numbered(at);
+    let to_number = |index: usize| u16::try_from(index + 1).map_err(|_| UNKNOWN_STATE);
+    if let Some(index) = STATES.iter().position(|state| state.letters == short) {
+        return to_number(index);
     }
-    let also = ALSO.iter().find(|(known, _)| *known == short).map(|(_, letters)| *letters);
+    let alias = ALIASES.iter().find(|(known, _)| *known == short).map(|(_, letters)| *letters);
     // Some official names have a suffix: Michoacán de Ocampo.
-    let goes_on = |name: &str| words.strip_prefix(name).is_some_and(|on| on.starts_with(" DE "));
-    let find = |is: &dyn Fn(&str, &str) -> bool| -> Vec<usize> {
-        (0..STATES.len()).filter(|at| is(STATES[*at].letters, &plain(STATES[*at].name))).collect()
+    let is_official_name =
+        |name: &str| words.strip_prefix(name).is_some_and(|suffix| suffix.starts_with(" DE "));
+    let find = |matches: &dyn Fn(&str, &str) -> bool| -> Vec<usize> {
+        (0..STATES.len())
+            .filter(|index| matches(STATES[*index].letters, &normalize(STATES[*index].name)))
+            .collect()
     };
     let found = [
-        find(&|letters, _| also.is_some_and(|also| also.split(' ').any(|one| one == letters))),
-        find(&|_, name| name == words || goes_on(name)),
+        find(&|letters, _| alias.is_some_and(|alias| alias.split(' ').any(|one| one == letters))),
+        find(&|_, name| name == words || is_official_name(name)),
         find(&|_, name| short.len() > 1 && name.starts_with(&words)),
     ];
     match found.iter().find(|found| !found.is_empty()).map(Vec::as_slice) {
-        Some([one]) => numbered(*one),
-        Some(several) => Err(which(text, several)),
-        None => Err(WRONG),
+        Some([one]) => to_number(*one),
+        Some(several) => Err(ambiguous_state_error(text, several)),
+        None => Err(UNKNOWN_STATE),
     }
 }
 
 /// Returns an error that lists the matching states.
-fn which(text: &str, states: &[usize]) -> ValueError {
+fn ambiguous_state_error(text: &str, states: &[usize]) -> ValueError {
     let names: Vec<String> = states
         .iter()
-        .map(|at| match STATES[*at].letters {
+        .map(|index| match STATES[*index].letters {
             "MC" => "Estado de México (MC)".to_owned(),
-            letters => format!("{} ({letters})", STATES[*at].name),
+            letters => format!("{} ({letters})", STATES[*index].name),
         })
         .collect();
     let names = Texts::each(|language| names.join(t!(language, "input-or-2")));
@@ -97,19 +100,19 @@ mod tests {
     #[test]
     fn parses_names_codes_and_abbreviations() {
         #[track_caller]
-        fn check(written: &[&str], letters: &str) {
-            for text in written {
+        fn check(inputs: &[&str], letters: &str) {
+            for text in inputs {
                 let found = number(text).map(|number| STATES[usize::from(number) - 1].letters);
                 assert_eq!(found, Ok(letters), "{text}");
             }
         }
-        for (at, state) in (1..).zip(&STATES) {
+        for (index, state) in (1..).zip(&STATES) {
             check(
-                &[state.letters, &state.letters.to_lowercase(), &format!("{at:02}")],
+                &[state.letters, &state.letters.to_lowercase(), &format!("{index:02}")],
                 state.letters,
             );
             let unique = if state.letters == "MC" { "Estado de México" } else { state.name };
-            check(&[unique, &plain(unique)], state.letters);
+            check(&[unique, &normalize(unique)], state.letters);
         }
         check(&["oaxaca", "Oax.", "20", "OC"], "OC");
         check(&["CDMX", "D.F.", "Ciudad de Mexico", "9", "Distrito Federal"], "DF");
@@ -124,14 +127,14 @@ mod tests {
     fn ambiguous_state_error_lists_candidates() {
         #[track_caller]
         fn check(text: &str, expected: &[&str]) {
-            let told = number(text).expect_err(text).texts().es;
-            assert!(expected.iter().all(|name| told.contains(name)), "{told}");
+            let message = number(text).expect_err(text).texts().es;
+            assert!(expected.iter().all(|name| message.contains(name)), "{message}");
         }
         check("MX", &["Estado de México (MC)", "Ciudad de México (DF)"]);
         check("México", &["Estado de México (MC)", "Ciudad de México (DF)"]);
         check("Chi", &["Chiapas (CS)", "Chihuahua (CH)"]);
         for text in ["", "X", "0", "33", "Texas", "ÑÑ"] {
-            assert_eq!(number(text), Err(WRONG), "{text}");
+            assert_eq!(number(text), Err(UNKNOWN_STATE), "{text}");
         }
     }
 }

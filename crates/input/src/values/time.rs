@@ -1,7 +1,7 @@
 //! Parses user-entered times, either with a UTC offset or in local time.
 
-use crate::values::Near;
-use crate::values::error::{ValueError, wrong};
+use crate::values::Location;
+use crate::values::error::{ValueError, invalid};
 use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
 use geography::STATES;
 use i18n::t;
@@ -10,10 +10,10 @@ use ledger::model::Moment;
 use output::tables::now;
 
 /// The error for an invalid date and time.
-const WRONG: ValueError = wrong(t!("input-time-written-2026-11"));
+const INVALID_DATE_TIME: ValueError = invalid(t!("input-time-written-2026-11"));
 
 /// The error for an invalid time of day.
-const NO_HOUR: ValueError = wrong(t!("input-hour-written-9-00-14"));
+const INVALID_TIME: ValueError = invalid(t!("input-hour-written-9-00-14"));
 
 /// How far ahead a bare time of day can refer, so that one that has just passed is not read as
 /// tomorrow's.
@@ -21,11 +21,11 @@ const NEXT_SECONDS: u64 = 22 * 3_600;
 
 /// A parsed time that may still need a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Time {
+pub enum TimeInput {
     /// An absolute time.
     Moment(Moment),
     /// A local date and time.
-    Shown(LocalDate, LocalTime),
+    Local(LocalDate, LocalTime),
     /// The start of a local day.
     Day(LocalDate),
     /// The most recent occurrence of a local time of day.
@@ -34,19 +34,19 @@ pub enum Time {
     Next(LocalTime),
 }
 
-impl Time {
+impl TimeInput {
     /// Resolves the time in the time zone of a position.
     ///
     /// # Errors
-    /// As [`Time::at`]. Without a position, also fails for a local time of day.
-    pub fn near(self, place: Option<Near>) -> Result<Moment, ValueError> {
-        match (self, place) {
+    /// As [`TimeInput::resolve_in`]. Without a position, also fails for a local time of day.
+    pub fn resolve_near(self, position: Option<Location>) -> Result<Moment, ValueError> {
+        match (self, position) {
             (Self::Moment(moment), _) => Ok(moment),
-            (shown, Some(place)) => shown.at(zone_near(place)),
+            (local, Some(position)) => local.resolve_in(zone_near(position)),
             // Midnight in one Mexican zone is night in all the others too.
-            (day @ Self::Day(_), None) => day.at(Zone::CAPITAL),
-            (shown, None) => {
-                let here = rfc3339::format_local(shown.at(Zone::CAPITAL)?, Zone::CAPITAL);
+            (day @ Self::Day(_), None) => day.resolve_in(Zone::CAPITAL),
+            (local, None) => {
+                let here = rfc3339::format_local(local.resolve_in(Zone::CAPITAL)?, Zone::CAPITAL);
                 Err(ValueError::Formatted(t!("input-zone-mexico-city", here)))
             }
         }
@@ -57,28 +57,32 @@ impl Time {
     /// # Errors
     /// Fails if a daylight saving change skips or repeats the local time. The error gives the next
     /// valid time, or both candidates.
-    pub fn at(self, zone: Zone) -> Result<Moment, ValueError> {
+    pub fn resolve_in(self, zone: Zone) -> Result<Moment, ValueError> {
         let (day, time) = match self {
             Self::Moment(moment) => return Ok(moment),
-            Self::Shown(day, time) => (day, time),
-            Self::Last(time) => (last(time, zone, now()), time),
-            Self::Next(time) => (last(time, zone, now().plus_seconds(NEXT_SECONDS)), time),
+            Self::Local(day, time) => (day, time),
+            Self::Last(time) => (last_occurrence(time, zone, now()), time),
+            Self::Next(time) => {
+                (last_occurrence(time, zone, now().plus_seconds(NEXT_SECONDS)), time)
+            }
             Self::Day(day) => {
-                let midnight = LocalTime::new(0, 0, 0).map_err(|_| WRONG)?;
-                return zone.moment_or_next(day, midnight).map_err(|_| WRONG);
+                let midnight = LocalTime::new(0, 0, 0).map_err(|_| INVALID_DATE_TIME)?;
+                return zone.moment_or_next(day, midnight).map_err(|_| INVALID_DATE_TIME);
             }
         };
-        let shown = |moment| rfc3339::format_local(moment, zone);
-        let said = |texts| Err(ValueError::Formatted(texts));
+        let format_local = |moment| rfc3339::format_local(moment, zone);
+        let error = |texts| Err(ValueError::Formatted(texts));
         match zone.moment(day, time) {
             Ok(moment) => Ok(moment),
             Err(LocalTimeError::Gap { resumes }) => {
-                said(t!("input-clocks-skip-hour-day", time = shown(resumes)))
+                error(t!("input-clocks-skip-hour-day", time = format_local(resumes)))
             }
-            Err(LocalTimeError::Fold { earlier, later }) => {
-                said(t!("input-hour-twice", earlier = shown(earlier), later = shown(later)))
-            }
-            Err(LocalTimeError::OutOfRange) => Err(WRONG),
+            Err(LocalTimeError::Fold { earlier, later }) => error(t!(
+                "input-hour-twice",
+                earlier = format_local(earlier),
+                later = format_local(later)
+            )),
+            Err(LocalTimeError::OutOfRange) => Err(INVALID_DATE_TIME),
         }
     }
 }
@@ -89,39 +93,42 @@ impl Time {
 /// # Errors
 /// Fails if the text is invalid or the date is ambiguous, in which case the error gives both
 /// readings.
-pub fn time(text: &str) -> Result<Time, ValueError> {
+pub fn time(text: &str) -> Result<TimeInput, ValueError> {
     let text = text.trim();
     if let Ok(moment) = rfc3339::parse(text) {
-        return Ok(Time::Moment(moment));
+        return Ok(TimeInput::Moment(moment));
     }
-    let colon = text.find(':').ok_or(WRONG)?;
-    let begins = text[..colon].rfind([' ', 'T', 't', ',']).ok_or(WRONG)?;
-    let (day, clock) = (&text[..begins], text[begins + 1..].trim());
+    let colon = text.find(':').ok_or(INVALID_DATE_TIME)?;
+    let time_start = text[..colon].rfind([' ', 'T', 't', ',']).ok_or(INVALID_DATE_TIME)?;
+    let (day, clock) = (&text[..time_start], text[time_start + 1..].trim());
     let day = crate::values::day(day)?;
-    let ends = clock.find(|one: char| !one.is_ascii_digit() && one != ':').unwrap_or(clock.len());
-    let (clock, half) = clock.split_at(ends);
+    let time_end =
+        clock.find(|one: char| !one.is_ascii_digit() && one != ':').unwrap_or(clock.len());
+    let (clock, meridiem) = clock.split_at(time_end);
     let padded = if clock.find(':') == Some(1) { format!("0{clock}") } else { clock.to_owned() };
-    let time = LocalTime::parse(&padded).map_err(|_| WRONG)?;
+    let time = LocalTime::parse(&padded).map_err(|_| INVALID_DATE_TIME)?;
     let hour = time.second_of_day() / 3_600;
-    let hour = match (crate::plain::plain(half).replace(' ', "").as_str(), hour) {
+    let hour = match (crate::plain::normalize(meridiem).replace(' ', "").as_str(), hour) {
         ("" | "H" | "HRS" | "HORAS", hour) => hour,
         ("AM", 12) => 0,
         ("AM", hour @ 1..12) | ("PM", hour @ 12) => hour,
         ("PM", hour @ 1..12) => hour + 12,
-        _ => return Err(WRONG),
+        _ => return Err(INVALID_DATE_TIME),
     };
     let (minute, second) = (time.second_of_day() / 60 % 60, time.second_of_day() % 60);
-    LocalTime::new(hour, minute, second).map(|time| Time::Shown(day, time)).map_err(|_| WRONG)
+    LocalTime::new(hour, minute, second)
+        .map(|time| TimeInput::Local(day, time))
+        .map_err(|_| INVALID_DATE_TIME)
 }
 
 /// Parses a local time of day: `9:00`, `2:30 p.m.`
 ///
 /// # Errors
 /// Fails if the text is not a time of day.
-pub fn clock(text: &str) -> Result<LocalTime, ValueError> {
+pub fn time_of_day(text: &str) -> Result<LocalTime, ValueError> {
     match time(&format!("2027-01-01 {}", text.trim())) {
-        Ok(Time::Shown(_, time)) => Ok(time),
-        _ => Err(NO_HOUR),
+        Ok(TimeInput::Local(_, time)) => Ok(time),
+        _ => Err(INVALID_TIME),
     }
 }
 
@@ -129,12 +136,12 @@ pub fn clock(text: &str) -> Result<LocalTime, ValueError> {
 ///
 /// # Errors
 /// As [`time`].
-pub fn done(text: &str) -> Result<Time, ValueError> {
-    time(text).or_else(|wrong| clock(text).map(Time::Last).map_err(|_| wrong))
+pub fn past(text: &str) -> Result<TimeInput, ValueError> {
+    time(text).or_else(|error| time_of_day(text).map(TimeInput::Last).map_err(|_| error))
 }
 
 /// Returns the date on which this local time last occurred, allowing a few minutes of clock skew.
-fn last(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
+fn last_occurrence(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
     let ahead = zone.local(now.plus_seconds(COUNTED_SKEW_SECONDS));
     if time.second_of_day() <= ahead.time.second_of_day() {
         return ahead.date;
@@ -147,17 +154,17 @@ fn last(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
 ///
 /// # Errors
 /// As [`time`].
-pub fn from(text: &str) -> Result<Time, ValueError> {
-    if text.contains(':') { time(text) } else { crate::values::day(text).map(Time::Day) }
+pub fn range_start(text: &str) -> Result<TimeInput, ValueError> {
+    if text.contains(':') { time(text) } else { crate::values::day(text).map(TimeInput::Day) }
 }
 
 /// Parses the end of a range. A bare date means the end of that day.
 ///
 /// # Errors
 /// As [`time`].
-pub fn until(text: &str) -> Result<Time, ValueError> {
-    match from(text)? {
-        Time::Day(day) => day.plus_days(1).map(Time::Day).ok_or(WRONG),
+pub fn range_end(text: &str) -> Result<TimeInput, ValueError> {
+    match range_start(text)? {
+        TimeInput::Day(day) => day.plus_days(1).map(TimeInput::Day).ok_or(INVALID_DATE_TIME),
         time => Ok(time),
     }
 }
@@ -166,25 +173,25 @@ pub fn until(text: &str) -> Result<Time, ValueError> {
 /// displays it.
 ///
 /// # Errors
-/// As [`from`].
-pub fn from_anywhere(text: &str) -> Result<Moment, ValueError> {
-    from(text)?.at(Zone::CAPITAL)
+/// As [`range_start`].
+pub fn range_start_in_capital(text: &str) -> Result<Moment, ValueError> {
+    range_start(text)?.resolve_in(Zone::CAPITAL)
 }
 
 /// Parses the end of a range that has no location, in Mexico City time.
 ///
 /// # Errors
-/// As [`until`].
-pub fn until_anywhere(text: &str) -> Result<Moment, ValueError> {
-    until(text)?.at(Zone::CAPITAL)
+/// As [`range_end`].
+pub fn range_end_in_capital(text: &str) -> Result<Moment, ValueError> {
+    range_end(text)?.resolve_in(Zone::CAPITAL)
 }
 
 /// Parses a future time. A bare time of day means its next occurrence.
 ///
 /// # Errors
 /// As [`time`].
-pub fn expected(text: &str) -> Result<Time, ValueError> {
-    time(text).or_else(|wrong| clock(text).map(Time::Next).map_err(|_| wrong))
+pub fn expected(text: &str) -> Result<TimeInput, ValueError> {
+    time(text).or_else(|error| time_of_day(text).map(TimeInput::Next).map_err(|_| error))
 }
 
 /// Parses an absolute time, for use where no time zone is known.
@@ -193,20 +200,20 @@ pub fn expected(text: &str) -> Result<Time, ValueError> {
 /// Fails if the text is invalid or is a local time. In that case the error suggests the Mexico City
 /// equivalent.
 pub fn moment(text: &str) -> Result<Moment, ValueError> {
-    time(text)?.near(None)
+    time(text)?.resolve_near(None)
 }
 
 /// Returns the time zone of the main town nearest to a position.
-fn zone_near(near: Near) -> Zone {
+fn zone_near(near: Location) -> Zone {
     let towns =
-        (1..).zip(&STATES).flat_map(|(state, about)| about.towns.iter().map(move |t| (state, t)));
-    let away = |north_e2: i32, west_e2: i32| {
+        (1..).zip(&STATES).flat_map(|(state, info)| info.towns.iter().map(move |t| (state, t)));
+    let distance = |north_e2: i32, west_e2: i32| {
         let north = near.latitude - f64::from(north_e2) / 100.0;
         let east = (near.longitude + f64::from(west_e2) / 100.0) * near.latitude.to_radians().cos();
         (north.powi(2) + east.powi(2)).sqrt()
     };
     let nearest = towns.min_by(|(_, one), (_, other)| {
-        away(one.north_e2, one.west_e2).total_cmp(&away(other.north_e2, other.west_e2))
+        distance(one.north_e2, one.west_e2).total_cmp(&distance(other.north_e2, other.west_e2))
     });
     let code = nearest.map_or(9_015, |(state, town): (u16, _)| state * 1_000 + town.municipality);
     zone_of_municipality(code).unwrap_or(Zone::UTC)
@@ -216,15 +223,15 @@ fn zone_near(near: Near) -> Zone {
 mod tests {
     use super::*;
 
-    const CAPITAL: Near = Near { latitude: 19.43, longitude: -99.13 };
-    const TIJUANA: Near = Near { latitude: 32.5, longitude: -117.0 };
+    const CAPITAL: Location = Location { latitude: 19.43, longitude: -99.13 };
+    const TIJUANA: Location = Location { latitude: 32.5, longitude: -117.0 };
 
     #[test]
     fn local_time_resolves_in_the_zone_of_the_position() {
         #[track_caller]
-        fn check(text: &str, near: Near, expected: &str) {
-            let found = time(text).and_then(|time| time.near(Some(near)));
-            assert_eq!(found.map(rfc3339::format).as_deref(), Ok(expected), "{text}");
+        fn check(text: &str, near: Location, expected: &str) {
+            let actual = time(text).and_then(|time| time.resolve_near(Some(near)));
+            assert_eq!(actual.map(rfc3339::format).as_deref(), Ok(expected), "{text}");
         }
         for text in [
             "2027-01-13T09:00:00-06:00",
@@ -243,46 +250,51 @@ mod tests {
     #[test]
     fn bare_time_of_day_is_its_latest_occurrence() {
         let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a valid timestamp");
-        let day =
-            |text| last(clock(text).expect("a valid time of day"), Zone::CAPITAL, now).to_string();
+        let day = |text| {
+            last_occurrence(time_of_day(text).expect("a valid time of day"), Zone::CAPITAL, now)
+                .to_string()
+        };
         assert_eq!(
             [day("12:19"), day("12:23"), day("12:40")],
             ["2027-01-13", "2027-01-13", "2027-01-12"]
         );
-        assert!(matches!(done("12:23"), Ok(Time::Last(_))));
-        assert_eq!(done("2027-01-13 9:00"), time("2027-01-13 9:00"));
-        assert_eq!(done("soon"), Err(WRONG));
+        assert!(matches!(past("12:23"), Ok(TimeInput::Last(_))));
+        assert_eq!(past("2027-01-13 9:00"), time("2027-01-13 9:00"));
+        assert_eq!(past("soon"), Err(INVALID_DATE_TIME));
     }
 
     #[test]
     fn bare_date_covers_the_whole_day() {
-        let told = |time: Result<Time, ValueError>, place| {
-            time.and_then(|time| time.near(place)).map(rfc3339::format)
+        let resolve = |time: Result<TimeInput, ValueError>, position| {
+            time.and_then(|time| time.resolve_near(position)).map(rfc3339::format)
         };
         let day = "2027-01-05";
-        assert_eq!(told(from(day), Some(TIJUANA)).as_deref(), Ok("2027-01-05T08:00:00Z"));
-        assert_eq!(told(until(day), Some(TIJUANA)).as_deref(), Ok("2027-01-06T08:00:00Z"));
-        assert_eq!(told(from("5 de enero de 2027"), None).as_deref(), Ok("2027-01-05T06:00:00Z"));
-        assert_eq!(until("2027-01-05 9:00"), time("2027-01-05 9:00"));
-        assert!(from("05/01/2027").is_err(), "the date is ambiguous");
+        assert_eq!(resolve(range_start(day), Some(TIJUANA)).as_deref(), Ok("2027-01-05T08:00:00Z"));
+        assert_eq!(resolve(range_end(day), Some(TIJUANA)).as_deref(), Ok("2027-01-06T08:00:00Z"));
+        assert_eq!(
+            resolve(range_start("5 de enero de 2027"), None).as_deref(),
+            Ok("2027-01-05T06:00:00Z")
+        );
+        assert_eq!(range_end("2027-01-05 9:00"), time("2027-01-05 9:00"));
+        assert!(range_start("05/01/2027").is_err(), "the date is ambiguous");
     }
 
     #[test]
     fn ambiguous_time_error_lists_both_readings() {
         #[track_caller]
-        fn check(said: Result<Moment, ValueError>, expected: [&str; 2]) {
-            let told = said.expect_err("the time is ambiguous").texts().es;
-            assert!(expected.iter().all(|reading| told.contains(reading)), "{told}");
+        fn check(result: Result<Moment, ValueError>, expected: [&str; 2]) {
+            let message = result.expect_err("the time is ambiguous").texts().es;
+            assert!(expected.iter().all(|reading| message.contains(reading)), "{message}");
         }
         let both = ["2027-01-05", "2027-05-01"];
-        check(time("05/01/2027 9:00").and_then(|time| time.at(Zone::UTC)), both);
-        let twice = time("2027-11-07 1:30").and_then(|time| time.at(zone_near(TIJUANA)));
+        check(time("05/01/2027 9:00").and_then(|time| time.resolve_in(Zone::UTC)), both);
+        let twice = time("2027-11-07 1:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
         check(twice, ["2027-11-07T01:30:00-07:00", "2027-11-07T01:30:00-08:00"]);
-        let skipped = time("2027-03-14 2:30").and_then(|time| time.at(zone_near(TIJUANA)));
+        let skipped = time("2027-03-14 2:30").and_then(|time| time.resolve_in(zone_near(TIJUANA)));
         check(skipped, ["2027-03-14T03:00:00-07:00", ""]);
         check(moment("2027-01-13 9:00"), ["2027-01-13T09:00:00-06:00", "zona"]);
         for text in ["", "9:00", "soon", "2027-01-13", "2027-01-13 25:00", "2027-01-13 13:00 am"] {
-            assert_eq!(time(text), Err(WRONG), "{text}");
+            assert_eq!(time(text), Err(INVALID_DATE_TIME), "{text}");
         }
     }
 }

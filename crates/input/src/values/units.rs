@@ -1,7 +1,7 @@
 //! Numbers that people type with a unit.
 
 /// The accepted units of a count.
-const COUNTED: [&str; 8] =
+const COUNT_UNITS: [&str; 8] =
     ["cama", "paciente", "persona", "cita", "ficha", "bed", "patient", "slot"];
 
 /// A whole number, with or without thousands separators and a unit: `1,200`, `3 camas`.
@@ -9,7 +9,7 @@ const COUNTED: [&str; 8] =
 pub fn count(text: &str) -> Option<u32> {
     let number = text.trim_end_matches(|letter: char| letter.is_alphabetic() || letter == '.');
     let unit = text[number.len()..].trim_end_matches(['s', 'S', '.']).to_lowercase();
-    let number = if COUNTED.contains(&unit.as_str()) { number.trim_end() } else { text };
+    let number = if COUNT_UNITS.contains(&unit.as_str()) { number.trim_end() } else { text };
     let groups: Vec<_> = number.split([',', ' ']).collect();
     let is_grouped = |first: &str, rest: &[&str]| {
         let is_first = (1..=3).contains(&first.len()) && !first.starts_with('0');

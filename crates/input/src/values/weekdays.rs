@@ -1,7 +1,7 @@
 //! Lists and ranges of weekdays, as people type them.
 
-use crate::plain::plain;
-use crate::values::error::{ValueError, wrong};
+use crate::plain::normalize;
+use crate::values::error::{ValueError, invalid};
 use i18n::t;
 use output::Cell;
 use output::tables;
@@ -9,9 +9,9 @@ use output::tables;
 /// Weekdays by number, where 1 is Monday.
 pub type Days = Vec<i32>;
 
-const NO_DAYS: ValueError = wrong(t!("input-days-written-like-mon"));
+const INVALID_DAYS: ValueError = invalid(t!("input-days-written-like-mon"));
 
-const HOLIDAYS: ValueError = wrong(t!("input-write-only-weekdays"));
+const HOLIDAYS_NOT_ALLOWED: ValueError = invalid(t!("input-write-only-weekdays"));
 
 /// Phrases that stand for a range.
 const PHRASES: [(&str, &str); 13] = [
@@ -40,23 +40,23 @@ const EXCEPTIONS: [&str; 4] = ["excepto", "menos", "salvo", "except"];
 /// # Errors
 /// Fails if a word is not a weekday or is ambiguous.
 pub fn days(text: &str) -> Result<Days, ValueError> {
-    let mut text = plain(&text.replace(['-', '–', '—'], " a ")).to_ascii_lowercase();
+    let mut text = normalize(&text.replace(['-', '–', '—'], " a ")).to_ascii_lowercase();
     if ["festivo", "feriado", "holiday"].iter().any(|word| text.contains(word)) {
-        return Err(HOLIDAYS);
+        return Err(HOLIDAYS_NOT_ALLOWED);
     }
     for (phrase, range) in PHRASES {
         text = text.replace(phrase, range);
     }
     let words: Vec<_> = text.split(' ').filter(|word| !FILLERS.contains(word)).collect();
     let mut parts = words.splitn(2, |word| EXCEPTIONS.contains(word));
-    let mut days = list(parts.next().unwrap_or_default()).ok_or(NO_DAYS)?;
+    let mut days = list(parts.next().unwrap_or_default()).ok_or(INVALID_DAYS)?;
     if let Some(words) = parts.next() {
-        let excepted = list(words).ok_or(NO_DAYS)?;
+        let excepted = list(words).ok_or(INVALID_DAYS)?;
         days.retain(|day| !excepted.contains(day));
     }
     days.sort_unstable();
     days.dedup();
-    if days.is_empty() { Err(NO_DAYS) } else { Ok(days) }
+    if days.is_empty() { Err(INVALID_DAYS) } else { Ok(days) }
 }
 
 /// The days of a list whose items may be ranges.
@@ -101,9 +101,9 @@ fn in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> Option<i
 /// in Spanish calendars.
 pub(crate) fn day(word: &str) -> Option<i32> {
     let word = word.to_ascii_uppercase();
-    let fits = |name| format!("{}S", plain(name)).starts_with(&word);
+    let fits = |name| format!("{}S", normalize(name)).starts_with(&word);
     let named = |number: &i32| match tables::weekday(*number) {
-        Cell::Word { names, .. } => fits(names.texts().es) || fits(names.texts().en),
+        Cell::Label { names, .. } => fits(names.texts().es) || fits(names.texts().en),
         _ => false,
     };
     match (word.as_str(), &(1..=7).filter(named).collect::<Vec<_>>()[..]) {
@@ -145,10 +145,10 @@ mod tests {
     #[test]
     fn ambiguous_or_incomplete_days_are_rejected() {
         for text in ["", "M", "L-M-V", "M y J", "lun-", "-vie", "lun a a vie", "hoy", "diario"] {
-            assert_eq!(days(text), Err(NO_DAYS), "{text}");
+            assert_eq!(days(text), Err(INVALID_DAYS), "{text}");
         }
-        assert_eq!(days("lunes excepto"), Err(NO_DAYS));
-        assert_eq!(days("lunes excepto lunes"), Err(NO_DAYS));
-        assert_eq!(days("sábados, domingos y días festivos"), Err(HOLIDAYS));
+        assert_eq!(days("lunes excepto"), Err(INVALID_DAYS));
+        assert_eq!(days("lunes excepto lunes"), Err(INVALID_DAYS));
+        assert_eq!(days("sábados, domingos y días festivos"), Err(HOLIDAYS_NOT_ALLOWED));
     }
 }

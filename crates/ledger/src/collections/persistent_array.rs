@@ -2,7 +2,7 @@
 //! The published view, the checkpoint and the working state are clones of one another, so readers
 //! and the writer never block each other.
 
-use crate::digest::{Digest, Digestible, stamp};
+use crate::digest::{Digest, Digestible, record_hash};
 use alloc::sync::Arc;
 
 /// Children per branch. Copying a branch updates each child's reference count, which may miss the
@@ -55,7 +55,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
 
     /// Overrides the length, so that limits in the millions can be tested.
     #[cfg(test)]
-    pub const fn pretend(&mut self, len: u64) {
+    pub const fn set_len_for_test(&mut self, len: u64) {
         self.len = len;
     }
 
@@ -69,13 +69,13 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     #[must_use]
     pub fn recomputed_digest(&self) -> Digest {
         self.iter_from(0)
-            .fold(Digest::default(), |sum, (number, record)| sum.plus(stamp(number, record)))
+            .fold(Digest::default(), |sum, (number, record)| sum.plus(record_hash(number, record)))
     }
 
     /// The record with this number.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<&T> {
-        if above::<LEAF>(number, self.height) > 0 {
+        if high_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
         let mut node = self.root.as_deref()?;
@@ -96,15 +96,15 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// # Panics
     /// If the index is occupied, since IDs are never reused.
     pub fn insert(&mut self, number: u64, record: T) {
-        while self.root.is_some() && above::<LEAF>(number, self.height) > 0 {
+        while self.root.is_some() && high_bits::<LEAF>(number, self.height) > 0 {
             self.grow();
         }
         if self.root.is_none() {
-            while above::<LEAF>(number, self.height) > 0 {
+            while high_bits::<LEAF>(number, self.height) > 0 {
                 self.height += 1;
             }
         }
-        self.digest = self.digest.plus(stamp(number, &record));
+        self.digest = self.digest.plus(record_hash(number, &record));
         self.len += 1;
         let mut height = self.height;
         let mut node = self.root.get_or_insert_with(|| Arc::new(Node::empty(height)));
@@ -116,8 +116,8 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
                     node = next.get_or_insert_with(|| Arc::new(Node::empty(height)));
                 }
                 Node::Leaf(records) => {
-                    let was = records[leaf::<LEAF>(number)].replace(record);
-                    assert!(was.is_none(), "record {number} already exists");
+                    let previous = records[leaf::<LEAF>(number)].replace(record);
+                    assert!(previous.is_none(), "record {number} already exists");
                     return;
                 }
             }
@@ -127,14 +127,18 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// Changes a record in place; `None` when there is none with this number.
     pub fn update<R>(&mut self, number: u64, change: impl FnOnce(&mut T) -> R) -> Option<R> {
         let record = find(self.root.as_mut()?, self.height, number)?.as_mut()?;
-        let before = stamp(number, record);
+        let before = record_hash(number, record);
         let result = change(record);
-        self.digest = self.digest.minus(before).plus(stamp(number, record));
+        self.digest = self.digest.minus(before).plus(record_hash(number, record));
         Some(result)
     }
 
     /// Updates only a record's derived fields, so its hash is not recomputed.
-    pub fn derive<R>(&mut self, number: u64, change: impl FnOnce(&mut T) -> R) -> Option<R> {
+    pub fn update_derived<R>(
+        &mut self,
+        number: u64,
+        change: impl FnOnce(&mut T) -> R,
+    ) -> Option<R> {
         Some(change(find(self.root.as_mut()?, self.height, number)?.as_mut()?))
     }
 
@@ -142,7 +146,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     pub fn remove(&mut self, number: u64) -> Option<T> {
         let root = self.root.as_mut()?;
         let record = find(root, self.height, number)?.take()?;
-        self.digest = self.digest.minus(stamp(number, &record));
+        self.digest = self.digest.minus(record_hash(number, &record));
         self.len -= 1;
         if prune(root, self.height, number) {
             self.root = None;
@@ -165,7 +169,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
     /// Returns the first leaf at or after `number`, and the index of that leaf's first position.
     fn leaf_from(&self, number: u64) -> Option<(u64, &[Option<T>; LEAF])> {
         let root = self.root.as_deref()?;
-        if above::<LEAF>(number, self.height) > 0 {
+        if high_bits::<LEAF>(number, self.height) > 0 {
             return None;
         }
         descend(root, self.height, number, 0)
@@ -221,9 +225,9 @@ impl<T, const LEAF: usize> Node<T, LEAF> {
 }
 
 /// Returns the bits of `number` that do not fit in a tree of this height; zero if it fits.
-const fn above<const LEAF: usize>(number: u64, height: u32) -> u64 {
+const fn high_bits<const LEAF: usize>(number: u64, height: u32) -> u64 {
     match (number / LEAF as u64).checked_shr(height * BRANCH_WIDTH.ilog2()) {
-        Some(above) => above,
+        Some(high_bits) => high_bits,
         None => 0,
     }
 }
@@ -234,7 +238,7 @@ const fn capacity<const LEAF: usize>(height: u32) -> u64 {
 }
 
 const fn child<const LEAF: usize>(number: u64, height: u32) -> usize {
-    above::<LEAF>(number, height - 1) as usize % BRANCH_WIDTH
+    high_bits::<LEAF>(number, height - 1) as usize % BRANCH_WIDTH
 }
 
 const fn leaf<const LEAF: usize>(number: u64) -> usize {
@@ -246,7 +250,7 @@ fn find<T: Clone, const LEAF: usize>(
     height: u32,
     number: u64,
 ) -> Option<&mut Option<T>> {
-    if above::<LEAF>(number, height) > 0 {
+    if high_bits::<LEAF>(number, height) > 0 {
         return None;
     }
     let (mut node, mut height) = (root, height);
@@ -339,8 +343,8 @@ mod tests {
                         }
                     }
                     Step::Change(n, v) => {
-                        let was = array.update(n, |old| core::mem::replace(old, v));
-                        prop_assert_eq!(was, map.get_mut(&n).map(|old| core::mem::replace(old, v)));
+                        let previous = array.update(n, |old| core::mem::replace(old, v));
+                        prop_assert_eq!(previous, map.get_mut(&n).map(|old| core::mem::replace(old, v)));
                     }
                     Step::Remove(n) => prop_assert_eq!(array.remove(n), map.remove(&n)),
                     Step::Clone => clones.push((array.clone(), map.clone())),

@@ -4,7 +4,7 @@
 //! It is a radix tree, which random keys keep balanced. Leaves have no spare capacity, so the
 //! memory overhead per record is small.
 
-use crate::digest::{Digest, Digestible, stamp};
+use crate::digest::{Digest, Digestible, record_hash};
 use alloc::sync::Arc;
 
 /// Children of a branch: one for each value of a four-bit digit.
@@ -83,7 +83,7 @@ impl<T: Clone + Digestible> PersistentMap<T> {
     #[must_use]
     pub fn recomputed_digest(&self) -> Digest {
         self.iter_from(0).fold(Digest::default(), |sum, (key, record)| {
-            sum.plus(stamp_of(&key.to_be_bytes(), record))
+            sum.plus(entry_hash(&key.to_be_bytes(), record))
         })
     }
 
@@ -110,7 +110,7 @@ impl<T: Clone + Digestible> PersistentMap<T> {
     /// If the key exists. The caller must check first.
     pub fn insert(&mut self, key: u128, record: T) {
         let entry = Entry { key: key.to_be_bytes(), record };
-        self.digest = self.digest.plus(stamp_of(&entry.key, &entry.record));
+        self.digest = self.digest.plus(entry_hash(&entry.key, &entry.record));
         self.len += 1;
         insert(&mut self.root, key, entry, 0);
     }
@@ -127,9 +127,9 @@ impl<T: Clone + Digestible> PersistentMap<T> {
                 Tree::Leaf(entries) => {
                     let at = position(entries, key, depth).ok()?;
                     let entry = &mut Arc::make_mut(entries)[at];
-                    let before = stamp_of(&entry.key, &entry.record);
+                    let before = entry_hash(&entry.key, &entry.record);
                     let result = change(&mut entry.record);
-                    let after = stamp_of(&entry.key, &entry.record);
+                    let after = entry_hash(&entry.key, &entry.record);
                     self.digest = self.digest.minus(before).plus(after);
                     return Some(result);
                 }
@@ -142,7 +142,7 @@ impl<T: Clone + Digestible> PersistentMap<T> {
     pub fn remove(&mut self, key: u128) -> Option<T> {
         self.get(key)?;
         let record = remove(&mut self.root, key, 0)?;
-        self.digest = self.digest.minus(stamp_of(&key.to_be_bytes(), &record));
+        self.digest = self.digest.minus(entry_hash(&key.to_be_bytes(), &record));
         self.len -= 1;
         Some(record)
     }
@@ -175,8 +175,8 @@ impl<'a, T> Iterator for Iter<'a, T> {
     }
 }
 
-fn stamp_of<T: Digestible>(key: &[u8; 16], record: &T) -> u64 {
-    stamp(0, &(u128::from_be_bytes(*key), record))
+fn entry_hash<T: Digestible>(key: &[u8; 16], record: &T) -> u64 {
+    record_hash(0, &(u128::from_be_bytes(*key), record))
 }
 
 const fn digit(key: u128, depth: u32) -> usize {
@@ -228,9 +228,9 @@ fn split<T: Clone>(entries: &[Entry<T>], depth: u32) -> [Tree<T>; BRANCH_WIDTH] 
     let mut rest = entries;
     core::array::from_fn(|wanted| {
         let same = |entry: &Entry<T>| digit(u128::from_be_bytes(entry.key), depth) == wanted;
-        let (mine, others) = rest.split_at(rest.partition_point(same));
+        let (matching, others) = rest.split_at(rest.partition_point(same));
         rest = others;
-        if mine.is_empty() { Tree::Empty } else { Tree::Leaf(mine.into()) }
+        if matching.is_empty() { Tree::Empty } else { Tree::Leaf(matching.into()) }
     })
 }
 
@@ -326,8 +326,8 @@ mod tests {
                         }
                     }
                     Step::Change(k, v) => {
-                        let was = persistent.update(k, |old| core::mem::replace(old, v));
-                        prop_assert_eq!(was, map.get_mut(&k).map(|old| core::mem::replace(old, v)));
+                        let previous = persistent.update(k, |old| core::mem::replace(old, v));
+                        prop_assert_eq!(previous, map.get_mut(&k).map(|old| core::mem::replace(old, v)));
                     }
                     Step::Remove(k) => prop_assert_eq!(persistent.remove(k), map.remove(&k)),
                     Step::Clone => clones.push((persistent.clone(), map.clone())),

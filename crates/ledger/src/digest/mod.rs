@@ -10,27 +10,27 @@ pub struct Digest(pub u64);
 impl Digest {
     /// Adds a record hash.
     #[must_use]
-    pub const fn plus(self, stamp: u64) -> Self {
-        Self(self.0.wrapping_add(stamp))
+    pub const fn plus(self, hash: u64) -> Self {
+        Self(self.0.wrapping_add(hash))
     }
 
     /// Adds the digest of a table that was introduced in a later version. An empty table leaves the
     /// sum unchanged.
     #[must_use]
-    pub fn plus_some(self, table: Self) -> Self {
-        if table == Self::default() { self } else { self.plus(stamp(1 << 17, &table)) }
+    pub fn plus_if_nonempty(self, table: Self) -> Self {
+        if table == Self::default() { self } else { self.plus(record_hash(1 << 17, &table)) }
     }
 
     /// Subtracts a record hash.
     #[must_use]
-    pub const fn minus(self, stamp: u64) -> Self {
-        Self(self.0.wrapping_sub(stamp))
+    pub const fn minus(self, hash: u64) -> Self {
+        Self(self.0.wrapping_sub(hash))
     }
 }
 
 /// Returns the hash of a record together with its key.
 #[must_use]
-pub fn stamp<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
+pub fn record_hash<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
     let mut digester = Digester(number ^ 0x9e37_79b9_7f4a_7c15);
     record.feed(&mut digester);
     digester.word(0xe703_7ed1_a0b4_28db);
@@ -53,7 +53,7 @@ pub fn stamp<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
 /// | other `alloc` collections | their length, then each entry |
 /// | `imbl` collections | each entry |
 ///
-/// Do not reorder fields or variants. Declare a new field as [`Added`](crate::words::Added).
+/// Do not reorder fields or variants. Declare a new field as [`Since`](crate::words::Since).
 pub trait Digestible {
     /// Feeds this value's words to the digester.
     fn feed(&self, digester: &mut Digester);
@@ -88,31 +88,34 @@ mod tests {
     #[test]
     fn record_hashes_are_stable() {
         // Changing this value changes every digest, and therefore the storage format.
-        assert_eq!(stamp(1, &(7_u64, 3_u8)), 0xb9ea_ac22_932f_de6e);
-        assert_ne!(stamp(1, &7_u64), stamp(2, &7_u64));
-        assert_ne!(stamp(1, &[1_u64, 2]), stamp(1, &[2_u64, 1]));
-        assert_ne!(stamp(1, "a"), stamp(1, "b"));
+        assert_eq!(record_hash(1, &(7_u64, 3_u8)), 0xb9ea_ac22_932f_de6e);
+        assert_ne!(record_hash(1, &7_u64), record_hash(2, &7_u64));
+        assert_ne!(record_hash(1, &[1_u64, 2]), record_hash(1, &[2_u64, 1]));
+        assert_ne!(record_hash(1, "a"), record_hash(1, "b"));
     }
 
     /// Returns the hash of exactly these words.
-    fn of_words(words: &[u64]) -> u64 {
+    fn hash_of_words(words: &[u64]) -> u64 {
         struct Words<'a>(&'a [u64]);
         impl Digestible for Words<'_> {
             fn feed(&self, digester: &mut Digester) {
                 self.0.iter().for_each(|word| digester.word(*word));
             }
         }
-        stamp(0, &Words(words))
+        record_hash(0, &Words(words))
     }
 
     #[test]
     fn standard_types_feed_the_specified_words() {
-        assert_eq!(stamp(0, &(-1_i16, true, 1_u128 << 64)), of_words(&[0xffff, 1, 0, 1]));
-        assert_eq!(stamp(0, &(None::<u8>, Some(7_u8))), of_words(&[0, 1, 7]));
-        assert_eq!(stamp(0, &[1_u32, 2, 3]), of_words(&[3, 2 << 32 | 1, 3, 12]));
-        assert_eq!(stamp(0, &[true, false]), of_words(&[2, 1, 0]));
-        assert_eq!(stamp(0, "ab"), of_words(&[0x6261, 2, 0xff]));
-        assert_eq!(stamp(0, &imbl::OrdSet::unit(5_u8)), of_words(&[5]));
+        assert_eq!(
+            record_hash(0, &(-1_i16, true, 1_u128 << 64)),
+            hash_of_words(&[0xffff, 1, 0, 1])
+        );
+        assert_eq!(record_hash(0, &(None::<u8>, Some(7_u8))), hash_of_words(&[0, 1, 7]));
+        assert_eq!(record_hash(0, &[1_u32, 2, 3]), hash_of_words(&[3, 2 << 32 | 1, 3, 12]));
+        assert_eq!(record_hash(0, &[true, false]), hash_of_words(&[2, 1, 0]));
+        assert_eq!(record_hash(0, "ab"), hash_of_words(&[0x6261, 2, 0xff]));
+        assert_eq!(record_hash(0, &imbl::OrdSet::unit(5_u8)), hash_of_words(&[5]));
     }
 
     #[test]
@@ -129,14 +132,14 @@ mod tests {
             Only(u8),
         }
         let several = (Several::First, Several::Numbered(1), Several::Next { left: 2, right: 3 });
-        assert_eq!(stamp(0, &several), of_words(&[0, 7, 1, 8, 2, 3]));
-        assert_eq!(stamp(0, &Single::Only(4)), of_words(&[4]));
+        assert_eq!(record_hash(0, &several), hash_of_words(&[0, 7, 1, 8, 2, 3]));
+        assert_eq!(record_hash(0, &Single::Only(4)), hash_of_words(&[4]));
     }
 
     #[test]
     fn one_bit_change_flips_many_hash_bits() {
         for bit in 0..64 {
-            let difference = stamp(0, &0_u64) ^ stamp(0, &(1_u64 << bit));
+            let difference = record_hash(0, &0_u64) ^ record_hash(0, &(1_u64 << bit));
             assert!((12..=52).contains(&difference.count_ones()), "bit {bit}: {difference:x}");
         }
     }

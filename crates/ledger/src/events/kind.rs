@@ -2,13 +2,13 @@
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::*;
-use crate::{Crossing, Denial, Referred, Scheduled, Shown};
+use crate::{Crossing, Denial, ReadEvent, ReferralEvent, ScheduleEvent};
 
 /// The kind and data of an event. The discriminants are part of the journal format and are never
 /// reused.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 #[repr(u16)]
-pub enum Happening {
+pub enum EventKind {
     /// An institution was registered or renamed.
     InstitutionPut {
         /// Its code.
@@ -81,7 +81,7 @@ pub enum Happening {
         /// The time grid of its slots.
         shape: AgendaShape,
         /// Set for a weekly agenda.
-        weekly: Added<bool>,
+        weekly: Since<bool>,
     } = 20,
     /// Slots were blocked or unblocked.
     SlotsBlocked {
@@ -122,7 +122,7 @@ pub enum Happening {
         fingerprint: Fingerprint,
     } = 26,
     /// A scheduling event at an appointment service.
-    Scheduled(Scheduled) = 27,
+    Schedule(ScheduleEvent) = 27,
     /// A hold or booking was granted.
     Granted {
         /// The commitment.
@@ -136,7 +136,7 @@ pub enum Happening {
         /// The slot's start time; [`Moment::ZERO`] for a bed.
         start: Moment,
         /// Its position in the group that was granted together.
-        joint: Joint,
+        group: GroupPosition,
         /// Whether it was booked directly, without a hold.
         booked: bool,
         /// Its deadline.
@@ -240,7 +240,7 @@ pub enum Happening {
         /// The person.
         person: PersonId,
         /// Their registration status.
-        standing: Standing,
+        status: PersonStatus,
     } = 50,
     /// An identifier token was linked to a person. The journal omits the token, because it could
     /// not be erased from there.
@@ -281,7 +281,7 @@ pub enum Happening {
         until: Day,
     } = 55,
     /// A batch of an institution's affiliation feed was applied.
-    FeedTaken {
+    FeedApplied {
         /// The institution.
         institution: InstitutionCode,
         /// The batch's sequence number.
@@ -324,7 +324,7 @@ pub enum Happening {
         /// The channel through which it was given.
         channel: Channel,
         /// The evidence that the person agreed.
-        evidence: Added<Evidence>,
+        evidence: Since<Evidence>,
     } = 60,
     /// A consent was countersigned or disputed, or its dispute was closed.
     #[allow(missing_docs, reason = "the field names are self-explanatory")]
@@ -433,7 +433,7 @@ pub enum Happening {
         /// The person concerned.
         person: PersonId,
         /// The attempted action.
-        deed: Deed,
+        action: Action,
         /// The reason for the denial.
         denial: Denial,
         /// The institution concerned, if any.
@@ -445,7 +445,7 @@ pub enum Happening {
         level: FeatureLevel,
     } = 75,
     /// A caller's existing tokens were revoked.
-    LoginsEnded {
+    TokensRevoked {
         /// The caller.
         of: Author,
     } = 76,
@@ -489,9 +489,9 @@ pub enum Happening {
     } = 83,
     /// A bulk export with data about all patients was made.
     #[allow(missing_docs, reason = "the fields are documented on the operation `RecordExport`")]
-    HandedOut { extract: Extract, first: Revision, last: Revision, to: Text<2> } = 84,
+    Exported { kind: ExportKind, first: Revision, last: Revision, to: Text<2> } = 84,
     /// A list of bookings was read, or a reader was given access to it.
-    Shown(Shown) = 85,
+    Read(ReadEvent) = 85,
     /// A referral changed.
     Referral {
         /// The referral.
@@ -499,6 +499,6 @@ pub enum Happening {
         /// The patient, if known.
         person: Option<PersonId>,
         /// The change.
-        step: Referred,
+        event: ReferralEvent,
     } = 100,
 }

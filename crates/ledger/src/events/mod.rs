@@ -6,8 +6,8 @@ pub(crate) mod referral;
 pub(crate) mod schedule;
 pub(crate) mod subject;
 
-pub use crate::events::kind::Happening;
-use crate::model::{Added, Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, Revision};
+pub use crate::events::kind::EventKind;
+use crate::model::{Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, Revision, Since};
 
 /// A journal event. A rejected command has an outcome but no event, except that an attempt without
 /// a legal basis is recorded.
@@ -23,11 +23,11 @@ pub struct Event {
     /// The caller; `None` for automatic events.
     pub author: Option<Author>,
     /// The facility where the caller works, as given in the command.
-    pub office: Added<FacilityId>,
+    pub caller_facility: Since<FacilityId>,
     /// The policy version in force or, if there is none, the one named by the command.
     pub policy: Option<PolicyVersion>,
     /// The kind of event and its data.
-    pub happening: Happening,
+    pub kind: EventKind,
 }
 
 /// The patient and legal basis of cross-institution care.

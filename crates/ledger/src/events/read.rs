@@ -4,7 +4,7 @@ use crate::model::{Calendar, CalendarOwner, FacilityId, Moment, PersonId};
 
 /// A list of bookings was read, or a reader was given access to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
-pub enum Shown {
+pub enum ReadEvent {
     /// The bookings or events of a facility were read.
     ListRead {
         /// The facility.
@@ -21,7 +21,7 @@ pub enum Shown {
     },
 }
 
-impl Shown {
+impl ReadEvent {
     /// Returns the person that the event concerns.
     pub(crate) const fn person(&self) -> Option<PersonId> {
         match self {

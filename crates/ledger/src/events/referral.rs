@@ -1,15 +1,15 @@
 //! Referral events, for watchers and for the journal.
 
 use crate::model::{
-    Basis, CloseReason, CommitmentId, Decision, Ending, FacilityId, Moment, Need, OfferAnswer,
-    OfferKind, Place, RefusalReason, ReturnReason, ServiceId, Stage, Suggestion, Triage,
+    Basis, CloseReason, CommitmentId, Decision, DeclineReason, Ending, FacilityId, Moment, Need,
+    OfferAnswer, OfferKind, Place, ReturnReason, ServiceId, Stage, Suggestion, Triage,
 };
 use alloc::sync::Arc;
 
 /// A change to a referral. The discriminants are part of the journal format and are never reused.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
-pub enum Referred {
+pub enum ReferralEvent {
     /// The referral was requested.
     Requested {
         /// The referring facility; `None` for a self-referral.
@@ -77,9 +77,9 @@ pub enum Referred {
         /// The service.
         service: ServiceId,
         /// The facility's reason.
-        reason: RefusalReason,
+        reason: DeclineReason,
         /// Whether the service had reported free capacity.
-        broken: bool,
+        contradicts_report: bool,
     } = 7,
     /// An offer timed out, lost to another one, or was no longer needed.
     OfferEnded {
@@ -90,7 +90,7 @@ pub enum Referred {
         /// How it ended.
         answer: OfferAnswer,
         /// Whether it timed out although the service had reported free capacity.
-        broken: bool,
+        contradicts_report: bool,
     } = 8,
     /// The referral advanced to a later stage.
     Advanced {
@@ -136,7 +136,7 @@ pub enum Referred {
     } = 14,
 }
 
-impl Referred {
+impl ReferralEvent {
     /// Returns the commitment that the event concerns.
     #[must_use]
     pub const fn commitment(&self) -> Option<CommitmentId> {

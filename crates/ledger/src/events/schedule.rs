@@ -2,14 +2,14 @@
 
 use crate::model::{
     AgendaId, Assignment, CommitmentId, Horizon, Modality, PersonId, ServiceId, Sessions,
-    Timetable, Waiter,
+    Timetable, WaitingEntry,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// A scheduling event at an appointment service.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub enum Scheduled {
+pub enum ScheduleEvent {
     /// The service's schedule was set.
     Put {
         /// The service.
@@ -45,14 +45,14 @@ pub enum Scheduled {
         /// The service.
         service: ServiceId,
         /// The entry.
-        waiter: Waiter,
+        entry: WaitingEntry,
     },
     /// A place was held for a waiting patient.
     PlaceOffered {
         /// The service.
         service: ServiceId,
         /// The entry, including its hold.
-        waiter: Waiter,
+        entry: WaitingEntry,
     },
     /// A patient left the waiting list.
     Left {
@@ -107,14 +107,14 @@ pub enum Scheduled {
     },
 }
 
-impl Scheduled {
+impl ScheduleEvent {
     /// Returns the commitment that the event concerns.
     pub(crate) const fn commitment(&self) -> Option<CommitmentId> {
         match self {
             Self::Attending { commitment }
             | Self::ModalitySet { commitment, .. }
             | Self::Replaced { commitment, .. } => Some(*commitment),
-            Self::PlaceOffered { waiter, .. } => waiter.hold,
+            Self::PlaceOffered { entry, .. } => entry.hold,
             Self::Put { .. }
             | Self::Rolled { .. }
             | Self::SlotsDropped { .. }
@@ -130,7 +130,7 @@ impl Scheduled {
     /// Returns the person that the event concerns.
     pub(crate) const fn person(&self) -> Option<PersonId> {
         match self {
-            Self::Waiting { waiter, .. } | Self::PlaceOffered { waiter, .. } => Some(waiter.person),
+            Self::Waiting { entry, .. } | Self::PlaceOffered { entry, .. } => Some(entry.person),
             Self::Left { person, .. } => Some(*person),
             Self::Put { .. }
             | Self::Rolled { .. }

@@ -1,9 +1,9 @@
 //! The commitment and person that an event concerns. Every new event kind must be classified here.
 
-use crate::events::{Crossing, Happening};
+use crate::events::{Crossing, EventKind};
 use crate::model::{CommitmentId, PersonId};
 
-impl Happening {
+impl EventKind {
     /// Returns the commitment that the event concerns.
     #[must_use]
     pub const fn commitment(&self) -> Option<CommitmentId> {
@@ -23,8 +23,8 @@ impl Happening {
             | Self::EnvelopeAttached { commitment, .. }
             | Self::EnvelopeReleased { commitment, .. }
             | Self::EnvelopeShredded { commitment, .. } => Some(*commitment),
-            Self::Referral { step, .. } => step.commitment(),
-            Self::Scheduled(what) => what.commitment(),
+            Self::Referral { event, .. } => event.commitment(),
+            Self::Schedule(event) => event.commitment(),
             Self::InstitutionPut { .. }
             | Self::FacilityPut { .. }
             | Self::FacilityClosed { .. }
@@ -52,7 +52,7 @@ impl Happening {
             | Self::PersonsMerged { .. }
             | Self::AffiliationChanged { .. }
             | Self::CredentialChanged { .. }
-            | Self::FeedTaken { .. }
+            | Self::FeedApplied { .. }
             | Self::ConsentGranted { .. }
             | Self::ConsentReviewed { .. }
             | Self::ConsentRevoked { .. }
@@ -65,10 +65,10 @@ impl Happening {
             | Self::Justified { .. }
             | Self::JustificationOverdue { .. }
             | Self::PolicyPut { .. }
-            | Self::HandedOut { .. }
-            | Self::Shown(_)
+            | Self::Exported { .. }
+            | Self::Read(_)
             | Self::LevelRaised { .. }
-            | Self::LoginsEnded { .. }
+            | Self::TokensRevoked { .. }
             | Self::Denied { .. }
             | Self::Disclosed { .. } => None,
         }
@@ -82,9 +82,11 @@ impl Happening {
             | Self::Ended { person, .. }
             | Self::Exchanged { person, .. }
             | Self::Referral { person, .. } => *person,
-            Self::Scheduled(what) => what.person(),
-            Self::Represented(one) | Self::RepresentationEnded(one) => Some(one.person),
-            Self::Shown(what) => what.person(),
+            Self::Schedule(event) => event.person(),
+            Self::Represented(representation) | Self::RepresentationEnded(representation) => {
+                Some(representation.person)
+            }
+            Self::Read(event) => event.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
             | Self::PersonRegistered { person, .. }
@@ -137,11 +139,11 @@ impl Happening {
             | Self::Disputed { .. }
             | Self::Corrected { .. }
             | Self::Returned { .. }
-            | Self::FeedTaken { .. }
+            | Self::FeedApplied { .. }
             | Self::PolicyPut { .. }
-            | Self::HandedOut { .. }
+            | Self::Exported { .. }
             | Self::LevelRaised { .. }
-            | Self::LoginsEnded { .. } => None,
+            | Self::TokensRevoked { .. } => None,
         }
     }
 }

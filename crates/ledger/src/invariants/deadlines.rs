@@ -14,30 +14,31 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             continue;
         }
         // Overdue bookings without a deadline stay indexed, so that a later policy can assign one.
-        let waits = commitment.deadline < Moment::MAX || commitment.overdue;
-        if commitment.status == Status::Held && !waits {
-            return Some(Violation::DeadlineLost(Some(id)));
+        let needs_deadline = commitment.deadline < Moment::MAX || commitment.overdue;
+        if commitment.status == Status::Held && !needs_deadline {
+            return Some(Violation::DeadlineIndexMismatch(Some(id)));
         }
         if let Some(person) = commitment.person {
             if !state.owned.contains(&(person, id)) {
-                return Some(Violation::HoldsMisfiled);
+                return Some(Violation::OwnerIndexMismatch);
             }
             owned += 1;
         }
-        if waits && !state.deadlines.contains(&(commitment.deadline, Due::Commitment(id))) {
-            return Some(Violation::DeadlineLost(Some(id)));
+        if needs_deadline && !state.deadlines.contains(&(commitment.deadline, Due::Commitment(id)))
+        {
+            return Some(Violation::DeadlineIndexMismatch(Some(id)));
         }
-        due += usize::from(waits);
-        let undecided = commitment.rare.as_deref().and_then(|rare| rare.undecided);
+        due += usize::from(needs_deadline);
+        let undecided = commitment.extras.as_deref().and_then(|rare| rare.decision_deadline);
         if let Some(deadline) = undecided {
             if !state.deadlines.contains(&(deadline, Due::Undecided(id))) {
-                return Some(Violation::DeadlineLost(Some(id)));
+                return Some(Violation::DeadlineIndexMismatch(Some(id)));
             }
             due += 1;
         }
     }
     if owned != state.owned.len() {
-        return Some(Violation::HoldsMisfiled);
+        return Some(Violation::OwnerIndexMismatch);
     }
     let requests = state.permissions.requests.iter_from(0);
     due += requests
@@ -50,7 +51,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     due += owed.filter(|(_, owed)| !owed.overdue).count();
     let agendas_and_referrals = state.agendas.len() + state.referrals.records.len();
     if due as u64 + agendas_and_referrals != state.deadlines.len() as u64 {
-        return Some(Violation::DeadlineLost(None));
+        return Some(Violation::DeadlineIndexMismatch(None));
     }
-    (ended != state.ended.len()).then_some(Violation::EndedMiscounted)
+    (ended != state.ended.len()).then_some(Violation::EndedQueueMismatch)
 }

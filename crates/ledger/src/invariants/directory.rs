@@ -14,10 +14,10 @@ pub(super) fn check(state: &State) -> Option<Violation> {
         for clues in facility.aliases.iter().map(|a| a.clues).chain([facility.clues]) {
             codes += 1;
             if state.directory.get(&clues) != Some(&id) {
-                return Some(Violation::DirectoryWrong(clues));
+                return Some(Violation::DirectoryMismatch(clues));
             }
         }
     }
     let stray = state.directory.iter().next().map(|(clues, _)| *clues);
-    (codes != state.directory.len()).then_some(Violation::DirectoryWrong(stray?))
+    (codes != state.directory.len()).then_some(Violation::DirectoryMismatch(stray?))
 }

@@ -16,85 +16,99 @@ use core::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Violation {
     /// A ward's index of commitments does not match the commitment records.
-    WardMiscounts(ServiceId),
+    WardMismatch(ServiceId),
     /// An agenda's occupancy does not match the commitment records.
-    AgendaMiscounts(AgendaId),
+    AgendaMismatch(AgendaId),
     /// A service's availability summary does not match the service.
-    VacancyMisfiled(ServiceId),
+    AvailabilityMismatch(ServiceId),
     /// A live commitment is missing from its ward or agenda.
-    Homeless(CommitmentId),
+    UnindexedCommitment(CommitmentId),
     /// The deadline index has an orphaned entry or lacks a required one.
-    DeadlineLost(Option<CommitmentId>),
+    DeadlineIndexMismatch(Option<CommitmentId>),
     /// The index of commitments by person has a missing or extra entry.
-    HoldsMisfiled,
+    OwnerIndexMismatch,
     /// The eviction queue does not match the ended commitments.
-    EndedMiscounted,
+    EndedQueueMismatch,
     /// The directory of facility codes does not match the facility records.
-    DirectoryWrong(Clues),
+    DirectoryMismatch(Clues),
     /// The index of identifier tokens does not match the person records.
-    PeopleMisfiled,
+    LinkIndexMismatch,
     /// A consent, order, consent request or undecided booking is indexed incorrectly.
-    PapersMisfiled,
+    BasisIndexMismatch,
     /// The index of envelopes by person, or their total size, is wrong.
-    EnvelopesMisfiled,
+    EnvelopeIndexMismatch,
     /// A live cross-institution commitment has no valid legal basis.
-    Baseless(CommitmentId),
+    MissingBasis(CommitmentId),
     /// A referral has no timer.
-    ReferralStuck(ReferralId),
+    ReferralWithoutTimer(ReferralId),
     /// A referral's offers are inconsistent.
-    OffersWrong(ReferralId),
+    InconsistentOffers(ReferralId),
     /// A referral and its commitment do not refer to each other, or their states disagree.
-    ReferralAstray(ReferralId),
+    ReferralCommitmentMismatch(ReferralId),
     /// A referral is indexed incorrectly.
-    ReferralsMisfiled,
+    ReferralIndexMismatch,
     /// The eviction order does not match the token revocations.
-    LoginsMisfiled,
+    RevocationIndexMismatch,
     /// The incrementally maintained digest differs from the recomputed one.
-    DigestDrifted {
+    DigestMismatch {
         /// The incrementally maintained digest.
-        kept: Digest,
+        incremental: Digest,
         /// The digest recomputed from the records.
-        records: Digest,
+        recomputed: Digest,
     },
 }
 
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::WardMiscounts(id) => {
+            Self::WardMismatch(id) => {
                 write!(f, "the ward of service {id} does not match its commitments")
             }
-            Self::AgendaMiscounts(id) => write!(f, "agenda {id} does not match its commitments"),
-            Self::VacancyMisfiled(id) => {
+            Self::AgendaMismatch(id) => write!(f, "agenda {id} does not match its commitments"),
+            Self::AvailabilityMismatch(id) => {
                 write!(f, "the availability summary of service {id} is wrong")
             }
-            Self::Homeless(id) => write!(f, "commitment {id} is missing from its ward or agenda"),
-            Self::DeadlineLost(Some(id)) => {
+            Self::UnindexedCommitment(id) => {
+                write!(f, "commitment {id} is missing from its ward or agenda")
+            }
+            Self::DeadlineIndexMismatch(Some(id)) => {
                 write!(f, "commitment {id} is missing from the deadline index")
             }
-            Self::DeadlineLost(None) => {
+            Self::DeadlineIndexMismatch(None) => {
                 f.write_str("the deadline index has an orphaned or missing entry")
             }
-            Self::HoldsMisfiled => {
+            Self::OwnerIndexMismatch => {
                 f.write_str("the index of commitments by person is inconsistent")
             }
-            Self::EndedMiscounted => {
+            Self::EndedQueueMismatch => {
                 f.write_str("the eviction queue does not match the ended commitments")
             }
-            Self::DirectoryWrong(clues) => {
+            Self::DirectoryMismatch(clues) => {
                 write!(f, "the directory entry of facility code {clues} is wrong")
             }
-            Self::PeopleMisfiled => f.write_str("the index of identifier tokens is inconsistent"),
-            Self::PapersMisfiled => f.write_str("the index of legal bases is inconsistent"),
-            Self::EnvelopesMisfiled => f.write_str("the index of envelopes is inconsistent"),
-            Self::Baseless(id) => write!(f, "commitment {id} has no valid legal basis"),
-            Self::ReferralStuck(id) => write!(f, "referral {id} has no timer"),
-            Self::OffersWrong(id) => write!(f, "the offers of referral {id} are inconsistent"),
-            Self::ReferralAstray(id) => write!(f, "referral {id} and its commitment disagree"),
-            Self::ReferralsMisfiled => f.write_str("the index of referrals is inconsistent"),
-            Self::LoginsMisfiled => f.write_str("the index of token revocations is inconsistent"),
-            Self::DigestDrifted { kept, records } => {
-                write!(f, "the digest is {:x}, but recomputing it gives {:x}", kept.0, records.0)
+            Self::LinkIndexMismatch => {
+                f.write_str("the index of identifier tokens is inconsistent")
+            }
+            Self::BasisIndexMismatch => f.write_str("the index of legal bases is inconsistent"),
+            Self::EnvelopeIndexMismatch => f.write_str("the index of envelopes is inconsistent"),
+            Self::MissingBasis(id) => write!(f, "commitment {id} has no valid legal basis"),
+            Self::ReferralWithoutTimer(id) => write!(f, "referral {id} has no timer"),
+            Self::InconsistentOffers(id) => {
+                write!(f, "the offers of referral {id} are inconsistent")
+            }
+            Self::ReferralCommitmentMismatch(id) => {
+                write!(f, "referral {id} and its commitment disagree")
+            }
+            Self::ReferralIndexMismatch => f.write_str("the index of referrals is inconsistent"),
+            Self::RevocationIndexMismatch => {
+                f.write_str("the index of token revocations is inconsistent")
+            }
+            Self::DigestMismatch { incremental, recomputed } => {
+                write!(
+                    f,
+                    "the digest is {:x}, but recomputing it gives {:x}",
+                    incremental.0, recomputed.0
+                )
             }
         }
     }
@@ -109,9 +123,12 @@ pub(crate) fn first_violation(state: &State) -> Option<Violation> {
         .or_else(|| directory::check(state))
         .or_else(|| permissions::check(state))
         .or_else(|| referrals::check(state))
-        .or_else(|| (!state.logins.is_filed()).then_some(Violation::LoginsMisfiled))
         .or_else(|| {
-            let (kept, records) = (state.digest(), state.recomputed_digest());
-            (kept != records).then_some(Violation::DigestDrifted { kept, records })
+            (!state.revocations.is_consistent()).then_some(Violation::RevocationIndexMismatch)
+        })
+        .or_else(|| {
+            let (incremental, recomputed) = (state.digest(), state.recomputed_digest());
+            (incremental != recomputed)
+                .then_some(Violation::DigestMismatch { incremental, recomputed })
         })
 }

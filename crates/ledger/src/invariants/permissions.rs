@@ -2,44 +2,48 @@
 
 use super::Violation;
 use crate::model::{BasisKind, CommitmentId, ConsentId, ConsentRequestId, Moment, OrderId, Status};
-use crate::state::{Paper, State};
+use crate::state::{BasisRecord, State};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
-    if !state.people.is_sound() {
-        return Some(Violation::PeopleMisfiled);
+    if !state.people.is_consistent() {
+        return Some(Violation::LinkIndexMismatch);
     }
-    papers(state).or_else(|| bases(state)).or_else(|| envelopes(state))
+    basis_index(state).or_else(|| bases(state)).or_else(|| envelopes(state))
 }
 
 /// Checks that every envelope is indexed by its patient, so that erasure finds it.
 fn envelopes(state: &State) -> Option<Violation> {
     let (mut count, mut bytes) = (0, 0);
-    let filed = state.envelopes.iter_from(0).all(|(number, envelope)| {
+    let indexed = state.envelopes.iter_from(0).all(|(number, envelope)| {
         (count, bytes) = (count + 1, bytes + envelope.sealed.bytes().len() as u64);
         let commitment = state.commitments.get(number);
         let person = commitment.and_then(|commitment| commitment.person);
-        person.is_some_and(|person| state.enveloped.contains(&(person, CommitmentId(number))))
+        person.is_some_and(|person| {
+            state.envelopes_by_person.contains(&(person, CommitmentId(number)))
+        })
     });
-    let sound = filed && count == state.enveloped.len() && bytes == state.envelope_bytes;
-    (!sound).then_some(Violation::EnvelopesMisfiled)
+    let consistent =
+        indexed && count == state.envelopes_by_person.len() && bytes == state.envelope_bytes;
+    (!consistent).then_some(Violation::EnvelopeIndexMismatch)
 }
 
-fn papers(state: &State) -> Option<Violation> {
+fn basis_index(state: &State) -> Option<Violation> {
     let permissions = &state.permissions;
     let consents = permissions.consents.iter_from(0);
-    let consents = consents.map(|(number, c)| (c.person, Paper::Consent(ConsentId(number))));
+    let consents = consents.map(|(number, c)| (c.person, BasisRecord::Consent(ConsentId(number))));
     let orders = permissions.orders.iter_from(0);
-    let orders = orders.map(|(number, o)| (o.person, Paper::Order(OrderId(number))));
+    let orders = orders.map(|(number, o)| (o.person, BasisRecord::Order(OrderId(number))));
     let requests = permissions.requests.iter_from(0);
-    let requests = requests.map(|(n, r)| (r.person, Paper::Request(ConsentRequestId(n))));
+    let requests = requests.map(|(n, r)| (r.person, BasisRecord::Request(ConsentRequestId(n))));
     let mut count = 0;
-    let filed = consents.chain(orders).chain(requests).all(|paper| {
+    let indexed = consents.chain(orders).chain(requests).all(|entry| {
         count += 1;
-        permissions.papers.contains(paper.0, paper.1)
+        permissions.by_person.contains(entry.0, entry.1)
     });
     let disputed = permissions.consents.iter_from(0).filter(|(_, c)| c.has_open_dispute());
     let listed = disputed.map(|(number, _)| number).eq(permissions.disputed.iter().map(|id| id.0));
-    (!filed || !listed || count != permissions.papers.len()).then_some(Violation::PapersMisfiled)
+    (!indexed || !listed || count != permissions.by_person.len())
+        .then_some(Violation::BasisIndexMismatch)
 }
 
 /// Checks that every live cross-institution commitment has an existing basis. A revoked basis is
@@ -47,37 +51,38 @@ fn papers(state: &State) -> Option<Violation> {
 /// under them.
 fn bases(state: &State) -> Option<Violation> {
     let permissions = &state.permissions;
-    let (mut resting, mut waiting) = (0, 0);
+    let (mut dependent_count, mut undecided_count) = (0, 0);
     for (number, commitment) in state.commitments.iter_from(0) {
         let id = CommitmentId(number);
         if !commitment.status.is_live() {
             continue;
         }
-        let undecided = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());
-        waiting += usize::from(undecided);
-        let filed = commitment.person.is_some_and(|p| permissions.undecided.contains(&(p, id)));
-        if undecided != filed {
-            return Some(Violation::PapersMisfiled);
+        let undecided =
+            commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+        undecided_count += usize::from(undecided);
+        let indexed = commitment.person.is_some_and(|p| permissions.undecided.contains(&(p, id)));
+        if undecided != indexed {
+            return Some(Violation::BasisIndexMismatch);
         }
         let Some(basis) = commitment.basis() else { continue };
-        resting += 1;
-        let excused = undecided || commitment.status == Status::Arrived;
-        let there = match basis.kind {
+        dependent_count += 1;
+        let may_be_revoked = undecided || commitment.status == Status::Arrived;
+        let basis_exists = match basis.kind {
             BasisKind::Consent => permissions
                 .consents
                 .get(basis.reference)
-                .is_some_and(|consent| consent.revoked == Moment::ZERO || excused),
-            BasisKind::JudicialOrder => permissions
-                .orders
-                .get(basis.reference)
-                .is_some_and(|o| o.countersigned.is_some() && (o.ended == Moment::ZERO || excused)),
+                .is_some_and(|consent| consent.revoked == Moment::ZERO || may_be_revoked),
+            BasisKind::JudicialOrder => permissions.orders.get(basis.reference).is_some_and(|o| {
+                o.countersigned_by.is_some() && (o.ended == Moment::ZERO || may_be_revoked)
+            }),
             BasisKind::ConsentRequest => commitment.status == Status::Held,
             BasisKind::Emergency | BasisKind::Kept => true,
         };
-        if !there || !permissions.resting.contains(id, basis) {
-            return Some(Violation::Baseless(id));
+        if !basis_exists || !permissions.dependents.contains(id, basis) {
+            return Some(Violation::MissingBasis(id));
         }
     }
-    let more = resting != permissions.resting.len() || waiting != permissions.undecided.len();
-    more.then_some(Violation::PapersMisfiled)
+    let has_extra = dependent_count != permissions.dependents.len()
+        || undecided_count != permissions.undecided.len();
+    has_extra.then_some(Violation::BasisIndexMismatch)
 }

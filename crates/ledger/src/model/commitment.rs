@@ -1,6 +1,6 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
-use super::added::Added;
+use super::added::Since;
 use super::catalogue::remote::Modality;
 use super::cluster::author::Author;
 use super::consent::basis::{Basis, BasisKind};
@@ -73,7 +73,7 @@ numbered!(Ending:
 /// A commitment's position in the group granted by one command. The members have consecutive IDs
 /// and are confirmed, released and cancelled together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
-pub struct Joint {
+pub struct GroupPosition {
     /// Zero-based index in the group.
     pub index: u8,
     /// Size of the group, at least 1.
@@ -90,7 +90,7 @@ pub struct Commitment {
     /// Its lifecycle status.
     pub status: Status,
     /// Its position in the group that was granted together.
-    pub joint: Joint,
+    pub group: GroupPosition,
     /// Whether this is a bed booking whose patient is late. It still uses capacity.
     pub overdue: bool,
     /// The fencing token: the revision of the last grant or extension. A confirmation must present
@@ -110,12 +110,12 @@ pub struct Commitment {
     pub author: Option<Author>,
     /// Rarely used fields. They are stored separately to keep the common case small, and shared so
     /// that cloning a tree leaf does not copy them.
-    pub rare: Option<Arc<Rare>>,
+    pub extras: Option<Arc<CommitmentExtras>>,
 }
 
 /// The rarely used fields of a commitment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct Rare {
+pub struct CommitmentExtras {
     /// The legal basis for cross-institution care.
     pub basis: Option<Basis>,
     /// The reason why it was granted over capacity.
@@ -126,49 +126,49 @@ pub struct Rare {
     pub transferred_from: Option<CommitmentId>,
     /// The deadline for the patient to keep or release the booking. Set when its legal basis was
     /// lost or, if it has none, when the patient's coverage ends before the day of the visit.
-    pub undecided: Option<Moment>,
+    pub decision_deadline: Option<Moment>,
     /// The referral that depends on it.
     pub referral: Option<ReferralId>,
     /// The time at which the patient arrived at the bed. An earlier bed count does not include
     /// them.
-    pub arrived: Added<Moment>,
+    pub arrived: Since<Moment>,
     /// The time at which the patient's arrival closed referrals, so that a correction can reopen
     /// them.
-    pub settled: Added<Moment>,
+    pub referrals_closed_at: Since<Moment>,
     /// The time at which the patient confirmed attendance.
-    pub attending: Added<Moment>,
+    pub attendance_confirmed_at: Since<Moment>,
     /// The teleconsultation's modality, if it was changed.
-    pub modality: Added<Modality>,
+    pub modality: Since<Modality>,
     /// The series it belongs to, identified by the original number of the first visit.
-    pub series: Added<CommitmentId>,
+    pub series: Since<CommitmentId>,
     /// The booking that replaced it when it was moved.
-    pub successor: Added<CommitmentId>,
+    pub successor: Since<CommitmentId>,
 }
 
 impl Commitment {
     /// Returns the IDs of all commitments in this one's group, including itself.
-    pub fn joined(&self, id: CommitmentId) -> impl Iterator<Item = CommitmentId> + use<> {
-        let first = id.0.saturating_sub(u64::from(self.joint.index));
-        (first..first + u64::from(self.joint.count)).map(CommitmentId)
+    pub fn group_ids(&self, id: CommitmentId) -> impl Iterator<Item = CommitmentId> + use<> {
+        let first = id.0.saturating_sub(u64::from(self.group.index));
+        (first..first + u64::from(self.group.count)).map(CommitmentId)
     }
 
     /// Returns the rarely used fields for modification, creating them if needed.
-    pub fn rare_mut(&mut self) -> &mut Rare {
-        Arc::make_mut(self.rare.get_or_insert_default())
+    pub fn extras_mut(&mut self) -> &mut CommitmentExtras {
+        Arc::make_mut(self.extras.get_or_insert_default())
     }
 
     /// Returns its legal basis, if any.
     #[must_use]
     pub fn basis(&self) -> Option<&Basis> {
-        self.rare.as_deref().and_then(|rare| rare.basis.as_ref())
+        self.extras.as_deref().and_then(|extras| extras.basis.as_ref())
     }
 
     /// Returns its legal basis if that is still in force. A booking that awaits the patient's
     /// decision has lost its basis.
     #[must_use]
-    pub fn carried_by(&self) -> Option<&Basis> {
-        let rare = self.rare.as_deref().filter(|rare| rare.undecided.is_none());
-        rare.and_then(|rare| rare.basis.as_ref())
+    pub fn effective_basis(&self) -> Option<&Basis> {
+        let extras = self.extras.as_deref().filter(|extras| extras.decision_deadline.is_none());
+        extras.and_then(|extras| extras.basis.as_ref())
     }
 
     /// The legal basis that a booking takes along when it moves: an emergency continues, and a
@@ -176,37 +176,37 @@ impl Commitment {
     #[must_use]
     pub fn basis_for_move(&self) -> Option<Basis> {
         let moves = |basis: &Basis| matches!(basis.kind, BasisKind::Emergency | BasisKind::Consent);
-        self.carried_by().copied().filter(moves)
+        self.effective_basis().copied().filter(moves)
     }
 
     /// Whether it was granted over capacity.
     #[must_use]
-    pub fn is_beyond_room(&self) -> bool {
-        self.rare.as_deref().is_some_and(|rare| rare.overcapacity.is_some())
+    pub fn is_overcapacity(&self) -> bool {
+        self.extras.as_deref().is_some_and(|extras| extras.overcapacity.is_some())
     }
 
     /// Whether the patient is known to have arrived by `moment`.
     #[must_use]
-    pub fn was_there(&self, moment: Moment) -> bool {
-        let arrived = self.rare.as_deref().and_then(|rare| rare.arrived.0);
+    pub fn had_arrived_by(&self, moment: Moment) -> bool {
+        let arrived = self.extras.as_deref().and_then(|extras| extras.arrived.0);
         self.status == Status::Arrived && arrived.is_none_or(|arrived| arrived <= moment)
     }
 
     /// Returns the teleconsultation's modality, if it was changed.
     #[must_use]
     pub fn modality(&self) -> Option<Modality> {
-        self.rare.as_deref().and_then(|rare| rare.modality.0)
+        self.extras.as_deref().and_then(|extras| extras.modality.0)
     }
 
     /// The series it belongs to.
     #[must_use]
     pub fn series(&self) -> Option<CommitmentId> {
-        self.rare.as_deref().and_then(|rare| rare.series.0)
+        self.extras.as_deref().and_then(|extras| extras.series.0)
     }
 
     /// Returns the referral that depends on it, if any.
     #[must_use]
     pub fn referral(&self) -> Option<ReferralId> {
-        self.rare.as_deref().and_then(|rare| rare.referral)
+        self.extras.as_deref().and_then(|extras| extras.referral)
     }
 }

@@ -28,7 +28,7 @@ impl Day {
 
     /// Returns the time at which the day starts.
     #[must_use]
-    pub const fn begins(self) -> Moment {
+    pub const fn start(self) -> Moment {
         Moment::from_seconds((EPOCH_DAYS + self.0 as u64) * 86_400 + BEHIND_UTC_SECONDS)
     }
 }
@@ -48,7 +48,7 @@ mod tests {
         // 2026-04-13T06:00:00Z is midnight in Mexico City.
         let midnight = Moment::from_seconds(1_776_060_000);
         assert_eq!(Day::of(midnight), Day(9_599));
-        assert_eq!(Day(9_599).begins(), midnight);
+        assert_eq!(Day(9_599).start(), midnight);
         assert_eq!(Day::of(Moment::from_seconds(1_776_059_999)), Day(9_598));
         assert_eq!(Day::of(Moment::ZERO), Day(0));
         assert_eq!(Day::of(Moment::MAX), Day::MAX);

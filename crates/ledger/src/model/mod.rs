@@ -15,28 +15,30 @@ pub(crate) mod referrals;
 pub(crate) mod schedules;
 mod text;
 
-pub use added::Added;
+pub use added::Since;
 pub use beds::need::{Need, NeedKind};
-pub use beds::vacancy::Vacancy;
-pub use beds::ward::{BedCount, Claim, Registered, Statement, Ward};
+pub use beds::vacancy::AvailabilitySummary;
+pub use beds::ward::{BedCount, ExcessClaim, Registered, Ward, WardReport};
 pub use catalogue::clues::{Clues, CluesError};
 pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
 pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
 pub use catalogue::remote::{Contact, Modality};
 pub use catalogue::service::{
     Acceptance, AgeGroup, BedArea, BedType, Intake, Service, ServiceClass, ServiceCode,
-    ServiceKind, ServiceProfile, ServiceStatus, Sex, Specialty, Trust,
+    ServiceKind, ServiceProfile, ServiceStatus, Sex, Specialty, Unreliability,
 };
-pub use cluster::author::{Author, Presence, Role, Roles};
+pub use cluster::author::{Author, CallerContext, Role, Roles};
 pub use cluster::feature_level::{Feature, FeatureLevel};
 pub use cluster::request::{RequestId, is_uuid_v7, uuid_millis};
 pub use cluster::restoration::Restoration;
-pub use commitment::{Commitment, Ending, Joint, Place, Rare, Status};
-pub use consent::basis::{Basis, BasisKind, Deed, Deeds, Extract, Purpose, Purposes, Triage};
+pub use commitment::{Commitment, CommitmentExtras, Ending, GroupPosition, Place, Status};
+pub use consent::basis::{
+    Action, Actions, Basis, BasisKind, ExportKind, Purpose, Purposes, Triage,
+};
 pub use consent::evidence::{Attestation, ConsentDispute, ConsentReview, Evidence, EvidenceRules};
 pub use consent::policy::{Cohort, Feeders, JournalDays, Policy, Rule};
 pub use consent::records::{
-    Channel, Consent, ConsentRequest, Disposal, Justification, JustificationReason, Order, Scope,
+    Channel, Consent, ConsentRequest, Disposition, Justification, JustificationReason, Order, Scope,
 };
 pub use day::Day;
 pub use ids::{
@@ -46,28 +48,28 @@ pub use ids::{
 pub use moment::{Moment, Revision};
 pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
 pub use people::person::{
-    Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonId, RarePerson,
-    Standing,
+    Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonExtras, PersonId,
+    PersonStatus,
 };
 pub use people::representation::{Representation, RepresentationKind, Representatives};
-pub use referrals::decision::{Decision, Excluded, Row};
-pub use referrals::offer::{Offer, OfferAnswer, OfferKind, RefusalReason};
-pub use referrals::reach::Reach;
-pub(crate) use referrals::referral::Clocks;
+pub use referrals::decision::{Decision, Excluded, RankedCandidate};
+pub use referrals::offer::{DeclineReason, Offer, OfferAnswer, OfferKind};
+pub use referrals::reach::SearchRadius;
+pub(crate) use referrals::referral::StageTimeouts;
 pub use referrals::referral::{Referral, Suggestion};
 pub use referrals::routing::{Detour, Routing};
 pub use referrals::stage::{CloseReason, ReturnReason, Stage};
 pub use referrals::times::{
     ByTriage, InstitutionTimes, Overcapacity, QUEUE_HEAD_START, ReferralTimes,
 };
-pub use referrals::turn::Turn;
-pub use schedules::agenda::{Agenda, AgendaShape, Dropped, SlotList};
+pub use referrals::turn::QueuePriority;
+pub use schedules::agenda::{Agenda, AgendaShape, DroppedSlots, SlotList};
 pub use schedules::attendance::Attendance;
 pub use schedules::calendar::{Calendar, CalendarOwner};
 pub use schedules::opening::Opening;
 pub use schedules::quota::{Booker, Quota, Quotas, Session, Sessions, Weekly};
 pub use schedules::schedule::{Closure, Horizon, Offset, Schedule, Shift, Timetable};
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
-pub use schedules::taken::Taken;
-pub use schedules::waiting::{Waiter, WaitingList};
+pub use schedules::taken::Occupancy;
+pub use schedules::waiting::{WaitingEntry, WaitingList};
 pub use text::{Text, TextError};

@@ -1,7 +1,9 @@
 //! Commands, which the log carries: an operation with its caller, deadline and request ID.
 
-use crate::model::{Author, Feature, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
-pub use crate::operations::table::Act;
+use crate::model::{
+    Author, CallerContext, Feature, FeatureLevel, Moment, PolicyVersion, RequestId,
+};
+pub use crate::operations::table::Operation;
 
 /// A self-contained command. The ledger needs no external data to apply it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,24 +16,24 @@ pub struct Command {
     /// The caller; `None` if anonymous.
     pub author: Option<Author>,
     /// The caller's facility and the person on whose behalf they act.
-    pub presence: Presence,
+    pub caller: CallerContext,
     /// The policy version that the sender assumed.
     pub policy: Option<PolicyVersion>,
     /// The requested operation.
-    pub act: Act,
+    pub operation: Operation,
 }
 
 impl Command {
     /// Creates an anonymous command without an idempotency key or deadline.
     #[must_use]
-    pub const fn natural(act: Act) -> Self {
+    pub const fn unkeyed(operation: Operation) -> Self {
         Self {
             request: RequestId::Natural,
             not_after: Moment::ZERO,
             author: None,
-            presence: Presence::NONE,
+            caller: CallerContext::NONE,
             policy: None,
-            act,
+            operation,
         }
     }
 
@@ -39,19 +41,19 @@ impl Command {
     /// the caller context's.
     #[must_use]
     pub fn level(&self) -> FeatureLevel {
-        let said = match self.presence {
-            Presence::NONE => FeatureLevel::FIRST,
-            said if said.representative.0.is_some() => Feature::Representatives.level(),
+        let context = match self.caller {
+            CallerContext::NONE => FeatureLevel::FIRST,
+            context if context.representative.0.is_some() => Feature::Representatives.level(),
             _ => Feature::OwnershipChecks.level(),
         };
-        self.act.level().max(said)
+        self.operation.level().max(context)
     }
 
-    /// Returns the feature level that this command needs, if it is above `in_force`. Raising the
+    /// Returns the feature level that this command needs, if it is above `enabled`. Raising the
     /// level is exempt, because all members are checked before it is proposed.
     #[must_use]
-    pub fn waits_for(&self, in_force: FeatureLevel) -> Option<FeatureLevel> {
+    pub fn missing_level(&self, enabled: FeatureLevel) -> Option<FeatureLevel> {
         let level = self.level();
-        (level > in_force && !matches!(self.act, Act::RaiseLevel(_))).then_some(level)
+        (level > enabled && !matches!(self.operation, Operation::RaiseLevel(_))).then_some(level)
     }
 }

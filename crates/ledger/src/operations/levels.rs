@@ -3,9 +3,9 @@
 
 use super::PutSchedule;
 use crate::model::{Ending, Feature, FeatureLevel};
-use crate::operations::command::Act;
+use crate::operations::command::Operation;
 
-impl Act {
+impl Operation {
     /// Returns the feature level needed to decode this operation: the one in the operation table,
     /// or that of a newer field if it is set:
     ///
@@ -15,59 +15,67 @@ impl Act {
     #[must_use]
     pub fn level(&self) -> FeatureLevel {
         match self {
-            Self::RaiseLevel(act) => act.to,
-            Self::GrantConsent(act) if act.evidence.0.is_some() => Feature::ConsentEvidence.level(),
-            Self::AnswerConsentRequest(act) if act.evidence.0.is_some() => {
+            Self::RaiseLevel(operation) => operation.to,
+            Self::GrantConsent(operation) if operation.evidence.0.is_some() => {
                 Feature::ConsentEvidence.level()
             }
-            Self::PutPolicy(act) if act.policy.evidence.0.is_some() => {
+            Self::AnswerConsentRequest(operation) if operation.evidence.0.is_some() => {
                 Feature::ConsentEvidence.level()
             }
-            Self::PutPolicy(act) if act.policy.feeders.0.is_some() => {
+            Self::PutPolicy(operation) if operation.policy.evidence.0.is_some() => {
+                Feature::ConsentEvidence.level()
+            }
+            Self::PutPolicy(operation) if operation.policy.feeders.0.is_some() => {
                 Feature::AffiliationFeeders.level()
             }
-            Self::Report(act) if act.counted.0.is_some() => Feature::BedCounts.level(),
-            Self::Hold(act) if act.another.0.is_some() => Feature::PatientConflicts.level(),
-            Self::PutInstitution(act) if act.institution.holidays.0.is_some() => {
+            Self::Report(operation) if operation.counted.0.is_some() => Feature::BedCounts.level(),
+            Self::Hold(operation) if operation.allow_conflict.0.is_some() => {
+                Feature::PatientConflicts.level()
+            }
+            Self::PutInstitution(operation) if operation.institution.holidays.0.is_some() => {
                 Feature::InstitutionHolidays.level()
             }
-            Self::PutFacility(act) if act.profile.address.0.is_some() => {
+            Self::PutFacility(operation) if operation.profile.address.0.is_some() => {
                 Feature::FacilityAddresses.level()
             }
-            Self::Correct(act) if act.ended == Some(Ending::Cancelled) => {
+            Self::Correct(operation) if operation.ended == Some(Ending::Cancelled) => {
                 Feature::CancellationUndo.level()
             }
-            Self::BookSeries(act) if act.practitioner.0.is_some() => {
+            Self::BookSeries(operation) if operation.practitioner.0.is_some() => {
                 Feature::PractitionerResources.level()
             }
-            Self::PutSchedule(act)
-                if act.timetable.staffed.0.is_some() || act.layout().is_staffed() =>
+            Self::PutSchedule(operation)
+                if operation.timetable.staffed.0.is_some() || operation.layout().is_staffed() =>
             {
                 Feature::PractitionerResources.level()
             }
-            Self::RollSchedule(act) if act.layout().is_staffed() => {
+            Self::RollSchedule(operation) if operation.layout().is_staffed() => {
                 Feature::PractitionerResources.level()
             }
-            Self::PutSchedule(act) if names_a_practitioner(act) => {
+            Self::PutSchedule(operation) if names_a_practitioner(operation) => {
                 Feature::ShiftPractitioners.level()
             }
-            Self::PutSchedule(act) if says_more_than_hours(act) => Feature::Quotas.level(),
-            Self::RollSchedule(act) if act.sessions.0.is_some() => Feature::Quotas.level(),
-            _ => self.listed().1,
+            Self::PutSchedule(operation) if uses_quota_features(operation) => {
+                Feature::Quotas.level()
+            }
+            Self::RollSchedule(operation) if operation.sessions.0.is_some() => {
+                Feature::Quotas.level()
+            }
+            _ => self.table_row().1,
         }
     }
 }
 
-fn says_more_than_hours(act: &PutSchedule) -> bool {
-    let said = &act.timetable.schedule;
-    act.sessions.0.is_some()
-        || said.overbooking.0.is_some()
-        || said.contact.0.is_some()
-        || said.shifts.iter().chain(&said.extras).any(|shift| shift.quotas.0.is_some())
+fn uses_quota_features(operation: &PutSchedule) -> bool {
+    let schedule = &operation.timetable.schedule;
+    operation.sessions.0.is_some()
+        || schedule.overbooking.0.is_some()
+        || schedule.contact.0.is_some()
+        || schedule.shifts.iter().chain(&schedule.extras).any(|shift| shift.quotas.0.is_some())
 }
 
-fn names_a_practitioner(act: &PutSchedule) -> bool {
-    let said = &act.timetable.schedule;
-    said.shifts.iter().chain(&said.extras).any(|shift| shift.practitioner.0.is_some())
-        || said.closures.iter().any(|closure| closure.practitioner.0.is_some())
+fn names_a_practitioner(operation: &PutSchedule) -> bool {
+    let schedule = &operation.timetable.schedule;
+    schedule.shifts.iter().chain(&schedule.extras).any(|shift| shift.practitioner.0.is_some())
+        || schedule.closures.iter().any(|closure| closure.practitioner.0.is_some())
 }

@@ -1,10 +1,10 @@
 //! Raise the feature level.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::FeatureLevel;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Enables a feature level and all features up to it. The level never decreases. The proposer must
 /// have checked that every member supports it.
@@ -16,13 +16,13 @@ pub struct RaiseLevel {
 
 impl RaiseLevel {
     /// Changes nothing if this level or a higher one is already enabled. Rejections:
-    /// [`Refusal::RoleMissing`].
+    /// [`Rejection::RoleMissing`].
     ///
     /// # Panics
     /// If this binary does not support the level. The node must stop rather than apply older rules
     /// than the others.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        if self.to <= step.state.level {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if self.to <= context.state.level {
             return Ok(Done::Plain);
         }
         assert!(
@@ -30,8 +30,8 @@ impl RaiseLevel {
             "this binary must support the raised feature level"
         );
 
-        step.state.level = self.to;
-        step.happened(None, Happening::LevelRaised { level: self.to });
+        context.state.level = self.to;
+        context.emit(None, EventKind::LevelRaised { level: self.to });
         Ok(Done::Plain)
     }
 }

@@ -5,47 +5,53 @@
 
 use super::Progress;
 use crate::model::{CalendarOwner, Feature, FeatureLevel, Role, Roles};
-use crate::operations::command::Act;
+use crate::operations::command::Operation;
 
 pub(super) const OPERATORS: Roles = Roles::of(&[Role::Operator]);
 pub(super) const AUDITORS: Roles = Roles::of(&[Role::Auditor]);
 /// The operators of the register and its auditors.
-pub(super) const REGISTER: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
+pub(super) const OPERATORS_AND_AUDITORS: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
 pub(super) const FACILITY: Roles = Roles::of(&[Role::Facility]);
 /// Facility staff and operators.
-pub(super) const FACILITIES: Roles = Roles::of(&[Role::Facility, Role::Operator]);
+pub(super) const FACILITIES_AND_OPERATORS: Roles = Roles::of(&[Role::Facility, Role::Operator]);
 /// Desks, operators and the cluster's own anonymous workers.
-pub(super) const SEEKERS: Roles = Roles::of(&[Role::Desk, Role::Operator]).or_nobody();
+pub(super) const DESKS_AND_WORKERS: Roles = Roles::of(&[Role::Desk, Role::Operator]).or_anonymous();
 /// Staff who serve patients, and operators.
 pub(super) const STAFF: Roles = Roles::of(&[Role::Desk, Role::Facility, Role::Operator]);
 /// Staff, operators and patients.
-pub(super) const PATIENTS: Roles =
+pub(super) const STAFF_AND_PATIENTS: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator]);
 /// Any identified caller.
-pub(super) const NAMED: Roles =
+pub(super) const IDENTIFIED: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
 /// No role restriction. Also used where the policy names the roles, or the legal check comes first.
-pub(super) const ANYBODY: Roles = Roles::ANYBODY;
+pub(super) const ANY: Roles = Roles::ANY;
 
-impl Act {
+impl Operation {
     /// Returns the roles that may request this operation at a feature level.
     #[must_use]
     pub const fn roles(&self, level: FeatureLevel) -> Roles {
-        let owning = level.supports(Feature::OwnershipChecks);
+        let checks_ownership = level.supports(Feature::OwnershipChecks);
         match self {
-            Self::AdvanceReferral(act) if matches!(act.progress, Progress::Admitted) => FACILITIES,
+            Self::AdvanceReferral(operation)
+                if matches!(operation.progress, Progress::Admitted) =>
+            {
+                FACILITIES_AND_OPERATORS
+            }
             // A person's calendar shows their visits at every institution.
-            Self::PutCalendar(act) if act.hash.is_some() => match act.owner {
+            Self::PutCalendar(operation) if operation.hash.is_some() => match operation.owner {
                 CalendarOwner::AtService { .. } => STAFF,
                 CalendarOwner::OfPerson { .. } => Roles::of(&[Role::Citizen, Role::Operator]),
             },
             // Unattended clients may be anonymous.
-            Self::HandOut(act) if act.extract.goes_to_machines() => REGISTER.or_nobody(),
+            Self::RecordExport(operation) if operation.kind.is_automated() => {
+                OPERATORS_AND_AUDITORS.or_anonymous()
+            }
             // A citizen cannot take over another record by merging, and only the person or an
             // operator can request erasure.
-            Self::MergePersons(_) if owning => STAFF.or_nobody(),
-            Self::ErasePerson(_) if owning => Roles::of(&[Role::Citizen, Role::Operator]),
-            _ => self.listed().0,
+            Self::MergePersons(_) if checks_ownership => STAFF.or_anonymous(),
+            Self::ErasePerson(_) if checks_ownership => Roles::of(&[Role::Citizen, Role::Operator]),
+            _ => self.table_row().0,
         }
     }
 }

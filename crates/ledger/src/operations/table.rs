@@ -2,117 +2,117 @@
 
 use super::rights;
 use crate::model::{Feature, FeatureLevel, Roles};
-use crate::state::Step;
-use crate::{Done, Refusal};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection};
 
 /// Passes the list of operations to another macro, as `number Name: ROLES, Feature;`. The numbers
 /// are part of the log format and are never reused.
 #[macro_export]
 #[rustfmt::skip]
-macro_rules! each_act {
+macro_rules! each_operation {
     ($make:ident) => { $make! {
     /// Register an institution or rename it.
-    10 PutInstitution: ANYBODY, Base;
+    10 PutInstitution: ANY, Base;
     /// Register or update a facility.
-    11 PutFacility: ANYBODY, Base;
+    11 PutFacility: ANY, Base;
     /// Close a facility.
-    12 CloseFacility: ANYBODY, Base;
+    12 CloseFacility: ANY, Base;
     /// Merge a duplicate facility into another.
-    13 MergeFacility: ANYBODY, Base;
+    13 MergeFacility: ANY, Base;
     /// Close one service of a facility.
-    14 CloseService: ANYBODY, Base;
+    14 CloseService: ANY, Base;
     /// Confirm how many beds a service has.
-    15 ConfirmCapacity: ANYBODY, Base;
+    15 ConfirmCapacity: ANY, Base;
     /// Set a service's admission rules.
-    16 SetIntake: FACILITIES, Base;
+    16 SetIntake: FACILITIES_AND_OPERATORS, Base;
     /// Reopen a closed facility.
-    17 ReopenFacility: ANYBODY, Base;
+    17 ReopenFacility: ANY, Base;
     /// Reopen a closed service.
-    18 ReopenService: ANYBODY, Base;
+    18 ReopenService: ANY, Base;
     /// Publish a facility's public key for encrypting envelopes.
-    19 PublishEnvelopeKey: FACILITIES, Base;
+    19 PublishEnvelopeKey: FACILITIES_AND_OPERATORS, Base;
     /// Report a ward's beds.
-    20 Report: ANYBODY, Base;
+    20 Report: ANY, Base;
     /// Confirm that a facility's last reports are still accurate.
-    21 Heartbeat: ANYBODY, Base;
+    21 Heartbeat: ANY, Base;
     /// Acknowledge that an ended commitment's bed is free again.
-    22 Acknowledge: ANYBODY, Base;
+    22 Acknowledge: ANY, Base;
     /// Record a manual bed count.
-    23 CountBeds: ANYBODY, BedCounts;
+    23 CountBeds: ANY, BedCounts;
     /// Publish slots.
-    30 PublishAgenda: ANYBODY, Base;
+    30 PublishAgenda: ANY, Base;
     /// Block or unblock slots.
-    31 BlockSlots: ANYBODY, Base;
+    31 BlockSlots: ANY, Base;
     /// Withdraw a published agenda.
-    32 WithdrawAgenda: ANYBODY, Base;
+    32 WithdrawAgenda: ANY, Base;
     /// Hold or book the first available candidate of each item.
-    40 Hold: ANYBODY, Base;
+    40 Hold: ANY, Base;
     /// Turn a hold into a booking.
-    41 Confirm: ANYBODY, Base;
+    41 Confirm: ANY, Base;
     /// Release a hold.
-    42 Release: ANYBODY, Base;
+    42 Release: ANY, Base;
     /// Extend a hold.
-    43 Extend: ANYBODY, Base;
+    43 Extend: ANY, Base;
     /// Cancel a booking.
-    44 Cancel: ANYBODY, Base;
+    44 Cancel: ANY, Base;
     /// Record a patient's arrival.
-    45 Arrive: ANYBODY, Base;
+    45 Arrive: ANY, Base;
     /// Discharge a patient.
-    46 Discharge: ANYBODY, Base;
+    46 Discharge: ANY, Base;
     /// Complete a visit.
-    47 Fulfil: ANYBODY, Base;
+    47 Fulfil: ANY, Base;
     /// Record a no-show.
-    48 NoShow: ANYBODY, Base;
+    48 NoShow: ANY, Base;
     /// Move a booking to another place in one commit.
-    49 Transfer: ANYBODY, Base;
+    49 Transfer: ANY, Base;
     /// Record a facility's dispute of a commitment.
-    50 Dispute: ANYBODY, Base;
+    50 Dispute: ANY, Base;
     /// Undo a booking status that was entered by mistake.
     51 Correct: STAFF, Corrections;
     /// Exchange the beds or appointments of two patients.
-    52 Exchange: ANYBODY, PatientConflicts;
+    52 Exchange: ANY, PatientConflicts;
     /// Register a person.
-    60 RegisterPerson: ANYBODY, Base;
+    60 RegisterPerson: ANY, Base;
     /// Link another identifier to a person.
-    61 LinkPerson: ANYBODY, Base;
+    61 LinkPerson: ANY, Base;
     /// Merge two records of the same person.
-    62 MergePersons: ANYBODY, Base;
+    62 MergePersons: ANY, Base;
     /// Erase a person's identifying data.
-    63 ErasePerson: ANYBODY, Base;
+    63 ErasePerson: ANY, Base;
     /// Import an institution's affiliation data.
-    64 FeedAffiliations: ANYBODY, Base;
+    64 FeedAffiliations: ANY, Base;
     /// Issue, renew, replace, suspend or revoke a credential.
-    65 ChangeCredential: ANYBODY, Base;
+    65 ChangeCredential: ANY, Base;
     /// Unlink an identifier from a person.
-    66 UnlinkPerson: ANYBODY, Base;
+    66 UnlinkPerson: ANY, Base;
     /// Record a death, or undo a mistaken death record.
     67 RecordDeath: STAFF, PatientConflicts;
     /// Add a representative.
     68 Represent: STAFF, Representatives;
     /// End a representation.
-    69 EndRepresentation: PATIENTS, Representatives;
+    69 EndRepresentation: STAFF_AND_PATIENTS, Representatives;
     /// Record a consent.
-    70 GrantConsent: PATIENTS, Base;
+    70 GrantConsent: STAFF_AND_PATIENTS, Base;
     /// Revoke a consent.
-    71 RevokeConsent: PATIENTS, Base;
+    71 RevokeConsent: STAFF_AND_PATIENTS, Base;
     /// Answer a consent request.
-    72 AnswerConsentRequest: PATIENTS, Base;
+    72 AnswerConsentRequest: STAFF_AND_PATIENTS, Base;
     /// Keep or release a booking that lost its legal basis.
-    73 DecideBooking: PATIENTS, Base;
+    73 DecideBooking: STAFF_AND_PATIENTS, Base;
     /// Enter a judicial order.
-    74 EnterOrder: ANYBODY, Base;
+    74 EnterOrder: ANY, Base;
     /// Countersign a judicial order.
-    75 CountersignOrder: ANYBODY, Base;
+    75 CountersignOrder: ANY, Base;
     /// End a judicial order early.
-    76 EndOrder: ANYBODY, Base;
+    76 EndOrder: ANY, Base;
     /// Justify an emergency afterwards.
-    77 Justify: NAMED, Base;
+    77 Justify: IDENTIFIED, Base;
     /// Check that an appointment will have a legal basis on its day.
-    78 ReviewBooking: SEEKERS, Base;
+    78 ReviewBooking: DESKS_AND_WORKERS, Base;
     /// Confirm a colleague's statement that a person consented.
     130 CountersignConsent: STAFF, ConsentEvidence;
     /// Report that the person did not give a consent.
-    131 DisputeConsent: PATIENTS, ConsentEvidence;
+    131 DisputeConsent: STAFF_AND_PATIENTS, ConsentEvidence;
     /// Close a consent dispute.
     132 CloseConsentDispute: AUDITORS, ConsentEvidence;
     /// Set a new version of the policy.
@@ -120,57 +120,57 @@ macro_rules! each_act {
     /// Raise the feature level.
     81 RaiseLevel: OPERATORS, Base;
     /// Revoke a caller's existing tokens.
-    82 EndLogins: NAMED, TokenRevocation;
+    82 EndLogins: IDENTIFIED, TokenRevocation;
     /// Attach a patient's encrypted identity to a booking.
-    90 AttachEnvelope: ANYBODY, Base;
+    90 AttachEnvelope: ANY, Base;
     /// Release an envelope to its facility.
     91 ReleaseEnvelope: FACILITY, Base;
     /// Destroy an envelope.
-    92 ShredEnvelope: ANYBODY, Base;
+    92 ShredEnvelope: ANY, Base;
     /// Authorise and record a disclosure of personal data.
-    93 Disclose: ANYBODY, Base;
+    93 Disclose: ANY, Base;
     /// Record a bulk export.
-    94 HandOut: REGISTER, OwnershipChecks;
+    94 RecordExport: OPERATORS_AND_AUDITORS, OwnershipChecks;
     /// Record a read of personal data that needed no legal basis.
-    95 Tell: ANYBODY, OwnershipChecks;
+    95 RecordRead: ANY, OwnershipChecks;
     /// Audit a read of a facility's lists.
-    96 ReadList: ANYBODY, ListReadAudit;
+    96 ReadList: ANY, ListReadAudit;
     /// Create, replace or remove a calendar feed.
-    97 PutCalendar: PATIENTS, CalendarFeeds;
+    97 PutCalendar: STAFF_AND_PATIENTS, CalendarFeeds;
     /// Request a referral.
-    100 RequestReferral: PATIENTS, Base;
+    100 RequestReferral: STAFF_AND_PATIENTS, Base;
     /// Set a referral's triage level.
     101 TriageReferral: STAFF, Base;
     /// Make offers for a referral, or record that none was possible.
-    102 MakeOffers: SEEKERS, Base;
+    102 MakeOffers: DESKS_AND_WORKERS, Base;
     /// Answer an offer.
-    103 AnswerOffer: FACILITIES, Base;
+    103 AnswerOffer: FACILITIES_AND_OPERATORS, Base;
     /// Advance a referral to a later stage.
-    104 AdvanceReferral: PATIENTS, Base;
+    104 AdvanceReferral: STAFF_AND_PATIENTS, Base;
     /// Close a referral early.
-    105 CloseReferral: PATIENTS, Base;
+    105 CloseReferral: STAFF_AND_PATIENTS, Base;
     /// Refer a patient back to the origin, or waive the return.
     106 ReturnReferral: STAFF, Base;
     /// Set a service's schedule.
-    110 PutSchedule: ANYBODY, Schedules;
+    110 PutSchedule: ANY, Schedules;
     /// Advance a service's booking horizon.
-    111 RollSchedule: ANYBODY, Schedules;
+    111 RollSchedule: ANY, Schedules;
     /// Confirm attendance at an appointment.
-    112 Attend: ANYBODY, Schedules;
+    112 Attend: ANY, Schedules;
     /// Join a waiting list.
-    113 JoinWaiting: PATIENTS, Schedules;
+    113 JoinWaiting: STAFF_AND_PATIENTS, Schedules;
     /// Leave a waiting list.
-    114 LeaveWaiting: ANYBODY, Schedules;
+    114 LeaveWaiting: ANY, Schedules;
     /// Offer a slot to a patient on a waiting list.
-    115 OfferPlace: ANYBODY, Schedules;
+    115 OfferPlace: ANY, Schedules;
     /// Book several visits at one service.
-    116 BookSeries: ANYBODY, Schedules;
+    116 BookSeries: ANY, Schedules;
     /// Change a teleconsultation's modality.
     117 SetModality: STAFF, Quotas;
     /// Cancel a visit and the following visits of its series.
-    118 CancelSeries: ANYBODY, LinkedSeries;
+    118 CancelSeries: ANY, LinkedSeries;
     /// Move a visit and the following visits of its series.
-    119 TransferSeries: ANYBODY, LinkedSeries;
+    119 TransferSeries: ANY, LinkedSeries;
     } };
 }
 
@@ -180,15 +180,15 @@ macro_rules! declare {
         /// precedence.
         #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
         #[repr(u16)]
-        pub enum Act {
+        pub enum Operation {
             /// Advance the time, so that due timers fire.
             Tick = 1,
             $($(#[$about])* $name(super::$name) = $number,)*
         }
 
-        impl Act {
+        impl Operation {
             /// Runs the operation's checks, then its writes.
-            pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+            pub(crate) fn apply(&self, step: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
                 match self {
                     Self::Tick => Ok(Done::Plain),
                     $(Self::$name(act) => act.apply(step),)*
@@ -196,9 +196,9 @@ macro_rules! declare {
             }
 
             /// Returns the roles and feature level from its row in the table.
-            pub(super) const fn listed(&self) -> (Roles, FeatureLevel) {
+            pub(super) const fn table_row(&self) -> (Roles, FeatureLevel) {
                 match self {
-                    Self::Tick => (rights::ANYBODY, FeatureLevel::FIRST),
+                    Self::Tick => (rights::ANY, FeatureLevel::FIRST),
                     $(Self::$name(_) => (rights::$roles, Feature::$feature.level()),)*
                 }
             }
@@ -206,4 +206,4 @@ macro_rules! declare {
     };
 }
 
-each_act!(declare);
+each_operation!(declare);

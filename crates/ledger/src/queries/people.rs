@@ -2,33 +2,33 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Affiliation, Author, Basis, BasisKind, Calendar, CalendarOwner, CommitmentId, Consent,
-    ConsentId, ConsentRequest, ConsentRequestId, Day, Deed, Envelope, InstitutionCode,
-    Justification, JustificationId, Link, Moment, Order, OrderId, Person, PersonId, Policy,
-    PolicyVersion, Purpose, Representation, ServiceId, Triage,
+    Action, Affiliation, Author, Basis, BasisKind, Calendar, CalendarOwner, CommitmentId, Consent,
+    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, InstitutionCode, Justification,
+    JustificationId, Link, Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion,
+    Purpose, Representation, ServiceId, Triage,
 };
-use crate::refusal::Refusal;
-use crate::state::{Feed, Wish};
+use crate::refusal::Rejection;
+use crate::state::{AccessRequest, Feed};
 use alloc::vec::Vec;
 
 /// An institution that covers a person, with the affiliation. There is none if the policy assigns
 /// the institution to unaffiliated people.
-pub type Answering<'a> = (InstitutionCode, Option<&'a Affiliation>);
+pub type CoveringInstitution<'a> = (InstitutionCode, Option<&'a Affiliation>);
 
 /// The details of a request for a place that determine its legal basis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Seeker {
+pub struct Requester {
     /// The patient, if known.
     pub person: Option<PersonId>,
     /// The triage level, if an identified caller assigned one.
     pub triage: Option<Triage>,
     /// Whether to request the patient's consent if there is no other legal basis.
-    pub asks: bool,
+    pub request_consent: bool,
 }
 
 /// The institution, purpose and period of a prospective hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Crossroad {
+pub struct HoldTarget {
     /// The institution that owns the place.
     pub institution: InstitutionCode,
     /// The purpose of the hold.
@@ -46,23 +46,23 @@ impl Ledger {
     /// Returns a person's current ID, following merges, and their record.
     ///
     /// # Errors
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`].
-    pub fn person(&self, id: PersonId) -> Result<(PersonId, &Person), Refusal> {
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`].
+    pub fn person(&self, id: PersonId) -> Result<(PersonId, &Person), Rejection> {
         self.state().people.person(id)
     }
 
     /// Returns all IDs of a person: the current one and those of merged duplicates. Returns only
     /// `id` if the person is unknown.
     #[must_use]
-    pub fn numbers_of(&self, id: PersonId) -> Vec<PersonId> {
-        let now = self.person(id).map_or(id, |(now, _)| now);
-        self.state().people.numbers_of(now).collect()
+    pub fn ids_of(&self, id: PersonId) -> Vec<PersonId> {
+        let current = self.person(id).map_or(id, |(current, _)| current);
+        self.state().people.ids_of(current).collect()
     }
 
     /// Returns the services on whose waiting lists the person is.
-    pub fn waited_for(&self, person: PersonId) -> impl Iterator<Item = ServiceId> {
+    pub fn waiting_lists_of(&self, person: PersonId) -> impl Iterator<Item = ServiceId> {
         let of = |id| self.state().waiting.range((id, ServiceId(0))..=(id, ServiceId(u32::MAX)));
-        self.numbers_of(person).into_iter().flat_map(of).map(|(_, service)| *service)
+        self.ids_of(person).into_iter().flat_map(of).map(|(_, service)| *service)
     }
 
     /// Returns the person's representatives at `now`.
@@ -109,14 +109,18 @@ impl Ledger {
     /// Returns the institutions that cover a person at `now`.
     ///
     /// # Errors
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`].
-    pub fn answering(&self, id: PersonId, now: Moment) -> Result<Vec<Answering<'_>>, Refusal> {
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`].
+    pub fn covering_institutions(
+        &self,
+        id: PersonId,
+        now: Moment,
+    ) -> Result<Vec<CoveringInstitution<'_>>, Rejection> {
         let (id, person) = self.person(id)?;
         let patient = self.state().patient(Some(id), now)?;
         let today = Day::of(now);
         Ok(patient.map_or_else(
             || {
-                let own = person.affiliations().filter(|a| a.holds_on(today));
+                let own = person.affiliations().filter(|a| a.is_active_on(today));
                 own.map(|affiliation| (affiliation.institution, Some(affiliation))).collect()
             },
             |patient| patient.institutions().collect(),
@@ -127,51 +131,55 @@ impl Ledger {
     /// or `None` if it covers the person and needs none.
     ///
     /// # Errors
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], or a legal denial.
-    pub fn permitted(
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or a legal denial.
+    pub fn legal_basis(
         &self,
         id: PersonId,
         institution: InstitutionCode,
-        deed: Deed,
+        action: Action,
         purpose: Purpose,
         now: Moment,
-    ) -> Result<Option<Basis>, Refusal> {
-        self.state().permitted(id, institution, deed, purpose, now)
+    ) -> Result<Option<Basis>, Rejection> {
+        self.state().legal_basis(id, institution, action, purpose, now)
     }
 
     /// Returns the legal basis that a hold would use at this time, or `None` if it needs none.
     ///
     /// # Errors
-    /// [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], or a
+    /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or a
     /// legal denial.
-    pub fn may_hold(&self, seeker: &Seeker, at: &Crossroad) -> Result<Option<Basis>, Refusal> {
-        let Some(patient) = self.state().patient(seeker.person, at.now)? else {
+    pub fn may_hold(
+        &self,
+        requester: &Requester,
+        target: &HoldTarget,
+    ) -> Result<Option<Basis>, Rejection> {
+        let Some(patient) = self.state().patient(requester.person, target.now)? else {
             return Ok(None);
         };
-        patient.permit(&Wish {
-            institution: at.institution,
-            purpose: at.purpose,
-            deed: Deed::Hold,
-            begins: at.begins,
-            through: at.through,
+        patient.permit(&AccessRequest {
+            institution: target.institution,
+            purpose: target.purpose,
+            action: Action::Hold,
+            begins: target.begins,
+            through: target.through,
             current: None,
-            triage: seeker.triage,
-            asks: seeker.asks,
+            triage: requester.triage,
+            request_consent: requester.request_consent,
         })
     }
 
     /// Whether an appointment after `now` and up to `until` has no legal basis but will need one,
     /// because the patient's coverage ends before its day.
     #[must_use]
-    pub fn lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
-        self.state().lapses(id, now, until)
+    pub fn coverage_lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
+        self.state().coverage_lapses(id, now, until)
     }
 
     /// Returns the time before which all tokens issued to `author` are revoked. The revocation is
     /// evicted once all such tokens have expired.
     #[must_use]
-    pub fn logins_ended(&self, author: Author) -> Option<Moment> {
-        self.state().logins.ended(author)
+    pub fn tokens_revoked_at(&self, author: Author) -> Option<Moment> {
+        self.state().revocations.revoked_at(author)
     }
 
     /// Returns the calendar feed whose secret has this hash. The feed of a merged duplicate is not
@@ -181,7 +189,7 @@ impl Ledger {
         self.state().calendars.find(hash).filter(|(owner, _)| match *owner {
             CalendarOwner::AtService { .. } => true,
             CalendarOwner::OfPerson { person } => {
-                self.person(person).is_ok_and(|(now, _)| now == person)
+                self.person(person).is_ok_and(|(current, _)| current == person)
             }
         })
     }
@@ -192,8 +200,8 @@ impl Ledger {
     }
 
     /// Returns each caller with revoked tokens, and the time of the revocation.
-    pub fn all_logins_ended(&self) -> impl Iterator<Item = (Author, Moment)> {
-        self.state().logins.iter()
+    pub fn token_revocations(&self) -> impl Iterator<Item = (Author, Moment)> {
+        self.state().revocations.iter()
     }
 
     /// The policy in force.
@@ -277,17 +285,17 @@ impl Ledger {
         &self,
         id: JustificationId,
     ) -> impl Iterator<Item = (JustificationId, &Justification)> {
-        let owed = self.state().permissions.justifications.iter_from(id.0);
-        owed.map(|(number, owed)| (JustificationId(number), owed))
+        let pending = self.state().permissions.justifications.iter_from(id.0);
+        pending.map(|(number, pending)| (JustificationId(number), pending))
     }
 
     /// Returns the live commitments that depend on a legal basis, oldest first.
-    pub fn resting_on(
+    pub fn dependents_of(
         &self,
         kind: BasisKind,
         reference: u64,
     ) -> impl Iterator<Item = CommitmentId> + '_ {
-        self.state().permissions.resting.on(kind, reference)
+        self.state().permissions.dependents.of(kind, reference)
     }
 
     /// Returns the bookings that await this person's decision.

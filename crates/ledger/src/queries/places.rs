@@ -2,10 +2,10 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Author, Booker, Commitment, CommitmentId, FacilityId, Feature, Holiday, Moment, PersonId,
-    Place, Service, ServiceClass, ServiceId, Status, Vacancy, Waiter,
+    Author, AvailabilitySummary, Booker, Commitment, CommitmentId, FacilityId, Feature, Holiday,
+    Moment, PersonId, Place, Service, ServiceClass, ServiceId, Status, WaitingEntry,
 };
-use crate::{Act, Command, Outcome, Refusal};
+use crate::{Command, Operation, Outcome, Rejection};
 use alloc::vec::Vec;
 
 impl Ledger {
@@ -13,20 +13,20 @@ impl Ledger {
     ///
     /// # Errors
     /// The rejection that the operation would get.
-    pub fn after(&self, act: Act, now: Moment) -> Result<Self, Refusal> {
-        let (mut trial, now) = (self.clone(), now.max(self.moment()));
-        let applied = trial.apply(now, &[Command::natural(act)], &mut Vec::new()).pop();
+    pub fn dry_run(&self, operation: Operation, now: Moment) -> Result<Self, Rejection> {
+        let (mut copy, now) = (self.clone(), now.max(self.moment()));
+        let applied = copy.apply(now, &[Command::unkeyed(operation)], &mut Vec::new()).pop();
         match applied.map(|applied| applied.outcome) {
-            Some(Outcome::Refused(refusal)) => Err(refusal),
-            _ => Ok(trial),
+            Some(Outcome::Rejected(rejection)) => Err(rejection),
+            _ => Ok(copy),
         }
     }
 
     /// Returns the patient's other commitments that conflict with this one: another bed, or an
-    /// overlapping visit. At most [`NAMED_COMMITMENTS_MAX`](crate::limits::NAMED_COMMITMENTS_MAX).
+    /// overlapping visit. At most [`LISTED_CONFLICTS_MAX`](crate::limits::LISTED_CONFLICTS_MAX).
     #[must_use]
-    pub fn in_the_way(&self, id: CommitmentId) -> Vec<CommitmentId> {
-        self.state().in_the_way(id)
+    pub fn conflicts_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        self.state().conflicts_of(id)
     }
 
     /// Returns a person's live holds and bookings, under all of their IDs.
@@ -34,16 +34,19 @@ impl Ledger {
         self.state().owned_by(person)
     }
 
-    /// Returns the quota-related properties of a caller who works at `office`.
+    /// Returns the quota-related properties of a caller who works at `caller_facility`.
     #[must_use]
-    pub fn booker(&self, author: Option<Author>, office: Option<FacilityId>) -> Booker {
-        self.state().booker(author, office)
+    pub fn booker(&self, author: Option<Author>, caller_facility: Option<FacilityId>) -> Booker {
+        self.state().booker(author, caller_facility)
     }
 
     /// Returns the participants of an appointment: the commitments of its group that are at the
     /// same time, including itself.
-    pub fn sides(&self, id: CommitmentId) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
-        self.state().sides(id)
+    pub fn participants(
+        &self,
+        id: CommitmentId,
+    ) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
+        self.state().participants(id)
     }
 
     /// Returns the first participant that is a teleconsultation.
@@ -53,33 +56,39 @@ impl Ledger {
     }
 
     /// Returns the services of a class that have a free bed or published slots.
-    pub fn roomy(&self, class: ServiceClass) -> impl Iterator<Item = ServiceId> + use<'_> {
-        self.state().vacancies.roomy(class).into_iter().flatten().copied()
+    pub fn available_services(
+        &self,
+        class: ServiceClass,
+    ) -> impl Iterator<Item = ServiceId> + use<'_> {
+        self.state().availability.available(class).into_iter().flatten().copied()
     }
 
     /// Returns the number of services of a class that have a free bed or published slots.
     #[must_use]
-    pub fn roomy_count(&self, class: ServiceClass) -> usize {
-        self.state().vacancies.roomy(class).map_or(0, |services| services.len())
+    pub fn available_service_count(&self, class: ServiceClass) -> usize {
+        self.state().availability.available(class).map_or(0, |services| services.len())
     }
 
     /// Returns a service's availability summary.
     #[must_use]
-    pub fn vacancy(&self, id: ServiceId) -> Vacancy {
-        self.state().vacancies.of(id)
+    pub fn availability(&self, id: ServiceId) -> AvailabilitySummary {
+        self.state().availability.of(id)
     }
 
     /// Returns a lower bound for the start of a service's next free slot, without scanning its
     /// agendas. The actual slot may be later. Walk-in slots are ignored.
     #[must_use]
-    pub fn opens(&self, id: ServiceId) -> Moment {
-        self.state().vacancies.opens(id)
+    pub fn earliest_opening(&self, id: ServiceId) -> Moment {
+        self.state().availability.earliest_opening(id)
     }
 
     /// Returns the services of a class that may have a free slot, each with the hour of its
-    /// [`Ledger::opens`], sorted by that hour.
-    pub fn soonest(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
-        self.state().vacancies.soonest(class)
+    /// [`Ledger::earliest_opening`], sorted by that hour.
+    pub fn services_by_opening(
+        &self,
+        class: ServiceClass,
+    ) -> impl Iterator<Item = (Moment, ServiceId)> {
+        self.state().availability.by_opening(class)
     }
 
     /// Whether a slot needed by this commitment, or by another participant, was blocked before it
@@ -92,49 +101,55 @@ impl Ledger {
     /// Whether an appointment can move to this slot: the other participants can move with it, and
     /// the patient has no overlapping visit.
     #[must_use]
-    pub fn fits(&self, id: CommitmentId, to: Place, booker: Booker, now: Moment) -> bool {
-        let (state, Some(own)) = (self.state(), self.commitment(id)) else { return false };
-        let mut others = own.person.map_or_else(Vec::new, |person| state.booked_for(person));
-        others.retain(|(_, other)| own.joined(id).all(|one| Some(one) != *other));
-        let is_booked = |id| self.commitment(id).is_some_and(|one| one.status == Status::Booked);
+    pub fn can_move_to(&self, id: CommitmentId, to: Place, booker: Booker, now: Moment) -> bool {
+        let (state, Some(commitment)) = (self.state(), self.commitment(id)) else { return false };
+        let mut others = commitment.person.map_or_else(Vec::new, |person| state.booked_for(person));
+        others.retain(|(_, other)| commitment.group_ids(id).all(|member| Some(member) != *other));
+        let is_booked =
+            |id| self.commitment(id).is_some_and(|member| member.status == Status::Booked);
         let is_group = state.level.supports(Feature::GroupMoves)
-            && own.joint.count > 1
-            && own.joined(id).all(is_booked);
-        let is_alone = self.sides(id).count() == 1 && !is_group;
-        state.no_clash(to, &others).is_ok()
-            && (is_alone || state.followed(booker, id, to, now).is_ok())
+            && commitment.group.count > 1
+            && commitment.group_ids(id).all(is_booked);
+        let is_alone = self.participants(id).count() == 1 && !is_group;
+        state.check_no_conflict(to, &others).is_ok()
+            && (is_alone || state.plan_move(booker, id, to, now).is_ok())
     }
 
     /// Returns the holidays of a facility's institution, excluding statutory ones.
     #[must_use]
     pub fn holidays_at(&self, id: FacilityId) -> &[Holiday] {
         let code = self.facility(id).map(|facility| facility.profile.institution);
-        code.and_then(|code| self.state().institutions.get(&code)).map_or(&[], |one| one.holidays())
+        code.and_then(|code| self.state().institutions.get(&code))
+            .map_or(&[], |institution| institution.holidays())
     }
 
     /// Whether a waiting patient neither accepted nor released their last offer.
     #[must_use]
-    pub fn was_silent(&self, waiter: &Waiter) -> bool {
-        self.state().was_silent(waiter)
+    pub fn ignored_last_offer(&self, entry: &WaitingEntry) -> bool {
+        self.state().ignored_last_offer(entry)
     }
 
     /// Returns a person's entry on a service's waiting list, under any of their IDs.
     #[must_use]
-    pub fn waiter<'a>(&self, service: &'a Service, person: PersonId) -> Option<&'a Waiter> {
-        self.state().waiter(service, person)
+    pub fn waiting_entry<'a>(
+        &self,
+        service: &'a Service,
+        person: PersonId,
+    ) -> Option<&'a WaitingEntry> {
+        self.state().waiting_entry(service, person)
     }
 
     /// Returns the hold that a waiting patient can accept now.
     #[must_use]
-    pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
-        self.state().held_for(waiter, now)
+    pub fn held_for(&self, entry: &WaitingEntry, now: Moment) -> Option<CommitmentId> {
+        self.state().held_for(entry, now)
     }
 
     /// The moment before which a slot must start to be of use to a waiting patient: the end of
     /// their entry, or the start of the visit that they have booked.
     #[must_use]
-    pub fn wanted_until(&self, service: ServiceId, waiter: &Waiter) -> Moment {
-        self.state().wanted_until(service, waiter)
+    pub fn wanted_until(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+        self.state().wanted_until(service, entry)
     }
 
     /// The booking that a waiting patient gives up by accepting an offer that starts at `offered`.
@@ -142,10 +157,10 @@ impl Ledger {
     pub fn replaceable(
         &self,
         service: ServiceId,
-        waiter: &Waiter,
+        entry: &WaitingEntry,
         offered: Moment,
     ) -> Option<CommitmentId> {
-        self.state().replaceable(service, waiter, offered)
+        self.state().replaceable(service, entry, offered)
     }
 
     /// The practitioner of a slot; none for a bed.
@@ -177,7 +192,12 @@ impl Ledger {
 
     /// Whether a waiting-list entry has no hold and cannot get another one.
     #[must_use]
-    pub fn waits_in_vain(&self, service: ServiceId, waiter: &Waiter, now: Moment) -> bool {
-        self.state().waits_in_vain(service, waiter, now)
+    pub fn is_entry_exhausted(
+        &self,
+        service: ServiceId,
+        entry: &WaitingEntry,
+        now: Moment,
+    ) -> bool {
+        self.state().is_entry_exhausted(service, entry, now)
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    FacilityId, Moment, PersonId, Place, Referral, ReferralId, ServiceClass, ServiceId, Stage,
-    Triage, Turn,
+    FacilityId, Moment, PersonId, Place, QueuePriority, Referral, ReferralId, ServiceClass,
+    ServiceId, Stage, Triage,
 };
-use crate::state::Comer;
+use crate::state::QueuedRequester;
 
 impl Ledger {
     /// Returns an open or recently closed referral.
@@ -49,15 +49,15 @@ impl Ledger {
     /// Whether a place's remaining capacity is reserved for pending invitations that go before this
     /// priority, so that a hold would be rejected.
     #[must_use]
-    pub fn is_promised(
+    pub fn is_reserved_for_invitations(
         &self,
         place: Place,
         person: Option<PersonId>,
-        turn: Turn,
+        priority: QueuePriority,
         now: Moment,
     ) -> bool {
-        let comer = Comer { person, turn, referral: None };
-        self.state().beyond_invited(place, now, 0, &comer).is_err()
+        let requester = QueuedRequester { person, priority, referral: None };
+        self.state().check_invitation_reserve(place, now, 0, &requester).is_err()
     }
 
     /// Returns the patient's other referrals that have booked or hold a place of the same kind, and
@@ -72,22 +72,22 @@ impl Ledger {
 
     /// Returns the facility that `id` was merged into, or `id` itself.
     #[must_use]
-    pub fn survivor(&self, id: FacilityId) -> FacilityId {
-        self.state().survivor(id)
+    pub fn surviving_facility(&self, id: FacilityId) -> FacilityId {
+        self.state().surviving_facility(id)
     }
 
     /// Whether the policy allows one more patient over capacity at this service.
     #[must_use]
-    pub fn may_crowd(&self, id: ServiceId) -> bool {
-        self.state().may_crowd(id)
+    pub fn allows_overcapacity(&self, id: ServiceId) -> bool {
+        self.state().allows_overcapacity(id)
     }
 
     /// Returns the open referrals at a stage, longest at that stage first.
     pub fn referrals_at(&self, stage: Stage) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let number = stage.number();
-        let from = self.state().referrals.stages.range((number, Moment::ZERO, ReferralId(0))..);
-        let same = from.take_while(move |(other, _, _)| *other == number);
-        same.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
+        let from = self.state().referrals.by_stage.range((number, Moment::ZERO, ReferralId(0))..);
+        let matching = from.take_while(move |(other, _, _)| *other == number);
+        matching.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
     }
 
     /// Returns the worklist of escalated referrals, by urgency and then age.
@@ -98,9 +98,9 @@ impl Ledger {
 
     /// The referrals with open offers to a service, oldest first.
     pub fn offered_to(&self, service: ServiceId) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        let from = self.state().referrals.asked.range((service, ReferralId(0))..);
-        let same = from.take_while(move |(other, _)| *other == service);
-        same.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
+        let from = self.state().referrals.offered.range((service, ReferralId(0))..);
+        let matching = from.take_while(move |(other, _)| *other == service);
+        matching.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
     }
 
     /// Returns the service classes that have a searching referral.
@@ -108,32 +108,33 @@ impl Ledger {
         let queue = &self.state().referrals.queue;
         let first = queue.get_min().map(|(class, ..)| *class);
         core::iter::successors(first, move |class| {
-            let last = (*class, Turn::LAST, ReferralId(u64::MAX));
+            let last = (*class, QueuePriority::LAST, ReferralId(u64::MAX));
             queue.range(last..).next().map(|(next, ..)| *next)
         })
     }
 
     /// Returns the referrals that are searching in a class, in priority order.
     pub fn queue(&self, class: ServiceClass) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        let from = self.state().referrals.queue.range((class, Turn::FIRST, ReferralId(0))..);
-        let same = from.take_while(move |(other, _, _)| *other == class);
-        same.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
+        let from =
+            self.state().referrals.queue.range((class, QueuePriority::FIRST, ReferralId(0))..);
+        let matching = from.take_while(move |(other, _, _)| *other == class);
+        matching.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
     }
 
     /// Returns the searching referrals that a service suits, in priority order, excluding those
-    /// that skip it. Examines at most `most` referrals of its class.
+    /// that skip it. Examines at most `limit` referrals of its class.
     pub fn queue_for(
         &self,
         service: ServiceId,
-        most: usize,
+        limit: usize,
     ) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        let known = self.service(service).map(|known| (known.profile.kind, known.intake));
-        let queue = known.into_iter().flat_map(move |(kind, intake)| {
-            self.queue(kind.class()).take(most).filter(move |(_, referral)| {
+        let record = self.service(service).map(|record| (record.profile.kind, record.intake));
+        let queue = record.into_iter().flat_map(move |(kind, intake)| {
+            self.queue(kind.class()).take(limit).filter(move |(_, referral)| {
                 referral.need.suits_kind(kind) && referral.need.suits_intake(intake)
             })
         });
-        queue.filter(move |(_, referral)| !referral.passed.contains(&service))
+        queue.filter(move |(_, referral)| !referral.skipped_services.contains(&service))
     }
 
     /// Returns the number of referrals ahead of this one in its class's queue, or `None` if it is
@@ -141,9 +142,9 @@ impl Ledger {
     #[must_use]
     pub fn queue_position(&self, id: ReferralId) -> Option<usize> {
         let referral = self.referral(id)?;
-        let own = (referral.need.kind.class(), referral.turn(), id);
+        let own = (referral.need.kind.class(), referral.queue_priority(), id);
         let queue = &self.state().referrals.queue;
-        let first = (own.0, Turn::FIRST, ReferralId(0));
+        let first = (own.0, QueuePriority::FIRST, ReferralId(0));
         queue.contains(&own).then(|| queue.range(first..own).count())
     }
 }

@@ -9,7 +9,7 @@ use crate::limits::RESTORED_AGENDAS_SKIPPED;
 use crate::model::{
     CommitmentId, Feature, FeatureLevel, Moment, ReferralId, Restoration, Revision, ServiceId,
 };
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use crate::state::State;
 
 impl Ledger {
@@ -21,26 +21,26 @@ impl Ledger {
 
     /// Returns the restoration in which this revision was lost, if any.
     #[must_use]
-    pub fn lost_in(&self, revision: Revision) -> Option<&Restoration> {
-        self.restorations().iter().find(|one| one.lost(revision))
+    pub fn restoration_that_lost(&self, revision: Revision) -> Option<&Restoration> {
+        self.restorations().iter().find(|restoration| restoration.is_lost(revision))
     }
 
     /// Returns the rejection for a missing commitment: it was evicted, was lost in a restoration,
     /// or never existed.
     #[must_use]
-    pub fn missing_commitment(&self, id: CommitmentId) -> Refusal {
-        self.state().known(id).err().unwrap_or(Refusal::UnknownCommitment)
+    pub fn missing_commitment(&self, id: CommitmentId) -> Rejection {
+        self.state().find_commitment(id).err().unwrap_or(Rejection::UnknownCommitment)
     }
 
     /// Returns the rejection for a missing referral, as for a commitment.
     #[must_use]
-    pub fn missing_referral(&self, id: ReferralId) -> Refusal {
-        self.state().referrals.known(id).err().unwrap_or(Refusal::UnknownReferral)
+    pub fn missing_referral(&self, id: ReferralId) -> Rejection {
+        self.state().referrals.find(id).err().unwrap_or(Rejection::UnknownReferral)
     }
 
     /// Returns the highest ID or revision assigned so far, excluding agenda IDs.
     #[must_use]
-    pub fn greatest_number(&self) -> u64 {
+    pub fn highest_id(&self) -> u64 {
         let State { revision, next_commitment, permissions, referrals, .. } = self.state();
         let numbers = [
             revision.0,
@@ -61,7 +61,7 @@ impl Ledger {
     /// If the incarnation does not increase, or `first` may already have been assigned.
     pub fn begin_incarnation(&mut self, incarnation: u64, first: u64, now: Moment) {
         assert!(incarnation > self.incarnation(), "the incarnation number must increase");
-        assert!(first > self.greatest_number().saturating_add(1), "IDs must never be reused");
+        assert!(first > self.highest_id().saturating_add(1), "IDs must never be reused");
         let state = self.state_mut();
         let restoration = Restoration {
             incarnation,
@@ -83,22 +83,22 @@ impl Ledger {
         let permissions = &mut state.permissions;
         (permissions.next_consent, permissions.next_order) = (first, first);
         (permissions.next_request, permissions.next_justification) = (first, first);
-        state.requests.close(now);
+        state.requests.raise_floors(now);
         for number in 0..state.services.len() {
             state.services.update(number, |service| {
                 if let Some(ward) = &mut service.ward {
                     // The ward's last report does not include patients sent in the lost revisions.
-                    ward.heard = Moment::ZERO;
+                    ward.last_heard = Moment::ZERO;
                     ward.last_number = first - 1;
                 }
             });
-            state.note_vacancy(ServiceId(u32::try_from(number).unwrap_or(u32::MAX)));
+            state.refresh_availability(ServiceId(u32::try_from(number).unwrap_or(u32::MAX)));
         }
     }
 
     /// Skips more agenda IDs, which an earlier restore of the same backup may have used. Only for a
     /// ledger that is being restored and is not replicated yet.
-    pub fn skip_agenda_numbers(&mut self, count: u32) {
+    pub fn skip_agenda_ids(&mut self, count: u32) {
         let state = self.state_mut();
         state.next_agenda = state.next_agenda.saturating_add(count);
     }

@@ -4,114 +4,117 @@
 //! new facilities cannot be rebuilt from them; such events are skipped and returned to the caller.
 //! Granted, changed and ended commitments are recovered.
 
-use crate::events::read::Shown;
-use crate::events::{Event, Happening};
+use crate::events::read::ReadEvent;
+use crate::events::{Event, EventKind};
 use crate::ledger::Ledger;
 use crate::limits::RESTORED_AGENDAS_SKIPPED;
 use crate::model::{
-    Added, AgendaId, Basis, BasisKind, Commitment, CommitmentId, Moment, Place, Presence, Rare,
-    Revision, Status,
+    AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras, CommitmentId, Moment,
+    Place, Revision, Since, Status,
 };
-use crate::operations::command::Act;
+use crate::operations::command::Operation;
 use crate::operations::{
     BlockSlots, CloseFacility, CloseService, ConfirmCapacity, EndLogins, EndRepresentation,
     ErasePerson, MergeFacility, MergePersons, PublishAgenda, PutInstitution, RaiseLevel,
     ReopenFacility, ReopenService, SetIntake, WithdrawAgenda,
 };
-use crate::state::{State, Step};
+use crate::state::{ApplyContext, State};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl Ledger {
     /// Replays one journal batch, which covers the revisions after the current one up to `last`.
     /// Returns the events that could not be replayed.
-    pub fn redo<'a>(&mut self, events: &'a [Event], last: Revision) -> Vec<&'a Event> {
-        let mut left = Vec::new();
-        for together in events.chunk_by(|one, next| one.revision == next.revision) {
+    pub fn replay<'a>(&mut self, events: &'a [Event], last: Revision) -> Vec<&'a Event> {
+        let mut skipped = Vec::new();
+        for same_revision in events.chunk_by(|item, next| item.revision == next.revision) {
             // Replay a group of grants entirely or not at all.
             let state = self.state();
-            let grants = || together.iter().filter(|event| is_grant(event));
-            let whole = grants().all(|event| state.has_place_for(event));
-            for event in together {
-                let done = (whole || !is_grant(event)) && self.redo_one(event);
-                left.extend((!done).then_some(event));
+            let grants = || same_revision.iter().filter(|event| is_grant(event));
+            let all_grantable = grants().all(|event| state.has_place_for(event));
+            for event in same_revision {
+                let done = (all_grantable || !is_grant(event)) && self.replay_one(event);
+                skipped.extend((!done).then_some(event));
             }
         }
         let state = self.state_mut();
         state.moment = events.last().map_or(state.moment, |event| event.moment.max(state.moment));
         state.revision = last;
-        left
+        skipped
     }
 
-    fn redo_one(&mut self, event: &Event) -> bool {
-        let act = self.act_of(&event.happening);
+    fn replay_one(&mut self, event: &Event) -> bool {
+        let operation = self.operation_of(&event.kind);
         // The emitted events are discarded, because the journal already has them.
-        let mut told = Vec::new();
-        let mut step = Step {
+        let mut discarded = Vec::new();
+        let mut context = ApplyContext {
             state: self.state_mut(),
-            events: &mut told,
+            events: &mut discarded,
             revision: event.revision,
             moment: event.moment,
             author: event.author,
             // The caller was authorised when the event first happened.
-            presence: Presence {
-                facility: event.office,
-                person: Added(event.happening.person()),
-                ..Presence::NONE
+            caller: CallerContext {
+                facility: event.caller_facility,
+                person: Since(event.kind.person()),
+                ..CallerContext::NONE
             },
             policy: event.policy,
         };
-        match act {
-            Some(act) => act.apply(&mut step).is_ok(),
-            None => step.redo(event),
+        match operation {
+            Some(operation) => operation.apply(&mut context).is_ok(),
+            None => context.replay(event),
         }
     }
 
     /// Returns the operation that produces this event, if the event has all of its data.
-    fn act_of(&self, happening: &Happening) -> Option<Act> {
-        Some(match happening {
-            Happening::InstitutionPut { code, institution } => {
+    fn operation_of(&self, kind: &EventKind) -> Option<Operation> {
+        Some(match kind {
+            EventKind::InstitutionPut { code, institution } => {
                 let (code, institution) = (*code, institution.clone());
-                Act::PutInstitution(PutInstitution { code, institution })
+                Operation::PutInstitution(PutInstitution { code, institution })
             }
-            Happening::FacilityClosed { clues } => {
-                Act::CloseFacility(CloseFacility { facility: self.resolve(clues)? })
+            EventKind::FacilityClosed { clues } => {
+                Operation::CloseFacility(CloseFacility { facility: self.resolve(clues)? })
             }
-            Happening::FacilityReopened { clues } => {
-                Act::ReopenFacility(ReopenFacility { facility: self.resolve(clues)? })
+            EventKind::FacilityReopened { clues } => {
+                Operation::ReopenFacility(ReopenFacility { facility: self.resolve(clues)? })
             }
-            Happening::FacilityMerged { clues, into } => {
-                Act::MergeFacility(MergeFacility { duplicate: self.resolve(clues)?, into: *into })
+            EventKind::FacilityMerged { clues, into } => Operation::MergeFacility(MergeFacility {
+                duplicate: self.resolve(clues)?,
+                into: *into,
+            }),
+            EventKind::ServiceClosed { service } => {
+                Operation::CloseService(CloseService { service: *service })
             }
-            Happening::ServiceClosed { service } => {
-                Act::CloseService(CloseService { service: *service })
+            EventKind::ServiceReopened { service } => {
+                Operation::ReopenService(ReopenService { service: *service })
             }
-            Happening::ServiceReopened { service } => {
-                Act::ReopenService(ReopenService { service: *service })
+            EventKind::CapacityConfirmed { service, beds } => {
+                Operation::ConfirmCapacity(ConfirmCapacity { service: *service, beds: *beds })
             }
-            Happening::CapacityConfirmed { service, beds } => {
-                Act::ConfirmCapacity(ConfirmCapacity { service: *service, beds: *beds })
+            EventKind::IntakeSet { service, intake } => {
+                Operation::SetIntake(SetIntake { service: *service, intake: *intake })
             }
-            Happening::IntakeSet { service, intake } => {
-                Act::SetIntake(SetIntake { service: *service, intake: *intake })
-            }
-            Happening::SlotsBlocked { agenda, first, count, blocked } => {
+            EventKind::SlotsBlocked { agenda, first, count, blocked } => {
                 let (agenda, first, count, blocked) = (*agenda, *first, *count, *blocked);
-                Act::BlockSlots(BlockSlots { agenda, first, count, blocked })
+                Operation::BlockSlots(BlockSlots { agenda, first, count, blocked })
             }
-            Happening::AgendaWithdrawn { agenda } => {
-                Act::WithdrawAgenda(WithdrawAgenda { agenda: *agenda })
+            EventKind::AgendaWithdrawn { agenda } => {
+                Operation::WithdrawAgenda(WithdrawAgenda { agenda: *agenda })
             }
-            Happening::LoginsEnded { of } => Act::EndLogins(EndLogins { author: *of }),
-            Happening::LevelRaised { level } => Act::RaiseLevel(RaiseLevel { to: *level }),
-            Happening::PersonErased { person } => Act::ErasePerson(ErasePerson { person: *person }),
-            Happening::Represented(one) => Act::Represent(*one),
-            Happening::RepresentationEnded(one) => {
-                let (person, representative) = (one.person, one.representative);
-                Act::EndRepresentation(EndRepresentation { person, representative })
+            EventKind::TokensRevoked { of } => Operation::EndLogins(EndLogins { author: *of }),
+            EventKind::LevelRaised { level } => Operation::RaiseLevel(RaiseLevel { to: *level }),
+            EventKind::PersonErased { person } => {
+                Operation::ErasePerson(ErasePerson { person: *person })
             }
-            Happening::PersonsMerged { person, into } => {
-                Act::MergePersons(MergePersons { duplicate: *person, into: *into })
+            EventKind::Represented(item) => Operation::Represent(*item),
+            EventKind::RepresentationEnded(item) => {
+                let (person, representative) = (item.person, item.representative);
+                Operation::EndRepresentation(EndRepresentation { person, representative })
+            }
+            EventKind::PersonsMerged { person, into } => {
+                Operation::MergePersons(MergePersons { duplicate: *person, into: *into })
             }
             _ => return None,
         })
@@ -119,16 +122,16 @@ impl Ledger {
 }
 
 const fn is_grant(event: &Event) -> bool {
-    matches!(event.happening, Happening::Granted { .. })
+    matches!(event.kind, EventKind::Granted { .. })
 }
 
 impl State {
     /// Whether the granted place exists and the grant has not been applied yet.
     fn has_place_for(&self, granted: &Event) -> bool {
-        let Happening::Granted { commitment, place, number, .. } = &granted.happening else {
+        let EventKind::Granted { commitment, place, number, .. } = &granted.kind else {
             return false;
         };
-        let known = match place {
+        let exists = match place {
             Place::Bed(service) => {
                 let service = self.services.get(u64::from(service.0));
                 let ward = service.and_then(|service| service.ward.as_ref());
@@ -136,31 +139,33 @@ impl State {
             }
             Place::Slot(slot) => self.agenda_of(*slot).is_ok(),
         };
-        known && commitment.0 >= self.next_commitment
+        exists && commitment.0 >= self.next_commitment
     }
 
     fn is_live(&self, id: CommitmentId) -> bool {
-        self.commitments.get(id.0).is_some_and(|one| one.status.is_live())
+        self.commitments.get(id.0).is_some_and(|item| item.status.is_live())
     }
 }
 
-impl Step<'_> {
-    fn redo(&mut self, event: &Event) -> bool {
-        match &event.happening {
-            Happening::Granted { .. } => self.grant_again(event),
-            Happening::Scheduled(what) => self.scheduled(what.clone()),
-            Happening::AgendaPublished { service, agenda, shape, weekly } => {
-                let again = PublishAgenda { service: *service, shape: *shape };
-                self.publish_again(*agenda, &again, weekly.0.is_some())
+impl ApplyContext<'_> {
+    fn replay(&mut self, event: &Event) -> bool {
+        match &event.kind {
+            EventKind::Granted { .. } => self.replay_grant(event),
+            EventKind::Schedule(schedule_event) => {
+                self.apply_schedule_event(schedule_event.clone())
             }
-            Happening::Shown(Shown::CalendarPut { owner, calendar }) => {
+            EventKind::AgendaPublished { service, agenda, shape, weekly } => {
+                let publish = PublishAgenda { service: *service, shape: *shape };
+                self.replay_publish(*agenda, &publish, weekly.0.is_some())
+            }
+            EventKind::Read(ReadEvent::CalendarPut { owner, calendar }) => {
                 self.state.calendars.put(*owner, *calendar);
                 true
             }
-            Happening::ConsentReviewed { consent, review, .. } => {
+            EventKind::ConsentReviewed { consent, review, .. } => {
                 self.review_consent(*consent, *review)
             }
-            Happening::ConsentRevoked { consent, .. } => {
+            EventKind::ConsentRevoked { consent, .. } => {
                 let revoked = self.state.permissions.consents.update(consent.0, |consent| {
                     consent.revoked = event.moment;
                 });
@@ -168,41 +173,41 @@ impl Step<'_> {
             }
             // Nothing to replay: wards report again, timers fire again, and reads and denials exist
             // only in the journal.
-            Happening::CapacityProposed { .. }
-            | Happening::ClaimHeld { .. }
-            | Happening::BedsChanged { .. }
-            | Happening::Returned { .. }
-            | Happening::Overdue { .. }
-            | Happening::Denied { .. }
-            | Happening::EnvelopeReleased { .. }
-            | Happening::Disclosed { .. }
-            | Happening::Shown(Shown::ListRead { .. })
-            | Happening::HandedOut { .. } => true,
-            Happening::Corrected { commitment, ended, number, deadline, .. } => {
-                let known = self.state.known(*commitment).is_ok();
-                if known {
-                    self.take_back(*commitment, *ended, *number, *deadline);
+            EventKind::CapacityProposed { .. }
+            | EventKind::ClaimHeld { .. }
+            | EventKind::BedsChanged { .. }
+            | EventKind::Returned { .. }
+            | EventKind::Overdue { .. }
+            | EventKind::Denied { .. }
+            | EventKind::EnvelopeReleased { .. }
+            | EventKind::Disclosed { .. }
+            | EventKind::Read(ReadEvent::ListRead { .. })
+            | EventKind::Exported { .. } => true,
+            EventKind::Corrected { commitment, ended, number, deadline, .. } => {
+                let exists = self.state.find_commitment(*commitment).is_ok();
+                if exists {
+                    self.undo_status(*commitment, *ended, *number, *deadline);
                 }
-                known
+                exists
             }
-            Happening::Exchanged { commitment, place, number, .. } => {
-                let known =
+            EventKind::Exchanged { commitment, place, number, .. } => {
+                let exists =
                     self.state.is_live(*commitment) && self.state.service_of(*place).is_ok();
-                if known {
-                    self.lie(*commitment, *place, *number);
+                if exists {
+                    self.assign_bed(*commitment, *place, *number);
                 }
-                known
+                exists
             }
-            Happening::PersonDied { person, mistake } => {
+            EventKind::PersonDied { person, mistake } => {
                 let died = mistake.is_none().then_some(event.moment);
-                self.state.people.update(*person, |known| known.put_death(died)).is_some()
+                self.state.people.update(*person, |exists| exists.set_death(died)).is_some()
             }
-            Happening::EnvelopeShredded { commitment, .. } => {
-                self.shred(*commitment);
+            EventKind::EnvelopeShredded { commitment, .. } => {
+                self.destroy_envelope(*commitment);
                 true
             }
             other => match other.commitment().filter(|id| self.state.is_live(*id)) {
-                Some(id) => self.change_again(id, other),
+                Some(id) => self.replay_change(id, other),
                 None => false,
             },
         }
@@ -210,12 +215,12 @@ impl Step<'_> {
 
     /// Replays a grant with its original IDs. If its legal basis is missing, the commitment is
     /// marked as kept.
-    fn grant_again(&mut self, event: &Event) -> bool {
-        let Happening::Granted {
+    fn replay_grant(&mut self, event: &Event) -> bool {
+        let EventKind::Granted {
             commitment,
             place,
             number,
-            joint,
+            group,
             booked,
             deadline,
             person,
@@ -223,7 +228,7 @@ impl Step<'_> {
             transferred_from,
             reason,
             ..
-        } = &event.happening
+        } = &event.kind
         else {
             return false;
         };
@@ -235,17 +240,17 @@ impl Step<'_> {
                 }
             });
         }
-        let rare = Rare {
-            basis: basis.map(|basis| self.standing(basis)),
+        let extras = CommitmentExtras {
+            basis: basis.map(|basis| self.existing_or_kept(basis)),
             overcapacity: reason.clone(),
             transferred_from: *transferred_from,
-            ..Rare::default()
+            ..CommitmentExtras::default()
         };
         let granted = Commitment {
             place: *place,
             number: 0,
             status: if *booked { Status::Booked } else { Status::Held },
-            joint: *joint,
+            group: *group,
             overdue: false,
             fencing: event.revision,
             deadline: *deadline,
@@ -253,64 +258,65 @@ impl Step<'_> {
             arrival_seconds: 0,
             person: *person,
             author: event.author,
-            rare: (rare != Rare::default()).then(|| Arc::new(rare)),
+            extras: (extras != CommitmentExtras::default()).then(|| Arc::new(extras)),
         };
-        self.take(granted, true);
+        self.grant(granted, true);
         true
     }
 
     /// Returns `basis` if it exists in this state, otherwise a `Kept` basis.
-    fn standing(&self, basis: Basis) -> Basis {
+    fn existing_or_kept(&self, basis: Basis) -> Basis {
         let permissions = &self.state.permissions;
-        let here = match basis.kind {
+        let exists = match basis.kind {
             BasisKind::Consent => permissions.consents.get(basis.reference).is_some(),
             BasisKind::JudicialOrder => {
                 let order = permissions.orders.get(basis.reference);
-                order.is_some_and(|order| order.countersigned.is_some())
+                order.is_some_and(|order| order.countersigned_by.is_some())
             }
             BasisKind::ConsentRequest | BasisKind::Emergency | BasisKind::Kept => true,
         };
-        if here { basis } else { self.kept(Some(&basis)) }
+        if exists { basis } else { self.kept_basis(Some(&basis)) }
     }
 
-    fn publish_again(&mut self, agenda: AgendaId, again: &PublishAgenda, weekly: bool) -> bool {
+    fn replay_publish(&mut self, agenda: AgendaId, publish: &PublishAgenda, weekly: bool) -> bool {
         let next = self.state.next_agenda;
         if agenda.0 < next {
-            return self.set_rows(agenda, again.shape.rows);
+            return self.set_rows(agenda, publish.shape.rows);
         }
         let fits = (next..next.saturating_add(RESTORED_AGENDAS_SKIPPED)).contains(&agenda.0);
         self.state.next_agenda = if fits { agenda.0 } else { next };
         // Skip the overlap check, which passed originally: a new schedule overlaps the slots that
         // it dropped.
-        let facility = self.state.open_service(again.service).map(|service| service.facility);
-        let facility = facility.ok().filter(|_| fits && again.judge_shape(self.moment).is_ok());
+        let facility = self.state.open_service(publish.service).map(|service| service.facility);
+        let facility =
+            facility.ok().filter(|_| fits && publish.validate_shape(self.moment).is_ok());
         facility
-            .map(|facility| self.publish((again.service, facility), again.shape, weekly))
+            .map(|facility| self.publish((publish.service, facility), publish.shape, weekly))
             .is_some()
     }
 
-    fn change_again(&mut self, id: CommitmentId, happening: &Happening) -> bool {
-        match happening {
-            Happening::Booked { deadline, crossing, .. } => {
-                let basis = crossing.map(|crossing| self.standing(crossing.basis));
-                self.rebase(id, basis);
+    fn replay_change(&mut self, id: CommitmentId, kind: &EventKind) -> bool {
+        match kind {
+            EventKind::Booked { deadline, crossing, .. } => {
+                let basis = crossing.map(|crossing| self.existing_or_kept(crossing.basis));
+                self.set_basis(id, basis);
                 self.state.set_deadline(id, *deadline);
                 self.state.commitments.update(id.0, |held| held.status = Status::Booked);
-                self.state.file(id);
+                self.state.index_by_person(id);
             }
-            Happening::Extended { deadline, .. } => {
+            EventKind::Extended { deadline, .. } => {
                 let fencing = self.revision;
                 self.state.set_deadline(id, *deadline);
-                self.state.commitments.update(id.0, |one| {
+                self.state.commitments.update(id.0, |item| {
                     // Extending a booked bed does not change its fencing token.
-                    if one.status == Status::Held {
-                        one.fencing = fencing;
+                    if item.status == Status::Held {
+                        item.fencing = fencing;
                     }
                 });
             }
-            Happening::Arrived { crossing, .. } => {
-                let basis = crossing.map(|crossing| self.standing(crossing.basis));
-                self.rebase(id, basis);
+            EventKind::Arrived { crossing, .. } => {
+                let basis = crossing.map(|crossing| self.existing_or_kept(crossing.basis));
+                self.set_basis(id, basis);
                 let place = self.state.commitments.update(id.0, |booking| {
                     booking.status = Status::Arrived;
                     booking.overdue = false;
@@ -319,19 +325,19 @@ impl Step<'_> {
                 if matches!(place, Some(Place::Bed(_))) {
                     self.state.set_deadline(id, Moment::MAX);
                 }
-                self.reached(id);
+                self.on_arrival(id);
             }
-            Happening::Disputed { reason, .. } => {
+            EventKind::Disputed { reason, .. } => {
                 self.state.commitments.update(id.0, |booking| {
-                    booking.rare_mut().dispute.clone_from(reason);
+                    booking.extras_mut().dispute.clone_from(reason);
                 });
             }
-            Happening::BasisChanged { basis, .. } => {
-                let basis = basis.map(|basis| self.standing(basis));
-                self.rebase(id, basis);
+            EventKind::BasisChanged { basis, .. } => {
+                let basis = basis.map(|basis| self.existing_or_kept(basis));
+                self.set_basis(id, basis);
             }
-            Happening::Undecided { deadline, .. } => self.undecided(id, *deadline),
-            Happening::Ended { ending, .. } => self.end(id, *ending),
+            EventKind::Undecided { deadline, .. } => self.await_decision(id, *deadline),
+            EventKind::Ended { ending, .. } => self.end(id, *ending),
             _ => return false,
         }
         true

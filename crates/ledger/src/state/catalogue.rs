@@ -1,44 +1,47 @@
 //! Looking up, closing and reopening facilities and services.
 
-use super::{State, Step};
-use crate::limits::NAMED_COMMITMENTS_MAX;
+use super::{ApplyContext, State};
+use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
     CommitmentId, Facility, FacilityId, FacilityStatus, Moment, Service, ServiceId, ServiceStatus,
 };
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 impl State {
     /// Returns a facility if it is open.
-    pub fn open_facility(&self, id: FacilityId) -> Result<&Facility, Refusal> {
-        let facility = self.facilities.get(u64::from(id.0)).ok_or(Refusal::UnknownFacility)?;
+    pub fn open_facility(&self, id: FacilityId) -> Result<&Facility, Rejection> {
+        let facility = self.facilities.get(u64::from(id.0)).ok_or(Rejection::UnknownFacility)?;
         if facility.status == FacilityStatus::Open {
             Ok(facility)
         } else {
-            Err(Refusal::FacilityClosed)
+            Err(Rejection::FacilityClosed)
         }
     }
 
     /// Returns the facility that `id` was merged into, or `id` itself.
-    pub fn survivor(&self, id: FacilityId) -> FacilityId {
+    pub fn surviving_facility(&self, id: FacilityId) -> FacilityId {
         let code = self.facilities.get(u64::from(id.0)).map(|facility| facility.clues);
         code.and_then(|code| self.directory.get(&code)).copied().unwrap_or(id)
     }
 
     /// Returns a service if both it and its facility are open.
-    pub fn open_service(&self, id: ServiceId) -> Result<&Service, Refusal> {
-        let service = self.services.get(u64::from(id.0)).ok_or(Refusal::UnknownService)?;
+    pub fn open_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
+        let service = self.services.get(u64::from(id.0)).ok_or(Rejection::UnknownService)?;
         self.open_facility(service.facility)?;
         if service.status == ServiceStatus::Open {
             Ok(service)
         } else {
-            Err(Refusal::ServiceClosed)
+            Err(Rejection::ServiceClosed)
         }
     }
 
     /// The live commitments of a service, in the order of its agendas or its ward's numbers.
-    pub fn live_of(&self, service: &Service) -> Box<dyn Iterator<Item = CommitmentId> + '_> {
+    pub fn live_commitments_of(
+        &self,
+        service: &Service,
+    ) -> Box<dyn Iterator<Item = CommitmentId> + '_> {
         let beds: Vec<_> =
             service.ward.iter().flat_map(|ward| ward.live.values().copied()).collect();
         let agendas: Vec<_> = service.agendas.iter().copied().collect();
@@ -47,42 +50,42 @@ impl State {
     }
 
     /// Rejects if any of these services has live commitments, listing the first few.
-    pub fn nothing_stranded(
+    pub fn check_no_commitments(
         &self,
         services: impl Iterator<Item = ServiceId>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let mut count = 0_u32;
         let mut named = Vec::new();
         for id in services {
             let Some(service) = self.services.get(u64::from(id.0)) else {
                 continue;
             };
-            for commitment in self.live_of(service) {
+            for commitment in self.live_commitments_of(service) {
                 count = count.saturating_add(1);
-                if named.len() < NAMED_COMMITMENTS_MAX {
+                if named.len() < LISTED_CONFLICTS_MAX {
                     named.push(commitment);
                 }
             }
         }
-        if count == 0 { Ok(()) } else { Err(Refusal::HasCommitments { count, named }) }
+        if count == 0 { Ok(()) } else { Err(Rejection::HasCommitments { count, named }) }
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Closes a service and removes its schedule and agendas. It must have no live commitments.
     pub fn close(&mut self, id: ServiceId) {
         let agendas = self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Closed;
             service.timetable.0 = None;
             if let Some(ward) = &mut service.ward {
-                ward.heard = Moment::ZERO;
+                ward.last_heard = Moment::ZERO;
             }
             service.agendas.iter().copied().collect::<Vec<_>>()
         });
         for agenda in agendas.unwrap_or_default() {
             self.state.withdraw(agenda);
         }
-        self.state.note_vacancy(id);
+        self.state.refresh_availability(id);
     }
 
     /// Reopens a service. It has no availability until it reports or publishes slots. Its earlier
@@ -91,9 +94,9 @@ impl Step<'_> {
         self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Open;
             if let Some(ward) = &mut service.ward {
-                ward.heard = Moment::ZERO;
+                ward.last_heard = Moment::ZERO;
             }
         });
-        self.state.note_vacancy(id);
+        self.state.refresh_availability(id);
     }
 }

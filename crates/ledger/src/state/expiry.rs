@@ -1,13 +1,13 @@
 //! Timers, which fire in deadline order.
 
-use super::{State, Step};
-use crate::events::Happening;
+use super::{ApplyContext, State};
+use crate::events::EventKind;
 use crate::limits::{
-    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, LEGS_MAX,
+    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, ITEMS_MAX,
 };
 use crate::model::{
-    AgendaId, CommitmentId, ConsentRequestId, Deed, Disposal, Ending, Feature, JustificationId,
-    Moment, Place, ReferralId, Status,
+    Action, AgendaId, CommitmentId, ConsentRequestId, Disposition, Ending, Feature,
+    JustificationId, Moment, Place, ReferralId, Status,
 };
 
 /// The subject of a timer.
@@ -34,14 +34,14 @@ impl State {
         let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
         let deadline = deadline.filter(|moment| *moment < Moment::MAX);
         // An overdue booking that needs a deadline gets it with the next log entry.
-        let endless = self.endless().map(|_| self.moment);
-        let forgotten = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
-        [deadline, endless, forgotten].into_iter().flatten().min()
+        let needs_deadline = self.overdue_without_deadline().map(|_| self.moment);
+        let evicted = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
+        [deadline, needs_deadline, evicted].into_iter().flatten().min()
     }
 
     /// Returns a booking that became overdue before the policy set a time limit, and that limit in
     /// seconds. Such bookings sort last in the deadline index.
-    fn endless(&self) -> Option<(CommitmentId, u32)> {
+    fn overdue_without_deadline(&self) -> Option<(CommitmentId, u32)> {
         let Some((Moment::MAX, Due::Commitment(id))) = self.deadlines.get_max() else {
             return None;
         };
@@ -50,8 +50,8 @@ impl State {
 
     /// Returns the retention of an ended commitment, in seconds.
     fn ended_seconds(&self) -> u64 {
-        let corrected = self.level.supports(Feature::Corrections);
-        if corrected { CORRECTION_SECONDS } else { ENDED_SECONDS }
+        let corrections_enabled = self.level.supports(Feature::Corrections);
+        if corrections_enabled { CORRECTION_SECONDS } else { ENDED_SECONDS }
     }
 
     /// Returns the queue position and end time of the oldest retained ended commitment.
@@ -62,7 +62,7 @@ impl State {
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Fires at most [`EXPIRIES_PER_ENTRY_MAX`] due timers. The rest wait for the next entry; until
     /// then every check compares deadlines itself. `commands` is the entry's size. The eviction
     /// budget exceeds the number of commitments that the entry can end, so memory stays bounded
@@ -72,7 +72,7 @@ impl Step<'_> {
             let first = self.state.deadlines.get_min().copied();
             let Some((due_at, due)) = first.filter(|(due_at, _)| *due_at <= self.moment) else {
                 // It is unknown when these became overdue, so their time limit starts now.
-                let Some((id, seconds)) = self.state.endless() else { break };
+                let Some((id, seconds)) = self.state.overdue_without_deadline() else { break };
                 self.state.set_deadline(id, self.moment.plus_seconds(u64::from(seconds)));
                 continue;
             };
@@ -80,12 +80,12 @@ impl Step<'_> {
                 Due::Commitment(id) => self.commitment_due(id),
                 Due::Agenda(id) => self.agenda_due(id),
                 Due::Undecided(id) => self.undecided_due(id),
-                Due::ConsentRequest(id) => self.request_over(id),
+                Due::ConsentRequest(id) => self.expire_request(id),
                 Due::Justification(id) => self.justification_due(id, due_at),
                 Due::Referral(id) => self.referral_due(id),
             }
         }
-        self.forget_ended(EXPIRIES_PER_ENTRY_MAX + 2 * LEGS_MAX * commands);
+        self.evict_ended(EXPIRIES_PER_ENTRY_MAX + 2 * ITEMS_MAX * commands);
     }
 
     fn commitment_due(&mut self, id: CommitmentId) {
@@ -97,15 +97,15 @@ impl Step<'_> {
             (Status::Booked, Place::Bed(_)) if commitment.overdue => self.end(id, Ending::NoShow),
             (Status::Booked, Place::Bed(service)) => {
                 let policy = self.state.permissions.policy();
-                let kept = policy.and_then(|(_, policy)| policy.overdue_seconds.0);
-                let until = kept.map(|seconds| self.moment.plus_seconds(u64::from(seconds)));
+                let grace = policy.and_then(|(_, policy)| policy.overdue_seconds.0);
+                let until = grace.map(|seconds| self.moment.plus_seconds(u64::from(seconds)));
                 self.state.set_deadline(id, until.unwrap_or(Moment::MAX));
                 if until.is_none() {
                     self.state.deadlines.insert((Moment::MAX, Due::Commitment(id)));
                 }
                 self.state.commitments.update(id.0, |c| c.overdue = true);
                 let facility = self.state.services.get(u64::from(service.0)).map(|s| s.facility);
-                self.happened(facility, Happening::Overdue { commitment: id });
+                self.emit(facility, EventKind::Overdue { commitment: id });
             }
             (Status::Arrived | Status::Ended(_), _) | (Status::Booked, Place::Slot(_)) => {
                 unreachable!("booked slots, arrived patients and ended commitments have no timer")
@@ -115,8 +115,8 @@ impl Step<'_> {
 
     /// Expires a hold and the rest of its group, which is always confirmed or ended together.
     fn expire_hold(&mut self, id: CommitmentId) {
-        let joined = self.state.commitments.get(id.0).map(|hold| hold.joined(id));
-        joined.into_iter().flatten().for_each(|one| self.end(one, Ending::Expired));
+        let group = self.state.commitments.get(id.0).map(|hold| hold.group_ids(id));
+        group.into_iter().flatten().for_each(|member| self.end(member, Ending::Expired));
     }
 
     /// Handles an undecided booking whose patient did not answer. It moves to another legal basis
@@ -128,34 +128,34 @@ impl Step<'_> {
             unreachable!("a booking with a decision timer must exist")
         };
         let Some(lost) = booking.basis().copied() else {
-            let right = self.state.right_then(booking).unwrap_or(None);
-            return self.rebase(id, right);
+            let basis = self.state.basis_at_start(booking).unwrap_or(None);
+            return self.set_basis(id, basis);
         };
-        match (self.still_permitted(id, Deed::Book), self.disposal()) {
-            (Ok(other), _) => self.rebase(id, other),
-            (Err(_), Disposal::Keep) => {
-                let kept = self.kept(Some(&lost));
-                self.rebase(id, Some(kept));
+        match (self.basis_for(id, Action::Book), self.default_disposition()) {
+            (Ok(other), _) => self.set_basis(id, other),
+            (Err(_), Disposition::Keep) => {
+                let kept_basis = self.kept_basis(Some(&lost));
+                self.set_basis(id, Some(kept_basis));
             }
-            (Err(_), Disposal::Release) => {
-                self.give_up(id);
+            (Err(_), Disposition::Release) => {
+                self.withdraw_group(id);
             }
         }
     }
 
     fn justification_due(&mut self, id: JustificationId, due_at: Moment) {
         self.state.deadlines.remove(&(due_at, Due::Justification(id)));
-        let person = self.state.permissions.justifications.update(id.0, |owed| {
-            owed.overdue = true;
-            owed.person
+        let person = self.state.permissions.justifications.update(id.0, |justification| {
+            justification.overdue = true;
+            justification.person
         });
         if let Some(person) = person {
-            self.happened(None, Happening::JustificationOverdue { justification: id, person });
+            self.emit(None, EventKind::JustificationOverdue { justification: id, person });
         }
     }
 
     /// Evicts ended commitments that are past their retention or over the limit.
-    fn forget_ended(&mut self, commitments_max: usize) {
+    fn evict_ended(&mut self, commitments_max: usize) {
         for _ in 0..commitments_max {
             let Some((number, ended_at)) = self.state.oldest_ended() else {
                 break;
@@ -165,9 +165,9 @@ impl Step<'_> {
                 break;
             }
             if let Some(id) = self.state.ended.remove(number) {
-                self.shred(id);
-                let forgotten = self.state.commitments.remove(id.0);
-                if let Some(series) = forgotten.and_then(|visit| visit.series()) {
+                self.destroy_envelope(id);
+                let evicted = self.state.commitments.remove(id.0);
+                if let Some(series) = evicted.and_then(|visit| visit.series()) {
                     self.state.series.remove(&(series, id));
                 }
             }

@@ -12,28 +12,28 @@ mod restore;
 pub(crate) mod schedules;
 mod vacancies;
 
-pub(crate) use bookings::commitments::over;
-pub(crate) use bookings::holds::{Booked, Kept};
-pub(crate) use consent::papers::Paper;
+pub(crate) use bookings::commitments::rejection_for_ending;
+pub(crate) use bookings::holds::{BookedPlace, HeldClass};
+pub(crate) use consent::papers::BasisRecord;
 pub(crate) use consent::permissions::Permissions;
-pub(crate) use consent::permit::{Patient, Wish};
+pub(crate) use consent::permit::{AccessRequest, Patient};
 pub(crate) use expiry::Due;
 pub use people::Feed;
 pub(crate) use people::People;
-pub(crate) use people::logins::Logins;
+pub(crate) use people::logins::Revocations;
 pub(crate) use referrals::Referrals;
-pub(crate) use referrals::invited::Comer;
-pub use requests::{Receipt, Stream};
+pub(crate) use referrals::invited::QueuedRequester;
+pub use requests::{CachedOutcome, Stream};
 pub(crate) use requests::{Requests, Seen};
 pub use restore::{Meta, RestoreError, Restorer};
-pub(crate) use vacancies::Vacancies;
+pub(crate) use vacancies::AvailabilityIndex;
 
 use crate::collections::persistent_array::PersistentArray;
-use crate::digest::{Digest, stamp};
-use crate::events::{Event, Happening};
+use crate::digest::{Digest, record_hash};
+use crate::events::{Event, EventKind};
 use crate::model::{
-    Agenda, AgendaId, Author, Clues, Commitment, CommitmentId, Envelope, Facility, FacilityId,
-    FeatureLevel, Institution, InstitutionCode, Moment, PersonId, PolicyVersion, Presence,
+    Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope, Facility,
+    FacilityId, FeatureLevel, Institution, InstitutionCode, Moment, PersonId, PolicyVersion,
     Restoration, Revision, Service, ServiceId,
 };
 use alloc::vec::Vec;
@@ -62,7 +62,7 @@ pub(crate) struct State {
     /// The agendas in which each practitioner of a facility has slots. Derived.
     pub staffed: OrdSet<(FacilityId, u32, AgendaId)>,
     /// The availability summary of each service. Derived.
-    pub vacancies: Vacancies,
+    pub availability: AvailabilityIndex,
     /// The waiting lists that each person is on. Derived.
     pub waiting: OrdSet<(PersonId, ServiceId)>,
     pub commitments: PersistentArray<Commitment>,
@@ -81,9 +81,9 @@ pub(crate) struct State {
     /// Bytes of all envelopes. Derived.
     pub envelope_bytes: u64,
     /// Envelopes by patient, under the person ID of their booking. Derived.
-    pub enveloped: OrdSet<(PersonId, CommitmentId)>,
+    pub envelopes_by_person: OrdSet<(PersonId, CommitmentId)>,
     pub referrals: Referrals,
-    pub logins: Logins,
+    pub revocations: Revocations,
     pub calendars: schedules::calendars::Calendars,
     /// All timers, by deadline. Overdue bookings without a time limit sort last. Derived.
     pub deadlines: OrdSet<(Moment, Due)>,
@@ -100,27 +100,27 @@ pub struct Journal {
 }
 
 /// The context in which one command is applied.
-pub(crate) struct Step<'a> {
+pub(crate) struct ApplyContext<'a> {
     pub state: &'a mut State,
     pub events: &'a mut Vec<Event>,
     pub revision: Revision,
     pub moment: Moment,
     pub author: Option<Author>,
-    pub presence: Presence,
+    pub caller: CallerContext,
     pub policy: Option<PolicyVersion>,
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Emits an event.
-    pub fn happened(&mut self, facility: Option<FacilityId>, happening: Happening) {
+    pub fn emit(&mut self, facility: Option<FacilityId>, kind: EventKind) {
         self.events.push(Event {
             revision: self.revision,
             moment: self.moment,
             facility,
             author: self.author,
-            office: self.presence.facility,
+            caller_facility: self.caller.facility,
             policy: self.policy,
-            happening,
+            kind,
         });
     }
 }
@@ -139,8 +139,8 @@ impl State {
             self.permissions.digest(),
             self.referrals.records.digest(),
         ])
-        .plus_some(self.logins.digest())
-        .plus_some(self.calendars.digest())
+        .plus_if_nonempty(self.revocations.digest())
+        .plus_if_nonempty(self.calendars.digest())
     }
 
     /// Recomputes the digest from all records.
@@ -157,28 +157,30 @@ impl State {
             self.permissions.recomputed_digest(),
             self.referrals.records.recomputed_digest(),
         ])
-        .plus_some(self.logins.recomputed_digest())
-        .plus_some(self.calendars.recomputed_digest())
+        .plus_if_nonempty(self.revocations.recomputed_digest())
+        .plus_if_nonempty(self.calendars.recomputed_digest())
     }
 
     fn sum(&self, tables: [Digest; 10]) -> Digest {
-        let numbers = (
+        let counters = (
             (self.moment, self.revision, self.incarnation, self.journal),
             (self.catalogue_revision, self.next_agenda, self.next_commitment, self.next_ended),
             self.referrals.next,
         );
-        let mut sum = Digest(stamp(0, &numbers));
+        let mut sum = Digest(record_hash(0, &counters));
         for (code, institution) in &self.institutions {
-            sum = sum.plus(stamp(1, &(code, institution)));
+            sum = sum.plus(record_hash(1, &(code, institution)));
         }
         for (number, table) in (2..).zip(tables) {
-            sum = sum.plus(stamp(number, &table));
+            sum = sum.plus(record_hash(number, &table));
         }
         // The first release has no feature levels and must compute the same digest.
         if self.level > FeatureLevel::FIRST {
-            sum = sum.plus(stamp(0, &self.level));
+            sum = sum.plus(record_hash(0, &self.level));
         }
         // Restorations add nothing to the digest of a cluster that was never restored.
-        self.restorations.iter().fold(sum, |sum, one| sum.plus(stamp(1 << 16, one)))
+        self.restorations
+            .iter()
+            .fold(sum, |sum, restoration| sum.plus(record_hash(1 << 16, restoration)))
     }
 }

@@ -1,7 +1,7 @@
 //! Checking, reserving and releasing the capacity of beds and slots.
 
-use super::{Due, State, Step};
-use crate::events::Happening;
+use super::{ApplyContext, Due, State};
+use crate::events::EventKind;
 use crate::limits;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
 use crate::model::Registered;
@@ -9,30 +9,30 @@ use crate::model::{
     Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Service,
     ServiceId, ServiceStatus, SlotId, Status,
 };
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use alloc::sync::Arc;
 
 impl State {
     /// The service a place belongs to.
-    pub fn service_of(&self, place: Place) -> Result<(ServiceId, &Service), Refusal> {
+    pub fn service_of(&self, place: Place) -> Result<(ServiceId, &Service), Rejection> {
         let id = self.service_at(place)?;
-        let service = self.services.get(u64::from(id.0)).ok_or(Refusal::UnknownService)?;
+        let service = self.services.get(u64::from(id.0)).ok_or(Rejection::UnknownService)?;
         Ok((id, service))
     }
 
     /// Returns the ID of a place's service without loading its record, which avoids a cache miss.
-    pub fn service_at(&self, place: Place) -> Result<ServiceId, Refusal> {
+    pub fn service_at(&self, place: Place) -> Result<ServiceId, Rejection> {
         match place {
             // Service IDs are dense, and services are never removed.
             Place::Bed(id) if u64::from(id.0) < self.services.len() => Ok(id),
-            Place::Bed(_) => Err(Refusal::UnknownService),
+            Place::Bed(_) => Err(Rejection::UnknownService),
             Place::Slot(slot) => Ok(self.agenda_of(slot)?.service),
         }
     }
 
-    pub fn agenda_of(&self, slot: SlotId) -> Result<&Agenda, Refusal> {
-        let agenda = self.agendas.get(u64::from(slot.agenda.0)).ok_or(Refusal::UnknownAgenda)?;
-        if agenda.has(slot) { Ok(agenda) } else { Err(Refusal::UnknownSlot) }
+    pub fn agenda_of(&self, slot: SlotId) -> Result<&Agenda, Rejection> {
+        let agenda = self.agendas.get(u64::from(slot.agenda.0)).ok_or(Rejection::UnknownAgenda)?;
+        if agenda.has_slot(slot) { Ok(agenda) } else { Err(Rejection::UnknownSlot) }
     }
 
     /// Returns a slot's start time, or [`Moment::ZERO`] for a bed.
@@ -46,61 +46,67 @@ impl State {
     }
 
     /// Checks that one more commitment can be granted here, in addition to `taken` places of the
-    /// same command. `beyond` skips only the capacity check.
-    pub fn room(
+    /// same command. `overcapacity` skips only the capacity check.
+    pub fn check_capacity(
         &self,
         place: Place,
         now: Moment,
         taken: usize,
-        beyond: bool,
-    ) -> Result<(), Refusal> {
-        self.room_for(Booker::default(), place, now, taken, beyond)
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
+        self.check_capacity_for(Booker::default(), place, now, taken, overcapacity)
     }
 
     /// Like `room`, but for a specific booker instead of a desk of another facility.
-    pub fn room_for(
+    pub fn check_capacity_for(
         &self,
         booker: Booker,
         place: Place,
         now: Moment,
         taken: usize,
-        beyond: bool,
-    ) -> Result<(), Refusal> {
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
         match place {
             // Closing a service or facility withdraws its agendas, so an existing agenda implies
             // that both are open.
-            Place::Slot(slot) => slot_room(self.agenda_of(slot)?, slot, booker, now, taken, beyond),
-            Place::Bed(id) => bed_room(self.open_service(id)?, now, taken, beyond),
+            Place::Slot(slot) => {
+                check_slot_capacity(self.agenda_of(slot)?, slot, booker, now, taken, overcapacity)
+            }
+            Place::Bed(id) => check_bed_capacity(self.open_service(id)?, now, taken, overcapacity),
         }
     }
 
     /// Checks that a bed can be granted, using only the service record. That suffices because
     /// closing a facility closes its services.
-    pub fn bed_room(service: &Service, now: Moment, beyond: bool) -> Result<(), Refusal> {
+    pub fn check_bed_capacity(
+        service: &Service,
+        now: Moment,
+        overcapacity: bool,
+    ) -> Result<(), Rejection> {
         if service.status != ServiceStatus::Open {
-            return Err(Refusal::ServiceClosed);
+            return Err(Rejection::ServiceClosed);
         }
-        bed_room(service, now, 0, beyond)
+        check_bed_capacity(service, now, 0, overcapacity)
     }
 
     /// Whether the policy's limit allows one more patient over capacity at this service.
-    pub fn may_crowd(&self, id: ServiceId) -> bool {
+    pub fn allows_overcapacity(&self, id: ServiceId) -> bool {
         let times = self.referral_times();
         let ward = self.services.get(u64::from(id.0)).and_then(|service| service.ward.as_ref());
         let (Some(policy), Some(ward)) = (&times.overcapacity.0, ward) else { return true };
         // Patients sent before the ward last had spare capacity have a bed by now.
-        let since = ward.live.range(ward.eased_through.0.unwrap_or(0) + 1..);
-        let live = since.filter_map(|(_, id)| self.commitments.get(id.0));
-        live.filter(|one| one.is_beyond_room()).count() < policy.beds as usize
+        let recent = ward.live.range(ward.placed_through.0.unwrap_or(0) + 1..);
+        let live = recent.filter_map(|(_, id)| self.commitments.get(id.0));
+        live.filter(|commitment| commitment.is_overcapacity()).count() < policy.beds as usize
     }
 
     /// Checks that a ward has more free beds than it reserves for its own institution's affiliates.
-    pub fn beyond_reserve(&self, place: Place, taken: usize) -> Result<(), Refusal> {
+    pub fn check_affiliate_reserve(&self, place: Place, taken: usize) -> Result<(), Rejection> {
         let Place::Bed(id) = place else { return Ok(()) };
-        let service = self.services.get(u64::from(id.0)).ok_or(Refusal::UnknownService)?;
+        let service = self.services.get(u64::from(id.0)).ok_or(Rejection::UnknownService)?;
         let reserved = usize::from(service.intake.reserved);
         let free = service.ward.as_ref().map_or(0, |ward| ward.available() as usize);
-        if reserved == 0 || free > taken + reserved { Ok(()) } else { Err(Refusal::Reserved) }
+        if reserved == 0 || free > taken + reserved { Ok(()) } else { Err(Rejection::Reserved) }
     }
 
     /// Returns the deadline of a booking at this place.
@@ -130,60 +136,70 @@ impl State {
     }
 }
 
-fn bed_room(service: &Service, now: Moment, taken: usize, beyond: bool) -> Result<(), Refusal> {
+fn check_bed_capacity(
+    service: &Service,
+    now: Moment,
+    taken: usize,
+    overcapacity: bool,
+) -> Result<(), Rejection> {
     let Some(ward) = &service.ward else {
-        return Err(Refusal::WrongKind);
+        return Err(Rejection::WrongKind);
     };
     if !matches!(ward.registered, Registered::Confirmed(_)) {
-        return Err(Refusal::CapacityUnconfirmed);
+        return Err(Rejection::CapacityUnconfirmed);
     }
-    if ward.word().is_none() {
-        return Err(Refusal::NeverReported);
+    if ward.current_report().is_none() {
+        return Err(Rejection::NeverReported);
     }
-    if now.seconds_since(ward.heard) > limits::SILENT_AFTER_SECONDS {
-        return Err(Refusal::StaleFacility);
+    if now.seconds_since(ward.last_heard) > limits::SILENT_AFTER_SECONDS {
+        return Err(Rejection::StaleFacility);
     }
     // The total ever granted bounds the live count and is cheaper to read.
-    let ever = usize::try_from(ward.last_number).unwrap_or(usize::MAX).saturating_add(taken);
-    let many = limits::LIVE_PER_WARD_MAX;
-    if ever >= many && ward.live.len() + taken >= many {
-        return Err(Refusal::Taken);
+    let total_granted =
+        usize::try_from(ward.last_number).unwrap_or(usize::MAX).saturating_add(taken);
+    let limit = limits::LIVE_PER_WARD_MAX;
+    if total_granted >= limit && ward.live.len() + taken >= limit {
+        return Err(Rejection::Taken);
     }
-    if beyond || ward.available() as usize > taken { Ok(()) } else { Err(Refusal::Taken) }
+    if overcapacity || ward.available() as usize > taken { Ok(()) } else { Err(Rejection::Taken) }
 }
 
-fn slot_room(
+fn check_slot_capacity(
     agenda: &Agenda,
     slot: SlotId,
     booker: Booker,
     now: Moment,
     taken: usize,
-    beyond: bool,
-) -> Result<(), Refusal> {
-    if agenda.closes(slot.index, booker) <= now {
-        return Err(Refusal::SlotBegun);
+    overcapacity: bool,
+) -> Result<(), Rejection> {
+    if agenda.booking_closes_at(slot.index, booker) <= now {
+        return Err(Rejection::SlotBegun);
     }
     if agenda.blocked.contains(&slot.index) {
-        return Err(Refusal::Blocked);
+        return Err(Rejection::Blocked);
     }
-    let countable = usize::from(agenda.taken.at(slot.index)) + taken < usize::from(u8::MAX);
-    if !countable || (!beyond && usize::from(agenda.unused(slot.index, now)) <= taken) {
-        return Err(Refusal::Taken);
+    let countable = usize::from(agenda.taken.count_at(slot.index)) + taken < usize::from(u8::MAX);
+    if !countable || (!overcapacity && usize::from(agenda.unused(slot.index, now)) <= taken) {
+        return Err(Rejection::Taken);
     }
-    if !beyond && !agenda.is_for(slot.index, booker, now) {
-        return Err(Refusal::OtherQuota);
+    if !overcapacity && !agenda.quota_admits(slot.index, booker, now) {
+        return Err(Rejection::OtherQuota);
     }
     // Checked last: a move waives it if the practitioner is busy with the booking that moves.
-    if !beyond && agenda.is_busy(slot.index) { Err(Refusal::PractitionerBusy) } else { Ok(()) }
+    if !overcapacity && agenda.is_busy(slot.index) {
+        Err(Rejection::PractitionerBusy)
+    } else {
+        Ok(())
+    }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Reserves capacity for a commitment that passed the capacity check, and returns its new ID.
-    pub fn take(&mut self, mut commitment: Commitment, beyond: bool) -> CommitmentId {
+    pub fn grant(&mut self, mut commitment: Commitment, overcapacity: bool) -> CommitmentId {
         let id = CommitmentId(self.state.next_commitment);
         self.state.next_commitment += 1;
         let place = commitment.place;
-        let (service, facility, start) = self.whereabouts(place);
+        let (service, facility, start) = self.locate(place);
         match place {
             Place::Bed(_) => {
                 let number = self.state.services.update(u64::from(service.0), |service| {
@@ -191,7 +207,7 @@ impl Step<'_> {
                         unreachable!("a granted bed's service must have a ward")
                     };
                     assert!(
-                        beyond || ward.available() > 0,
+                        overcapacity || ward.available() > 0,
                         "a bed was granted without free capacity"
                     );
                     ward.last_number += 1;
@@ -201,39 +217,41 @@ impl Step<'_> {
                     ward.last_number
                 });
                 commitment.number = number.unwrap_or_default();
-                self.state.note_vacancy(service);
+                self.state.refresh_availability(service);
             }
             Place::Slot(slot) => {
-                let is_staffed = self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
-                    let has_room = agenda.taken.at(slot.index) < agenda.capacity(slot.index);
-                    let counted = agenda.taken.add(id, slot.index);
-                    assert!(
-                        counted && (beyond || has_room),
-                        "a slot was granted without free capacity"
-                    );
-                    agenda.staffing.0.is_some()
-                });
+                let is_staffed =
+                    self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
+                        let has_capacity =
+                            agenda.taken.count_at(slot.index) < agenda.capacity(slot.index);
+                        let counted = agenda.taken.add(id, slot.index);
+                        assert!(
+                            counted && (overcapacity || has_capacity),
+                            "a slot was granted without free capacity"
+                        );
+                        agenda.staffing.0.is_some()
+                    });
                 if is_staffed == Some(true) {
-                    self.state.note_practitioner(slot, self.moment);
+                    self.state.update_practitioner_busy(slot, self.moment);
                 }
-                self.state.note_slot(service, start, self.moment);
+                self.state.on_slot_changed(service, start, self.moment);
             }
         }
-        let reason = commitment.rare.as_ref().and_then(|rare| rare.overcapacity.clone());
-        self.happened(
+        let reason = commitment.extras.as_ref().and_then(|rare| rare.overcapacity.clone());
+        self.emit(
             Some(facility),
-            Happening::Granted {
+            EventKind::Granted {
                 commitment: id,
                 place,
                 service,
                 number: commitment.number,
                 start,
-                joint: commitment.joint,
+                group: commitment.group,
                 booked: commitment.status == Status::Booked,
                 deadline: commitment.deadline,
                 person: commitment.person,
                 basis: commitment.basis().copied(),
-                transferred_from: commitment.rare.as_ref().and_then(|r| r.transferred_from),
+                transferred_from: commitment.extras.as_ref().and_then(|r| r.transferred_from),
                 overcapacity: reason.is_some(),
                 reason,
             },
@@ -242,10 +260,10 @@ impl Step<'_> {
             self.state.deadlines.insert((commitment.deadline, Due::Commitment(id)));
         }
         if let Some(basis) = commitment.basis() {
-            self.state.permissions.resting.insert(id, basis);
+            self.state.permissions.dependents.insert(id, basis);
         }
         self.state.commitments.insert(id.0, commitment);
-        self.state.file(id);
+        self.state.index_by_person(id);
         id
     }
 
@@ -254,41 +272,41 @@ impl Step<'_> {
     /// next report or acknowledgement.
     pub fn end(&mut self, id: CommitmentId, ending: Ending) {
         self.state.set_deadline(id, Moment::MAX);
-        self.decided(id);
+        self.clear_pending_decision(id);
         let moment = self.moment;
         let ended = self.state.commitments.update(id.0, |commitment| {
             assert!(commitment.status.is_live(), "a commitment must not end twice");
             // Clone the previous state only for the few commitments that have a referral.
-            let referred = commitment.referral().map(|_| commitment.clone());
+            let before_end = commitment.referral().map(|_| commitment.clone());
             commitment.status = Status::Ended(ending);
             // From here on, the deadline holds the end time.
             commitment.deadline = moment;
             let (place, number, person) = (commitment.place, commitment.number, commitment.person);
-            (place, number, person, commitment.basis().copied(), referred)
+            (place, number, person, commitment.basis().copied(), before_end)
         });
-        let Some((place, number, person, basis, referred)) = ended else {
+        let Some((place, number, person, basis, before_end)) = ended else {
             unreachable!("a commitment must exist to be ended")
         };
-        self.state.file(id);
+        self.state.index_by_person(id);
         if let Some(basis) = &basis {
-            self.state.permissions.resting.remove(id, basis);
+            self.state.permissions.dependents.remove(id, basis);
             self.state.use_up(basis, ending);
         }
         match place {
             Place::Bed(service) => self.leave_bed(service, number),
             Place::Slot(slot) => self.leave_slot(slot, id),
         }
-        let (service, facility, start) = self.whereabouts(place);
+        let (service, facility, start) = self.locate(place);
         if let Place::Slot(slot) = place {
             self.state.count_visit(slot, ending, 1);
-            self.state.note_slot(service, start, self.moment);
+            self.state.on_slot_changed(service, start, self.moment);
         }
         self.state.ended.insert(self.state.next_ended, id);
         self.state.next_ended += 1;
-        let ended = Happening::Ended { commitment: id, place, number, ending, person, start };
-        self.happened(Some(facility), ended);
-        if let Some(was) = &referred {
-            self.place_ended(id, was);
+        let ended = EventKind::Ended { commitment: id, place, number, ending, person, start };
+        self.emit(Some(facility), ended);
+        if let Some(previous) = &before_end {
+            self.on_commitment_ended(id, previous);
         }
     }
 
@@ -297,32 +315,32 @@ impl Step<'_> {
             let Some(ward) = &mut service.ward else {
                 unreachable!("a bed commitment's service must have a ward")
             };
-            let was = Arc::make_mut(&mut ward.live).remove(&number);
-            assert!(was.is_some(), "the commitment is missing from its ward");
+            let removed = Arc::make_mut(&mut ward.live).remove(&number);
+            assert!(removed.is_some(), "the commitment is missing from its ward");
             if ward.accounts_for(number) {
                 ward.awaiting_return.insert(number);
             } else {
                 *ward.unaccounted -= 1;
             }
         });
-        self.state.note_vacancy(service);
+        self.state.refresh_availability(service);
     }
 
     fn leave_slot(&mut self, slot: SlotId, id: CommitmentId) {
-        let is_staffed = self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
-            let known = agenda.taken.remove(id, slot.index);
-            assert!(known, "the commitment is missing from its agenda");
+        let is_staffed = self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
+            let removed = agenda.taken.remove(id, slot.index);
+            assert!(removed, "the commitment is missing from its agenda");
             agenda.staffing.0.is_some()
         });
         if is_staffed == Some(true) {
-            self.state.note_practitioner(slot, self.moment);
+            self.state.update_practitioner_busy(slot, self.moment);
         }
     }
 
     /// Returns the service, facility and start time of a live commitment's place. Do not use it for
     /// an ended commitment, which may outlive its agenda.
-    pub fn whereabouts(&self, place: Place) -> (ServiceId, FacilityId, Moment) {
-        let known = match place {
+    pub fn locate(&self, place: Place) -> (ServiceId, FacilityId, Moment) {
+        let location = match place {
             Place::Bed(id) => {
                 let service = self.state.services.get(u64::from(id.0));
                 service.map(|service| (id, service.facility, Moment::ZERO))
@@ -331,8 +349,8 @@ impl Step<'_> {
                 (agenda.service, agenda.facility, agenda.shape.slot_start(slot.index))
             }),
         };
-        match known {
-            Some(known) => known,
+        match location {
+            Some(location) => location,
             None => unreachable!("a live commitment's place must exist"),
         }
     }

@@ -4,21 +4,21 @@
 //! past them. Requests below the floor are rejected, so a late retry is never applied twice.
 
 use crate::collections::persistent_array::PersistentArray;
-use crate::digest::{Digest, stamp};
+use crate::digest::{Digest, record_hash};
 use crate::limits::{
-    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, REQUESTS_MAX, STREAM_RECEIPTS_MAX, STREAM_SEQUENCE_MAX,
+    REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, REQUESTS_MAX, STREAM_OUTCOMES_MAX, STREAM_SEQUENCE_MAX,
     STREAM_WINDOW, STREAMS_MAX,
 };
 use crate::model::{Moment, RequestId, Revision, is_uuid_v7, uuid_millis};
 use crate::outcome::Outcome;
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use imbl::OrdMap;
 
 /// The cached outcome of a command's first attempt.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub struct Receipt {
+pub struct CachedOutcome {
     /// A hash of the command, which distinguishes a retry from a reused ID.
     pub fingerprint: u64,
     /// The revision at which it took effect.
@@ -35,7 +35,7 @@ pub struct Stream {
     /// The time of its last use, accurate to a minute.
     pub used: Moment,
     /// Outcomes by sequence.
-    pub receipts: PersistentArray<Receipt>,
+    pub outcomes: PersistentArray<CachedOutcome>,
 }
 
 /// Minimum outcomes cached per stream, regardless of the number of streams.
@@ -46,7 +46,7 @@ const STREAM_USE_SECONDS: u64 = 60;
 /// The deduplication state of all requests.
 #[derive(Clone, Debug, Default)]
 pub struct Requests {
-    unique: OrdMap<u128, Receipt>,
+    unique: OrdMap<u128, CachedOutcome>,
     /// Unique requests created before this time, in milliseconds since 1970, are rejected.
     floor_millis: u64,
     streams: OrdMap<u128, Stream>,
@@ -59,70 +59,68 @@ pub struct Requests {
 /// Whether a request was seen before.
 pub(crate) enum Seen {
     /// The request is a retry, with this cached outcome.
-    Before(Receipt),
+    Before(CachedOutcome),
     /// The request is new.
     Never,
 }
 
 impl Requests {
     /// Looks up a request, and validates a new ID against the log's time.
-    pub(crate) fn look(
+    pub(crate) fn lookup(
         &self,
         request: &RequestId,
         fingerprint: u64,
         now: Moment,
-    ) -> Result<Seen, Refusal> {
-        match self.receipt(request) {
-            Some(receipt) if receipt.fingerprint == fingerprint => {
-                Ok(Seen::Before(receipt.clone()))
-            }
-            Some(_) => Err(Refusal::RequestReused),
+    ) -> Result<Seen, Rejection> {
+        match self.cached_outcome(request) {
+            Some(cached) if cached.fingerprint == fingerprint => Ok(Seen::Before(cached.clone())),
+            Some(_) => Err(Rejection::RequestReused),
             None => self.admit(request, now).map(|()| Seen::Never),
         }
     }
 
     /// Returns a request's cached outcome, if it is still retained.
-    pub(crate) fn receipt(&self, request: &RequestId) -> Option<&Receipt> {
+    pub(crate) fn cached_outcome(&self, request: &RequestId) -> Option<&CachedOutcome> {
         match request {
             RequestId::Natural => None,
             RequestId::Unique(uuid) => self.unique.get(uuid),
             RequestId::Stream { stream, sequence } => {
-                self.streams.get(stream)?.receipts.get(*sequence)
+                self.streams.get(stream)?.outcomes.get(*sequence)
             }
         }
     }
 
-    fn admit(&self, request: &RequestId, now: Moment) -> Result<(), Refusal> {
+    fn admit(&self, request: &RequestId, now: Moment) -> Result<(), Rejection> {
         match request {
             RequestId::Natural => Ok(()),
             RequestId::Unique(uuid) => {
-                judge_age(*uuid, now, self.floor_millis)?;
+                check_age(*uuid, now, self.floor_millis)?;
                 let oldest = (now.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000);
-                if uuid_millis(*uuid) < oldest { Err(Refusal::RequestTooOld) } else { Ok(()) }
+                if uuid_millis(*uuid) < oldest { Err(Rejection::RequestTooOld) } else { Ok(()) }
             }
             RequestId::Stream { sequence, .. } if *sequence > STREAM_SEQUENCE_MAX => {
-                Err(Refusal::RequestMalformed)
+                Err(Rejection::RequestMalformed)
             }
             RequestId::Stream { stream, sequence } => match self.streams.get(stream) {
-                Some(known) if *sequence < known.first => Err(Refusal::RequestTooOld),
+                Some(existing) if *sequence < existing.first => Err(Rejection::RequestTooOld),
                 Some(_) => Ok(()),
-                None if self.is_crowded(now) => Err(Refusal::TooManyStreams),
-                None => judge_age(*stream, now, self.stream_floor_millis),
+                None if self.is_stream_table_full(now) => Err(Rejection::TooManyStreams),
+                None => check_age(*stream, now, self.stream_floor_millis),
             },
         }
     }
 
     /// Caches a request's outcome, evicting older stream entries if needed.
-    pub(crate) fn remember(&mut self, request: &RequestId, receipt: Receipt, now: Moment) {
+    pub(crate) fn cache(&mut self, request: &RequestId, cached: CachedOutcome, now: Moment) {
         match request {
             RequestId::Natural => {}
             RequestId::Unique(uuid) => {
-                self.digest = self.digest.plus(unique_stamp(*uuid, &receipt));
-                let was = self.unique.insert(*uuid, receipt);
-                assert!(was.is_none(), "a request must not be applied twice");
+                self.digest = self.digest.plus(unique_hash(*uuid, &cached));
+                let previous = self.unique.insert(*uuid, cached);
+                assert!(previous.is_none(), "a request must not be applied twice");
             }
             RequestId::Stream { stream, sequence } => {
-                self.remember_in_stream(*stream, *sequence, receipt, now);
+                self.cache_in_stream(*stream, *sequence, cached, now);
             }
         }
     }
@@ -130,35 +128,36 @@ impl Requests {
     /// Whether the stream table is full and no stream is idle enough to evict. The idle threshold
     /// equals the allowed clock skew, so an eviction never raises the floor above a stream created
     /// now.
-    fn is_crowded(&self, now: Moment) -> bool {
-        let idle =
-            self.idlest().is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_AHEAD_SECONDS);
+    fn is_stream_table_full(&self, now: Moment) -> bool {
+        let idle = self
+            .least_recently_used()
+            .is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_AHEAD_SECONDS);
         self.streams.len() >= STREAMS_MAX && !idle
     }
 
     /// Returns the last-use time and ID of the least recently used stream.
-    fn idlest(&self) -> Option<(Moment, u128)> {
+    fn least_recently_used(&self) -> Option<(Moment, u128)> {
         self.by_use.get_min().map(|((used, Reverse(id)), ())| (*used, *id))
     }
 
-    fn forget_idlest(&mut self) {
-        let Some((used, id)) = self.idlest() else { return };
+    fn evict_least_recently_used(&mut self) {
+        let Some((used, id)) = self.least_recently_used() else { return };
         self.by_use.remove(&(used, Reverse(id)));
         if let Some(stream) = self.streams.remove(&id) {
-            self.digest = self.digest.minus(stream.receipts.digest().0);
+            self.digest = self.digest.minus(stream.outcomes.digest().0);
             self.stream_floor_millis = self.stream_floor_millis.max(uuid_millis(id) + 1);
         }
     }
 
-    fn remember_in_stream(&mut self, id: u128, sequence: u64, receipt: Receipt, now: Moment) {
+    fn cache_in_stream(&mut self, id: u128, sequence: u64, cached: CachedOutcome, now: Moment) {
         let streams = self.streams.len() as u64 + 1;
-        let window = (STREAM_RECEIPTS_MAX / streams).clamp(STREAM_WINDOW_MIN, STREAM_WINDOW);
+        let window = (STREAM_OUTCOMES_MAX / streams).clamp(STREAM_WINDOW_MIN, STREAM_WINDOW);
         if !self.streams.contains_key(&id) {
             if self.streams.len() >= STREAMS_MAX {
-                self.forget_idlest();
+                self.evict_least_recently_used();
             }
             self.streams
-                .insert(id, Stream { first: 0, used: now, receipts: PersistentArray::default() });
+                .insert(id, Stream { first: 0, used: now, outcomes: PersistentArray::default() });
             self.by_use.insert((now, Reverse(id)), ());
         }
         let Some(stream) = self.streams.get_mut(&id) else {
@@ -169,25 +168,25 @@ impl Requests {
             self.by_use.insert((now, Reverse(id)), ());
             stream.used = now;
         }
-        let before = stream.receipts.digest();
-        stream.receipts.insert(sequence, receipt);
+        let before = stream.outcomes.digest();
+        stream.outcomes.insert(sequence, cached);
         // Evict up to two per insertion, so that a window that has shrunk is reached gradually.
         for _ in 0..2 {
-            let Some(oldest) = stream.receipts.iter_from(0).next().map(|(number, _)| number) else {
+            let Some(oldest) = stream.outcomes.iter_from(0).next().map(|(number, _)| number) else {
                 break;
             };
             if sequence.saturating_sub(oldest) < window {
                 break;
             }
-            stream.receipts.remove(oldest);
+            stream.outcomes.remove(oldest);
             stream.first = oldest + 1;
         }
-        self.digest = self.digest.minus(before.0).plus(stream.receipts.digest().0);
+        self.digest = self.digest.minus(before.0).plus(stream.outcomes.digest().0);
     }
 
     /// Rejects all requests created before `now` that have no cached outcome, because it is unknown
     /// whether they were applied.
-    pub(crate) fn close(&mut self, now: Moment) {
+    pub(crate) fn raise_floors(&mut self, now: Moment) {
         let millis = now.micros() / 1_000;
         self.floor_millis = self.floor_millis.max(millis);
         self.stream_floor_millis = self.stream_floor_millis.max(millis);
@@ -201,22 +200,25 @@ impl Requests {
 
     /// Evicts entries that are too old or over the limit, at most `requests_max` unique requests
     /// per call.
-    pub(crate) fn forget(&mut self, now: Moment, requests_max: usize) {
+    pub(crate) fn evict(&mut self, now: Moment, requests_max: usize) {
         let oldest = (now.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000);
         for _ in 0..requests_max {
-            let Some((uuid, receipt)) = self.unique.get_min() else {
+            let Some((uuid, cached)) = self.unique.get_min() else {
                 break;
             };
             let (uuid, millis) = (*uuid, uuid_millis(*uuid));
             if self.unique.len() <= REQUESTS_MAX && millis >= oldest {
                 break;
             }
-            self.digest = self.digest.minus(unique_stamp(uuid, receipt));
+            self.digest = self.digest.minus(unique_hash(uuid, cached));
             self.floor_millis = self.floor_millis.max(millis + 1);
             self.unique.remove(&uuid);
         }
-        if self.idlest().is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_SECONDS) {
-            self.forget_idlest();
+        if self
+            .least_recently_used()
+            .is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_SECONDS)
+        {
+            self.evict_least_recently_used();
         }
     }
 
@@ -231,8 +233,8 @@ impl Requests {
 
     /// Recomputes the digest from all cached outcomes.
     pub(crate) fn recomputed_digest(&self) -> Digest {
-        let unique = self.unique.iter().map(|(uuid, receipt)| unique_stamp(*uuid, receipt));
-        let streams = self.streams.values().map(|s| s.receipts.recomputed_digest().0);
+        let unique = self.unique.iter().map(|(uuid, cached)| unique_hash(*uuid, cached));
+        let streams = self.streams.values().map(|s| s.outcomes.recomputed_digest().0);
         let sum = unique.chain(streams).fold(Digest::default(), Digest::plus);
         sum.plus(self.floor_millis).plus(self.stream_floor_millis.rotate_left(32))
     }
@@ -243,8 +245,8 @@ impl Requests {
     }
 
     /// Unique requests from this id on, in order.
-    pub(crate) fn unique_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &Receipt)> {
-        self.unique.range(uuid..).map(|(uuid, receipt)| (*uuid, receipt))
+    pub(crate) fn unique_from(&self, uuid: u128) -> impl Iterator<Item = (u128, &CachedOutcome)> {
+        self.unique.range(uuid..).map(|(uuid, cached)| (*uuid, cached))
     }
 
     /// All bulk streams, in order.
@@ -258,49 +260,54 @@ impl Requests {
     }
 
     /// Restores a cached outcome from a checkpoint. Returns `false` for a duplicate.
-    pub(crate) fn restore_unique(&mut self, uuid: u128, receipt: Receipt) -> bool {
-        self.digest = self.digest.plus(unique_stamp(uuid, &receipt));
-        self.unique.insert(uuid, receipt).is_none()
+    pub(crate) fn restore_unique(&mut self, uuid: u128, cached: CachedOutcome) -> bool {
+        self.digest = self.digest.plus(unique_hash(uuid, &cached));
+        self.unique.insert(uuid, cached).is_none()
     }
 
     /// Restores a stream from a checkpoint. Returns `false` for a duplicate.
     pub(crate) fn restore_stream(&mut self, id: u128, first: u64, used: Moment) -> bool {
         self.by_use.insert((used, Reverse(id)), ());
         self.streams
-            .insert(id, Stream { first, used, receipts: PersistentArray::default() })
+            .insert(id, Stream { first, used, outcomes: PersistentArray::default() })
             .is_none()
     }
 
     /// Restores a stream's cached outcome from a checkpoint. Returns `false` for a duplicate or an
     /// unknown stream.
-    pub(crate) fn restore_receipt(&mut self, id: u128, sequence: u64, receipt: Receipt) -> bool {
+    pub(crate) fn restore_stream_outcome(
+        &mut self,
+        id: u128,
+        sequence: u64,
+        cached: CachedOutcome,
+    ) -> bool {
         let Some(stream) = self.streams.get_mut(&id) else {
             return false;
         };
-        if stream.receipts.get(sequence).is_some() {
+        if stream.outcomes.get(sequence).is_some() {
             return false;
         }
-        let before = stream.receipts.digest();
-        stream.receipts.insert(sequence, receipt);
-        self.digest = self.digest.minus(before.0).plus(stream.receipts.digest().0);
+        let before = stream.outcomes.digest();
+        stream.outcomes.insert(sequence, cached);
+        self.digest = self.digest.minus(before.0).plus(stream.outcomes.digest().0);
         true
     }
 }
 
-fn unique_stamp(uuid: u128, receipt: &Receipt) -> u64 {
-    stamp(uuid as u64, &(uuid, receipt))
+fn unique_hash(uuid: u128, cached: &CachedOutcome) -> u64 {
+    record_hash(uuid as u64, &(uuid, cached))
 }
 
-fn judge_age(uuid: u128, now: Moment, floor_millis: u64) -> Result<(), Refusal> {
+fn check_age(uuid: u128, now: Moment, floor_millis: u64) -> Result<(), Rejection> {
     if !is_uuid_v7(uuid) {
-        return Err(Refusal::RequestMalformed);
+        return Err(Rejection::RequestMalformed);
     }
     let millis = uuid_millis(uuid);
     if millis < floor_millis {
-        return Err(Refusal::RequestTooOld);
+        return Err(Rejection::RequestTooOld);
     }
     if millis > now.micros() / 1_000 + REQUEST_AHEAD_SECONDS * 1_000 {
-        return Err(Refusal::RequestFromFuture);
+        return Err(Rejection::RequestFromFuture);
     }
     Ok(())
 }

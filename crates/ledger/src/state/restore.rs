@@ -1,13 +1,15 @@
 //! Building a ledger from the records of a checkpoint.
 
-use super::{Due, Feed, Journal, Paper, Permissions, Receipt, Referrals, Requests, State};
+use super::{
+    BasisRecord, CachedOutcome, Due, Feed, Journal, Permissions, Referrals, Requests, State,
+};
 use crate::digest::Digest;
 use crate::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Clues, Commitment, CommitmentId, Consent,
     ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility, FacilityId, FeatureLevel,
-    Institution, InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, Person,
-    PersonId, Place, Policy, PolicyVersion, Referral, ReferralId, Restoration, Revision, Service,
-    ServiceId, Status, Taken,
+    Institution, InstitutionCode, Justification, JustificationId, Moment, Occupancy, Order,
+    OrderId, Person, PersonId, Place, Policy, PolicyVersion, Referral, ReferralId, Restoration,
+    Revision, Service, ServiceId, Status,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -121,7 +123,11 @@ impl Restorer {
             },
             referrals: Referrals {
                 next: meta.next_referral,
-                lost: meta.restorations.iter().map(|one| one.referral..one.first).collect(),
+                lost: meta
+                    .restorations
+                    .iter()
+                    .map(|restoration| restoration.referral..restoration.first)
+                    .collect(),
                 ..Referrals::default()
             },
             restorations: meta.restorations.clone(),
@@ -141,7 +147,7 @@ impl Restorer {
     /// Fails on a duplicate ID.
     pub fn facility(&mut self, id: FacilityId, facility: Facility) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
-        fresh("facilities", number, self.state.facilities.get(number).is_none())?;
+        ensure_valid("facilities", number, self.state.facilities.get(number).is_none())?;
         let former: Vec<Clues> = facility.aliases.iter().map(|alias| alias.clues).collect();
         for clues in former.into_iter().chain([facility.clues]) {
             // A merged facility keeps its code for display, but the code resolves to the surviving
@@ -160,7 +166,7 @@ impl Restorer {
     /// Fails on a duplicate ID.
     pub fn service(&mut self, id: ServiceId, mut service: Service) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
-        fresh("services", number, self.state.services.get(number).is_none())?;
+        ensure_valid("services", number, self.state.services.get(number).is_none())?;
         service.agendas.0 = Arc::new(BTreeSet::new());
         if let Some(ward) = &mut service.ward {
             ward.live.0 = Arc::new(BTreeMap::new());
@@ -176,14 +182,14 @@ impl Restorer {
     /// Fails on a duplicate ID or a missing service.
     pub fn agenda(&mut self, id: AgendaId, mut agenda: Agenda) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
-        fresh("agendas", number, self.state.agendas.get(number).is_none())?;
-        agenda.taken.0 = Taken::default();
+        ensure_valid("agendas", number, self.state.agendas.get(number).is_none())?;
+        agenda.taken.0 = Occupancy::default();
         let service = u64::from(agenda.service.0);
-        let known = self.state.services.derive(service, |service| {
+        let service_found = self.state.services.update_derived(service, |service| {
             Arc::make_mut(&mut service.agendas).insert(id);
         });
-        fresh("agendas", number, known.is_some())?;
-        self.state.deadlines.insert((agenda.next_forgotten().1, Due::Agenda(id)));
+        ensure_valid("agendas", number, service_found.is_some())?;
+        self.state.deadlines.insert((agenda.next_eviction().1, Due::Agenda(id)));
         self.state.index_practitioners(id, &agenda);
         self.state.agendas.insert(number, agenda);
         Ok(())
@@ -199,13 +205,15 @@ impl Restorer {
         id: CommitmentId,
         commitment: Commitment,
     ) -> Result<(), RestoreError> {
-        fresh("commitments", id.0, self.state.commitments.get(id.0).is_none())?;
+        ensure_valid("commitments", id.0, self.state.commitments.get(id.0).is_none())?;
         if commitment.status.is_live() {
-            fresh("commitments", id.0, self.count(id, &commitment).is_some())?;
+            ensure_valid("commitments", id.0, self.occupy(id, &commitment).is_some())?;
             if let Some(basis) = commitment.basis() {
-                self.state.permissions.resting.insert(id, basis);
+                self.state.permissions.dependents.insert(id, basis);
             }
-            if let Some(deadline) = commitment.rare.as_deref().and_then(|rare| rare.undecided) {
+            if let Some(deadline) =
+                commitment.extras.as_deref().and_then(|rare| rare.decision_deadline)
+            {
                 self.state.deadlines.insert((deadline, Due::Undecided(id)));
                 let person = commitment.person.map(|person| (person, id));
                 self.state.permissions.undecided.extend(person);
@@ -216,21 +224,25 @@ impl Restorer {
         }
         self.state.series.extend(commitment.series().map(|series| (series, id)));
         self.state.commitments.insert(id.0, commitment);
-        self.state.file(id);
+        self.state.index_by_person(id);
         Ok(())
     }
 
-    fn count(&mut self, id: CommitmentId, commitment: &Commitment) -> Option<()> {
+    fn occupy(&mut self, id: CommitmentId, commitment: &Commitment) -> Option<()> {
         let number = commitment.number;
         match commitment.place {
-            Place::Bed(service) => self.state.services.derive(u64::from(service.0), |service| {
-                let ward = service.ward.as_mut()?;
-                ward.unaccounted.0 += u32::from(!ward.accounts_for(number));
-                Arc::make_mut(&mut ward.live).insert(number, id).is_none().then_some(())
-            })?,
-            Place::Slot(slot) => self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
-                (agenda.has(slot) && agenda.taken.add(id, slot.index)).then_some(())
-            })?,
+            Place::Bed(service) => {
+                self.state.services.update_derived(u64::from(service.0), |service| {
+                    let ward = service.ward.as_mut()?;
+                    ward.unaccounted.0 += u32::from(!ward.accounts_for(number));
+                    Arc::make_mut(&mut ward.live).insert(number, id).is_none().then_some(())
+                })?
+            }
+            Place::Slot(slot) => {
+                self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
+                    (agenda.has_slot(slot) && agenda.taken.add(id, slot.index)).then_some(())
+                })?
+            }
         }
     }
 
@@ -241,7 +253,7 @@ impl Restorer {
     pub fn ended(&mut self, number: u64, id: CommitmentId) -> Result<(), RestoreError> {
         let ended = self.state.commitments.get(id.0);
         let ended = ended.is_some_and(|c| matches!(c.status, Status::Ended(_)));
-        fresh("ended", number, ended && self.state.ended.get(number).is_none())?;
+        ensure_valid("ended", number, ended && self.state.ended.get(number).is_none())?;
         self.state.ended.insert(number, id);
         Ok(())
     }
@@ -250,8 +262,8 @@ impl Restorer {
     ///
     /// # Errors
     /// Fails on a duplicate.
-    pub fn unique(&mut self, uuid: u128, receipt: Receipt) -> Result<(), RestoreError> {
-        fresh("requests", uuid as u64, self.state.requests.restore_unique(uuid, receipt))
+    pub fn unique(&mut self, uuid: u128, cached: CachedOutcome) -> Result<(), RestoreError> {
+        ensure_valid("requests", uuid as u64, self.state.requests.restore_unique(uuid, cached))
     }
 
     /// Loads a bulk stream.
@@ -259,21 +271,21 @@ impl Restorer {
     /// # Errors
     /// Fails on a duplicate.
     pub fn stream(&mut self, id: u128, first: u64, used: Moment) -> Result<(), RestoreError> {
-        fresh("streams", id as u64, self.state.requests.restore_stream(id, first, used))
+        ensure_valid("streams", id as u64, self.state.requests.restore_stream(id, first, used))
     }
 
     /// Loads the cached outcome of a stream's command.
     ///
     /// # Errors
     /// Fails on a duplicate or a missing stream.
-    pub fn stream_receipt(
+    pub fn stream_outcome(
         &mut self,
         id: u128,
         sequence: u64,
-        receipt: Receipt,
+        cached: CachedOutcome,
     ) -> Result<(), RestoreError> {
-        let fits = self.state.requests.restore_receipt(id, sequence, receipt);
-        fresh("stream receipts", sequence, fits)
+        let valid = self.state.requests.restore_stream_outcome(id, sequence, cached);
+        ensure_valid("stream receipts", sequence, valid)
     }
 
     /// Loads a person.
@@ -282,7 +294,7 @@ impl Restorer {
     /// Fails on a duplicate ID.
     pub fn person(&mut self, id: PersonId, person: Person) -> Result<(), RestoreError> {
         let free = self.state.people.record(id).is_none();
-        fresh("people", id.key() as u64, free)?;
+        ensure_valid("people", id.key() as u64, free)?;
         self.state.people.insert(id, person);
         Ok(())
     }
@@ -304,14 +316,14 @@ impl Restorer {
     pub fn policy(&mut self, version: PolicyVersion, policy: Policy) -> Result<(), RestoreError> {
         let number = u64::from(version.0);
         let policies = &mut self.state.permissions.policies;
-        fresh("policies", number, policies.len() + 1 == number)?;
+        ensure_valid("policies", number, policies.len() + 1 == number)?;
         policies.insert(number, policy);
         Ok(())
     }
 
     /// Loads a token revocation.
-    pub fn logins_ended(&mut self, author: Author, at: Moment) {
-        self.state.logins.insert(author, at);
+    pub fn revocation(&mut self, author: Author, at: Moment) {
+        self.state.revocations.insert(author, at);
     }
 
     /// Loads a calendar feed.
@@ -325,8 +337,8 @@ impl Restorer {
     /// Fails on a duplicate ID.
     pub fn consent(&mut self, id: ConsentId, consent: Consent) -> Result<(), RestoreError> {
         let permissions = &mut self.state.permissions;
-        fresh("consents", id.0, permissions.consents.get(id.0).is_none())?;
-        permissions.papers.insert(consent.person, Paper::Consent(id));
+        ensure_valid("consents", id.0, permissions.consents.get(id.0).is_none())?;
+        permissions.by_person.insert(consent.person, BasisRecord::Consent(id));
         permissions.disputed.extend(consent.has_open_dispute().then_some(id));
         permissions.consents.insert(id.0, consent);
         Ok(())
@@ -338,8 +350,8 @@ impl Restorer {
     /// Fails on a duplicate ID.
     pub fn order(&mut self, id: OrderId, order: Order) -> Result<(), RestoreError> {
         let permissions = &mut self.state.permissions;
-        fresh("orders", id.0, permissions.orders.get(id.0).is_none())?;
-        permissions.papers.insert(order.person, Paper::Order(id));
+        ensure_valid("orders", id.0, permissions.orders.get(id.0).is_none())?;
+        permissions.by_person.insert(order.person, BasisRecord::Order(id));
         permissions.orders.insert(id.0, order);
         Ok(())
     }
@@ -354,8 +366,8 @@ impl Restorer {
         request: ConsentRequest,
     ) -> Result<(), RestoreError> {
         let permissions = &mut self.state.permissions;
-        fresh("consent requests", id.0, permissions.requests.get(id.0).is_none())?;
-        permissions.papers.insert(request.person, Paper::Request(id));
+        ensure_valid("consent requests", id.0, permissions.requests.get(id.0).is_none())?;
+        permissions.by_person.insert(request.person, BasisRecord::Request(id));
         self.state.deadlines.insert((request.deadline, Due::ConsentRequest(id)));
         permissions.requests.insert(id.0, request);
         Ok(())
@@ -368,14 +380,14 @@ impl Restorer {
     pub fn justification(
         &mut self,
         id: JustificationId,
-        owed: Justification,
+        justification: Justification,
     ) -> Result<(), RestoreError> {
         let permissions = &mut self.state.permissions;
-        fresh("justifications", id.0, permissions.justifications.get(id.0).is_none())?;
-        if !owed.overdue {
-            self.state.deadlines.insert((owed.due, Due::Justification(id)));
+        ensure_valid("justifications", id.0, permissions.justifications.get(id.0).is_none())?;
+        if !justification.overdue {
+            self.state.deadlines.insert((justification.due, Due::Justification(id)));
         }
-        permissions.justifications.insert(id.0, owed);
+        permissions.justifications.insert(id.0, justification);
         Ok(())
     }
 
@@ -386,8 +398,8 @@ impl Restorer {
     pub fn envelope(&mut self, id: CommitmentId, envelope: Envelope) -> Result<(), RestoreError> {
         let person = self.state.commitments.get(id.0).and_then(|commitment| commitment.person);
         let new = person.is_some() && self.state.envelopes.get(id.0).is_none();
-        fresh("envelopes", id.0, new)?;
-        self.state.enveloped.extend(person.map(|person| (person, id)));
+        ensure_valid("envelopes", id.0, new)?;
+        self.state.envelopes_by_person.extend(person.map(|person| (person, id)));
         self.state.envelope_bytes += envelope.sealed.bytes().len() as u64;
         self.state.envelopes.insert(id.0, envelope);
         Ok(())
@@ -399,9 +411,9 @@ impl Restorer {
     /// Fails on a duplicate or not yet assigned ID.
     pub fn referral(&mut self, id: ReferralId, referral: Referral) -> Result<(), RestoreError> {
         let referrals = &self.state.referrals;
-        let fits = id.0 < referrals.next && referrals.records.get(id.0).is_none();
-        fresh("referrals", id.0, fits)?;
-        self.state.enter_referral(id, referral);
+        let valid = id.0 < referrals.next && referrals.records.get(id.0).is_none();
+        ensure_valid("referrals", id.0, valid)?;
+        self.state.insert_referral(id, referral);
         Ok(())
     }
 
@@ -415,11 +427,12 @@ impl Restorer {
         }
         for number in 0..self.state.services.len() {
             let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));
-            self.state.note_vacancy(id);
-            let waiters = self.state.services.get(id.0.into()).map_or(&[][..], Service::waiters);
-            self.state.waiting.extend(waiters.iter().map(|waiter| (waiter.person, id)));
+            self.state.refresh_availability(id);
+            let entries =
+                self.state.services.get(id.0.into()).map_or(&[][..], Service::waiting_entries);
+            self.state.waiting.extend(entries.iter().map(|entry| (entry.person, id)));
             if self.state.services.get(number).is_some_and(|service| !service.agendas.is_empty()) {
-                self.state.find_opening(id, self.state.moment);
+                self.state.recompute_opening(id, self.state.moment);
             }
         }
         let found = self.state.digest();
@@ -431,6 +444,6 @@ impl Restorer {
     }
 }
 
-const fn fresh(table: &'static str, number: u64, fits: bool) -> Result<(), RestoreError> {
-    if fits { Ok(()) } else { Err(RestoreError::Misplaced { table, number }) }
+const fn ensure_valid(table: &'static str, number: u64, valid: bool) -> Result<(), RestoreError> {
+    if valid { Ok(()) } else { Err(RestoreError::Misplaced { table, number }) }
 }

@@ -3,7 +3,7 @@
 
 use super::State;
 use crate::collections::persistent_array::PersistentArray;
-use crate::model::{Moment, ServiceClass, ServiceId, Vacancy};
+use crate::model::{AvailabilitySummary, Moment, ServiceClass, ServiceId};
 use imbl::{OrdMap, OrdSet};
 
 /// Services per 64-bit word, at four bits each.
@@ -14,51 +14,55 @@ const WORDS: u64 = 8;
 
 /// Services refreshed per batch after their first free slot has passed. At ten batches a second,
 /// all 310,000 services are covered within an hour.
-const RENEWED_AT_ONCE: usize = 16;
+const REFRESH_BATCH: usize = 16;
 
 /// The availability summaries of all services. Derived.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Vacancies {
-    roomy: OrdMap<ServiceClass, OrdSet<ServiceId>>,
+pub(crate) struct AvailabilityIndex {
+    available: OrdMap<ServiceClass, OrdSet<ServiceId>>,
     bits: PersistentArray<[u64; WORDS as usize], 8>,
     /// A lower bound for the start of each appointment service's next free slot.
-    opens: PersistentArray<Moment, 64>,
+    earliest_opening: PersistentArray<Moment, 64>,
     /// The same bounds by class, sorted and rounded to the hour so that most bookings do not change
     /// them.
-    soonest: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
+    by_opening: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
 }
 
-impl Vacancies {
+impl AvailabilityIndex {
     /// Returns the services of a class that have availability.
-    pub fn roomy(&self, class: ServiceClass) -> Option<&OrdSet<ServiceId>> {
-        self.roomy.get(&class)
+    pub fn available(&self, class: ServiceClass) -> Option<&OrdSet<ServiceId>> {
+        self.available.get(&class)
     }
 
-    pub fn of(&self, id: ServiceId) -> Vacancy {
-        let (record, word, shift) = at(id);
+    pub fn of(&self, id: ServiceId) -> AvailabilitySummary {
+        let (record, word, shift) = bit_position(id);
         let words = self.bits.get(record);
-        words.map_or(Vacancy::Nothing, |words| Vacancy::from_bits(words[word] >> shift))
+        words.map_or(AvailabilitySummary::Unavailable, |words| {
+            AvailabilitySummary::from_bits(words[word] >> shift)
+        })
     }
 
     /// Returns a lower bound for the start of a service's next free slot. It may be too early, as
     /// it always is for bed services.
-    pub fn opens(&self, id: ServiceId) -> Moment {
-        self.opens.get(u64::from(id.0)).copied().unwrap_or(Moment::ZERO)
+    pub fn earliest_opening(&self, id: ServiceId) -> Moment {
+        self.earliest_opening.get(u64::from(id.0)).copied().unwrap_or(Moment::ZERO)
     }
 
     /// Returns the services of a class that may have a free slot, sorted by the hour of their lower
     /// bound.
-    pub fn soonest(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
-        self.soonest.get(&class).into_iter().flatten().copied()
+    pub fn by_opening(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
+        self.by_opening.get(&class).into_iter().flatten().copied()
     }
 
-    fn set_opens(&mut self, class: ServiceClass, id: ServiceId, first: Moment) {
-        let before = self.opens.derive(id.0.into(), |opens| core::mem::replace(opens, first));
+    fn set_earliest_opening(&mut self, class: ServiceClass, id: ServiceId, first: Moment) {
+        let before = self
+            .earliest_opening
+            .update_derived(id.0.into(), |opens| core::mem::replace(opens, first));
         if before.is_none() {
-            self.opens.insert(id.0.into(), first);
+            self.earliest_opening.insert(id.0.into(), first);
         }
         if before.map(hour) != Some(hour(first)) {
-            let listed = self.soonest.entry(class).or_default();
+            let listed = self.by_opening.entry(class).or_default();
             listed.remove(&(hour(before.unwrap_or(Moment::MAX)), id));
             listed.extend((first < Moment::MAX).then_some((hour(first), id)));
         }
@@ -66,20 +70,20 @@ impl Vacancies {
 
     /// Returns the number of services in the per-class lists, independently of the summary bits.
     pub fn listed(&self) -> usize {
-        self.roomy.values().map(OrdSet::len).sum()
+        self.available.values().map(OrdSet::len).sum()
     }
 
-    fn set(&mut self, class: ServiceClass, id: ServiceId, vacancy: Vacancy) {
-        let had_room = self.of(id).has_room();
-        if vacancy.has_room() && !had_room {
-            self.roomy.entry(class).or_default().insert(id);
-        } else if had_room && !vacancy.has_room() {
-            self.roomy.entry(class).or_default().remove(&id);
+    fn set(&mut self, class: ServiceClass, id: ServiceId, summary: AvailabilitySummary) {
+        let was_available = self.of(id).is_available();
+        if summary.is_available() && !was_available {
+            self.available.entry(class).or_default().insert(id);
+        } else if was_available && !summary.is_available() {
+            self.available.entry(class).or_default().remove(&id);
         }
-        let (record, word, shift) = at(id);
-        let bits = vacancy.bits() << shift;
+        let (record, word, shift) = bit_position(id);
+        let bits = summary.bits() << shift;
         let set = |words: &mut [u64; _]| words[word] = words[word] & !(15 << shift) | bits;
-        if self.bits.derive(record, set).is_none() {
+        if self.bits.update_derived(record, set).is_none() {
             let mut words = [0; _];
             set(&mut words);
             self.bits.insert(record, words);
@@ -93,7 +97,7 @@ const fn hour(moment: Moment) -> Moment {
 }
 
 /// Returns the record index, word index and bit offset of a service's summary.
-const fn at(id: ServiceId) -> (u64, usize, u64) {
+const fn bit_position(id: ServiceId) -> (u64, usize, u64) {
     let (number, word) = (id.0 as u64, id.0 as u64 / PER_WORD);
     (word / WORDS, (word % WORDS) as usize, number % PER_WORD * 4)
 }
@@ -101,56 +105,58 @@ const fn at(id: ServiceId) -> (u64, usize, u64) {
 impl State {
     /// Must be called whenever the availability of a slot starting at `start` may have changed.
     /// Recomputes the service's lower bound if it may be wrong or has passed.
-    pub fn note_slot(&mut self, id: ServiceId, start: Moment, now: Moment) {
-        let known = self.vacancies.opens(id);
-        if known <= now || (now < start && start <= known) {
-            self.find_opening(id, now);
+    pub fn on_slot_changed(&mut self, id: ServiceId, start: Moment, now: Moment) {
+        let bound = self.availability.earliest_opening(id);
+        if bound <= now || (now < start && start <= bound) {
+            self.recompute_opening(id, now);
         }
     }
 
     /// Must be called when a service gets a new agenda whose first slot starts at `start`.
-    pub fn note_agenda(&mut self, id: ServiceId, start: Moment, now: Moment) {
-        let known = self.vacancies.opens(id);
-        if known <= now || start < known {
-            self.find_opening(id, now);
+    pub fn on_agenda_added(&mut self, id: ServiceId, start: Moment, now: Moment) {
+        let bound = self.availability.earliest_opening(id);
+        if bound <= now || start < bound {
+            self.recompute_opening(id, now);
         }
     }
 
     /// Recomputes the start of a service's first free slot after `now`.
-    pub fn find_opening(&mut self, id: ServiceId, now: Moment) {
+    pub fn recompute_opening(&mut self, id: ServiceId, now: Moment) {
         let number = u64::from(id.0);
         let Some(service) = self.services.get(number) else {
             return;
         };
         let next = Moment::from_micros(now.micros().saturating_add(1));
         let agendas = service.agendas.iter().filter_map(|id| self.agendas.get(u64::from(id.0)));
-        let first = agendas
-            .fold(Moment::MAX, |first, agenda| agenda.first_open(next, first).unwrap_or(first));
-        self.vacancies.set_opens(service.profile.kind.class(), id, first);
+        let first = agendas.fold(Moment::MAX, |first, agenda| {
+            agenda.first_available(next, first).unwrap_or(first)
+        });
+        self.availability.set_earliest_opening(service.profile.kind.class(), id, first);
     }
 
     /// Refreshes a batch of services whose first free slot passed unused. Otherwise every search
     /// that evening would treat them as available now. Call this before advancing the time to
     /// `now`.
-    pub fn renew_openings(&mut self, now: Moment) {
+    pub fn refresh_openings(&mut self, now: Moment) {
         if now.micros() / 100_000 == self.moment.micros() / 100_000 {
             return;
         }
-        let all = self.vacancies.soonest.values();
-        let past = all.flat_map(|class| class.iter().take_while(|(at, _)| *at < hour(now)));
-        for (_, id) in past.take(RENEWED_AT_ONCE).copied().collect::<alloc::vec::Vec<_>>() {
-            self.find_opening(id, now);
+        let all = self.availability.by_opening.values();
+        let past =
+            all.flat_map(|class| class.iter().take_while(|(opening, _)| *opening < hour(now)));
+        for (_, id) in past.take(REFRESH_BATCH).copied().collect::<alloc::vec::Vec<_>>() {
+            self.recompute_opening(id, now);
         }
     }
 
     /// Must be called whenever a service's availability summary may have changed.
-    pub fn note_vacancy(&mut self, id: ServiceId) {
+    pub fn refresh_availability(&mut self, id: ServiceId) {
         let Some(service) = self.services.get(u64::from(id.0)) else {
             return;
         };
-        let vacancy = service.vacancy();
-        if vacancy != self.vacancies.of(id) {
-            self.vacancies.set(service.profile.kind.class(), id, vacancy);
+        let summary = service.availability();
+        if summary != self.availability.of(id) {
+            self.availability.set(service.profile.kind.class(), id, summary);
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Changes to institutions, facilities and services, which must never strand a commitment.
 
 use super::check;
-use super::script::{BEGINNING, Script};
+use super::script::{START_SECONDS, Script};
 use crate::model::{Clues, FacilityId, Moment};
-use crate::{Event, Happening};
+use crate::{Event, EventKind};
 
 #[test]
 fn registering_an_institution_is_idempotent() {
@@ -97,7 +97,7 @@ fn alias_keeps_its_earliest_date() {
         ",
     );
     let since = |script: &Script| script.ledger.facility(FacilityId(3)).unwrap().aliases[0].since;
-    assert_eq!(since(&script), Moment::from_seconds(BEGINNING + 30));
+    assert_eq!(since(&script), Moment::from_seconds(START_SECONDS + 30));
     let script = check(
         "
         1 o1 facility OCIMB000052 also=OCSSA000052 => facility 3
@@ -105,7 +105,7 @@ fn alias_keeps_its_earliest_date() {
         3 o1 facility OCIMB000052 also=OCSSA000052 since=30 => facility 3
         ",
     );
-    assert_eq!(since(&script), Moment::from_seconds(BEGINNING + 30));
+    assert_eq!(since(&script), Moment::from_seconds(START_SECONDS + 30));
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn closed_service_is_reopened_by_operator_not_import() {
         3 d1 hold OCIMB000011/icu => granted 0 at 0
         ",
     );
-    assert_eq!(script.events.iter().filter(|event| reopened(event)).count(), 2);
+    assert_eq!(script.events.iter().filter(|event| is_reopening(event)).count(), 2);
 }
 
 #[test]
@@ -194,10 +194,10 @@ fn reopening_a_facility_reopens_its_services() {
         4 d1 hold OCIMB000011/icu => Taken
         ",
     );
-    assert_eq!(script.events.iter().filter(|event| reopened(event)).count(), 1);
+    assert_eq!(script.events.iter().filter(|event| is_reopening(event)).count(), 1);
 }
 
-fn reopened(event: &Event) -> bool {
-    let happening = &event.happening;
-    matches!(happening, Happening::FacilityReopened { .. } | Happening::ServiceReopened { .. })
+fn is_reopening(event: &Event) -> bool {
+    let kind = &event.kind;
+    matches!(kind, EventKind::FacilityReopened { .. } | EventKind::ServiceReopened { .. })
 }

@@ -4,7 +4,7 @@ use super::check;
 use super::recovery::restoring::check_restored;
 use crate::model::{Author, FeatureLevel, Moment, Role};
 use crate::operations::RaiseLevel;
-use crate::{Act, Command, Happening, Ledger, Outcome, Refusal};
+use crate::{Command, EventKind, Ledger, Operation, Outcome, Rejection};
 use alloc::vec::Vec;
 
 #[test]
@@ -21,10 +21,9 @@ fn level_is_raised_once_and_never_lowered() {
         ",
     );
     assert_eq!(script.ledger.level(), FeatureLevel(2));
-    let raised = |happening: &&Happening| matches!(happening, Happening::LevelRaised { .. });
-    let raised: Vec<_> =
-        script.events.iter().map(|event| &event.happening).filter(raised).collect();
-    assert_eq!(raised, [&Happening::LevelRaised { level: FeatureLevel(2) }]);
+    let raised = |kind: &&EventKind| matches!(kind, EventKind::LevelRaised { .. });
+    let raised: Vec<_> = script.events.iter().map(|event| &event.kind).filter(raised).collect();
+    assert_eq!(raised, [&EventKind::LevelRaised { level: FeatureLevel(2) }]);
     check_restored(&script.ledger);
 }
 
@@ -32,32 +31,32 @@ fn level_is_raised_once_and_never_lowered() {
 #[test]
 fn first_level_does_not_affect_the_digest() {
     let (mut first, mut second) = (Ledger::new(7), Ledger::new(7));
-    first.pretend_level(FeatureLevel::FIRST);
+    first.set_level_for_test(FeatureLevel::FIRST);
     assert_eq!(first.digest(), second.digest());
-    second.pretend_level(FeatureLevel(2));
+    second.set_level_for_test(FeatureLevel(2));
     assert_ne!(first.digest(), second.digest());
 }
 
 #[test]
 fn operation_is_rejected_until_its_level_is_enabled() {
     let mut ledger = Ledger::new(7);
-    ledger.pretend_level(FeatureLevel(0));
-    let mut ask = |act| {
+    ledger.set_level_for_test(FeatureLevel(0));
+    let mut apply = |operation| {
         let author = Some(Author { principal: 1, role: Role::Operator });
-        let command = Command { author, ..Command::natural(act) };
+        let command = Command { author, ..Command::unkeyed(operation) };
         ledger.apply(Moment::ZERO, &[command], &mut Vec::new()).remove(0).outcome
     };
-    let unfinished = Refusal::UpgradeUnfinished { level: FeatureLevel::FIRST };
-    assert_eq!(ask(Act::Tick), Outcome::Refused(unfinished));
-    let raise = Act::RaiseLevel(RaiseLevel { to: FeatureLevel::FIRST });
-    assert!(matches!(ask(raise), Outcome::Done(_)));
-    assert!(matches!(ask(Act::Tick), Outcome::Done(_)));
+    let unfinished = Rejection::UpgradeUnfinished { level: FeatureLevel::FIRST };
+    assert_eq!(apply(Operation::Tick), Outcome::Rejected(unfinished));
+    let raise = Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::FIRST });
+    assert!(matches!(apply(raise), Outcome::Done(_)));
+    assert!(matches!(apply(Operation::Tick), Outcome::Done(_)));
 }
 
 /// Stopping is safer than applying older rules than the other nodes.
 #[test]
 fn unsupported_level_stops_the_node() {
     let stopped = std::panic::catch_unwind(|| check("0 o1 level 9999 => ok"));
-    let said = stopped.err().and_then(|said| said.downcast_ref::<&str>().copied());
-    assert_eq!(said, Some("this binary must support the raised feature level"));
+    let message = stopped.err().and_then(|message| message.downcast_ref::<&str>().copied());
+    assert_eq!(message, Some("this binary must support the raised feature level"));
 }

@@ -84,12 +84,12 @@ fn out_of_range_sequence_number_is_rejected() {
 #[test]
 fn stream_window_evicts_old_outcomes() {
     use crate::model::{Moment, RequestId};
-    use crate::{Act, Command, Ledger, Outcome, Refusal, limits};
+    use crate::{Command, Ledger, Operation, Outcome, Rejection, limits};
     let stream = u128::from(1_000_000_u64) << 80 | 0x7 << 76 | 0b10 << 62;
     let mut ledger = Ledger::new(1);
     let command = |sequence| Command {
         request: RequestId::Stream { stream, sequence },
-        ..Command::natural(Act::Tick)
+        ..Command::unkeyed(Operation::Tick)
     };
     let window = limits::STREAM_WINDOW;
     let now = Moment::from_seconds(1_000);
@@ -97,14 +97,14 @@ fn stream_window_evicts_old_outcomes() {
         let commands: alloc::vec::Vec<_> = (first..first + 1_024).map(command).collect();
         ledger.apply(now, &commands, &mut alloc::vec::Vec::new());
     }
-    let mut ask = |sequence| {
+    let mut apply = |sequence| {
         let applied = ledger.apply(now, &[command(sequence)], &mut alloc::vec::Vec::new());
         (applied[0].revision.0, applied[0].outcome.clone())
     };
     let done: Outcome = crate::Done::Plain.into();
-    assert_eq!(ask(2 * window), (2 * window, done.clone()));
-    assert_eq!(ask(window + 1), (window + 1, done));
-    assert_eq!(ask(window).1, Refusal::RequestTooOld.into());
+    assert_eq!(apply(2 * window), (2 * window, done.clone()));
+    assert_eq!(apply(window + 1), (window + 1, done));
+    assert_eq!(apply(window).1, Rejection::RequestTooOld.into());
     assert_eq!(ledger.violation(), None);
 }
 
@@ -112,37 +112,37 @@ fn stream_window_evicts_old_outcomes() {
 fn evicted_idle_stream_is_never_applied_twice() {
     use crate::limits::{REQUEST_AHEAD_SECONDS, STREAMS_MAX};
     use crate::model::{Moment, RequestId};
-    use crate::{Act, Command, Ledger, Refusal};
+    use crate::{Command, Ledger, Operation, Rejection};
     let at = |seconds: u64| Moment::from_seconds(1_000_000 + seconds);
     // Simulate clock skew: some stream IDs are as far in the future as allowed.
-    let stream = |made: u64, number: u64| {
+    let stream = |created: u64, number: u64| {
         let ahead = number % 7 * REQUEST_AHEAD_SECONDS / 6;
-        let millis = u128::from((at(made).micros() / 1_000) + ahead * 1_000);
+        let millis = u128::from((at(created).micros() / 1_000) + ahead * 1_000);
         millis << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number)
     };
     let first = |stream| Command {
         request: RequestId::Stream { stream, sequence: 1 },
-        ..Command::natural(Act::Tick)
+        ..Command::unkeyed(Operation::Tick)
     };
     let mut ledger = Ledger::new(1);
-    let mut ask = |seconds: u64, stream: u128| {
+    let mut apply = |seconds: u64, stream: u128| {
         let applied = ledger.apply(at(seconds), &[first(stream)], &mut alloc::vec::Vec::new());
         (applied[0].revision.0, applied[0].outcome.clone())
     };
-    let many = STREAMS_MAX as u64;
-    let before: alloc::vec::Vec<_> = (0..many).map(|n| ask(0, stream(0, n))).collect();
+    let stream_count = STREAMS_MAX as u64;
+    let before: alloc::vec::Vec<_> = (0..stream_count).map(|n| apply(0, stream(0, n))).collect();
     let soon = REQUEST_AHEAD_SECONDS;
-    assert_eq!(ask(soon, stream(soon, 0)).1, Refusal::TooManyStreams.into());
+    assert_eq!(apply(soon, stream(soon, 0)).1, Rejection::TooManyStreams.into());
 
     // Later streams are accepted, even with an accurate clock while others are skewed.
     let later = soon + 1;
     for number in 0..100 {
-        assert_eq!(ask(later, stream(later, 7 * number)).1, crate::Done::Plain.into());
+        assert_eq!(apply(later, stream(later, 7 * number)).1, crate::Done::Plain.into());
     }
     // A late retry gets the cached outcome or is rejected; nothing is applied twice.
-    let again: alloc::vec::Vec<_> = (0..many).map(|n| ask(later, stream(0, n))).collect();
-    let forgotten = again.iter().zip(&before).filter(|(again, before)| again != before);
-    assert_eq!(forgotten.clone().count(), 100);
-    assert!(forgotten.map(|(again, _)| &again.1).all(|o| *o == Refusal::RequestTooOld.into()));
+    let again: alloc::vec::Vec<_> = (0..stream_count).map(|n| apply(later, stream(0, n))).collect();
+    let evicted = again.iter().zip(&before).filter(|(again, before)| again != before);
+    assert_eq!(evicted.clone().count(), 100);
+    assert!(evicted.map(|(again, _)| &again.1).all(|o| *o == Rejection::RequestTooOld.into()));
     assert_eq!((ledger.request_counts().1, ledger.violation()), (STREAMS_MAX, None));
 }

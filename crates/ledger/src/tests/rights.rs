@@ -2,14 +2,14 @@
 
 use super::check;
 use super::script::Script;
-use crate::model::{CommitmentId, Extract, FacilityId, Feature, PersonId, Revision, Role, Text};
-use crate::operations::{HandOut, MergePersons};
-use crate::{Act, Happening};
+use crate::model::{CommitmentId, ExportKind, FacilityId, Feature, PersonId, Revision, Role, Text};
+use crate::operations::{MergePersons, RecordExport};
+use crate::{EventKind, Operation};
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
 /// Persons 1 and 2 are covered by IMS; the agenda belongs to IMB.
-const LAW: &str = "
+const SETUP: &str = "
     0 o1 level 3 => ok
     0 o1 policy consent:all:all asking:hold:all emergency:hold+book+receive:booking => policy 1
     0 - register 1 registered => person 1
@@ -18,15 +18,15 @@ const LAW: &str = "
 ";
 
 #[track_caller]
-fn law(table: &str) -> Script {
-    check(&[LAW, table].concat())
+fn run(table: &str) -> Script {
+    check(&[SETUP, table].concat())
 }
 
 /// IDs are sequential and guessable, so a caller who owns no affected commitment must name the
 /// person.
 #[test]
 fn id_alone_does_not_authorise_a_patients_decision() {
-    law("
+    run("
         0 d1 hold 0-0 person=1 ask=yes for=600 => granted 0 at 0
         1 d2 answer 0 no via=counter witness=2 => OtherPerson
         1 c9 answer 0 yes until=90000 => OtherPerson
@@ -41,7 +41,7 @@ fn id_alone_does_not_authorise_a_patients_decision() {
         4 d1 decide 0 keep via=counter witness=2 => kept 1 released 0 undecided 0
     ");
     // The hold's author and operators may relay the answer without naming the person.
-    law("
+    run("
         0 d1 hold 0-0 person=1 ask=yes for=600 => granted 0 at 0
         0 d2 hold 0-1 person=2 ask=yes for=600 => granted 1 at 0
         1 d1 answer 0 yes until=90000 via=telephone witness=1 => consent 0
@@ -51,7 +51,7 @@ fn id_alone_does_not_authorise_a_patients_decision() {
 
 #[test]
 fn only_the_person_or_an_operator_can_erase() {
-    law("
+    run("
         0 d1 erase 1 => RoleMissing
         0 f1 erase 1 named=1 => RoleMissing
         0 c9 erase 1 => OtherPerson
@@ -65,7 +65,7 @@ fn only_the_person_or_an_operator_can_erase() {
 /// A patient can move and cancel what a desk booked, and the desk stays its author.
 #[test]
 fn patient_moves_and_cancels_a_desk_booking() {
-    let script = law("
+    let script = run("
         0 c9 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0
         0 d1 book OCIMS000015/icu => granted 1 at 0
@@ -84,7 +84,7 @@ fn patient_moves_and_cancels_a_desk_booking() {
 /// A mistyped ID must not mix up two patients' records.
 #[test]
 fn named_person_must_match_the_record() {
-    law("
+    run("
         0 c9 grant 1 => consent 0
         0 c9 grant 1 named=2 => OtherPerson
         0 d1 book 0-0 person=1 => granted 0 at 0
@@ -100,48 +100,51 @@ fn named_person_must_match_the_record() {
 /// A facility user who names their facility can act only on its patients.
 #[test]
 fn facility_admits_only_its_own_patients() {
-    let script = law("
+    let script = run("
         0 d1 book OCIMS000015/icu person=1 => granted 0 at 0
         1 f5 arrive 0 office=OCIMB000011 => NotYours
         1 f6 arrive 0 office=OCIMS000015 => ok
         2 f7 discharge 0 => ok
     ");
     let arrived =
-        script.events.iter().find(|event| matches!(event.happening, Happening::Arrived { .. }));
-    assert_eq!(arrived.map(|event| event.office.0), Some(Some(FacilityId(1))));
+        script.events.iter().find(|event| matches!(event.kind, EventKind::Arrived { .. }));
+    assert_eq!(arrived.map(|event| event.caller_facility.0), Some(Some(FacilityId(1))));
 }
 
 /// A read is journalled whether or not the caller is identified.
 #[test]
 fn recorded_read_is_journalled() {
-    let script = law("
+    let script = run("
         0 d1 tell 9 => UnknownPerson
         0 - tell 1 => ok
         0 d1 tell 1 IMS office=OCIMS000015 => ok
     ");
-    let told = script.events.iter().filter_map(|event| match event.happening {
-        Happening::Disclosed { institution, .. } => {
-            Some((event.author.is_some(), event.office.0.is_some(), institution.is_some()))
+    let disclosures = script.events.iter().filter_map(|event| match event.kind {
+        EventKind::Disclosed { institution, .. } => {
+            Some((event.author.is_some(), event.caller_facility.0.is_some(), institution.is_some()))
         }
         _ => None,
     });
-    assert_eq!(told.collect::<Vec<_>>(), [(false, false, false), (true, true, true)]);
+    assert_eq!(disclosures.collect::<Vec<_>>(), [(false, false, false), (true, true, true)]);
 }
 
 #[test]
 fn bulk_export_requires_a_permitted_role() {
-    let script = law("
+    let script = run("
         0 - export journal => RoleMissing
         0 d1 export journal => RoleMissing
         0 a1 export journal => ok
         0 c1 export copy => RoleMissing
         0 - export copy => ok
     ");
-    let handed = script.events.iter().filter_map(|event| match &event.happening {
-        Happening::HandedOut { extract, to, .. } => Some((*extract, &**to)),
+    let exports = script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Exported { kind, to, .. } => Some((*kind, &**to)),
         _ => None,
     });
-    assert_eq!(handed.collect::<Vec<_>>(), [(Extract::Journal, "MX"), (Extract::Copy, "MX")]);
+    assert_eq!(
+        exports.collect::<Vec<_>>(),
+        [(ExportKind::Journal, "MX"), (ExportKind::Backup, "MX")]
+    );
 }
 
 /// Older binaries keep their behaviour until the level is raised.
@@ -158,11 +161,12 @@ fn lower_levels_skip_new_checks_and_operations() {
     ",
     );
     let person = PersonId(NonZeroU128::MIN);
-    let merge = Act::MergePersons(MergePersons { duplicate: person, into: person });
+    let merge = Operation::MergePersons(MergePersons { duplicate: person, into: person });
     assert!(merge.roles(Feature::PlaceProtection.level()).has(Role::Citizen));
     assert!(!merge.roles(Feature::OwnershipChecks.level()).has(Role::Citizen));
     let (first, last, to) = (Revision(1), Revision(2), Text::default());
-    let export = Act::HandOut(HandOut { extract: Extract::Events, first, last, to });
+    let export =
+        Operation::RecordExport(RecordExport { kind: ExportKind::Events, first, last, to });
     assert_eq!(export.level(), Feature::OwnershipChecks.level());
 }
 
@@ -170,7 +174,7 @@ fn lower_levels_skip_new_checks_and_operations() {
 /// envelope.
 #[test]
 fn emergency_opens_only_its_own_envelope() {
-    law("
+    run("
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
         0 d1 attach 0 => ok
         1 f1 open 0 => ok
@@ -186,14 +190,14 @@ fn emergency_opens_only_its_own_envelope() {
 /// deadline.
 #[test]
 fn undecided_booking_is_rejected_as_awaiting_decision() {
-    let mut script = law("
+    let mut script = run("
         0 c9 grant 1 => consent 0
         0 d1 book 0-0 person=1 => granted 0 at 0
         0 c9 revoke 0 named=1 => kept 0 released 0 undecided 1
         1 f3 arrive 0 => AwaitingDecision
     ");
     let denied = |script: &Script| {
-        let denied = |event: &&crate::Event| matches!(event.happening, Happening::Denied { .. });
+        let denied = |event: &&crate::Event| matches!(event.kind, EventKind::Denied { .. });
         script.events.iter().filter(denied).count()
     };
     assert_eq!(denied(&script), 1, "the denied attempt must be journalled");

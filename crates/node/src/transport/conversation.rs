@@ -1,6 +1,6 @@
 //! Multiplexes calls over one long-lived stream and matches responses to callers.
 
-use auth::Unsecured;
+use auth::TlsError;
 use bytes::Bytes;
 use futures::FutureExt;
 use replica::{Instant, PeerCall, Unreachable};
@@ -17,82 +17,83 @@ use wire::internal::peer_service_client::PeerServiceClient;
 use wire::internal::{ConverseRequest, ConverseResponse, Passport};
 
 /// The result of a call.
-type Answer = Result<Bytes, Unreachable>;
+type CallResult = Result<Bytes, Unreachable>;
 
 /// The client side of a peer stream. After it closes, calls fail with the reason.
 #[derive(Clone, Debug)]
-pub(super) struct Conversation {
+pub(super) struct PeerStream {
     /// Bounded by the permits of the calls.
     calls: mpsc::UnboundedSender<ConverseRequest>,
-    waiting: Arc<Waiting>,
+    pending: Arc<PendingCalls>,
 }
 
 /// The calls that await a response.
 #[derive(Debug, Default)]
-struct Waiting(Mutex<State>);
+struct PendingCalls(Mutex<State>);
 
 #[derive(Debug, Default)]
 struct State {
-    last: u64,
-    calls: BTreeMap<u64, Waiter>,
+    last_number: u64,
+    calls: BTreeMap<u64, PendingCall>,
     /// The reason why the stream closed, if it has.
-    over: Option<Unreachable>,
+    closed: Option<Unreachable>,
 }
 
 #[derive(Debug)]
-struct Waiter {
-    answer: oneshot::Sender<Answer>,
+struct PendingCall {
+    reply: oneshot::Sender<CallResult>,
     /// Held until the peer responds, even if the caller has given up, because the peer is still
     /// working.
     _permit: OwnedSemaphorePermit,
 }
 
-impl Conversation {
+impl PeerStream {
     /// Opens a stream: connects if necessary and sends the identity header.
-    pub fn begin(client: PeerServiceClient<Channel>, passport: Passport) -> Self {
-        let (calls, said) = mpsc::unbounded_channel();
-        let greeting = ConverseRequest { passport: Some(passport), ..ConverseRequest::default() };
+    pub fn open(client: PeerServiceClient<Channel>, identity: Passport) -> Self {
+        let (calls, requests) = mpsc::unbounded_channel();
+        let header = ConverseRequest { passport: Some(identity), ..ConverseRequest::default() };
         // Cannot fail: the receiver is still in scope.
-        drop(calls.send(greeting));
-        let waiting = Arc::new(Waiting::default());
-        let listener = Arc::clone(&waiting);
+        drop(calls.send(header));
+        let pending = Arc::new(PendingCalls::default());
+        let reader = Arc::clone(&pending);
         tokio::spawn(async move {
             // After a panic the stream must still end, so that the next call opens a new one.
-            let over = AssertUnwindSafe(listener.listen(client, said)).catch_unwind().await;
-            let over = over.unwrap_or_else(|_| {
+            let closed =
+                AssertUnwindSafe(reader.read_responses(client, requests)).catch_unwind().await;
+            let closed = closed.unwrap_or_else(|_| {
                 tracing::error!("peer stream reader panicked; reconnecting");
                 Unreachable::Unknown { reason: String::from("the stream reader panicked") }
             });
-            listener.end(&over);
+            reader.close(&closed);
         });
-        Self { calls, waiting }
+        Self { calls, pending }
     }
 
     /// Returns whether the stream has closed.
-    pub fn is_over(&self) -> bool {
-        self.waiting.lock().over.is_some()
+    pub fn is_closed(&self) -> bool {
+        self.pending.lock().closed.is_some()
     }
 
     /// Sends a call and returns the receiver for its response.
-    pub fn ask(
+    pub fn send(
         &self,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
         permit: OwnedSemaphorePermit,
-    ) -> oneshot::Receiver<Answer> {
-        let (answer, receiver) = oneshot::channel();
-        let mut state = self.waiting.lock();
-        if let Some(over) = &state.over {
+    ) -> oneshot::Receiver<CallResult> {
+        let (reply, receiver) = oneshot::channel();
+        let mut state = self.pending.lock();
+        if let Some(closed) = &state.closed {
             // This call was not sent, whatever the outcome of earlier ones.
-            let reason = over.to_string();
-            drop(answer.send(Err(Unreachable::NotSent { reason })));
+            let reason = closed.to_string();
+            drop(reply.send(Err(Unreachable::NotSent { reason })));
             return receiver;
         }
-        state.last += 1;
-        let number = state.last;
-        state.calls.insert(number, Waiter { answer, _permit: permit });
-        let wait = until.saturating_duration_since(Instant::now());
+        state.last_number += 1;
+        let number = state.last_number;
+        state.calls.insert(number, PendingCall { reply, _permit: permit });
+        let wait = deadline.saturating_duration_since(Instant::now());
         let wait_micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
         let kind = call.number();
         let request = ConverseRequest { passport: None, number, kind, wait_micros, body };
@@ -102,59 +103,59 @@ impl Conversation {
     }
 }
 
-impl Waiting {
+impl PendingCalls {
     fn lock(&self) -> MutexGuard<'_, State> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Dispatches responses until the stream ends, and returns the reason.
-    async fn listen(
+    async fn read_responses(
         &self,
         mut client: PeerServiceClient<Channel>,
-        said: mpsc::UnboundedReceiver<ConverseRequest>,
+        requests: mpsc::UnboundedReceiver<ConverseRequest>,
     ) -> Unreachable {
-        let mut answers = match client.converse(UnboundedReceiverStream::new(said)).await {
-            Ok(answers) => answers.into_inner(),
-            Err(status) => return unreachable(&status),
+        let mut responses = match client.converse(UnboundedReceiverStream::new(requests)).await {
+            Ok(responses) => responses.into_inner(),
+            Err(status) => return classify_failure(&status),
         };
         loop {
-            match answers.message().await {
-                Ok(Some(answer)) => self.hand_out(answer),
+            match responses.message().await {
+                Ok(Some(response)) => self.dispatch(response),
                 Ok(None) => {
                     let reason = String::from("the peer closed the stream");
                     return Unreachable::Unknown { reason };
                 }
-                Err(status) => return unreachable(&status),
+                Err(status) => return classify_failure(&status),
             }
         }
     }
 
-    fn hand_out(&self, response: ConverseResponse) {
-        let waiter = self.lock().calls.remove(&response.number);
-        let answer = match response.outcome {
+    fn dispatch(&self, response: ConverseResponse) {
+        let call = self.lock().calls.remove(&response.number);
+        let result = match response.outcome {
             Some(Outcome::Body(body)) => Ok(body),
             Some(Outcome::Refusal(reason)) => Err(Unreachable::NotSent { reason }),
             None => Err(Unreachable::Unknown { reason: String::from("deadline exceeded") }),
         };
-        if let Some(waiter) = waiter {
+        if let Some(call) = call {
             // The caller may have given up.
-            drop(waiter.answer.send(answer));
+            drop(call.reply.send(result));
         }
     }
 
-    fn end(&self, over: &Unreachable) {
+    fn close(&self, closed: &Unreachable) {
         let mut state = self.lock();
-        state.over = Some(over.clone());
-        for waiter in std::mem::take(&mut state.calls).into_values() {
-            drop(waiter.answer.send(Err(over.clone())));
+        state.closed = Some(closed.clone());
+        for call in std::mem::take(&mut state.calls).into_values() {
+            drop(call.reply.send(Err(closed.clone())));
         }
     }
 }
 
 /// Classifies a failure by whether calls may have had an effect. Without a connection they had
 /// none.
-fn unreachable(status: &Status) -> Unreachable {
-    let unsecured = Unsecured::behind(status).map(|unsecured| unsecured.to_string());
+fn classify_failure(status: &Status) -> Unreachable {
+    let unsecured = TlsError::find_in(status).map(|unsecured| unsecured.to_string());
     let reason = unsecured.unwrap_or_else(|| status.message().to_owned());
     let mut source = status.source();
     let mut connected = true;
@@ -163,8 +164,8 @@ fn unreachable(status: &Status) -> Unreachable {
         source = error.source();
     }
     // A peer of another version may not implement the RPC, and every peer rejects unknown callers.
-    let refused = matches!(status.code(), Code::Unimplemented | Code::PermissionDenied);
-    if !connected || refused {
+    let rejected = matches!(status.code(), Code::Unimplemented | Code::PermissionDenied);
+    if !connected || rejected {
         return Unreachable::NotSent { reason };
     }
     Unreachable::Unknown { reason }

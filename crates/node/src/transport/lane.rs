@@ -1,7 +1,7 @@
 //! A channel to a peer for one kind of call: one connection and its open stream.
 
-use super::Passport;
-use super::conversation::Conversation;
+use super::PeerIdentity;
+use super::conversation::PeerStream;
 use crate::limits;
 use auth::{Tls, connector};
 use bytes::Bytes;
@@ -16,9 +16,9 @@ use wire::internal::peer_service_client::PeerServiceClient;
 /// The connection that a call uses. Large bodies have their own, because they could delay a
 /// heartbeat enough to trigger an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum ChannelKind {
     /// Votes, heartbeats, entries, read indices, clocks.
-    Agreement,
+    Consensus,
     /// Commands forwarded to the leader.
     Forwarding,
     /// Checkpoints and the journal.
@@ -27,35 +27,35 @@ pub(super) enum Kind {
 
 /// One connection and its stream.
 #[derive(Clone, Debug)]
-pub(super) struct Lane(Arc<Way>);
+pub(super) struct PeerChannel(Arc<Inner>);
 
 #[derive(Debug)]
-struct Way {
+struct Inner {
     /// Connects lazily, and reconnects after a disconnect.
     client: PeerServiceClient<Channel>,
-    passport: internal::Passport,
+    identity: internal::Passport,
     /// One permit per call in flight.
     permits: Arc<Semaphore>,
     /// The most recent stream; `None` before the first call.
-    conversation: Mutex<Option<Conversation>>,
+    stream: Mutex<Option<PeerStream>>,
 }
 
-impl Lane {
+impl PeerChannel {
     /// Creates a channel to node `to` at `host:port`, with or without TLS.
     ///
     /// # Errors
     /// If the address is invalid.
     pub fn new(
         address: &str,
-        passport: &Passport,
+        identity: &PeerIdentity,
         to: u64,
-        kind: Kind,
+        kind: ChannelKind,
         tls: Option<Tls>,
     ) -> Result<Self, Error> {
         let in_flight = match kind {
-            Kind::Agreement => limits::PEER_AGREEMENT_CALLS_MAX,
-            Kind::Forwarding => limits::PEER_FORWARDING_CALLS_MAX,
-            Kind::Bulk => limits::PEER_BULK_CALLS_MAX,
+            ChannelKind::Consensus => limits::PEER_CONSENSUS_CALLS_MAX,
+            ChannelKind::Forwarding => limits::PEER_FORWARDING_CALLS_MAX,
+            ChannelKind::Bulk => limits::PEER_BULK_CALLS_MAX,
         };
         let endpoint = Endpoint::from_shared(format!("http://{address}"))?
             .tcp_nodelay(true)
@@ -66,14 +66,14 @@ impl Lane {
             .initial_connection_window_size(limits::PEER_WINDOW_BYTES);
         let channel = match tls {
             None => endpoint.connect_timeout(CONNECT_TIMEOUT).connect_lazy(),
-            Some(tls) => secured(&endpoint, address, to, tls),
+            Some(tls) => tls_channel(&endpoint, address, to, tls),
         };
         let client = PeerServiceClient::new(channel)
             .max_decoding_message_size(limits::PEER_MESSAGE_BYTES_MAX)
             .max_encoding_message_size(limits::PEER_MESSAGE_BYTES_MAX);
         let permits = Arc::new(Semaphore::new(in_flight));
-        let passport = passport.to_message(to);
-        Ok(Self(Arc::new(Way { client, passport, permits, conversation: Mutex::default() })))
+        let identity = identity.to_message(to);
+        Ok(Self(Arc::new(Inner { client, identity, permits, stream: Mutex::default() })))
     }
 
     /// Calls the peer.
@@ -84,16 +84,16 @@ impl Lane {
         &self,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
         let permit = Arc::clone(&self.0.permits).acquire_owned();
-        let Ok(Ok(permit)) = tokio::time::timeout_at(until, permit).await else {
+        let Ok(Ok(permit)) = tokio::time::timeout_at(deadline, permit).await else {
             let reason = String::from("too many calls in flight");
             return Err(Unreachable::NotSent { reason });
         };
-        let answer = self.conversation().ask(call, body, until, permit);
-        match tokio::time::timeout_at(until, answer).await {
-            Ok(Ok(answer)) => answer,
+        let response = self.stream().send(call, body, deadline, permit);
+        match tokio::time::timeout_at(deadline, response).await {
+            Ok(Ok(response)) => response,
             Ok(Err(_)) | Err(_) => {
                 Err(Unreachable::Unknown { reason: String::from("deadline exceeded") })
             }
@@ -101,26 +101,26 @@ impl Lane {
     }
 
     /// Returns whether no stream is open. A peer that rejects a call still counts as connected.
-    pub fn is_cut(&self) -> bool {
-        let last = self.0.conversation.lock().unwrap_or_else(PoisonError::into_inner);
-        last.as_ref().is_none_or(Conversation::is_over)
+    pub fn is_disconnected(&self) -> bool {
+        let last = self.0.stream.lock().unwrap_or_else(PoisonError::into_inner);
+        last.as_ref().is_none_or(PeerStream::is_closed)
     }
 
     /// Returns the open stream, or opens a new one.
-    fn conversation(&self) -> Conversation {
-        let mut last = self.0.conversation.lock().unwrap_or_else(PoisonError::into_inner);
-        let open = last.take().filter(|conversation| !conversation.is_over());
+    fn stream(&self) -> PeerStream {
+        let mut last = self.0.stream.lock().unwrap_or_else(PoisonError::into_inner);
+        let open = last.take().filter(|stream| !stream.is_closed());
         let open = open
-            .unwrap_or_else(|| Conversation::begin(self.0.client.clone(), self.0.passport.clone()));
+            .unwrap_or_else(|| PeerStream::open(self.0.client.clone(), self.0.identity.clone()));
         last.insert(open).clone()
     }
 }
 
 /// Returns a TLS channel that accepts only node `to` as its server.
-fn secured(endpoint: &Endpoint, address: &str, to: u64, tls: Tls) -> Channel {
+fn tls_channel(endpoint: &Endpoint, address: &str, to: u64, tls: Tls) -> Channel {
     let address = address.to_owned();
     endpoint.connect_with_connector_lazy(connector(CONNECT_TIMEOUT, move || {
         let (tls, address) = (tls.clone(), address.clone());
-        async move { tls.reach(&address, to).await }
+        async move { tls.connect(&address, to).await }
     }))
 }

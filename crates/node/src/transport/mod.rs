@@ -17,7 +17,7 @@ use wire::internal;
 
 /// Identifies a node to its peers. The fields that must match are checked before any call is read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Passport {
+pub struct PeerIdentity {
     /// The cluster id, in hexadecimal.
     pub cluster: String,
     /// The fingerprint of its configuration, in hexadecimal.
@@ -26,7 +26,7 @@ pub struct Passport {
     pub node: u64,
 }
 
-impl Passport {
+impl PeerIdentity {
     /// Returns the identity of a node of this cluster.
     #[must_use]
     pub fn new(cluster: &Cluster, node: u64) -> Self {

@@ -1,7 +1,7 @@
 //! Sends calls to other nodes.
 
-use super::Passport;
-use super::lane::{Kind, Lane};
+use super::PeerIdentity;
+use super::lane::{ChannelKind, PeerChannel};
 use crate::limits;
 use async_trait::async_trait;
 use auth::Tls;
@@ -13,13 +13,13 @@ use std::sync::{Mutex, PoisonError};
 /// The channels to all peers that this node has called.
 #[derive(Debug)]
 pub struct PeerClient {
-    passport: Passport,
+    identity: PeerIdentity,
     /// The TLS configuration; `None` for plaintext.
     tls: Option<Tls>,
     /// The offset from a member's client port to its peer port.
     port_offset: u16,
     /// Member addresses from this node's configuration.
-    settings: BTreeMap<NodeId, String>,
+    configured_addresses: BTreeMap<NodeId, String>,
     /// Nodes that were unreachable at their membership address and are called at the configured
     /// address instead. This lets a cluster re-form after all addresses have changed.
     moved: Mutex<BTreeSet<NodeId>>,
@@ -30,36 +30,40 @@ pub struct PeerClient {
 #[derive(Debug)]
 struct Peer {
     address: String,
-    agreement: Lane,
-    forwarding: Lane,
-    bulk: Lane,
+    consensus: PeerChannel,
+    forwarding: PeerChannel,
+    bulk: PeerChannel,
 }
 
 impl PeerClient {
     /// Creates a client with this node's identity and the configured member addresses.
     #[must_use]
-    pub fn new(passport: Passport, port_offset: u16, settings: BTreeMap<NodeId, String>) -> Self {
+    pub fn new(
+        identity: PeerIdentity,
+        port_offset: u16,
+        configured_addresses: BTreeMap<NodeId, String>,
+    ) -> Self {
         let (moved, peers) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
-        Self { passport, tls: None, port_offset, settings, moved, peers }
+        Self { identity, tls: None, port_offset, configured_addresses, moved, peers }
     }
 
     /// Sets the TLS configuration.
     #[must_use]
-    pub fn secured(self, tls: Option<Tls>) -> Self {
+    pub fn with_tls(self, tls: Option<Tls>) -> Self {
         Self { tls, ..self }
     }
 
     /// Returns the member with the address currently used to call it.
-    fn place(&self, to: &Member) -> Member {
+    fn current_address(&self, to: &Member) -> Member {
         let moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);
-        let elsewhere = self.settings.get(&to.id).filter(|_| moved.contains(&to.id));
-        Member { id: to.id, address: elsewhere.unwrap_or(&to.address).clone() }
+        let fallback = self.configured_addresses.get(&to.id).filter(|_| moved.contains(&to.id));
+        Member { id: to.id, address: fallback.unwrap_or(&to.address).clone() }
     }
 
     /// Records a failure to reach a member, so that the next call tries its other address, if it
     /// has one.
-    fn missed(&self, to: &Member, address: &str) {
-        if self.settings.get(&to.id).is_some_and(|other| *other != to.address) {
+    fn switch_address(&self, to: &Member, address: &str) {
+        if self.configured_addresses.get(&to.id).is_some_and(|other| *other != to.address) {
             let mut moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);
             if address == to.address {
                 moved.insert(to.id)
@@ -69,7 +73,12 @@ impl PeerClient {
         }
     }
 
-    fn lane(&self, to: &Member, call: PeerCall, bytes: usize) -> Result<Lane, Unreachable> {
+    fn channel(
+        &self,
+        to: &Member,
+        call: PeerCall,
+        bytes: usize,
+    ) -> Result<PeerChannel, Unreachable> {
         let mut peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
         if peers.get(&to.id).is_none_or(|peer| peer.address != to.address) {
             if peers.len() >= limits::PEERS_MAX {
@@ -79,9 +88,9 @@ impl PeerClient {
         }
         let peer = &peers[&to.id];
         Ok(match kind(call, bytes) {
-            Kind::Agreement => peer.agreement.clone(),
-            Kind::Forwarding => peer.forwarding.clone(),
-            Kind::Bulk => peer.bulk.clone(),
+            ChannelKind::Consensus => peer.consensus.clone(),
+            ChannelKind::Forwarding => peer.forwarding.clone(),
+            ChannelKind::Bulk => peer.bulk.clone(),
         })
     }
 
@@ -92,33 +101,36 @@ impl PeerClient {
         });
         let address = address
             .ok_or_else(|| not_sent(format!("{} is not of the form host:port", to.address)))?;
-        let lane = |kind| {
-            let lane = Lane::new(&address, &self.passport, to.id.0, kind, self.tls.clone());
-            lane.map_err(|error| not_sent(error.to_string()))
+        let channel = |kind| {
+            let channel =
+                PeerChannel::new(&address, &self.identity, to.id.0, kind, self.tls.clone());
+            channel.map_err(|error| not_sent(error.to_string()))
         };
         Ok(Peer {
             address: to.address.clone(),
-            agreement: lane(Kind::Agreement)?,
-            forwarding: lane(Kind::Forwarding)?,
-            bulk: lane(Kind::Bulk)?,
+            consensus: channel(ChannelKind::Consensus)?,
+            forwarding: channel(ChannelKind::Forwarding)?,
+            bulk: channel(ChannelKind::Bulk)?,
         })
     }
 }
 
-const fn kind(call: PeerCall, bytes: usize) -> Kind {
+const fn kind(call: PeerCall, bytes: usize) -> ChannelKind {
     match call {
         // A leader forwards nothing, so that channel is free for large appends that would delay its
         // heartbeats. Reordering between the two is harmless.
-        PeerCall::Append if bytes > limits::PEER_HEARTBEAT_BYTES_MAX => Kind::Forwarding,
-        PeerCall::Hello
+        PeerCall::Append if bytes > limits::PEER_HEARTBEAT_BYTES_MAX => ChannelKind::Forwarding,
+        PeerCall::Handshake
         | PeerCall::Vote
         | PeerCall::Append
         | PeerCall::ReadIndex
-        | PeerCall::Pulse
+        | PeerCall::Gossip
         | PeerCall::Elect
-        | PeerCall::Membership => Kind::Agreement,
-        PeerCall::Forward => Kind::Forwarding,
-        PeerCall::Offer | PeerCall::Chunk | PeerCall::Install | PeerCall::Journal => Kind::Bulk,
+        | PeerCall::Membership => ChannelKind::Consensus,
+        PeerCall::Forward => ChannelKind::Forwarding,
+        PeerCall::Offer | PeerCall::Chunk | PeerCall::Install | PeerCall::Journal => {
+            ChannelKind::Bulk
+        }
     }
 }
 
@@ -129,17 +141,19 @@ impl Network for PeerClient {
         to: &Member,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
         // A joining node must be reachable at the address given for it.
-        let place = if call == PeerCall::Hello { to.clone() } else { self.place(to) };
-        let lane = self.lane(&place, call, body.len())?;
-        let answer = lane.call(call, body, until).await;
-        let missed = matches!(answer, Err(Unreachable::NotSent { .. })) && lane.is_cut();
-        if missed && call != PeerCall::Hello {
-            self.missed(to, &place.address);
+        let target =
+            if call == PeerCall::Handshake { to.clone() } else { self.current_address(to) };
+        let channel = self.channel(&target, call, body.len())?;
+        let response = channel.call(call, body, deadline).await;
+        let not_reached =
+            matches!(response, Err(Unreachable::NotSent { .. })) && channel.is_disconnected();
+        if not_reached && call != PeerCall::Handshake {
+            self.switch_address(to, &target.address);
         }
-        answer
+        response
     }
 }
 

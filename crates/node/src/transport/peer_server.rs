@@ -1,10 +1,10 @@
 //! Receives calls from other nodes.
 
-use super::Passport;
+use super::PeerIdentity;
 use crate::limits;
-use auth::{Acceptor, Certified};
+use auth::{Acceptor, Subject};
 use futures::{Stream, StreamExt, TryStreamExt};
-use gateway::Visitor;
+use gateway::ConnectionInfo;
 use replica::{PeerCall, PeerError, Replica};
 use std::pin::Pin;
 use std::time::Duration;
@@ -20,7 +20,7 @@ use wire::internal::{ConverseRequest, ConverseResponse};
 /// Accepts calls that peers of the same cluster address to this node.
 #[derive(Clone)]
 pub struct PeerServer {
-    passport: Passport,
+    identity: PeerIdentity,
     replica: Replica,
     /// The TLS acceptor; `None` for plaintext.
     acceptor: Option<Acceptor>,
@@ -30,13 +30,13 @@ pub struct PeerServer {
 impl PeerServer {
     /// Creates a peer server that runs until `stop` is cancelled.
     #[must_use]
-    pub const fn new(passport: Passport, replica: Replica, stop: CancellationToken) -> Self {
-        Self { passport, replica, acceptor: None, stop }
+    pub const fn new(identity: PeerIdentity, replica: Replica, stop: CancellationToken) -> Self {
+        Self { identity, replica, acceptor: None, stop }
     }
 
     /// Sets the TLS acceptor.
     #[must_use]
-    pub fn secured(self, acceptor: Option<Acceptor>) -> Self {
+    pub fn with_acceptor(self, acceptor: Option<Acceptor>) -> Self {
         Self { acceptor, ..self }
     }
 
@@ -54,7 +54,7 @@ impl PeerServer {
             .http2_keepalive_timeout(Some(configuration::limits::KEEP_ALIVE_TIMEOUT))
             .initial_stream_window_size(limits::PEER_WINDOW_BYTES)
             .initial_connection_window_size(limits::PEER_WINDOW_BYTES)
-            .max_concurrent_streams(limits::PEER_CONVERSATIONS_MAX)
+            .max_concurrent_streams(limits::PEER_STREAMS_MAX)
             .add_service(service)
             .serve_with_incoming_shutdown(
                 gateway::connections(listener, limits::PEER_CONNECTIONS_MAX, acceptor),
@@ -65,7 +65,7 @@ impl PeerServer {
 
     /// Checks that the caller belongs to this cluster and is addressing this node.
     fn admit(&self, caller: &internal::Passport) -> Result<(), String> {
-        let Passport { cluster, fingerprint, node } = &self.passport;
+        let PeerIdentity { cluster, fingerprint, node } = &self.identity;
         if caller.cluster_id != *cluster {
             return Err(PeerError::OtherCluster.to_string());
         }
@@ -83,7 +83,7 @@ impl PeerServer {
 
     /// Handles a call. Always responds, with an empty outcome on timeout, because the caller counts
     /// calls in flight.
-    async fn answer(
+    async fn handle(
         self,
         request: ConverseRequest,
         admitted: Result<(), String>,
@@ -93,13 +93,13 @@ impl PeerServer {
         let call = PeerCall::from_number(kind).ok_or_else(unknown);
         // Rejected peers still get a handshake response, so that they learn why they were rejected.
         let call = call.and_then(|call| match call {
-            PeerCall::Hello => Ok(call),
+            PeerCall::Handshake => Ok(call),
             _ => admitted.map(|()| call),
         });
         let outcome = match call {
             Ok(call) => {
-                let answer = self.replica.answer(call, body);
-                match tokio::time::timeout(Duration::from_micros(wait_micros), answer).await {
+                let response = self.replica.handle_peer_call(call, body);
+                match tokio::time::timeout(Duration::from_micros(wait_micros), response).await {
                     Ok(Ok(body)) => Some(Outcome::Body(body)),
                     Ok(Err(error)) => Some(Outcome::Refusal(error.to_string())),
                     Err(_) => None,
@@ -112,9 +112,9 @@ impl PeerServer {
 }
 
 /// Checks that the certificate belongs to the node that the caller claims to be.
-fn prove(certified: &Certified, from: u64) -> Result<(), String> {
+fn verify_certificate(certified: &Subject, from: u64) -> Result<(), String> {
     match certified {
-        Certified::Node { node, .. } if *node == from => Ok(()),
+        Subject::Node { node, .. } if *node == from => Ok(()),
         other => Err(format!("the certificate belongs to {other}, not to node {from}")),
     }
 }
@@ -126,22 +126,23 @@ impl PeerService for PeerServer {
         &self,
         request: Request<Streaming<ConverseRequest>>,
     ) -> Result<Response<Self::ConverseStream>, Status> {
-        let visitor = request.extensions().get::<Visitor>();
-        let proven = visitor.and_then(|visitor| visitor.certificate.clone());
+        let connection = request.extensions().get::<ConnectionInfo>();
+        let certificate = connection.and_then(|connection| connection.certificate.clone());
         let mut calls = request.into_inner();
-        let greeting = calls.message().await?.and_then(|first| first.passport);
-        let nobody =
+        let header = calls.message().await?.and_then(|first| first.passport);
+        let missing_header =
             || Status::invalid_argument("a peer stream must start with the identity header");
-        let greeting = greeting.ok_or_else(nobody)?;
-        if let Some(proven) = proven {
-            prove(&proven.certified, greeting.from).map_err(Status::permission_denied)?;
+        let header = header.ok_or_else(missing_header)?;
+        if let Some(certificate) = certificate {
+            verify_certificate(&certificate.subject, header.from)
+                .map_err(Status::permission_denied)?;
         }
-        let admitted = self.admit(&greeting);
+        let admitted = self.admit(&header);
         let server = self.clone();
-        let answers = calls
+        let responses = calls
             .take_until(self.stop.clone().cancelled_owned())
-            .map_ok(move |call| server.clone().answer(call, admitted.clone()))
-            .try_buffer_unordered(limits::PEER_AGREEMENT_CALLS_MAX);
-        Ok(Response::new(Box::pin(answers)))
+            .map_ok(move |call| server.clone().handle(call, admitted.clone()))
+            .try_buffer_unordered(limits::PEER_CONSENSUS_CALLS_MAX);
+        Ok(Response::new(Box::pin(responses)))
     }
 }

@@ -1,14 +1,15 @@
 //! Tests the peer transport over real sockets, including rejected peers.
 
-use super::{Passport, PeerClient, PeerServer};
-use auth::{Authority, Certified, Tls, TlsFiles};
+use super::{PeerClient, PeerIdentity, PeerServer};
+use auth::{Authority, Subject, Tls, TlsFiles};
 use bytes::Bytes;
 use ledger::model::{Institution, InstitutionCode, Text};
 use ledger::operations::PutInstitution;
-use ledger::{Act, Command, Outcome};
-use replica::history::MemoryRoom;
+use ledger::{Command, Operation, Outcome};
+use replica::history::MemoryStorage;
 use replica::{
-    Instant, Member, Network, NodeId, Pact, Parts, PeerCall, Replica, Settings, Unreachable,
+    ClusterIdentity, Dependencies, Instant, Member, Network, NodeId, PeerCall, Replica, Settings,
+    Unreachable,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,9 +20,9 @@ use tokio_util::sync::CancellationToken;
 
 const FINGERPRINT: [u8; 32] = [7; 32];
 
-fn passport(node: u64) -> Passport {
+fn peer_identity(node: u64) -> PeerIdentity {
     let fingerprint = audit::hexadecimal(&FINGERPRINT);
-    Passport { cluster: format!("{:032x}", 5), fingerprint, node }
+    PeerIdentity { cluster: format!("{:032x}", 5), fingerprint, node }
 }
 
 /// Starts a node with its peer server on a free port. Its member address is that port minus the
@@ -30,22 +31,22 @@ async fn node(number: u64) -> (Replica, Member) {
     const OFFSET: u16 = 1;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let port = listener.local_addr().expect("the listener is bound").port();
-    let pact = Pact { cluster: 5, fingerprint: FINGERPRINT };
-    let settings = Settings::new(NodeId(number), pact, 1, u128::from(number));
-    let parts = Parts::new(
+    let identity = ClusterIdentity { cluster: 5, fingerprint: FINGERPRINT };
+    let settings = Settings::new(NodeId(number), identity, 1, u128::from(number));
+    let parts = Dependencies::new(
         Arc::new(MemoryDisk::new(number)),
-        Box::new(MemoryRoom),
-        Arc::new(PeerClient::new(passport(number), OFFSET, BTreeMap::new())),
+        Box::new(MemoryStorage),
+        Arc::new(PeerClient::new(peer_identity(number), OFFSET, BTreeMap::new())),
         Arc::new(|fatal| panic!("{fatal}")),
     );
     let replica = Replica::start(settings, parts).await.expect("start on an empty disk");
-    let server = PeerServer::new(passport(number), replica.clone(), CancellationToken::new());
+    let server = PeerServer::new(peer_identity(number), replica.clone(), CancellationToken::new());
     tokio::spawn(server.serve(listener));
     let address = format!("127.0.0.1:{}", port - OFFSET);
     (replica, Member { id: NodeId(number), address })
 }
 
-fn within(seconds: u64) -> Instant {
+fn deadline_in(seconds: u64) -> Instant {
     Instant::now() + Duration::from_secs(seconds)
 }
 
@@ -57,15 +58,15 @@ async fn three_nodes_reach_consensus_over_sockets() {
     }
     let members = nodes.iter().map(|(_, member)| member.clone()).collect();
     nodes[0].0.initialize(members).await.expect("bootstrap the cluster");
-    let act = Act::PutInstitution(PutInstitution {
+    let operation = Operation::PutInstitution(PutInstitution {
         code: InstitutionCode::parse("IMB").expect("three letters"),
         institution: Institution::named(
             Text::new("IMSS-Bienestar").expect("the text fits the limit"),
         ),
     });
     for (replica, member) in &nodes {
-        let command = Command::natural(act.clone());
-        let applied = replica.propose(vec![command], within(10)).await;
+        let command = Command::unkeyed(operation.clone());
+        let applied = replica.propose(vec![command], deadline_in(10)).await;
         let applied = applied.unwrap_or_else(|error| panic!("{}: {error}", member.id));
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
     }
@@ -77,25 +78,25 @@ async fn three_nodes_reach_consensus_over_sockets() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mismatched_peer_is_rejected_before_dispatch() {
     let (replica, member) = node(1).await;
-    let call = |passport: Passport, to: u64, call: PeerCall| {
+    let call = |peer_identity: PeerIdentity, to: u64, call: PeerCall| {
         let to = Member { id: NodeId(to), address: member.address.clone() };
         async move {
-            let client = PeerClient::new(passport, 1, BTreeMap::new());
-            client.call(&to, call, Bytes::new(), within(5)).await
+            let client = PeerClient::new(peer_identity, 1, BTreeMap::new());
+            client.call(&to, call, Bytes::new(), deadline_in(5)).await
         }
     };
-    let refused = |answer: Result<Bytes, Unreachable>, says: &str| match answer {
+    let refused = |response: Result<Bytes, Unreachable>, says: &str| match response {
         Err(Unreachable::NotSent { reason }) => assert!(reason.contains(says), "{reason}"),
         other => panic!("{other:?} instead of {says}"),
     };
-    let stranger = Passport { cluster: format!("{:032x}", 6), ..passport(2) };
-    refused(call(stranger.clone(), 1, PeerCall::Pulse).await, "another cluster");
-    let changed = Passport { fingerprint: "0".repeat(64), ..passport(2) };
-    refused(call(changed, 1, PeerCall::Pulse).await, "configuration");
-    refused(call(passport(2), 3, PeerCall::Pulse).await, "node 1 is at this address");
-    refused(call(passport(1), 1, PeerCall::Pulse).await, "own id");
-    refused(call(passport(2), 1, PeerCall::Pulse).await, "cannot be read");
-    call(stranger, 1, PeerCall::Hello)
+    let foreign = PeerIdentity { cluster: format!("{:032x}", 6), ..peer_identity(2) };
+    refused(call(foreign.clone(), 1, PeerCall::Gossip).await, "another cluster");
+    let changed = PeerIdentity { fingerprint: "0".repeat(64), ..peer_identity(2) };
+    refused(call(changed, 1, PeerCall::Gossip).await, "configuration");
+    refused(call(peer_identity(2), 3, PeerCall::Gossip).await, "node 1 is at this address");
+    refused(call(peer_identity(1), 1, PeerCall::Gossip).await, "own id");
+    refused(call(peer_identity(2), 1, PeerCall::Gossip).await, "cannot be read");
+    call(foreign, 1, PeerCall::Handshake)
         .await
         .expect("a rejected peer still gets a handshake response");
     replica.stop().await;
@@ -104,9 +105,9 @@ async fn mismatched_peer_is_rejected_before_dispatch() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tls_peer_must_match_its_certificate() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
-    let authority = Authority::make(folder.path(), "three").expect("create the CA");
+    let authority = Authority::create(folder.path(), "three").expect("create the CA");
     let tls = |node| {
-        let certified = Certified::Node { cluster: "three".to_owned(), node };
+        let certified = Subject::Node { cluster: "three".to_owned(), node };
         let certificate =
             authority.issue(certified.clone(), &[], 30).expect("issue a certificate").file;
         let (key, authorities) = (certificate.with_extension("key"), authority.file());
@@ -116,12 +117,13 @@ async fn tls_peer_must_match_its_certificate() {
     let (replica, _) = node(1).await;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let port = listener.local_addr().expect("the listener is bound").port();
-    let server = PeerServer::new(passport(1), replica.clone(), CancellationToken::new());
-    tokio::spawn(server.secured(Some(tls(1).for_peers(false))).serve(listener));
-    let call = async |says: u64, is: u64, to: u64| {
-        let client = PeerClient::new(passport(says), 1, BTreeMap::new()).secured(Some(tls(is)));
+    let server = PeerServer::new(peer_identity(1), replica.clone(), CancellationToken::new());
+    tokio::spawn(server.with_acceptor(Some(tls(1).for_peers(false))).serve(listener));
+    let call = async |says: u64, certified_as: u64, to: u64| {
+        let client = PeerClient::new(peer_identity(says), 1, BTreeMap::new())
+            .with_tls(Some(tls(certified_as)));
         let to = Member { id: NodeId(to), address: format!("127.0.0.1:{}", port - 1) };
-        match client.call(&to, PeerCall::Hello, Bytes::new(), within(5)).await {
+        match client.call(&to, PeerCall::Handshake, Bytes::new(), deadline_in(5)).await {
             Ok(_) => String::new(),
             Err(Unreachable::NotSent { reason }) => reason,
             Err(other) => panic!("{other:?}"),
@@ -137,18 +139,18 @@ async fn tls_peer_must_match_its_certificate() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn moved_peer_is_reached_at_its_configured_address() {
-    let (_replica, there) = node(2).await;
-    let known = Member { address: String::from("127.0.0.1:9"), ..there.clone() };
-    let client = PeerClient::new(passport(1), 1, [(there.id, there.address)].into());
-    let missed = async |call| {
-        let answer = client.call(&known, call, Bytes::new(), within(5)).await;
-        matches!(answer, Err(Unreachable::NotSent { reason }) if reason.contains("connect"))
+    let (_replica, current) = node(2).await;
+    let stale = Member { address: String::from("127.0.0.1:9"), ..current.clone() };
+    let client = PeerClient::new(peer_identity(1), 1, [(current.id, current.address)].into());
+    let is_unreachable = async |call| {
+        let response = client.call(&stale, call, Bytes::new(), deadline_in(5)).await;
+        matches!(response, Err(Unreachable::NotSent { reason }) if reason.contains("connect"))
     };
-    assert!(missed(PeerCall::Pulse).await);
+    assert!(is_unreachable(PeerCall::Gossip).await);
     for _ in 0..2 {
-        assert!(!missed(PeerCall::Pulse).await);
+        assert!(!is_unreachable(PeerCall::Gossip).await);
         assert!(
-            missed(PeerCall::Hello).await,
+            is_unreachable(PeerCall::Handshake).await,
             "a handshake never falls back to the configured address"
         );
     }
@@ -156,21 +158,21 @@ async fn moved_peer_is_reached_at_its_configured_address() {
 
 #[tokio::test]
 async fn call_to_a_down_or_silent_peer_fails_by_its_deadline() {
-    let client = PeerClient::new(passport(1), 1, BTreeMap::new());
-    let gone = Member { id: NodeId(2), address: "127.0.0.1:8".into() };
-    let answer = client.call(&gone, PeerCall::Vote, Bytes::new(), within(5)).await;
-    assert!(matches!(answer, Err(Unreachable::NotSent { .. })), "{answer:?}");
+    let client = PeerClient::new(peer_identity(1), 1, BTreeMap::new());
+    let down = Member { id: NodeId(2), address: "127.0.0.1:8".into() };
+    let response = client.call(&down, PeerCall::Vote, Bytes::new(), deadline_in(5)).await;
+    assert!(matches!(response, Err(Unreachable::NotSent { .. })), "{response:?}");
 
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("bind a free port");
     let port = listener.local_addr().expect("the listener is bound").port();
-    let mute = Member { id: NodeId(2), address: format!("127.0.0.1:{}", port - 1) };
+    let silent = Member { id: NodeId(2), address: format!("127.0.0.1:{}", port - 1) };
     let start = Instant::now();
-    let until = start + Duration::from_millis(200);
-    let answer = client.call(&mute, PeerCall::Vote, Bytes::new(), until).await;
-    assert!(matches!(answer, Err(Unreachable::Unknown { .. })), "{answer:?}");
+    let deadline = start + Duration::from_millis(200);
+    let response = client.call(&silent, PeerCall::Vote, Bytes::new(), deadline).await;
+    assert!(matches!(response, Err(Unreachable::Unknown { .. })), "{response:?}");
     assert!(start.elapsed() < Duration::from_secs(2), "{:?}", start.elapsed());
 
     let nowhere = Member { id: NodeId(2), address: "nowhere".into() };
-    let answer = client.call(&nowhere, PeerCall::Vote, Bytes::new(), within(5)).await;
-    assert!(matches!(answer, Err(Unreachable::NotSent { .. })), "{answer:?}");
+    let response = client.call(&nowhere, PeerCall::Vote, Bytes::new(), deadline_in(5)).await;
+    assert!(matches!(response, Err(Unreachable::NotSent { .. })), "{response:?}");
 }

@@ -1,7 +1,7 @@
 //! Sends short texts through an SMTP server, over TLS unless the server is on this machine.
 
-use crate::channels::Undelivered;
-use crate::limits::{MAIL_PATIENCE, MAIL_REPLY_CHARS_MAX};
+use crate::channels::DeliveryError;
+use crate::limits::{MAIL_REPLY_CHARS_MAX, MAIL_TIMEOUT};
 use auth::{Secret, http_client};
 use http::Uri;
 use i18n::t;
@@ -43,34 +43,45 @@ impl Mail {
     ///
     /// # Errors
     /// Which argument is invalid, in Spanish and in English. The text repeats none of them.
-    pub fn new(address: &str, login: Option<&str>, from: &str) -> Result<Self, i18n::Message> {
+    pub fn new(
+        address: &str,
+        credentials_text: Option<&str>,
+        from: &str,
+    ) -> Result<Self, i18n::Message> {
         let (host, port, mut security) = server(address).ok_or(t!("auth-mail-server-smtp-host"))?;
-        let parse = |login: &str| {
-            let (user, password) = login.lines().next()?.split_once(':')?;
+        let parse = |credentials_text: &str| {
+            let (user, password) = credentials_text.lines().next()?.split_once(':')?;
             Some((user.to_owned(), Secret::from(password.to_owned())))
         };
-        let wrong = t!("auth-secret-mail-line-user");
-        let login = login.map(|login| parse(login).ok_or(wrong)).transpose()?;
-        if security == Security::StartTls && login.is_none() && http_client::is_here(address) {
+        let invalid_login = t!("auth-secret-mail-line-user");
+        let credentials_text = credentials_text
+            .map(|credentials_text| parse(credentials_text).ok_or(invalid_login))
+            .transpose()?;
+        if security == Security::StartTls
+            && credentials_text.is_none()
+            && http_client::is_loopback(address)
+        {
             security = Security::Plain;
         }
         let from = from.parse().map_err(|_| t!("auth-sender-not-mail-address"))?;
-        Ok(Self { host, port, security, login, from })
+        Ok(Self { host, port, security, login: credentials_text, from })
     }
 
     /// Whether the text is a bare mail address, as senders and recipients must be.
     #[must_use]
     pub fn is_mailbox(text: &str) -> bool {
-        let fits = |letter: char| letter.is_ascii_alphanumeric() || ".-_+=@".contains(letter);
-        text.len() <= MAILBOX_BYTES_MAX && text.chars().all(fits) && text.parse::<Address>().is_ok()
+        let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || ".-_+=@".contains(letter);
+        text.len() <= MAILBOX_BYTES_MAX
+            && text.chars().all(is_allowed)
+            && text.parse::<Address>().is_ok()
     }
 
     /// Sends a text. Its `Message-ID` derives from `id`, so a retry has the same one.
     ///
     /// # Errors
     /// The server did not accept the message. The error includes the server's reply.
-    pub fn send(&self, id: &str, to: &str, subject: &str, text: &str) -> Result<(), Undelivered> {
-        let invalid = |detail: String| Undelivered::Rejected { detail };
+    pub fn send(&self, id: &str, to: &str, subject: &str, text: &str) -> Result<(), DeliveryError> {
+        let invalid = |detail: String| DeliveryError::Rejected { detail };
         let to: Address = to.parse().map_err(|error| invalid(format!("{error}")))?;
         let message = self.message(id, &to, subject, text);
         let message = message.map_err(|error| invalid(error.to_string()))?;
@@ -107,7 +118,7 @@ impl Mail {
         let hello = ClientId::Domain(self.from.domain().to_owned());
         let tls = || TlsParameters::new(self.host.clone());
         let implicit = (self.security == Security::Tls).then(tls).transpose()?;
-        let (server, timeout) = ((self.host.as_str(), self.port), Some(MAIL_PATIENCE));
+        let (server, timeout) = ((self.host.as_str(), self.port), Some(MAIL_TIMEOUT));
         let mut connection =
             SmtpConnection::connect(server, timeout, &hello, implicit.as_ref(), None)?;
         if self.security == Security::StartTls {
@@ -127,7 +138,7 @@ impl Mail {
         connection: &mut SmtpConnection,
         to: Address,
         message: &Message,
-    ) -> Result<(), Undelivered> {
+    ) -> Result<(), DeliveryError> {
         let sender = commands::Mail::new(Some(self.from.clone()), Vec::new());
         connection.command(sender).map_err(|error| session_failure(&error))?;
         connection
@@ -140,23 +151,23 @@ impl Mail {
 }
 
 /// Classifies a failure that happened before the server saw the recipient.
-fn session_failure(error: &Error) -> Undelivered {
+fn session_failure(error: &Error) -> DeliveryError {
     let misconfigured = error.is_permanent() || error.is_client() || error.is_tls();
-    Undelivered::Unavailable { detail: detail(error), misconfigured, retry_after: None }
+    DeliveryError::Unavailable { detail: detail(error), misconfigured, retry_after: None }
 }
 
 /// Classifies the reply to the recipient or to the content.
-fn message_failure(error: &Error) -> Undelivered {
+fn message_failure(error: &Error) -> DeliveryError {
     let detail = detail(error);
     match error.status().map(u16::from) {
         // The server is shutting down, or requires authentication.
         None | Some(421 | 530) => session_failure(error),
-        Some(..500) => Undelivered::Deferred { detail, misconfigured: false },
+        Some(..500) => DeliveryError::Deferred { detail, misconfigured: false },
         // Class 5.7 is policy (RFC 3463), such as "relaying denied": the address may be valid.
         Some(_) if detail.contains(" 5.7.") => {
-            Undelivered::Deferred { detail, misconfigured: true }
+            DeliveryError::Deferred { detail, misconfigured: true }
         }
-        Some(_) => Undelivered::Rejected { detail },
+        Some(_) => DeliveryError::Rejected { detail },
     }
 }
 
@@ -170,13 +181,13 @@ fn detail(error: &Error) -> String {
 /// Parses the address of a server.
 fn server(address: &str) -> Option<(String, u16, Security)> {
     let uri: Uri = address.parse().ok()?;
-    let (usual, security) = match uri.scheme_str()? {
+    let (default_port, security) = match uri.scheme_str()? {
         "smtp" => (25, Security::StartTls),
         "smtps" => (465, Security::Tls),
         _ => return None,
     };
     let port = match uri.authority()?.as_str().strip_prefix(uri.host()?)? {
-        "" => usual,
+        "" => default_port,
         rest => rest.strip_prefix(':')?.parse().ok()?,
     };
     let host = uri.host()?.trim_matches(['[', ']']);
@@ -192,7 +203,7 @@ mod tests {
     /// The addresses are only parsed; no connection is made.
     #[test]
     fn plaintext_mail_needs_localhost_and_no_password() {
-        for (address, login, expected) in [
+        for (address, credentials_text, expected) in [
             ("smtp://localhost", None, Some((25, Security::Plain))),
             ("smtp://[::1]:587", Some("ana:a:b\n"), Some((587, Security::StartTls))),
             ("smtp://mail.example", None, Some((25, Security::StartTls))),
@@ -202,14 +213,18 @@ mod tests {
             ("smtp://mail.example:99999", None, None),
             ("mail.example", None, None),
         ] {
-            let mail = Mail::new(address, login, "citas@mail.example").ok();
+            let mail = Mail::new(address, credentials_text, "citas@mail.example").ok();
             assert_eq!(mail.map(|mail| (mail.port, mail.security)), expected, "{address}");
         }
         assert!(!["a", "a@", "a@b@c", "a@b\r\nDATA", "A <a@b>"].into_iter().any(Mail::is_mailbox));
     }
 
     /// Sends to a local server that gives `reply` to `command` and accepts everything else.
-    fn send(command: &'static str, reply: &'static str, login: Option<&str>) -> Undelivered {
+    fn send(
+        command: &'static str,
+        reply: &'static str,
+        credentials_text: Option<&str>,
+    ) -> DeliveryError {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
         let address = format!("smtp://{}", listener.local_addr().expect("a bound address"));
         let server = std::thread::spawn(move || {
@@ -221,7 +236,8 @@ mod tests {
                 write!(&stream, "{reply}\r\n").expect("the client is connected");
             }
         });
-        let mail = Mail::new(&address, login, "citas@mail.example").expect("valid arguments");
+        let mail =
+            Mail::new(&address, credentials_text, "citas@mail.example").expect("valid arguments");
         let failure = mail.send("7-48", "7@mail.example", "Cita", "Hola").expect_err(reply);
         server.join().expect("the server does not panic");
         failure
@@ -240,11 +256,11 @@ mod tests {
         ] {
             let failure = send(command, reply, None);
             let class = match failure {
-                Undelivered::Rejected { .. } => "rejected",
-                Undelivered::Deferred { misconfigured: false, .. } => "deferred",
-                Undelivered::Deferred { .. } => "deferred, misconfigured",
-                Undelivered::Unavailable { misconfigured: false, .. } => "unavailable",
-                Undelivered::Unavailable { .. } => "unavailable, misconfigured",
+                DeliveryError::Rejected { .. } => "rejected",
+                DeliveryError::Deferred { misconfigured: false, .. } => "deferred",
+                DeliveryError::Deferred { .. } => "deferred, misconfigured",
+                DeliveryError::Unavailable { misconfigured: false, .. } => "unavailable",
+                DeliveryError::Unavailable { .. } => "unavailable, misconfigured",
             };
             assert_eq!((class, failure.detail()), (expected, &*format!("SMTP {reply}")));
         }
@@ -253,7 +269,7 @@ mod tests {
     #[test]
     fn password_is_not_sent_to_a_server_without_starttls() {
         let failure = send("EHLO", "250-ready\r\n250 AUTH PLAIN LOGIN", Some("ana:secret"));
-        assert!(matches!(failure, Undelivered::Unavailable { misconfigured: true, .. }));
+        assert!(matches!(failure, DeliveryError::Unavailable { misconfigured: true, .. }));
         assert!(failure.detail().contains("STARTTLS"), "{failure:?}");
     }
 }

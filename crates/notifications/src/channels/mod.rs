@@ -4,12 +4,12 @@ mod mail;
 mod webhook;
 
 pub use mail::Mail;
-pub use webhook::{Undelivered, Webhook};
+pub use webhook::{DeliveryError, Webhook};
 
 use crate::text::Reminder;
-use errors::PeopleError;
+use errors::LocalError;
 use i18n::{Texts, t};
-use i18n::{process, say};
+use i18n::{localize, process};
 use std::fs::OpenOptions;
 use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
@@ -31,18 +31,18 @@ pub enum Channel {
 impl Channel {
     /// Sends a reminder. The inner error is a delivery failure; the outer error, an unwritable
     /// file, is fatal.
-    pub fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
+    pub fn send(&self, reminder: &Reminder) -> Result<Result<(), DeliveryError>, LocalError> {
         let body = serde_json::to_string(reminder).expect("a reminder serialises to JSON");
         match self {
             Self::Webhook(webhook) => Ok(webhook.send(&reminder.id, &body)),
             Self::Mail(mail, to) => {
                 let Reminder { id, person, text_es, text_en, .. } = reminder;
-                let text = Texts { es: text_es, en: text_en }.into_language(process::spoken());
-                let subject = say(t!("cli-appointment"));
+                let text = Texts { es: text_es, en: text_en }.into_language(process::current());
+                let subject = localize(t!("cli-appointment"));
                 Ok(mail.send(id, &to.replace(PERSON, person), subject, text))
             }
             Self::File(file) => append(file, &body).map(Ok).map_err(|error| {
-                PeopleError::Unwritable { file: file.display().to_string(), error }
+                LocalError::Unwritable { file: file.display().to_string(), error }
             }),
         }
     }
@@ -54,8 +54,8 @@ fn append(file: &Path, line: &str) -> io::Result<()> {
     // A partial line left by a crash or a full disk must not corrupt this one.
     let mut last = [b'\n'];
     open.read_at(&mut last, open.metadata()?.len().saturating_sub(1))?;
-    let begin = if last == [b'\n'] { "" } else { "\n" };
-    open.write_all(format!("{begin}{line}\n").as_bytes())?;
+    let prefix = if last == [b'\n'] { "" } else { "\n" };
+    open.write_all(format!("{prefix}{line}\n").as_bytes())?;
     open.sync_all()
 }
 

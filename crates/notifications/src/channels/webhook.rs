@@ -2,7 +2,7 @@
 //! them.
 
 use crate::limits::{WEBHOOK_SECRET_BYTES, WEBHOOK_TIMEOUT};
-use auth::http_client::Web;
+use auth::http_client::HttpClient;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use i18n::{Texts, t};
@@ -25,7 +25,7 @@ pub struct Webhook {
 /// the system's error. `misconfigured` means that a retry fails until an operator acts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variants share their fields")]
-pub enum Undelivered {
+pub enum DeliveryError {
     /// The receiver will never accept this message.
     Rejected { detail: String },
     /// The receiver may accept this message later, and others now.
@@ -34,7 +34,7 @@ pub enum Undelivered {
     Unavailable { detail: String, misconfigured: bool, retry_after: Option<Duration> },
 }
 
-impl Undelivered {
+impl DeliveryError {
     /// The receiver's response or the system's error.
     #[must_use]
     pub fn detail(&self) -> &str {
@@ -51,16 +51,16 @@ impl Webhook {
     /// # Errors
     /// Which argument is invalid, in Spanish and English. The text includes neither.
     pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
-        let agent = Web::new(None, address).and_then(|web| web.agent(address).cloned());
+        let agent = HttpClient::new(None, address).and_then(|web| web.agent(address).cloned());
         let (Ok(agent), Ok(address)) = (agent, address.parse()) else {
             return Err(t!("auth-webhook-https-address-http").into());
         };
         let secret = secret.trim().trim_start_matches("whsec_");
         let secret = Zeroizing::new(STANDARD.decode(secret).unwrap_or_default());
         if !WEBHOOK_SECRET_BYTES.contains(&secret.len()) {
-            let (least, most) = WEBHOOK_SECRET_BYTES.into_inner();
-            let make = "openssl rand -base64 32";
-            return Err(t!("auth-secret-bytes-base64", least, most, make));
+            let (min, max) = WEBHOOK_SECRET_BYTES.into_inner();
+            let command = "openssl rand -base64 32";
+            return Err(t!("auth-secret-bytes-base64", least = min, most = max, make = command));
         }
         Ok(Self { agent, address, key: hmac::Key::new(hmac::HMAC_SHA256, &secret) })
     }
@@ -69,7 +69,7 @@ impl Webhook {
     ///
     /// # Errors
     /// If the receiver does not acknowledge it.
-    pub fn send(&self, id: &str, body: &str) -> Result<(), Undelivered> {
+    pub fn send(&self, id: &str, body: &str) -> Result<(), DeliveryError> {
         let now = get_current_timestamp();
         let request = self
             .agent
@@ -81,7 +81,7 @@ impl Webhook {
             .header("webhook-id", id)
             .header("webhook-timestamp", now)
             .header("webhook-signature", self.signature(id, now, body));
-        let response = request.send(body).map_err(|error| Undelivered::Unavailable {
+        let response = request.send(body).map_err(|error| DeliveryError::Unavailable {
             detail: error.to_string(),
             misconfigured: false,
             retry_after: None,
@@ -100,19 +100,19 @@ impl Webhook {
     }
 }
 
-fn classify(status: StatusCode, retry_after: Option<Duration>) -> Undelivered {
+fn classify(status: StatusCode, retry_after: Option<Duration>) -> DeliveryError {
     let detail = format!("HTTP {status}");
     let unavailable =
-        |misconfigured, detail| Undelivered::Unavailable { detail, misconfigured, retry_after };
+        |misconfigured, detail| DeliveryError::Unavailable { detail, misconfigured, retry_after };
     match status.as_u16() {
         // The address or the secret is wrong. Standard Webhooks defines 410 for the endpoint.
         300..=399 | 401 | 405 | 407 | 410 => unavailable(true, detail),
         _ if retry_after.is_some() => unavailable(false, detail),
         429 | 502 | 504 => unavailable(false, detail),
         // Receivers use these both for one unknown person and for a wrong address or signature.
-        403 | 404 => Undelivered::Deferred { detail, misconfigured: true },
-        408 | 425 | 500.. => Undelivered::Deferred { detail, misconfigured: false },
-        _ => Undelivered::Rejected { detail },
+        403 | 404 => DeliveryError::Deferred { detail, misconfigured: true },
+        408 | 425 | 500.. => DeliveryError::Deferred { detail, misconfigured: false },
+        _ => DeliveryError::Rejected { detail },
     }
 }
 
@@ -128,12 +128,12 @@ mod tests {
     use super::*;
 
     /// This URL is only validated; no request is made.
-    const HERE: &str = "http://127.0.0.1/";
+    const LOCAL_URL: &str = "http://127.0.0.1/";
     const SECRET: &str = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYX";
 
     #[test]
     fn signature_matches_openssl() {
-        let webhook = Webhook::new(HERE, SECRET).expect("a valid URL and secret");
+        let webhook = Webhook::new(LOCAL_URL, SECRET).expect("a valid URL and secret");
         let expected = "v1,1mER3A3A4JXdrJxZgEKlyDHhJ+iY5QDYCRJBbwPPTHg=";
         assert_eq!(webhook.signature("7-48", 1_800_000_000, "{}"), expected);
     }
@@ -154,7 +154,7 @@ mod tests {
 
     #[test]
     fn status_decides_whether_and_what_to_retry() {
-        use Undelivered::{Deferred, Rejected, Unavailable};
+        use DeliveryError::{Deferred, Rejected, Unavailable};
         let of = |code, wait| classify(StatusCode::from_u16(code).expect("a status"), wait);
         let minute = Some(Duration::from_secs(60));
         assert_eq!(of(400, None), Rejected { detail: "HTTP 400 Bad Request".into() });
@@ -172,11 +172,11 @@ mod tests {
         for (address, secret, expected) in [
             ("http://sms.example/", SECRET, "https://"),
             ("https://sms example/", SECRET, "https://"),
-            (HERE, "c2hvcnQ=", "24 to 64 bytes"),
-            (HERE, "no base64", "24 to 64 bytes"),
+            (LOCAL_URL, "c2hvcnQ=", "24 to 64 bytes"),
+            (LOCAL_URL, "no base64", "24 to 64 bytes"),
         ] {
-            let told = Webhook::new(address, secret).expect_err("an argument is invalid").en;
-            assert!(told.contains(expected), "{address}: {told}");
+            let message = Webhook::new(address, secret).expect_err("an argument is invalid").en;
+            assert!(message.contains(expected), "{address}: {message}");
         }
     }
 }

@@ -200,11 +200,11 @@ impl Appointment {
     pub fn touch(&mut self, revision: u64) {
         self.version = self.version.max(revision);
         (self.dirty, self.rejected) = (true, false);
-        self.backoff.lift();
+        self.backoff.allow_retry();
     }
 
     /// Records that no change notice is pending.
-    pub fn settle(&mut self) {
+    pub fn clear_pending(&mut self) {
         (self.dirty, self.news, self.unsure, self.rejected) = (false, false, false, false);
         (self.attempt, self.backoff) = (None, Backoff::default());
     }

@@ -33,7 +33,7 @@ impl Backoff {
     }
 
     /// Allows the next attempt at once.
-    pub const fn lift(&mut self) {
+    pub const fn allow_retry(&mut self) {
         self.until = 0;
     }
 }

@@ -3,10 +3,10 @@
 
 use super::appointment::{Appointment, Facts, Mode, State};
 use super::{Outbox, hash};
-use crate::limits::{NEWS_SECONDS, OUTBOX_APPOINTMENTS_MAX};
-use errors::PeopleError;
+use crate::limits::{CHANGE_NOTICE_SECONDS, OUTBOX_APPOINTMENTS_MAX};
+use errors::LocalError;
 use i18n::t;
-use ledger::limits::LEGS_MAX;
+use ledger::limits::ITEMS_MAX;
 use ledger::model::Moment;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -20,43 +20,47 @@ use wire::v1::{
 
 /// An event of one booking.
 struct Change<'a> {
-    of: &'a CommitmentChange,
+    details: &'a CommitmentChange,
     event: &'a Event,
     /// Whether the patient needs a message even if they have had none about this booking. Patients
     /// are assumed to know of their own changes and of old ones.
-    is_news: bool,
+    is_notifiable: bool,
 }
 
 impl Outbox {
     /// Applies a batch of journal events.
-    pub fn apply(&mut self, part: &TailEventsResponse, now: Moment) -> Result<(), PeopleError> {
-        if self.stored.appointments.len() + part.events.len() > OUTBOX_APPOINTMENTS_MAX {
+    pub fn apply(&mut self, batch: &TailEventsResponse, now: Moment) -> Result<(), LocalError> {
+        if self.stored.appointments.len() + batch.events.len() > OUTBOX_APPOINTMENTS_MAX {
             let max = OUTBOX_APPOINTMENTS_MAX;
-            return Err(PeopleError::impossible(t!("cli-outbox-takes-appointments", max)));
+            return Err(LocalError::impossible(t!("cli-outbox-takes-appointments", max)));
         }
-        let ended = changes(part).filter(|(of, _)| of.status() == Status::Transferred);
-        let origins: BTreeMap<_, _> = ended.map(|(of, event)| (of.id, &*event.facility)).collect();
+        let ended = changes(batch).filter(|(details, _)| details.status() == Status::Transferred);
+        let origins: BTreeMap<_, _> =
+            ended.map(|(details, event)| (details.id, &*event.facility)).collect();
         let (mut slots, mut schedules, mut death) = (BTreeMap::new(), BTreeMap::new(), None);
-        for event in &part.events {
+        for event in &batch.events {
             match &event.happening {
-                Some(Happening::Person(of)) if of.kind() == person_change::Kind::PersonDied => {
+                Some(Happening::Person(details))
+                    if details.kind() == person_change::Kind::PersonDied =>
+                {
                     death = Some(event.revision);
                 }
                 // A death cancels the person's appointments without a message.
-                Some(Happening::Commitment(of))
-                    if death == Some(event.revision) && of.kind() == Kind::Ended =>
+                Some(Happening::Commitment(details))
+                    if death == Some(event.revision) && details.kind() == Kind::Ended =>
                 {
-                    self.remove(of.id);
+                    self.remove(details.id);
                 }
-                Some(Happening::Commitment(of)) => {
-                    let by_staff = event.author.is_none_or(|one| one.role() != Role::Citizen);
-                    let change = Change { of, event, is_news: by_staff && is_recent(event, now) };
+                Some(Happening::Commitment(details)) => {
+                    let by_staff = event.author.is_none_or(|entry| entry.role() != Role::Citizen);
+                    let change =
+                        Change { details, event, is_notifiable: by_staff && is_recent(event, now) };
                     self.change(&change, &origins, now);
                 }
-                Some(Happening::Agenda(of)) => match of.kind() {
+                Some(Happening::Agenda(details)) => match details.kind() {
                     Slots::Blocked | Slots::Unblocked => {
-                        let indexes = of.first..of.first + of.count;
-                        slots.extend(indexes.map(|at| (format!("{}-{at}", of.agenda), event)));
+                        let indexes = details.first..details.first + details.count;
+                        slots.extend(indexes.map(|at| (format!("{}-{at}", details.agenda), event)));
                     }
                     Slots::SchedulePut => drop(schedules.insert(&*event.facility, event)),
                     _ => {}
@@ -64,21 +68,25 @@ impl Outbox {
                 _ => {}
             }
         }
-        for (of, event) in changes(part).filter(|(of, _)| of.kind() == Kind::Ended) {
-            self.confirm_replacement(of.id, event.revision);
+        for (details, event) in changes(batch).filter(|(details, _)| details.kind() == Kind::Ended)
+        {
+            self.confirm_replacement(details.id, event.revision);
         }
         if !slots.is_empty() || !schedules.is_empty() {
             self.change_schedules(&slots, &schedules, now);
         }
-        self.stored.next = part.revision + 1;
+        self.stored.next = batch.revision + 1;
         Ok(())
     }
 
     /// Fills in the patient hashes of an outbox converted from the legacy format.
-    pub fn identify_patients(&mut self, part: &TailEventsResponse) {
-        for (of, _) in changes(part).filter(|(of, _)| !of.person.is_empty()) {
-            if let Some(appointment) = self.remove(of.id) {
-                self.insert(of.id, Appointment { patient: hash(&of.person), ..appointment });
+    pub fn identify_patients(&mut self, batch: &TailEventsResponse) {
+        for (details, _) in changes(batch).filter(|(details, _)| !details.person.is_empty()) {
+            if let Some(appointment) = self.remove(details.id) {
+                self.insert(
+                    details.id,
+                    Appointment { patient: hash(&details.person), ..appointment },
+                );
             }
         }
     }
@@ -88,19 +96,21 @@ impl Outbox {
     /// later appointment.
     fn confirm_replacement(&mut self, id: u64, revision: u64) {
         // The end of a visit's later slot is not announced on its own.
-        let ended = self.stored.appointments.get(&id).filter(|one| one.ended && one.number == id);
+        let ended =
+            self.stored.appointments.get(&id).filter(|entry| entry.ended && entry.number == id);
         let Some(ended) = ended else { return };
-        let later = self.of_patient(ended.patient).filter(|(_, one)| one.booked);
-        let later = later.filter(|(_, one)| {
-            one.granted > ended.granted || (one.offered && one.version == revision)
+        let later = self.of_patient(ended.patient).filter(|(_, entry)| entry.booked);
+        let later = later.filter(|(_, entry)| {
+            entry.granted > ended.granted || (entry.offered && entry.version == revision)
         });
-        let newest = later.max_by_key(|(id, one)| (one.granted, Reverse(*id))).map(|(id, _)| id);
-        self.update(newest.as_slice(), |one| {
-            if one.offered && one.version == revision {
-                one.known.state = State::Rebooked;
+        let newest =
+            later.max_by_key(|(id, entry)| (entry.granted, Reverse(*id))).map(|(id, _)| id);
+        self.update(newest.as_slice(), |entry| {
+            if entry.offered && entry.version == revision {
+                entry.known.state = State::Rebooked;
             }
-            one.touch(revision);
-            one.unsure = true;
+            entry.touch(revision);
+            entry.unsure = true;
         });
     }
 
@@ -111,47 +121,48 @@ impl Outbox {
         schedules: &BTreeMap<&str, &Event>,
         now: Moment,
     ) {
-        for one in self.stored.appointments.values_mut().filter(|one| !one.ended) {
-            let events = one.slot.split(' ').filter_map(|slot| slots.get(slot));
+        for entry in self.stored.appointments.values_mut().filter(|entry| !entry.ended) {
+            let events = entry.slot.split(' ').filter_map(|slot| slots.get(slot));
             let last = events.max_by_key(|event| event.revision);
-            if let Some(event) = last.filter(|event| event.revision >= one.granted) {
-                one.touch(event.revision);
-                one.news = true;
-                one.unsure |= self.stored.rebuilding && one.booked && is_recent(event, now);
+            if let Some(event) = last.filter(|event| event.revision >= entry.granted) {
+                entry.touch(event.revision);
+                entry.news = true;
+                entry.unsure |= self.stored.rebuilding && entry.booked && is_recent(event, now);
             }
-            if let Some(event) = schedules.get(&*one.facility) {
-                one.zone.clone_from(&event.time_zone);
+            if let Some(event) = schedules.get(&*entry.facility) {
+                entry.zone.clone_from(&event.time_zone);
             }
             // A schedule sets the default modality, and the specialist may be at any facility.
-            let is_remote = !one.known.mode.is_unread() && one.known.mode != Mode::Clinic;
-            if is_remote && !one.rejected {
-                one.dirty |= !schedules.is_empty();
+            let is_remote = !entry.known.mode.is_unread() && entry.known.mode != Mode::Clinic;
+            if is_remote && !entry.rejected {
+                entry.dirty |= !schedules.is_empty();
             }
         }
     }
 
     fn change(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
-        let Change { of, event, is_news } = *change;
-        let is_stored = self.stored.appointments.contains_key(&of.id);
-        match (of.kind(), self.holder(of)) {
+        let Change { details, event, is_notifiable } = *change;
+        let is_stored = self.stored.appointments.contains_key(&details.id);
+        match (details.kind(), self.appointment_id_of(details)) {
             (Kind::Granted, _) if !is_stored => self.grant(change, origins, now),
             (Kind::Granted | Kind::Attending | Kind::Extended | Kind::Disputed, _) => {}
-            (Kind::ModalitySet, Some(id)) => self.update(&[id], |one| {
-                one.touch(event.revision);
-                one.news |= is_news;
-                if one.known.mode == Mode::Unread && is_news {
-                    one.known.mode = Mode::UnreadChanged;
+            (Kind::ModalitySet, Some(id)) => self.update(&[id], |entry| {
+                entry.touch(event.revision);
+                entry.news |= is_notifiable;
+                if entry.known.mode == Mode::Unread && is_notifiable {
+                    entry.known.mode = Mode::UnreadChanged;
                 }
             }),
             _ if is_stored => self.set_status(change),
             // A cancellation was undone after the outbox had dropped the booking.
-            (Kind::Corrected, None) if of.status() == Status::Booked => {
-                if let Some(mut new) = appointment(change).filter(|it| it.start > now.seconds()) {
-                    if is_news {
+            (Kind::Corrected, None) if details.status() == Status::Booked => {
+                if let Some(mut new) = appointment(change).filter(|item| item.start > now.seconds())
+                {
+                    if is_notifiable {
                         (new.known.state, new.news) = (State::Cancelled, true);
                     }
                     new.dirty = true;
-                    self.insert(of.id, new);
+                    self.insert(details.id, new);
                 }
             }
             _ => {}
@@ -160,74 +171,86 @@ impl Outbox {
 
     /// Returns the ID of the appointment that includes this booking, directly or as one of its
     /// participants.
-    fn holder(&self, of: &CommitmentChange) -> Option<u64> {
-        let earlier = of.id.saturating_sub(LEGS_MAX as u64)..=of.id;
-        let has_side =
-            |one: &Appointment| one.slot.split(' ').skip(1).any(|it| it == code(&of.place));
+    fn appointment_id_of(&self, details: &CommitmentChange) -> Option<u64> {
+        let earlier = details.id.saturating_sub(ITEMS_MAX as u64)..=details.id;
+        let has_participant = |entry: &Appointment| {
+            entry.slot.split(' ').skip(1).any(|item| item == code(&details.place))
+        };
         let mut all = self.stored.appointments.range(earlier).rev();
-        all.find(|(id, one)| **id == of.id || has_side(one)).map(|(id, _)| *id)
+        all.find(|(id, entry)| **id == details.id || has_participant(entry)).map(|(id, _)| *id)
     }
 
     fn set_status(&mut self, change: &Change<'_>) {
-        let Change { of, event, is_news } = *change;
+        let Change { details, event, is_notifiable } = *change;
         let rebuilding = self.stored.rebuilding;
-        let Some(one) = self.stored.appointments.get(&of.id) else { return };
-        let is_rebooked = of.kind() == Kind::Booked && self.has_cancellation(one.patient);
-        if of.kind() == Kind::Booked && !is_rebooked && !one.is_announced() {
+        let Some(entry) = self.stored.appointments.get(&details.id) else { return };
+        let is_rebooked = details.kind() == Kind::Booked && self.has_cancellation(entry.patient);
+        if details.kind() == Kind::Booked && !is_rebooked && !entry.is_announced() {
             // The patient confirmed a hold: this is like a new booking.
-            self.update(&[of.id], |one| {
-                (one.booked, one.known.state, one.version) = (true, State::Booked, event.revision);
+            self.update(&[details.id], |entry| {
+                (entry.booked, entry.known.state, entry.version) =
+                    (true, State::Booked, event.revision);
             });
-            self.touch_related(of.id, event.revision);
+            self.touch_related(details.id, event.revision);
             return;
         }
         // The patient was asked to confirm an offer, and it was withdrawn early by staff.
-        let withdraws_offer = of.status() == Status::Released
-            && is_news
-            && (one.offered && !one.booked && one.is_announced());
+        let withdraws_offer = details.status() == Status::Released
+            && is_notifiable
+            && (entry.offered && !entry.booked && entry.is_announced());
         let ended = withdraws_offer
-            || matches!(of.status(), Status::Cancelled | Status::Withdrawn | Status::Transferred);
-        if ended && one.ended {
+            || matches!(
+                details.status(),
+                Status::Cancelled | Status::Withdrawn | Status::Transferred
+            );
+        if ended && entry.ended {
             return;
         }
-        let is_silent = !one.booked || !(is_news || one.is_announced());
-        self.touch_related(of.id, event.revision);
-        let is_over = matches!(of.status(), Status::Released | Status::Expired);
+        let is_silent = !entry.booked || !(is_notifiable || entry.is_announced());
+        self.touch_related(details.id, event.revision);
+        let is_over = matches!(details.status(), Status::Released | Status::Expired);
         if !withdraws_offer && (is_over || (ended && is_silent)) {
-            self.remove(of.id);
+            self.remove(details.id);
             return;
         }
-        self.update(&[of.id], |one| {
-            one.touch(event.revision);
-            one.unsure |= rebuilding && is_news && one.ended;
-            (one.booked, one.ended) = (of.status() == Status::Booked, ended);
-            one.offered |= of.kind() == Kind::Offered;
-            one.news |= is_news || is_rebooked || of.kind() == Kind::Offered;
+        self.update(&[details.id], |entry| {
+            entry.touch(event.revision);
+            entry.unsure |= rebuilding && is_notifiable && entry.ended;
+            (entry.booked, entry.ended) = (details.status() == Status::Booked, ended);
+            entry.offered |= details.kind() == Kind::Offered;
+            entry.news |= is_notifiable || is_rebooked || details.kind() == Kind::Offered;
             if is_rebooked {
-                one.known.state = State::Rebooked;
+                entry.known.state = State::Rebooked;
             }
         });
     }
 
     fn grant(&mut self, change: &Change<'_>, origins: &BTreeMap<u64, &str>, now: Moment) {
-        let Change { of, event, is_news } = *change;
-        let from_id = code(&of.transferred_from).parse().ok();
-        let from = from_id.and_then(|id| self.leave(id, event.revision));
-        let from = from.filter(|from| is_news || from.is_announced());
+        let Change { details, event, is_notifiable } = *change;
+        let from_id = code(&details.transferred_from).parse().ok();
+        let from = from_id.and_then(|id| self.remove_moved(id, event.revision));
+        let from = from.filter(|from| is_notifiable || from.is_announced());
         let Some(mut new) = appointment(change) else { return };
         if new.start <= now.seconds() && from.is_none() {
             return;
         }
         // Participants' bookings that start together are one appointment.
-        let earlier = of.id.saturating_sub(of.joint_index.into())..of.id;
+        let earlier = details.id.saturating_sub(details.joint_index.into())..details.id;
         let mut joined = self.stored.appointments.range_mut(earlier);
         if let Some((_, first)) = joined.find(|(_, other)| other.start == new.start) {
             first.slot = format!("{} {}", first.slot, new.slot);
             return;
         }
         if let Some(Appointment { known, news, unsure, notified, attempt, .. }) = from {
-            new = Appointment { known, news: news || is_news, unsure, notified, attempt, ..new };
-        } else if let Some(id) = from_id.filter(|_| is_news) {
+            new = Appointment {
+                known,
+                news: news || is_notifiable,
+                unsure,
+                notified,
+                attempt,
+                ..new
+            };
+        } else if let Some(id) = from_id.filter(|_| is_notifiable) {
             let facility = origins.get(&id).copied().unwrap_or_default().to_owned();
             (new.known, new.news) = (Facts { facility, ..Facts::default() }, true);
         } else if new.booked && self.has_cancellation(new.patient) {
@@ -235,25 +258,27 @@ impl Outbox {
         }
         // Only reading the booking shows which of those granted together are participants of one
         // visit.
-        new.dirty = new.news || new.is_announced() || of.joint_count > 1;
-        self.insert(of.id, new);
-        self.touch_related(of.id, event.revision);
+        new.dirty = new.news || new.is_announced() || details.joint_count > 1;
+        self.insert(details.id, new);
+        self.touch_related(details.id, event.revision);
     }
 
     /// Removes a booking that was moved. If it was part of a longer visit, a message about the move
     /// would seem to cover the rest, so the rest is confirmed too.
-    fn leave(&mut self, id: u64, revision: u64) -> Option<Appointment> {
+    fn remove_moved(&mut self, id: u64, revision: u64) -> Option<Appointment> {
         self.touch_related(id, revision);
-        let (related, left) = (self.related(id), self.remove(id)?);
-        self.update(&related, |one| one.unsure |= one.notified && one.number == left.number);
-        Some(left)
+        let (related, removed) = (self.related(id), self.remove(id)?);
+        self.update(&related, |entry| {
+            entry.unsure |= entry.notified && entry.number == removed.number
+        });
+        Some(removed)
     }
 
     /// Marks the announced bookings near this one: their visit may now start at another time.
     fn touch_related(&mut self, id: u64, revision: u64) {
-        self.update(&self.related(id), |one| {
-            if one.is_announced() && !one.ended {
-                one.touch(revision);
+        self.update(&self.related(id), |entry| {
+            if entry.is_announced() && !entry.ended {
+                entry.touch(revision);
             }
         });
     }
@@ -261,23 +286,24 @@ impl Outbox {
     /// Returns whether a sent or pending message cancels one of the patient's upcoming
     /// appointments.
     fn has_cancellation(&self, patient: u64) -> bool {
-        self.of_patient(patient).any(|(_, one)| one.ended)
+        self.of_patient(patient).any(|(_, entry)| entry.ended)
     }
 }
 
 /// Builds the appointment as the patient knows it right after booking. Returns `None` for a bed or
 /// an anonymous booking.
-fn appointment(&Change { of, event, .. }: &Change<'_>) -> Option<Appointment> {
-    let start =
-        u64::try_from(of.slot_start_time?.seconds).ok().filter(|_| !of.person.is_empty())?;
-    let booked = of.status() == Status::Booked;
+fn appointment(&Change { details, event, .. }: &Change<'_>) -> Option<Appointment> {
+    let start = u64::try_from(details.slot_start_time?.seconds)
+        .ok()
+        .filter(|_| !details.person.is_empty())?;
+    let booked = details.status() == Status::Booked;
     let mut new = Appointment {
         start,
-        number: of.id,
+        number: details.id,
         facility: event.facility.clone(),
         zone: event.time_zone.clone(),
-        slot: code(&of.place).to_owned(),
-        patient: hash(&of.person),
+        slot: code(&details.place).to_owned(),
+        patient: hash(&details.person),
         granted: event.revision,
         version: event.revision,
         booked,
@@ -285,7 +311,7 @@ fn appointment(&Change { of, event, .. }: &Change<'_>) -> Option<Appointment> {
     };
     new.known = Facts {
         state: if booked { State::Booked } else { State::Held },
-        number: of.id,
+        number: details.id,
         start: new.local_start(),
         facility: event.facility.clone(),
         mode: Mode::Unread,
@@ -293,13 +319,15 @@ fn appointment(&Change { of, event, .. }: &Change<'_>) -> Option<Appointment> {
     Some(new)
 }
 
-fn changes(part: &TailEventsResponse) -> impl Iterator<Item = (&CommitmentChange, &Event)> {
-    part.events.iter().filter_map(|event| match &event.happening {
-        Some(Happening::Commitment(of)) => Some((of, event)),
+fn changes(batch: &TailEventsResponse) -> impl Iterator<Item = (&CommitmentChange, &Event)> {
+    batch.events.iter().filter_map(|event| match &event.happening {
+        Some(Happening::Commitment(details)) => Some((details, event)),
         _ => None,
     })
 }
 
 fn is_recent(event: &Event, now: Moment) -> bool {
-    event.time.is_none_or(|time| now.seconds().saturating_sub_signed(time.seconds) < NEWS_SECONDS)
+    event.time.is_none_or(|time| {
+        now.seconds().saturating_sub_signed(time.seconds) < CHANGE_NOTICE_SECONDS
+    })
 }

@@ -9,8 +9,8 @@ pub mod released;
 use crate::limits::{OUTBOX_BYTES_MAX, RELATED_BOOKINGS_SECONDS};
 use crate::outbox::appointment::Appointment;
 use crate::outbox::backoff::Backoff;
-use crate::timing::{Quiet, zone};
-use errors::PeopleError;
+use crate::timing::{QuietHours, zone};
+use errors::LocalError;
 use i18n::t;
 use input::files;
 use ledger::model::{Clues, Moment};
@@ -71,7 +71,7 @@ pub struct Due {
 
 impl Outbox {
     /// Opens the outbox of a facility, or of all; creates it if it is missing.
-    pub fn open(file: &Path, facility: Option<Clues>) -> Result<Self, PeopleError> {
+    pub fn open(file: &Path, facility: Option<Clues>) -> Result<Self, LocalError> {
         let lock = lock(file)?;
         let facility = facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
         let stored = if file.exists() {
@@ -80,15 +80,16 @@ impl Outbox {
         } else {
             Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
         };
-        let other = t!("cli-cupo-remind-not-write");
+        let mismatch = t!("cli-cupo-remind-not-write");
         let stored = stored.filter(|stored: &Stored| stored.facility == facility);
-        let stored = stored.ok_or_else(|| files::wrong(file, other.into()))?;
-        let by_patient = stored.appointments.iter().map(|(id, one)| (one.patient, *id)).collect();
+        let stored = stored.ok_or_else(|| files::invalid(file, mismatch.into()))?;
+        let by_patient =
+            stored.appointments.iter().map(|(id, entry)| (entry.patient, *id)).collect();
         Ok(Self { file: file.to_owned(), stored, by_patient, lock })
     }
 
     /// Writes the outbox to disk.
-    pub fn save(&self) -> Result<(), PeopleError> {
+    pub fn save(&self) -> Result<(), LocalError> {
         let bytes = serde_json::to_vec(&self.stored).expect("the outbox serialises to JSON");
         files::replace(&self.file, &bytes).map_err(|error| unwritable(&self.file, error))
     }
@@ -97,13 +98,13 @@ impl Outbox {
     pub fn use_channel(&mut self, settings: u64) {
         if std::mem::replace(&mut self.stored.channel, settings) != settings {
             self.stored.backoff = Backoff::default();
-            self.stored.appointments.values_mut().for_each(|one| one.backoff.lift());
+            self.stored.appointments.values_mut().for_each(|entry| entry.backoff.allow_retry());
         }
     }
 
     /// Returns the number of upcoming appointments.
-    pub fn appointments(&self) -> usize {
-        self.stored.appointments.values().filter(|one| one.booked).count()
+    pub fn upcoming_count(&self) -> usize {
+        self.stored.appointments.values().filter(|entry| entry.booked).count()
     }
 
     /// Adds an appointment.
@@ -127,11 +128,11 @@ impl Outbox {
     }
 
     /// Removes the appointments that have started, unless the patient expects a later time.
-    pub fn forget_past(&mut self, now: Moment) {
-        self.stored.appointments.retain(|id, one| {
-            let is_kept = one.start > now.seconds() || one.known.starts_after(now);
+    pub fn remove_past(&mut self, now: Moment) {
+        self.stored.appointments.retain(|id, entry| {
+            let is_kept = entry.start > now.seconds() || entry.known.starts_after(now);
             if !is_kept {
-                self.by_patient.remove(&(one.patient, *id));
+                self.by_patient.remove(&(entry.patient, *id));
             }
             is_kept
         });
@@ -147,37 +148,39 @@ impl Outbox {
     /// An appointment and its patient's others at about the same time, earliest first. They may be
     /// one visit, or a message about one may be mistaken for the other.
     pub fn related(&self, id: u64) -> Vec<u64> {
-        let Some(own) = self.stored.appointments.get(&id) else { return Vec::new() };
-        let mut all: Vec<_> = self.of_patient(own.patient).map(|(id, it)| (it.start, id)).collect();
+        let Some(appointment) = self.stored.appointments.get(&id) else { return Vec::new() };
+        let mut all: Vec<_> =
+            self.of_patient(appointment.patient).map(|(id, item)| (item.start, id)).collect();
         all.sort_unstable();
-        let mut groups = all.chunk_by(|one, next| next.0 - one.0 <= RELATED_BOOKINGS_SECONDS);
-        let group = groups.find(|group| group.contains(&(own.start, id)));
+        let mut groups = all.chunk_by(|entry, next| next.0 - entry.0 <= RELATED_BOOKINGS_SECONDS);
+        let group = groups.find(|group| group.contains(&(appointment.start, id)));
         group.map_or(vec![id], |group| group.iter().map(|(_, id)| *id).collect())
     }
 
     /// The patients who may be due a message: those without failures first, then the earliest.
-    pub fn due(&self, before: &[u16], quiet: Quiet, now: Moment) -> Vec<Due> {
+    pub fn due(&self, before: &[u16], quiet: QuietHours, now: Moment) -> Vec<Due> {
         let mut patients: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (id, one) in &self.stored.appointments {
-            let start = Moment::from_seconds(one.start);
-            let hours = || quiet.due(before, zone(&one.zone), start, now);
-            let is_due = one.dirty
-                || (one.has_other_time() && !one.rejected)
-                || (one.booked && hours().is_some_and(|due| one.sent.is_none_or(|it| due < it)));
+        for (id, entry) in &self.stored.appointments {
+            let start = Moment::from_seconds(entry.start);
+            let hours = || quiet.due(before, zone(&entry.zone), start, now);
+            let is_due = entry.dirty
+                || (entry.has_other_time() && !entry.rejected)
+                || (entry.booked
+                    && hours().is_some_and(|due| entry.sent.is_none_or(|item| due < item)));
             if is_due {
-                let key = (one.patient, (one.patient == 0).then_some(*id));
-                patients.entry(key).or_default().push((*id, one));
+                let key = (entry.patient, (entry.patient == 0).then_some(*id));
+                patients.entry(key).or_default().push((*id, entry));
             }
         }
         let mut due = BTreeMap::new();
         for all in patients.into_values() {
-            if all.iter().any(|(_, one)| quiet.covers(zone(&one.zone), now)) {
+            if all.iter().any(|(_, entry)| quiet.covers(zone(&entry.zone), now)) {
                 continue;
             }
             let groups: BTreeSet<_> = all.iter().map(|(id, _)| self.related(*id)).collect();
-            let backs_off = all.iter().any(|(_, one)| one.backoff.until(now).is_some());
-            let failures = all.iter().map(|(_, one)| one.backoff.failures).max();
-            let first = all.iter().map(|(id, one)| (one.start, *id)).min();
+            let backs_off = all.iter().any(|(_, entry)| entry.backoff.until(now).is_some());
+            let failures = all.iter().map(|(_, entry)| entry.backoff.failures).max();
+            let first = all.iter().map(|(id, entry)| (entry.start, *id)).min();
             due.insert((failures, first), Due { groups: Vec::from_iter(groups), backs_off });
         }
         due.into_values().collect()
@@ -190,18 +193,18 @@ pub fn hash(bytes: &[u8]) -> u64 {
 }
 
 /// Locks a separate file next to the outbox, because the outbox file itself gets replaced.
-fn lock(file: &Path) -> Result<File, PeopleError> {
+fn lock(file: &Path) -> Result<File, LocalError> {
     let lock = File::create(file.with_added_extension("lock"));
     let lock = lock.map_err(|error| unwritable(file, error))?;
     match lock.try_lock() {
         Ok(()) => Ok(lock),
         Err(TryLockError::Error(error)) => Err(unwritable(file, error)),
         Err(TryLockError::WouldBlock) => {
-            Err(PeopleError::impossible(t!("cli-another-cupo-remind-uses", file = file.display())))
+            Err(LocalError::impossible(t!("cli-another-cupo-remind-uses", file = file.display())))
         }
     }
 }
 
-fn unwritable(file: &Path, error: io::Error) -> PeopleError {
-    PeopleError::Unwritable { file: file.display().to_string(), error }
+fn unwritable(file: &Path, error: io::Error) -> LocalError {
+    LocalError::Unwritable { file: file.display().to_string(), error }
 }

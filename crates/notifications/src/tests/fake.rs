@@ -1,13 +1,13 @@
 //! A model of the cluster and of a receiver, with a clock that tests control.
 
 use crate::Error;
-use crate::channels::Undelivered;
+use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
 use crate::plan::Options;
 use crate::round::{self, Counts, Environment};
 use crate::text::Reminder;
-use crate::timing::Quiet;
-use errors::PeopleError;
+use crate::timing::QuietHours;
+use errors::LocalError;
 use i18n::Texts;
 use ledger::model::{Clues, Moment};
 use std::cell::RefCell;
@@ -66,14 +66,14 @@ pub struct Booking {
     pub status: Status,
     pub modality: Modality,
     /// The bookings that were granted with it.
-    joint: Vec<u64>,
+    group: Vec<u64>,
     ended: Option<u64>,
 }
 
 /// What happens to the next message.
 #[derive(Clone, Debug)]
 pub enum Fault {
-    Fails(Undelivered),
+    Fails(DeliveryError),
     /// The receiver has it, but its response is lost.
     TimesOut,
     /// The receiver has it, and the sender crashes.
@@ -183,9 +183,9 @@ impl Fake {
     fn grant(&mut self, person: u128, slots: &[Slot], status: Status, from: &[u64]) -> Vec<u64> {
         let joint: Vec<_> = (self.bookings.len() as u64 + 1..).take(slots.len()).collect();
         for (at, (id, slot)) in joint.iter().zip(slots).enumerate() {
-            let (slot, joint, modality) = (*slot, joint.clone(), Modality::Video);
+            let (slot, group, modality) = (*slot, joint.clone(), Modality::Video);
             self.bookings
-                .insert(*id, Booking { person, slot, status, modality, joint, ended: None });
+                .insert(*id, Booking { person, slot, status, modality, group, ended: None });
             self.record(*id, Kind::Granted, from.get(at).copied());
         }
         joint
@@ -204,7 +204,7 @@ impl Fake {
 
     fn record(&mut self, id: u64, kind: Kind, from: Option<u64>) {
         let booking = &self.bookings[&id];
-        let joint = if kind == Kind::Granted { &booking.joint[..] } else { &[] };
+        let joint = if kind == Kind::Granted { &booking.group[..] } else { &[] };
         let change = v1::CommitmentChange {
             id,
             kind: kind.into(),
@@ -220,7 +220,7 @@ impl Fake {
         self.push(booking.slot, Happening::Commitment(change));
     }
 
-    fn push(&mut self, slot: Slot, happening: Happening) {
+    fn push(&mut self, slot: Slot, kind_of_event: Happening) {
         let role = if self.by_citizen { Role::Citizen } else { Role::Desk }.into();
         self.events.push(v1::Event {
             revision: self.revision,
@@ -228,7 +228,7 @@ impl Fake {
             facility: facility_of(slot)[0].into(),
             time_zone: self.zone_of(facility_of(slot)).into(),
             author: Some(v1::Author { principal: 1, role }),
-            happening: Some(happening),
+            happening: Some(kind_of_event),
             ..Default::default()
         });
     }
@@ -239,28 +239,30 @@ impl Fake {
 
     /// Returns the participants' bookings of a teleconsultation, the specialist's first; empty for
     /// other bookings.
-    pub fn sides(&self, id: u64) -> Vec<u64> {
-        let (own, of) = (&self.bookings[&id], |id: &u64| self.bookings[id].slot);
-        let mut sides: Vec<_> =
-            own.joint.iter().copied().filter(|id| of(id).1 == own.slot.1).collect();
-        sides.sort_by_key(of);
-        if of(&sides[0]).0 == Agenda::Specialist { sides } else { Vec::new() }
+    pub fn participants(&self, id: u64) -> Vec<u64> {
+        let (own, slot_of) = (&self.bookings[&id], |id: &u64| self.bookings[id].slot);
+        let mut participants: Vec<_> =
+            own.group.iter().copied().filter(|id| slot_of(id).1 == own.slot.1).collect();
+        participants.sort_by_key(slot_of);
+        if slot_of(&participants[0]).0 == Agenda::Specialist { participants } else { Vec::new() }
     }
 
     /// Whether a slot that the booking needs is closed.
     pub fn is_stranded(&self, id: u64) -> bool {
-        let mut needed = self.sides(id);
+        let mut needed = self.participants(id);
         match needed.first().map(|specialist| self.bookings[specialist].modality) {
             None => needed.push(id),
             Some(Modality::Video) => {}
             Some(_) => needed.truncate(1),
         }
         self.bookings[&id].ended.is_none()
-            && needed.iter().any(|side| self.closed.contains(&self.bookings[side].slot))
+            && needed
+                .iter()
+                .any(|participant| self.closed.contains(&self.bookings[participant].slot))
     }
 
     /// Runs `cupo remind` once, as a new process. Returns `None` if it crashed.
-    pub fn remind(&self, file: &Path, facility: Option<&str>, quiet: Quiet) -> Option<Counts> {
+    pub fn remind(&self, file: &Path, facility: Option<&str>, quiet: QuietHours) -> Option<Counts> {
         let clues = facility.and_then(|name| Clues::parse(wire::names::code(name)).ok());
         let mut outbox = Outbox::open(file, clues).expect("a valid outbox");
         let options = Options { before: &[48, 3], quiet, cost: Some(850) };
@@ -286,7 +288,7 @@ impl Environment for Fake {
         &self,
         facility: String,
         first: u64,
-        mut apply: impl FnMut(&v1::TailEventsResponse) -> Result<(), PeopleError>,
+        mut apply: impl FnMut(&v1::TailEventsResponse) -> Result<(), LocalError>,
     ) -> Result<(), Error> {
         let is_wanted = |event: &&v1::Event| {
             event.revision >= first && (facility.is_empty() || event.facility == facility)
@@ -296,7 +298,7 @@ impl Environment for Fake {
     }
 
     async fn booking(&self, id: u64) -> Result<v1::GetBookingResponse, Error> {
-        let (booking, sides) = (&self.bookings[&id], self.sides(id));
+        let (booking, participants) = (&self.bookings[&id], self.participants(id));
         let start = start_of(booking.slot);
         let mut commitment = v1::Commitment {
             id,
@@ -319,15 +321,23 @@ impl Environment for Fake {
         commitment.service =
             format!("{}/services/psychiatry-{:?}", facility_of(booking.slot)[0], booking.slot.0);
         commitment.slot_end_time = timestamp(start.plus_seconds(1_800));
-        commitment.modality = sides.first().map_or(0, |side| self.bookings[side].modality.into());
-        let slots = sides.iter().map(|side| self.bookings[side].slot).map(|slot| v1::Slot {
-            name: name_of(slot),
-            start_time: timestamp(start_of(slot)),
-            ..Default::default()
-        });
-        let teleconsultation = (!sides.is_empty()).then(|| v1::Teleconsultation {
+        commitment.modality = participants
+            .first()
+            .map_or(0, |participant| self.bookings[participant].modality.into());
+        let slots =
+            participants.iter().map(|participant| self.bookings[participant].slot).map(|slot| {
+                v1::Slot {
+                    name: name_of(slot),
+                    start_time: timestamp(start_of(slot)),
+                    ..Default::default()
+                }
+            });
+        let teleconsultation = (!participants.is_empty()).then(|| v1::Teleconsultation {
             sides: slots.collect(),
-            bookings: sides.iter().map(|side| format!("bookings/{side}")).collect(),
+            bookings: participants
+                .iter()
+                .map(|participant| format!("bookings/{participant}"))
+                .collect(),
             ..Default::default()
         });
         let (commitment, revision) = (Some(commitment), self.revision);
@@ -336,20 +346,21 @@ impl Environment for Fake {
 
     async fn facility(&self, clues: Clues) -> Result<v1::Facility, Error> {
         let name = format!("facilities/{clues}");
-        let found = FACILITIES.into_iter().find(|one| one[0] == name).expect("a sample facility");
+        let facility =
+            FACILITIES.into_iter().find(|entry| entry[0] == name).expect("a sample facility");
         Ok(v1::Facility {
             name,
             display_name: "Hospital Psiquiátrico".into(),
-            time_zone: self.zone_of(found).into(),
-            telephone: found[2].into(),
+            time_zone: self.zone_of(facility).into(),
+            telephone: facility[2].into(),
             ..Default::default()
         })
     }
 
-    fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
-        let whole = format!("{reminder:?}");
-        assert!(!whole.contains("Psiq") && !whole.contains("psych"), "{whole}");
-        assert!(!(reminder.text_es.clone() + &reminder.text_en).contains('{'), "{whole}");
+    fn send(&self, reminder: &Reminder) -> Result<Result<(), DeliveryError>, LocalError> {
+        let debug_text = format!("{reminder:?}");
+        assert!(!debug_text.contains("Psiq") && !debug_text.contains("psych"), "{debug_text}");
+        assert!(!(reminder.text_es.clone() + &reminder.text_en).contains('{'), "{debug_text}");
         self.requests.borrow_mut().push(reminder.id.clone());
         let fault = self.faults.borrow_mut().pop_front().flatten();
         if let Some(Fault::Fails(failure)) = fault {
@@ -361,7 +372,7 @@ impl Environment for Fake {
         }
         match fault {
             None => Ok(Ok(())),
-            Some(Fault::Crashes) => Err(PeopleError::impossible(Texts::same("crash"))),
+            Some(Fault::Crashes) => Err(LocalError::impossible(Texts::same("crash"))),
             Some(_) => Ok(Err(unavailable(false, None))),
         }
     }
@@ -371,7 +382,7 @@ impl Environment for Fake {
     }
 }
 
-pub fn unavailable(misconfigured: bool, retry_after: Option<u64>) -> Undelivered {
+pub fn unavailable(misconfigured: bool, retry_after: Option<u64>) -> DeliveryError {
     let retry_after = retry_after.map(std::time::Duration::from_secs);
-    Undelivered::Unavailable { detail: "unavailable".into(), misconfigured, retry_after }
+    DeliveryError::Unavailable { detail: "unavailable".into(), misconfigured, retry_after }
 }

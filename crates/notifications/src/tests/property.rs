@@ -2,10 +2,10 @@
 //! the true time, place and modality.
 
 use super::fake::{self as fake, Agenda, FACILITIES, Fake, Fault, HOUR, SLOTS_A_DAY, Slot};
-use crate::channels::Undelivered;
+use crate::channels::DeliveryError;
 use crate::round::Counts;
 use crate::text::Reminder;
-use crate::timing::{Quiet, zone};
+use crate::timing::{QuietHours, zone};
 use calendar::rfc3339;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
@@ -31,7 +31,7 @@ const SHAPES: [&[(Agenda, u32)]; 6] = [
 
 /// The true state of a visit, which the patient must end up knowing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Truth {
+enum VisitState {
     Cancelled,
     Closed { start: String },
     Booked { start: String, facility: String, modality: &'static str, from_home: bool },
@@ -43,12 +43,12 @@ struct Patient {
     /// The bookings of their newest visit.
     ids: Vec<u64>,
     /// The visit as it was when the patient last booked or changed it in person.
-    seen: Truth,
+    seen: VisitState,
 }
 
 struct World {
     fake: Fake,
-    random: StdRng,
+    rng: StdRng,
     patients: Vec<Patient>,
     /// Each outbox and its facility.
     outboxes: Vec<(PathBuf, Option<&'static str>)>,
@@ -57,12 +57,12 @@ struct World {
 
 impl World {
     fn slots(&mut self, shape: usize) -> Vec<Slot> {
-        let first = self.random.random_range(0..2) * SLOTS_A_DAY + self.random.random_range(0..3);
+        let first = self.rng.random_range(0..2) * SLOTS_A_DAY + self.rng.random_range(0..3);
         SHAPES[shape].iter().map(|(agenda, later)| (*agenda, first + later)).collect()
     }
 
     fn book(&mut self, person: u128) -> Patient {
-        let shape = self.random.random_range(0..SHAPES.len());
+        let shape = self.rng.random_range(0..SHAPES.len());
         let slots = self.slots(shape);
         self.open(&slots);
         let ids = self.fake.book(person, &slots);
@@ -79,63 +79,63 @@ impl World {
     }
 
     /// Makes one random change to a patient's visit.
-    fn change(&mut self, at: usize) {
-        let Patient { person, shape, ref ids, .. } = self.patients[at];
+    fn change(&mut self, index: usize) {
+        let Patient { person, shape, ref ids, .. } = self.patients[index];
         let (ids, is_single) = (ids.clone(), self.outboxes.len() == 1);
         let is_booked = self.fake.bookings[&ids[0]].status == Status::Booked;
-        let action = self.random.random_range(0..8);
-        self.fake.by_citizen = action < 3 && is_booked && self.random.random_bool(0.3);
+        let action = self.rng.random_range(0..8);
+        self.fake.by_citizen = action < 3 && is_booked && self.rng.random_bool(0.3);
         match action {
             // Separate outboxes do not order their messages about different visits.
-            0..3 if !is_booked && is_single => self.patients[at] = self.book(person),
+            0..3 if !is_booked && is_single => self.patients[index] = self.book(person),
             _ if !is_booked => self.fake.set_status(&ids, Status::Booked),
             0 => self.fake.set_status(&ids, Status::Cancelled),
             1 | 2 => {
-                let single = *[0, 1, 3].choose(&mut self.random).expect("three shapes");
+                let single = *[0, 1, 3].choose(&mut self.rng).expect("three shapes");
                 let shape = if ids.len() == 1 && is_single { single } else { shape };
-                let (slots, ends_first) = (self.slots(shape), self.random.random());
+                let (slots, ends_first) = (self.slots(shape), self.rng.random());
                 self.open(&slots);
-                self.patients[at].ids = self.fake.transfer(&ids, &slots, ends_first);
-                self.patients[at].shape = shape;
+                self.patients[index].ids = self.fake.transfer(&ids, &slots, ends_first);
+                self.patients[index].shape = shape;
             }
-            3 | 4 if let Some(specialist) = self.fake.sides(ids[0]).first() => {
+            3 | 4 if let Some(specialist) = self.fake.participants(ids[0]).first() => {
                 let all = [Modality::Video, Modality::Telephone, Modality::InPerson];
-                self.fake.set_modality(*specialist, all[self.random.random_range(0..3)]);
+                self.fake.set_modality(*specialist, all[self.rng.random_range(0..3)]);
             }
             _ => {
                 let slot = self.fake.bookings
-                    [ids.choose(&mut self.random).expect("a visit has at least one booking")]
+                    [ids.choose(&mut self.rng).expect("a visit has at least one booking")]
                 .slot;
                 self.fake.set_closed(slot, !self.fake.closed.contains(&slot));
             }
         }
-        let truth = self.truth(&self.patients[at].ids);
+        let truth = self.truth(&self.patients[index].ids);
         let (revision, citizen, ids) =
-            (self.fake.revision, self.fake.by_citizen, &self.patients[at].ids);
+            (self.fake.revision, self.fake.by_citizen, &self.patients[index].ids);
         self.log.push(format!("r{revision} person {person} citizen {citizen} {ids:?} {truth:?}"));
         if std::mem::take(&mut self.fake.by_citizen) {
-            self.patients[at].seen = truth;
+            self.patients[index].seen = truth;
         }
     }
 
     /// Runs a round of one outbox, in which deliveries fail at random.
     fn unreliable_round(&mut self) {
-        let deferred = Undelivered::Deferred { detail: String::new(), misconfigured: false };
+        let deferred = DeliveryError::Deferred { detail: String::new(), misconfigured: false };
         let faults = [
             Fault::Fails(deferred),
             Fault::Fails(fake::unavailable(true, None)),
             Fault::TimesOut,
             Fault::Crashes,
         ];
-        let mut draw = |_| faults.get(self.random.random_range(0..12)).cloned();
-        self.fake.faults.replace((0..2 * PATIENTS).map(&mut draw).collect());
-        self.round(self.random.clone().random_range(0..self.outboxes.len()));
+        let mut generate = |_| faults.get(self.rng.random_range(0..12)).cloned();
+        self.fake.faults.replace((0..2 * PATIENTS).map(&mut generate).collect());
+        self.round(self.rng.clone().random_range(0..self.outboxes.len()));
         self.fake.faults.take();
     }
 
     fn round(&mut self, outbox: usize) -> Option<Counts> {
         let (file, facility) = &self.outboxes[outbox];
-        let counts = self.fake.remind(file, *facility, Quiet::default());
+        let counts = self.fake.remind(file, *facility, QuietHours::default());
         self.log.push(format!("outbox {outbox}: {counts:?} {:?}", self.fake.requests.take()));
         counts
     }
@@ -150,17 +150,17 @@ impl World {
         }
         for Patient { person, ids, seen, .. } in &self.patients {
             let last = self.fake.last_message(*person);
-            let believed = last.as_ref().map_or(seen.clone(), stated);
+            let believed = last.as_ref().map_or(seen.clone(), reported_state);
             let context =
                 || format!("seed {seed}, person {person}, {last:?}\n{}", self.log.join("\n"));
             assert_eq!(believed, self.truth(ids), "{}", context());
         }
     }
 
-    fn truth(&self, ids: &[u64]) -> Truth {
-        let (first, sides) = (&self.fake.bookings[&ids[0]], self.fake.sides(ids[0]));
-        let specialist = sides.first().map(|id| &self.fake.bookings[id]);
-        let has_room = sides.len() > 1;
+    fn truth(&self, ids: &[u64]) -> VisitState {
+        let (first, participants) = (&self.fake.bookings[&ids[0]], self.fake.participants(ids[0]));
+        let specialist = participants.first().map(|id| &self.fake.bookings[id]);
+        let has_room = participants.len() > 1;
         let (modality, from_home, at_room) = match specialist.map(|booking| booking.modality) {
             Some(Modality::Video) => ("video", !has_room, has_room),
             Some(Modality::Telephone) => ("telephone", true, has_room),
@@ -171,33 +171,36 @@ impl World {
             if at_room { FACILITIES[1] } else { fake::facility_of(slot) };
         let start = rfc3339::format_local(fake::start_of(slot), zone(time_zone));
         if first.status == Status::Cancelled {
-            Truth::Cancelled
+            VisitState::Cancelled
         } else if ids.iter().any(|id| self.fake.is_stranded(*id)) {
-            Truth::Closed { start }
+            VisitState::Closed { start }
         } else {
-            Truth::Booked { start, facility: facility.into(), modality, from_home }
+            VisitState::Booked { start, facility: facility.into(), modality, from_home }
         }
     }
 }
 
 /// Returns the state that a message reports, and checks that its text agrees with its fields.
-fn stated(message: &Reminder) -> Truth {
+fn reported_state(message: &Reminder) -> VisitState {
     let (start, text) = (message.start_time.clone(), &message.text_en);
     if message.kind == "cancelled" {
         assert!(text.contains("was cancelled"), "{text}");
-        return Truth::Cancelled;
+        return VisitState::Cancelled;
     }
     assert!(text.contains(&format!("{} at {}", &start[..10], &start[11..16])), "{message:?}");
     if message.kind == "closed" {
-        return Truth::Closed { start };
+        return VisitState::Closed { start };
     }
     let (facility, from_home) = (message.facility.clone(), message.from_home);
     let modality = message.modality.unwrap_or_default();
     assert_eq!(text.contains("video call"), modality == "video", "{message:?}");
     assert_eq!(text.contains("telephone call"), modality == "telephone", "{message:?}");
     assert_eq!(text.contains("do not go"), from_home, "{message:?}");
-    assert!(FACILITIES.iter().any(|one| one[0] == facility && text.contains(one[2])), "{text}");
-    Truth::Booked { start, facility, modality, from_home }
+    assert!(
+        FACILITIES.iter().any(|entry| entry[0] == facility && text.contains(entry[2])),
+        "{text}"
+    );
+    VisitState::Booked { start, facility, modality, from_home }
 }
 
 /// Runs random histories with one outbox for each of these facilities, and returns the kinds of
@@ -208,21 +211,21 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let outboxes = facilities.iter().enumerate();
         let outboxes =
-            outboxes.map(|(at, facility)| (folder.path().join(at.to_string()), *facility));
+            outboxes.map(|(index, facility)| (folder.path().join(index.to_string()), *facility));
         let mut world = World {
             // Some histories cross the first reminder, and none reaches the first slot.
             fake: Fake::new(40 + seed % 60),
-            random: StdRng::seed_from_u64(seed),
+            rng: StdRng::seed_from_u64(seed),
             patients: Vec::new(),
             outboxes: outboxes.collect(),
             log: Vec::new(),
         };
         world.patients = (1..=PATIENTS as u128).map(|person| world.book(person)).collect();
         for _ in 0..STEPS {
-            let patient = world.random.random_range(0..PATIENTS);
-            match world.random.random_range(0..20) {
+            let patient = world.rng.random_range(0..PATIENTS);
+            match world.rng.random_range(0..20) {
                 0 => world.check(seed),
-                1..3 => world.fake.now += world.random.random_range(1..HOUR / 2),
+                1..3 => world.fake.now += world.rng.random_range(1..HOUR / 2),
                 3..7 => world.unreliable_round(),
                 _ => world.change(patient),
             }

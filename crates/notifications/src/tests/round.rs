@@ -2,11 +2,11 @@
 
 use super::fake::Agenda::*;
 use super::fake::{FACILITIES, FIRST_START, Fake, Fault, HOUR, unavailable};
-use crate::channels::Undelivered;
+use crate::channels::DeliveryError;
 use crate::outbox::Outbox;
 use crate::round::Counts;
-use crate::timing::Quiet;
-use errors::PeopleError;
+use crate::timing::QuietHours;
+use errors::LocalError;
 use ledger::model::Clues;
 use std::path::PathBuf;
 use wire::v1::{CommitmentStatus as Status, Modality};
@@ -14,7 +14,7 @@ use wire::v1::{CommitmentStatus as Status, Modality};
 struct Test {
     fake: Fake,
     file: PathBuf,
-    quiet: Quiet,
+    quiet: QuietHours,
     _folder: tempfile::TempDir,
 }
 
@@ -23,7 +23,7 @@ impl Test {
     fn new(hours: u64) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (fake, file) = (Fake::new(hours), folder.path().join("outbox"));
-        let test = Self { fake, file, quiet: Quiet::default(), _folder: folder };
+        let test = Self { fake, file, quiet: QuietHours::default(), _folder: folder };
         test.round();
         test
     }
@@ -48,7 +48,7 @@ impl Test {
         self.round()
     }
 
-    fn fail(&self, failures: impl IntoIterator<Item = Undelivered>) {
+    fn fail(&self, failures: impl IntoIterator<Item = DeliveryError>) {
         self.fake.faults.replace(failures.into_iter().map(Fault::Fails).map(Some).collect());
     }
 
@@ -130,8 +130,8 @@ fn teleconsultation_is_one_visit_at_the_specialists_time() {
 fn outboxes_of_both_participants_use_the_same_ids() {
     let mut test = Test::new(40);
     let both = |test: &Test| {
-        for (at, [facility, ..]) in FACILITIES.into_iter().enumerate() {
-            let file = test.file.with_extension(at.to_string());
+        for (index, [facility, ..]) in FACILITIES.into_iter().enumerate() {
+            let file = test.file.with_extension(index.to_string());
             test.fake.remind(&file, Some(facility), test.quiet);
         }
         test.fake.requests.take()
@@ -233,8 +233,8 @@ fn move_between_facilities_is_announced_by_both() {
     let mut test = Test::new(400);
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.transfer(&ids, &[(OtherClinic, 0)], false);
-    for (at, [facility, ..]) in FACILITIES.into_iter().enumerate() {
-        test.fake.remind(&test.file.with_extension(at.to_string()), Some(facility), test.quiet);
+    for (index, [facility, ..]) in FACILITIES.into_iter().enumerate() {
+        test.fake.remind(&test.file.with_extension(index.to_string()), Some(facility), test.quiet);
     }
     assert_eq!(test.fake.requests.take(), ["1-gone-2", "2-moved-2"]);
     test.assert_last("Tu cita pasó a otra unidad");
@@ -300,7 +300,7 @@ fn death_sends_no_cancellation() {
 #[test]
 fn change_notice_waits_for_quiet_hours_to_end() {
     let mut test = Test::new(106);
-    test.quiet = Quiet::parse("21:00-8:00").expect("valid hours");
+    test.quiet = QuietHours::parse("21:00-8:00").expect("valid hours");
     let ids = test.fake.book(1, &[(Clinic, 0)]);
     test.fake.set_status(&ids, Status::Cancelled);
     assert_eq!(test.round(), NOTHING);
@@ -335,7 +335,7 @@ fn rejected_message_is_not_retried_but_next_is_sent() {
     test.fake.book(1, &[(Clinic, 0)]);
     test.fake.book(2, &[(Clinic, 1)]);
     let person = uuid::Uuid::from_u128(1);
-    test.fail([Undelivered::Rejected { detail: format!("SMTP 550 no user {person}") }]);
+    test.fail([DeliveryError::Rejected { detail: format!("SMTP 550 no user {person}") }]);
     assert_eq!(test.counts(), Some(Counts { sent: 1, unsent: 1 }));
     let warning =
         "reminder 1-48 was not delivered (SMTP 550 no user {person}); it will not be retried";
@@ -348,7 +348,7 @@ fn rejected_message_is_not_retried_but_next_is_sent() {
 fn deferred_message_does_not_delay_other_patients() {
     let mut test = Test::new(40);
     test.fake.book(1, &[(Clinic, 0)]);
-    test.fail(vec![Undelivered::Deferred { detail: String::new(), misconfigured: false }; 3]);
+    test.fail(vec![DeliveryError::Deferred { detail: String::new(), misconfigured: false }; 3]);
     let requests = [0, 0, 59, 1, 119].map(|seconds| test.round_after(seconds).len());
     assert_eq!(requests, [1, 1, 0, 1, 0]);
     test.fake.book(2, &[(Clinic, 1)]);
@@ -377,7 +377,7 @@ fn delayed_change_notice_keeps_its_id() {
 fn many_deferrals_stop_the_round() {
     let mut test = Test::new(40);
     (1..=20).for_each(|person| drop(test.fake.book(person, &[(Clinic, 0)])));
-    test.fail(vec![Undelivered::Deferred { detail: String::new(), misconfigured: false }; 10]);
+    test.fail(vec![DeliveryError::Deferred { detail: String::new(), misconfigured: false }; 10]);
     assert_eq!([0, 0, 0, 60].map(|seconds| test.round_after(seconds).len()), [5, 5, 0, 20]);
 }
 
@@ -399,7 +399,7 @@ fn bad_password_holds_messages_until_secret_changes() {
 fn legacy_outbox_resends_nothing_and_keeps_pending() {
     let mut test = Test::new(40);
     let slots = [(1, 0), (1, 1), (2, 2), (3, 3)];
-    slots.into_iter().for_each(|(person, at)| drop(test.fake.book(person, &[(Clinic, at)])));
+    slots.into_iter().for_each(|(person, index)| drop(test.fake.book(person, &[(Clinic, index)])));
     test.fake.set_closed((Clinic, 2), true);
     test.fake.transfer(&[4], &[(Clinic, 4)], false);
     let entry = |id: u64, offset: u64, known: &str, rest: &str| {
@@ -444,8 +444,8 @@ fn outbox_of_the_first_release_resends_nothing() {
 fn outbox_belongs_to_one_process_and_one_facility() {
     let test = Test::new(40);
     let outbox = Outbox::open(&test.file, None).expect("it was saved");
-    assert!(matches!(Outbox::open(&test.file, None), Err(PeopleError::Impossible { .. })));
+    assert!(matches!(Outbox::open(&test.file, None), Err(LocalError::Impossible { .. })));
     drop(outbox);
     let other = Outbox::open(&test.file, Clues::parse("OCIMB000011").ok());
-    assert!(matches!(other, Err(PeopleError::Wrong { .. })));
+    assert!(matches!(other, Err(LocalError::InvalidFile { .. })));
 }

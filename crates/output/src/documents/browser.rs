@@ -29,7 +29,7 @@ th, td { padding: .15em .8em .15em 0; }
 
 /// Renders a complete HTML document.
 pub(super) fn page(language: Language, title: &str, body: &Markup) -> String {
-    let whole = html! {
+    let document = html! {
         (DOCTYPE)
         html lang=(language.tag()) {
             head {
@@ -41,5 +41,5 @@ pub(super) fn page(language: Language, title: &str, body: &Markup) -> String {
             body { (body) }
         }
     };
-    whole.into_string()
+    document.into_string()
 }

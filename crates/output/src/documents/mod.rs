@@ -1,6 +1,6 @@
 //! Printable documents, on letter paper.
 //!
-//! The entry points are [`Regional`], an HTML list of a region's beds; [`slip::pages`], an
+//! The entry points are [`RegionalBedList`], an HTML list of a region's beds; [`slip::pages`], an
 //! appointment slip; and [`transfer::pages`], a referral's transfer form, which includes the
 //! physician's [`note`].
 
@@ -11,4 +11,4 @@ mod regional;
 pub mod slip;
 pub mod transfer;
 
-pub use regional::{Regional, Ward};
+pub use regional::{RegionalBedList, Ward};

@@ -14,7 +14,7 @@ const TEXT_MAX: usize = 2_000;
 
 /// A field of the form.
 #[derive(Debug)]
-pub struct Part {
+pub struct FormField {
     /// The TOML key.
     pub key: &'static str,
     /// The label on the printed form.
@@ -27,85 +27,85 @@ pub struct Part {
     example: &'static str,
 }
 
-const fn part(
+const fn field(
     key: &'static str,
     label: &'static str,
     is_required: bool,
     characters_max: usize,
     example: &'static str,
-) -> Part {
-    Part { key, label, is_required, characters_max, example }
+) -> FormField {
+    FormField { key, label, is_required, characters_max, example }
 }
 
 /// The form's fields, in printed order.
-pub static FORM: [Part; 19] = [
-    part(
+pub static FORM: [FormField; 19] = [
+    field(
         "patient_name",
         "Nombre del paciente (5.9)",
         true,
         LINE_MAX,
         "EJEMPLO: Nombre Apellido Apellido",
     ),
-    part("patient_age", "Edad (5.9)", true, 20, "EJEMPLO: 54 años"),
-    part("patient_sex", "Sexo (5.9)", true, 20, "EJEMPLO: femenino"),
-    part("patient_record", "Número de expediente (5.9)", false, 40, ""),
-    part("patient_address", "Domicilio", false, LINE_MAX, ""),
-    part("companion", "Familiar o responsable", false, LINE_MAX, ""),
-    part(
+    field("patient_age", "Edad (5.9)", true, 20, "EJEMPLO: 54 años"),
+    field("patient_sex", "Sexo (5.9)", true, 20, "EJEMPLO: femenino"),
+    field("patient_record", "Número de expediente (5.9)", false, 40, ""),
+    field("patient_address", "Domicilio", false, LINE_MAX, ""),
+    field("companion", "Familiar o responsable", false, LINE_MAX, ""),
+    field(
         "reason",
         "Motivo de envío (6.3.3.1)",
         true,
         TEXT_MAX,
         "EJEMPLO: Requiere terapia intensiva, que la unidad no tiene.",
     ),
-    part(
+    field(
         "diagnosis",
         "Impresión diagnóstica (6.3.3.2)",
         true,
         TEXT_MAX,
         "EJEMPLO: Neumonía grave adquirida en la comunidad.",
     ),
-    part(
+    field(
         "substances",
         "Abuso y dependencia de tabaco, alcohol y otras sustancias psicoactivas (6.3.3.2)",
         true,
         TEXT_MAX,
         "EJEMPLO: Negados.",
     ),
-    part(
+    field(
         "treatment",
         "Terapéutica empleada, si la hubo (6.3.3.3)",
         false,
         TEXT_MAX,
         "EJEMPLO: Oxígeno suplementario; ceftriaxona 2 g IV, 14:10.",
     ),
-    part("illness", "Padecimiento actual y evolución", false, TEXT_MAX, ""),
-    part(
+    field("illness", "Padecimiento actual y evolución", false, TEXT_MAX, ""),
+    field(
         "vital_signs",
         "Signos vitales al envío",
         false,
         TEXT_MAX,
         "EJEMPLO: TA 104/62, FC 112, FR 28, SatO2 89 %, 38.4 °C",
     ),
-    part("studies", "Estudios de laboratorio y gabinete", false, TEXT_MAX, ""),
-    part("prognosis", "Pronóstico", false, TEXT_MAX, ""),
-    part(
+    field("studies", "Estudios de laboratorio y gabinete", false, TEXT_MAX, ""),
+    field("prognosis", "Pronóstico", false, TEXT_MAX, ""),
+    field(
         "transport",
         "Medio y condiciones del traslado",
         false,
         LINE_MAX,
         "EJEMPLO: Ambulancia con oxígeno; médico y enfermera",
     ),
-    part(
+    field(
         "physician_name",
         "Médico que envía (5.10)",
         true,
         LINE_MAX,
         "EJEMPLO: Nombre Apellido Apellido",
     ),
-    part("physician_licence", "Cédula profesional", true, 10, "1234567"),
-    part("date", "Fecha (5.10)", true, 10, "2027-01-15"),
-    part("time", "Hora (5.10)", true, 5, "14:30"),
+    field("physician_licence", "Cédula profesional", true, 10, "1234567"),
+    field("date", "Fecha (5.10)", true, 10, "2027-01-15"),
+    field("time", "Hora (5.10)", true, 5, "14:30"),
 ];
 
 /// An error in a transfer note. Messages never quote the note's contents.
@@ -125,7 +125,7 @@ pub enum NoteError {
     },
     /// A field is not a string.
     #[error("{key} must be a quoted string")]
-    NoText {
+    NotAString {
         /// The field's key.
         key: &'static str,
     },
@@ -155,7 +155,7 @@ pub enum NoteError {
     },
     /// A field has the wrong format.
     #[error("{key} must be {form}")]
-    Form {
+    InvalidFormat {
         /// The field's key.
         key: &'static str,
         /// The required format.
@@ -170,16 +170,16 @@ impl NoteError {
         match self {
             Self::Malformed { line } => problem("note.line", &[("line", &line.to_string())]),
             Self::Unknown { known } => problem("note.key", &[("known", known)]),
-            Self::NoText { key } => problem("note.text", &[("key", key)]),
+            Self::NotAString { key } => problem("note.text", &[("key", key)]),
             Self::Missing { key } => problem("note.missing", &[("key", key)]),
             Self::TooLong { key, characters, characters_max } => {
-                let (characters, most) = (characters.to_string(), characters_max.to_string());
-                problem("note.long", &[("key", key), ("characters", &characters), ("most", &most)])
+                let (characters, max) = (characters.to_string(), characters_max.to_string());
+                problem("note.long", &[("key", key), ("characters", &characters), ("most", &max)])
             }
             Self::Unprintable { key, code } => {
                 problem("note.unprintable", &[("key", key), ("code", &format!("U+{code:04X}"))])
             }
-            Self::Form { key, .. } => problem(&format!("note.{key}"), &[("key", key)]),
+            Self::InvalidFormat { key, .. } => problem(&format!("note.{key}"), &[("key", key)]),
         }
     }
 }
@@ -209,37 +209,37 @@ impl Note {
             let before = text.bytes().take(from).filter(|byte| *byte == b'\n');
             NoteError::Malformed { line: before.count() + 1 }
         })?;
-        if table.keys().any(|key| FORM.iter().all(|part| part.key != key)) {
-            let keys: Vec<_> = FORM.iter().map(|part| part.key).collect();
+        if table.keys().any(|key| FORM.iter().all(|field| field.key != key)) {
+            let keys: Vec<_> = FORM.iter().map(|field| field.key).collect();
             return Err(NoteError::Unknown { known: keys.join(", ") });
         }
-        FORM.iter().try_for_each(|part| check(part, table.get(part.key)))?;
+        FORM.iter().try_for_each(|field| check(field, table.get(field.key)))?;
         Ok(Self(table))
     }
 
     /// Returns a field's value, or an empty string if it is absent.
     #[must_use]
-    pub fn says(&self, key: &str) -> &str {
+    pub fn get(&self, key: &str) -> &str {
         self.0.get(key).and_then(toml::Value::as_str).unwrap_or_default()
     }
 }
 
-fn check(part: &Part, given: Option<&toml::Value>) -> Result<(), NoteError> {
-    let key = part.key;
-    let text = match given {
-        Some(value) => value.as_str().ok_or(NoteError::NoText { key })?,
+fn check(field: &FormField, value: Option<&toml::Value>) -> Result<(), NoteError> {
+    let key = field.key;
+    let text = match value {
+        Some(value) => value.as_str().ok_or(NoteError::NotAString { key })?,
         None => "",
     };
     if text.trim().is_empty() {
-        return if part.is_required { Err(NoteError::Missing { key }) } else { Ok(()) };
+        return if field.is_required { Err(NoteError::Missing { key }) } else { Ok(()) };
     }
-    let (characters, characters_max) = (text.chars().count(), part.characters_max);
+    let (characters, characters_max) = (text.chars().count(), field.characters_max);
     if characters > characters_max {
         return Err(NoteError::TooLong { key, characters, characters_max });
     }
-    let goes_on = characters_max == TEXT_MAX;
-    let is_good = |one: char| is_printable(one) || goes_on && one == '\n';
-    if let Some(character) = text.chars().find(|one| !is_good(*one)) {
+    let is_multiline = characters_max == TEXT_MAX;
+    let is_allowed = |character: char| is_printable(character) || is_multiline && character == '\n';
+    if let Some(character) = text.chars().find(|character| !is_allowed(*character)) {
         return Err(NoteError::Unprintable { key, code: character.into() });
     }
     let form = match key {
@@ -248,7 +248,7 @@ fn check(part: &Part, given: Option<&toml::Value>) -> Result<(), NoteError> {
         "physician_licence" if !text.bytes().all(|byte| byte.is_ascii_digit()) => "digits only",
         _ => return Ok(()),
     };
-    Err(NoteError::Form { key, form })
+    Err(NoteError::InvalidFormat { key, form })
 }
 
 fn is_time(text: &str) -> bool {
@@ -273,11 +273,11 @@ const SAMPLE_HEAD: &str = "\
 #[must_use]
 pub fn sample() -> String {
     let mut text = SAMPLE_HEAD.to_owned();
-    for part in &FORM {
+    for field in &FORM {
         let required =
-            if part.is_required { "obligatorio / required" } else { "opcional / optional" };
-        let (label, max, key) = (part.label, part.characters_max, part.key);
-        let example = part.example;
+            if field.is_required { "obligatorio / required" } else { "opcional / optional" };
+        let (label, max, key) = (field.label, field.characters_max, field.key);
+        let example = field.example;
         write!(text, "\n# {label}: {required}, {max}\n{key} = \"{example}\"\n")
             .expect("writing to a string cannot fail");
     }
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn sample_is_valid_and_fits_an_envelope() {
         let note = Note::parse(&sample()).expect("the sample is valid");
-        assert_eq!((note.says("patient_age"), note.says("studies")), ("EJEMPLO: 54 años", ""));
+        assert_eq!((note.get("patient_age"), note.get("studies")), ("EJEMPLO: 54 años", ""));
         assert!(sample().len() < Note::BYTES_MAX);
     }
 
@@ -302,18 +302,18 @@ mod tests {
             table.insert(key.to_owned(), value.into());
             Note::parse(&table.to_string())
         };
-        for part in &FORM {
-            let (key, characters_max) = (part.key, part.characters_max);
-            let missing = part.is_required.then_some(NoteError::Missing { key });
+        for field in &FORM {
+            let (key, characters_max) = (field.key, field.characters_max);
+            let missing = field.is_required.then_some(NoteError::Missing { key });
             assert_eq!(with(key, " ").err(), missing, "{key}");
             let long = NoteError::TooLong { key, characters: characters_max + 1, characters_max };
             assert_eq!(with(key, &"1".repeat(characters_max + 1)), Err(long));
         }
         assert!(with("illness", "uno\ndos").is_ok());
-        let told = |key, code| Err(NoteError::Unprintable { key, code });
-        assert_eq!(with("companion", "uno\ndos"), told("companion", 10));
+        let expected = |key, code| Err(NoteError::Unprintable { key, code });
+        assert_eq!(with("companion", "uno\ndos"), expected("companion", 10));
         assert!(with("reason", "SpO₂ ≤ 88 %, Δ ≥ 3 → UCI").is_ok());
-        assert_eq!(with("reason", "病"), told("reason", 0x75c5));
+        assert_eq!(with("reason", "病"), expected("reason", 0x75c5));
         for (key, value) in [
             ("date", "15/01/2027"),
             ("time", "24:00"),
@@ -321,7 +321,7 @@ mod tests {
             ("physician_licence", "12a"),
         ] {
             assert!(
-                matches!(with(key, value), Err(NoteError::Form { key: told, .. }) if told == key)
+                matches!(with(key, value), Err(NoteError::InvalidFormat { key: expected, .. }) if expected == key)
             );
         }
         assert!(matches!(with("curp", "x"), Err(NoteError::Unknown { .. })));

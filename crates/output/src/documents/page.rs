@@ -12,7 +12,7 @@ const BOTTOM: u32 = PAPER.1 - MARGIN - 5_000;
 /// The width between the margins.
 const WIDTH: u32 = PAPER.0 - 2 * MARGIN;
 /// The number of grid columns in a row.
-const PARTS: u32 = 12;
+const GRID_COLUMNS: u32 = 12;
 /// The distance from a box's edge to its text.
 const PADDING: u32 = 1_200;
 /// The font size and line height of a box's label.
@@ -20,16 +20,16 @@ const LABEL: (u32, u32) = (2_100, 3_400);
 /// The font size and line height of a box's value.
 const VALUE: (u32, u32) = (3_100, 4_000);
 /// The height of a line for handwriting.
-const HAND_LINE: u32 = 7_000;
+const HANDWRITING_LINE: u32 = 7_000;
 /// The font size and line height of the text below a signature line.
-const SIGNED: (u32, u32) = (2_500, 3_200);
+const CAPTION: (u32, u32) = (2_500, 3_200);
 /// The space above a signature line, and the gap between two signatures.
-const SIGNATURE_ROOM: u32 = 16_000;
+const SIGNATURE_SPACE: u32 = 16_000;
 const SIGNATURE_GAP: u32 = 2_000;
 /// The stroke width, thick enough to show on screens.
 const STROKE: u32 = 300;
 /// The minimum number of lines kept together before a page break.
-const TOGETHER: usize = 2;
+const ORPHAN_LINES_MIN: usize = 2;
 
 /// One box of a row.
 pub(super) struct Field<'a> {
@@ -38,35 +38,35 @@ pub(super) struct Field<'a> {
     /// The value; empty leaves space for handwriting.
     pub value: &'a str,
     /// The width, in twelfths of the row.
-    pub parts: u32,
+    pub columns: u32,
 }
 
 /// A document being laid out.
-pub(super) struct Paper {
+pub(super) struct Document {
     pages: Vec<Drawing>,
     /// The vertical position of the next element, from the top.
     y: u32,
     /// The running header of every page after the first.
-    running: String,
+    header: String,
 }
 
-impl Paper {
+impl Document {
     /// Creates an empty document.
-    pub fn new(running: String) -> Self {
-        Self { pages: vec![Drawing::new(PAPER.0, PAPER.1)], y: MARGIN, running }
+    pub fn new(header: String) -> Self {
+        Self { pages: vec![Drawing::new(PAPER.0, PAPER.1)], y: MARGIN, header }
     }
 
     /// Adds the document's title and subtitle.
-    pub fn title(&mut self, title: &str, below: &str) {
+    pub fn title(&mut self, title: &str, subtitle: &str) {
         self.text_at(MARGIN, 5_200, true, title);
         self.y += 7_500;
-        self.text_at(MARGIN, 2_600, false, below);
+        self.text_at(MARGIN, 2_600, false, subtitle);
         self.y += 5_000;
     }
 
     /// Adds a section heading, on a new page if its content would not fit below it.
     pub fn section(&mut self, title: &str) {
-        self.room(24_000);
+        self.ensure_space(24_000);
         self.y += 2_200;
         self.text_at(MARGIN, 3_300, true, title);
         self.y += 4_600;
@@ -76,12 +76,12 @@ impl Paper {
 
     /// Adds a row of boxes, all as tall as the tallest.
     pub fn row(&mut self, fields: &[Field<'_>]) {
-        let width = |field: &Field<'_>| WIDTH * field.parts / PARTS;
+        let width = |field: &Field<'_>| WIDTH * field.columns / GRID_COLUMNS;
         let wrapped = |field: &Field<'_>| wrap(field.value, width(field) - 2 * PADDING);
         let texts: Vec<Vec<String>> = fields.iter().map(wrapped).collect();
         let lines = texts.iter().map(Vec::len).max().unwrap_or(0).max(1);
         let height = LABEL.1 + times(lines, VALUE.1) + PADDING;
-        self.room(height);
+        self.ensure_space(height);
         let mut x = MARGIN;
         for (field, text) in fields.iter().zip(texts) {
             self.boxed(x, width(field), height, field.label, &text);
@@ -94,74 +94,74 @@ impl Paper {
     pub fn text(&mut self, label: &str, text: &str, hand_lines: u32) {
         let lines = wrap(text, WIDTH - 2 * PADDING);
         if lines.is_empty() {
-            let height = LABEL.1 + hand_lines * HAND_LINE;
-            self.room(height);
+            let height = LABEL.1 + hand_lines * HANDWRITING_LINE;
+            self.ensure_space(height);
             self.boxed(MARGIN, WIDTH, height, label, &[]);
             self.y += height;
             return;
         }
         let mut rest = lines.as_slice();
-        let overleaf_label = format!("{label} (continúa)");
+        let continued_label = format!("{label} (continúa)");
         let mut label = label;
         while !rest.is_empty() {
-            let least = rest.len().min(TOGETHER);
-            self.room(LABEL.1 + times(least, VALUE.1) + PADDING);
+            let min_lines = rest.len().min(ORPHAN_LINES_MIN);
+            self.ensure_space(LABEL.1 + times(min_lines, VALUE.1) + PADDING);
             let free = BOTTOM - self.y - LABEL.1 - PADDING;
             let fit = rest.len().min((free / VALUE.1) as usize);
-            let (here, overleaf) = rest.split_at(fit);
+            let (here, remaining) = rest.split_at(fit);
             let height = LABEL.1 + times(here.len(), VALUE.1) + PADDING;
             self.boxed(MARGIN, WIDTH, height, label, here);
             self.y += height;
-            (rest, label) = (overleaf, &overleaf_label);
+            (rest, label) = (remaining, &continued_label);
         }
     }
 
     /// Adds signature lines side by side, each with a name and a caption.
-    pub fn signatures(&mut self, below: &[[&str; 2]]) {
-        let count = u32::try_from(below.len().max(1)).unwrap_or(u32::MAX);
+    pub fn signatures(&mut self, captions: &[[&str; 2]]) {
+        let count = u32::try_from(captions.len().max(1)).unwrap_or(u32::MAX);
         let (each, width) = (WIDTH / count, WIDTH / count - 2 * SIGNATURE_GAP);
         let lines = |[name, caption]: &[&str; 2]| {
             let of = |text: &str, is_bold: bool| {
-                let lines = wrap_as(text, width, SIGNED.0, is_bold);
+                let lines = wrap_as(text, width, CAPTION.0, is_bold);
                 lines.into_iter().map(move |line| (line, is_bold))
             };
             of(name, true).chain(of(caption, false)).collect::<Vec<_>>()
         };
-        let texts: Vec<_> = below.iter().map(lines).collect();
-        let most = texts.iter().map(Vec::len).max().unwrap_or(0);
-        let height = times(most, SIGNED.1) + 2 * PADDING;
-        self.room(SIGNATURE_ROOM + height);
-        self.y += SIGNATURE_ROOM;
-        for (place, text) in (0..).zip(texts) {
-            let x = MARGIN + place * each + SIGNATURE_GAP;
+        let texts: Vec<_> = captions.iter().map(lines).collect();
+        let max_lines = texts.iter().map(Vec::len).max().unwrap_or(0);
+        let height = times(max_lines, CAPTION.1) + 2 * PADDING;
+        self.ensure_space(SIGNATURE_SPACE + height);
+        self.y += SIGNATURE_SPACE;
+        for (index, text) in (0..).zip(texts) {
+            let x = MARGIN + index * each + SIGNATURE_GAP;
             self.fill(x, self.y, width, STROKE);
             for (number, (line, is_bold)) in (0..).zip(text) {
-                let at = self.y + PADDING + SIGNED.0 + number * SIGNED.1;
-                self.page().push(line_of(x, at, SIGNED.0, is_bold, line));
+                let at = self.y + PADDING + CAPTION.0 + number * CAPTION.1;
+                self.page().push(text_shape(x, at, CAPTION.0, is_bold, line));
             }
         }
         self.y += height;
     }
 
     /// Returns the pages, each with a footer and its page number.
-    pub fn finish(mut self, foot: &str) -> Vec<Drawing> {
+    pub fn finish(mut self, footer: &str) -> Vec<Drawing> {
         let count = self.pages.len();
         for (number, page) in (1..).zip(&mut self.pages) {
-            let text = format!("{foot} · página {number} de {count}");
-            page.push(line_of(MARGIN, PAPER.1 - MARGIN + 3_000, 2_300, false, text));
+            let text = format!("{footer} · página {number} de {count}");
+            page.push(text_shape(MARGIN, PAPER.1 - MARGIN + 3_000, 2_300, false, text));
         }
         self.pages
     }
 
     /// Starts a new page if this height does not fit on the current one.
-    fn room(&mut self, height: u32) {
+    fn ensure_space(&mut self, height: u32) {
         if self.y + height <= BOTTOM {
             return;
         }
         self.pages.push(Drawing::new(PAPER.0, PAPER.1));
         self.y = MARGIN;
-        let running = self.running.clone();
-        self.text_at(MARGIN, 2_600, true, &running);
+        let header = self.header.clone();
+        self.text_at(MARGIN, 2_600, true, &header);
         self.y += 5_000;
     }
 
@@ -169,16 +169,16 @@ impl Paper {
         let y = self.y;
         self.page().push(Shape::Cut { x, y, width, height });
         let inner = x + PADDING;
-        self.page().push(line_of(inner, y + LABEL.0 + 600, LABEL.0, true, label.to_owned()));
-        for (place, line) in (0..).zip(lines) {
-            let at = y + LABEL.1 + place * VALUE.1 + VALUE.0;
-            self.page().push(line_of(inner, at, VALUE.0, false, line.clone()));
+        self.page().push(text_shape(inner, y + LABEL.0 + 600, LABEL.0, true, label.to_owned()));
+        for (index, line) in (0..).zip(lines) {
+            let at = y + LABEL.1 + index * VALUE.1 + VALUE.0;
+            self.page().push(text_shape(inner, at, VALUE.0, false, line.clone()));
         }
     }
 
     fn text_at(&mut self, x: u32, size: u32, is_bold: bool, text: &str) {
         let y = self.y + size;
-        self.page().push(line_of(x, y, size, is_bold, text.to_owned()));
+        self.page().push(text_shape(x, y, size, is_bold, text.to_owned()));
     }
 
     fn fill(&mut self, x: u32, y: u32, width: u32, height: u32) {
@@ -190,7 +190,7 @@ impl Paper {
     }
 }
 
-fn line_of(x: u32, y: u32, size: u32, is_bold: bool, text: String) -> Shape {
+fn text_shape(x: u32, y: u32, size: u32, is_bold: bool, text: String) -> Shape {
     Shape::Text { x, y, size, is_bold, text }
 }
 

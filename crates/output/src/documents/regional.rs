@@ -8,11 +8,11 @@ use maud::{Markup, html};
 
 /// A snapshot of a region's free beds.
 #[derive(Clone, Debug)]
-pub struct Regional {
+pub struct RegionalBedList {
     /// The states, by their two-letter CLUES prefix.
     pub states: Vec<String>,
     /// The time of the snapshot, in the region's local time with its zone.
-    pub read: String,
+    pub read_at: String,
     /// The revision of the snapshot.
     pub revision: u64,
     /// The wards with free beds, by area, each area in calling order.
@@ -20,7 +20,7 @@ pub struct Regional {
     /// The number of full wards.
     pub full: usize,
     /// The number of wards that have never reported, or whose report is too old to use.
-    pub silent: usize,
+    pub unreported: usize,
 }
 
 /// A ward with free beds.
@@ -37,13 +37,13 @@ pub struct Ward {
     /// The facility's level of care.
     pub level: String,
     /// The beds' age group and equipment.
-    pub fit: String,
+    pub attributes: String,
     /// The number of free beds.
     pub free: u32,
     /// The time of the last report, in the facility's local time.
-    pub heard: String,
+    pub reported_at: String,
     /// Whether the report is old enough that it should be confirmed before use.
-    pub aged: bool,
+    pub is_stale: bool,
     /// The straight-line distance in kilometres, if an origin was given.
     pub kilometres: Option<u32>,
 }
@@ -51,7 +51,7 @@ pub struct Ward {
 /// Rows to be filled in by hand.
 const BLANK_ROWS: usize = 12;
 
-impl Regional {
+impl RegionalBedList {
     /// Returns the number of wards on the list.
     #[must_use]
     pub fn rows(&self) -> usize {
@@ -61,44 +61,45 @@ impl Regional {
     /// Renders the list as an HTML page.
     #[must_use]
     pub fn html(&self, language: Language) -> String {
-        let title = format!("{} · {}", t!(language, "document-beds-room"), self.known_as());
-        let near = self.areas.iter().any(|(_, wards)| wards.iter().any(|w| w.kilometres.is_some()));
+        let title = format!("{} · {}", t!(language, "document-beds-room"), self.states_label());
+        let has_distance =
+            self.areas.iter().any(|(_, wards)| wards.iter().any(|w| w.kilometres.is_some()));
         let body = html! {
             h1 { (title) }
             p {
-                (t!(language, "document-read")) ": " strong { (self.read) } " · "
+                (t!(language, "document-read")) ": " strong { (self.read_at) } " · "
                 (t!(language, "document-revision")) " " (self.revision) " · "
                 (self.rows()) " " (t!(language, "document-wards-room")) ", "
                 (self.full) " " (t!(language, "document-without")) ", "
-                (self.silent) " " (t!(language, "document-nothing-known"))
+                (self.unreported) " " (t!(language, "document-nothing-known"))
             }
             p.rule {
                 (t!(language, "document-red-orange"))
             }
             @for (area, wards) in &self.areas {
                 h2 { (area) }
-                (table(wards, near, language))
+                (table(wards, has_distance, language))
             }
             @if self.areas.is_empty() {
                 p { (t!(language, "document-no-bed-room")) }
             }
             h2.sheet { (t!(language, "document-sent-telephone")) }
-            (blanks(language))
+            (blank_table(language))
         };
         page(language, &title, &body)
     }
 
-    fn known_as(&self) -> String {
+    fn states_label(&self) -> String {
         self.states.join(", ")
     }
 }
 
-fn table(wards: &[Ward], near: bool, language: Language) -> Markup {
+fn table(wards: &[Ward], has_distance: bool, language: Language) -> Markup {
     html! {
         table {
             thead { tr {
                 th.number { (t!(language, "document-free")) }
-                @if near { th.number { "km" } }
+                @if has_distance { th.number { "km" } }
                 th.name { (t!(language, "document-facility")) }
                 th { (t!(language, "document-telephone")) }
                 th { "CLUES" }
@@ -111,7 +112,7 @@ fn table(wards: &[Ward], near: bool, language: Language) -> Markup {
                 @for ward in wards {
                     tr {
                         td.number { strong { (ward.free) } }
-                        @if near {
+                        @if has_distance {
                             td.number { @if let Some(km) = ward.kilometres { (km) } }
                         }
                         td.name { (ward.name) }
@@ -119,8 +120,8 @@ fn table(wards: &[Ward], near: bool, language: Language) -> Markup {
                         td { (ward.clues) }
                         td { (ward.institution) }
                         td { (ward.level) }
-                        td { (ward.fit) }
-                        td.number { (ward.heard) @if ward.aged { " *" } }
+                        td { (ward.attributes) }
+                        td.number { (ward.reported_at) @if ward.is_stale { " *" } }
                     }
                 }
             }
@@ -130,7 +131,7 @@ fn table(wards: &[Ward], near: bool, language: Language) -> Markup {
 
 /// Renders a blank table for transfers made during the outage, with the data needed to enter them
 /// later. It has no column for patient names.
-fn blanks(language: Language) -> Markup {
+fn blank_table(language: Language) -> Markup {
     let heads = [
         t!(language, "document-time"),
         t!(language, "document-colour"),
@@ -160,23 +161,23 @@ mod tests {
             telephone: "951 515 3181".to_owned(),
             institution: "IMB".to_owned(),
             level: "segundo".to_owned(),
-            fit: "adultos".to_owned(),
+            attributes: "adultos".to_owned(),
             free: 3,
-            heard: "04:05".to_owned(),
-            aged: true,
+            reported_at: "04:05".to_owned(),
+            is_stale: true,
             kilometres: None,
         }
     }
 
     #[test]
     fn page_shows_counts_and_escapes_markup() {
-        let list = Regional {
+        let list = RegionalBedList {
             states: vec!["OC".to_owned()],
-            read: "2026-11-23 04:06".to_owned(),
+            read_at: "2026-11-23 04:06".to_owned(),
             revision: 77,
             areas: vec![("intensivos".to_owned(), vec![ward("<b>Ñandú & Hija</b>")])],
             full: 4,
-            silent: 5,
+            unreported: 5,
         };
         let page = list.html(Language::Es);
         assert!(page.starts_with("<!DOCTYPE html><html lang=\"es-MX\">"));
@@ -185,7 +186,7 @@ mod tests {
         assert!(page.contains("04:05 *") && page.contains("951 515 3181"));
         assert!(!page.contains(">km<"), "no origin was given");
         assert_eq!(page.matches("<tr>").count(), 2 + 1 + BLANK_ROWS);
-        let empty = Regional { areas: Vec::new(), ..list };
+        let empty = RegionalBedList { areas: Vec::new(), ..list };
         assert!(empty.html(Language::En).contains("There is no bed with room."));
     }
 }

@@ -1,8 +1,8 @@
 //! The slip that a patient takes home: booking number, time, address and what to bring. It is
 //! always in Spanish and has no patient name.
 
-use super::page::Paper;
-use super::transfer::{Party, field, read};
+use super::page::Document;
+use super::transfer::{Party, cell_text, field};
 use crate::drawing::Drawing;
 use crate::tables;
 use calendar::Zone;
@@ -10,28 +10,34 @@ use i18n::Language;
 use prost_types::Timestamp;
 use wire::v1;
 
-/// Renders a booking's one-page slip. For a teleconsultation, `sides` has the specialist's slot
+/// Renders a booking's one-page slip. For a teleconsultation, `participants` has the specialist's slot
 /// first.
 #[must_use]
-pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Drawing> {
-    let (folio, Party { facility, institution }) = (booking.id.to_string(), at);
-    let mut paper = Paper::new(format!("Folio {folio}"));
+pub fn pages(
+    booking: &v1::Commitment,
+    participants: &[v1::Slot],
+    destination: &Party,
+) -> Vec<Drawing> {
+    let (folio, Party { facility, institution }) = (booking.id.to_string(), destination);
+    let mut paper = Document::new(format!("Folio {folio}"));
     let (title, label, time) = match booking.slot_start_time {
         Some(start) => ("Comprobante de cita", "Fecha y hora", Some(start)),
         None => ("Comprobante de cama", "Te esperan hasta", booking.deadline_time),
     };
-    let held = read(&tables::schedules::modality(booking.modality));
-    let remote = format!("Teleconsulta {held}");
+    let modality_name = cell_text(&tables::schedules::modality(booking.modality));
+    let remote = format!("Teleconsulta {modality_name}");
     paper.title(title, if booking.modality == 0 { "Reserva confirmada" } else { &remote });
-    let service = facility.services.iter().find(|one| one.name == booking.service);
-    let kind = sides.first().map_or_else(|| service?.kind.as_ref(), |side| side.kind.as_ref());
-    let kind = read(&tables::kind(kind));
+    let service = facility.services.iter().find(|entry| entry.name == booking.service);
+    let kind = participants
+        .first()
+        .map_or_else(|| service?.kind.as_ref(), |participant| participant.kind.as_ref());
+    let kind = cell_text(&tables::kind(kind));
     paper.row(&[field("Folio", &folio, 3), field("Servicio", &kind, 9)]);
-    let clocks = tables::clocks(&booking.time_zone).into_language(Language::Es);
-    let time = time.and_then(|time| when(&time, &booking.time_zone)).unwrap_or_default();
-    paper.row(&[field(label, &time, 6), field("Horario", &clocks, 6)]);
-    if let Some(how) = how(booking.modality(), sides.len()) {
-        paper.text("Cómo", how, 0);
+    let zone_name = tables::zone_label(&booking.time_zone).into_language(Language::Es);
+    let time = time.and_then(|time| format_time(&time, &booking.time_zone)).unwrap_or_default();
+    paper.row(&[field(label, &time, 6), field("Horario", &zone_name, 6)]);
+    if let Some(instructions) = instructions(booking.modality(), participants.len()) {
+        paper.text("Cómo", instructions, 0);
     }
     paper.text("Dónde", &format!("{} · {institution}", facility.display_name), 0);
     paper.text("Domicilio", &facility.address, 1);
@@ -43,8 +49,8 @@ pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Dr
 }
 
 /// Returns the attendance instructions for a teleconsultation with this many participants.
-const fn how(modality: v1::Modality, sides: usize) -> Option<&'static str> {
-    match (modality, sides) {
+const fn instructions(modality: v1::Modality, participants: usize) -> Option<&'static str> {
+    match (modality, participants) {
         (v1::Modality::Telephone, _) => Some("No vayas a la unidad: la consulta es por teléfono."),
         (v1::Modality::Video, 2..) => Some("Ve a la unidad: ahí te conectan por video."),
         (v1::Modality::Video, _) => Some("No vayas a la unidad: la consulta es por video."),
@@ -53,9 +59,9 @@ const fn how(modality: v1::Modality, sides: usize) -> Option<&'static str> {
 }
 
 /// Formats a local time in the Mexican style.
-fn when(time: &Timestamp, zone: &str) -> Option<String> {
-    let there = Zone::parse(zone).ok()?.local(wire::time::moment("", time).ok()?);
-    let (date, hour) = (there.date.to_string(), there.time.to_string());
+fn format_time(time: &Timestamp, zone: &str) -> Option<String> {
+    let local = Zone::parse(zone).ok()?.local(wire::time::moment("", time).ok()?);
+    let (date, hour) = (local.date.to_string(), local.time.to_string());
     let day: Vec<_> = date.rsplit('-').collect();
     Some(format!("{} a las {}", day.join("/"), hour.get(..5)?))
 }
@@ -69,17 +75,23 @@ mod tests {
         let specialty = v1::Specialty::Dermatology.into();
         let kind = Some(v1::service_kind::Kind::Teleconsultation(specialty));
         let kind = Some(v1::ServiceKind { kind });
-        let sides = [v1::Slot { kind, ..Default::default() }, v1::Slot::default()];
+        let participants = [v1::Slot { kind, ..Default::default() }, v1::Slot::default()];
         let booking = v1::Commitment { modality: v1::Modality::Video.into(), ..Default::default() };
-        let at = Party { facility: v1::Facility::default(), institution: String::new() };
-        let text = |sides| format!("{:?}", pages(&booking, sides, &at));
-        assert!(text(&sides).contains("dermatolog") && text(&sides).contains("Ve a la unidad"));
-        assert!(text(&sides[..1]).contains("No vayas"));
+        let destination = Party { facility: v1::Facility::default(), institution: String::new() };
+        let text = |participants| format!("{:?}", pages(&booking, participants, &destination));
+        assert!(
+            text(&participants).contains("dermatolog")
+                && text(&participants).contains("Ve a la unidad")
+        );
+        assert!(text(&participants[..1]).contains("No vayas"));
     }
 
     #[test]
     fn time_is_local_to_the_facility() {
         let time = "2027-01-16T02:30:00Z".parse().expect("a time");
-        assert_eq!(when(&time, "America/Tijuana").expect("a zone"), "15/01/2027 a las 18:30");
+        assert_eq!(
+            format_time(&time, "America/Tijuana").expect("a zone"),
+            "15/01/2027 a las 18:30"
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! The printable card: fixed text and a QR code, without the holder's name.
 
-use super::{Drawing, Picture, Shape};
+use super::{Drawing, QrImage, Shape};
 use crate::drawing::error::PictureError;
 use crate::drawing::error::SHEET_CARDS_MAX;
 use identity::SignedCredential;
@@ -27,7 +27,7 @@ const CODE_UM: u32 = 46_000;
 const MARGIN_UM: u32 = 4_000;
 
 /// Font size of the text, followed by the line spacing.
-const LETTER_UM: u32 = 2_300;
+const FONT_SIZE_UM: u32 = 2_300;
 const LINE_UM: u32 = 2_900;
 
 const _: () = {
@@ -43,12 +43,12 @@ const _: () = {
 pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
     let malformed = PictureError::Malformed { bytes: signed.as_bytes().len() };
     let (credential, key) = signed.read().ok_or(malformed)?;
-    let picture = Picture::of(signed)?;
+    let picture = QrImage::encode(signed)?;
     let code = picture.drawing(CODE_UM / picture.side_modules());
     let mut drawing = Drawing::new(CARD_UM.0, CARD_UM.1);
     let top = (CARD_UM.1 - code.height_um()) / 2;
     let left = CARD_UM.0 - code.width_um() - 500;
-    drawing.put(code, left, top);
+    drawing.overlay(code, left, top);
     let mut text = |y, size, is_bold, text: String| {
         drawing.push(Shape::Text { x: MARGIN_UM, y, size, is_bold, text });
     };
@@ -69,7 +69,7 @@ pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
         "a health centre.".to_string(),
     ];
     for (line, y) in lines.into_iter().zip((15_500..).step_by(LINE_UM as usize)) {
-        text(y, LETTER_UM, false, line);
+        text(y, FONT_SIZE_UM, false, line);
     }
     Ok(drawing)
 }
@@ -86,11 +86,11 @@ pub fn sheet(credentials: &[SignedCredential]) -> Result<Drawing, PictureError> 
     let margin = |sheet, card, count| (sheet - count * card - (count - 1) * GAP_UM) / 2;
     let left = margin(SHEET_UM.0, CARD_UM.0, COLUMNS);
     let top = margin(SHEET_UM.1, CARD_UM.1, ROWS);
-    for (place, signed) in (0..).zip(credentials) {
-        let x = left + place % COLUMNS * (CARD_UM.0 + GAP_UM);
-        let y = top + place / COLUMNS * (CARD_UM.1 + GAP_UM);
+    for (index, signed) in (0..).zip(credentials) {
+        let x = left + index % COLUMNS * (CARD_UM.0 + GAP_UM);
+        let y = top + index / COLUMNS * (CARD_UM.1 + GAP_UM);
         drawing.push(Shape::Cut { x, y, width: CARD_UM.0, height: CARD_UM.1 });
-        drawing.put(card(signed)?, x, y);
+        drawing.overlay(card(signed)?, x, y);
     }
     Ok(drawing)
 }

@@ -80,7 +80,7 @@ impl Drawing {
     }
 
     /// Overlays another drawing, with its top-left corner at (`left`, `top`).
-    pub(super) fn put(&mut self, other: Self, left: u32, top: u32) {
+    pub(super) fn overlay(&mut self, other: Self, left: u32, top: u32) {
         for mut shape in other.shapes {
             match &mut shape {
                 Shape::Fill { x, y, .. } | Shape::Cut { x, y, .. } | Shape::Text { x, y, .. } => {

@@ -68,20 +68,20 @@ pub(super) enum Encoded {
 }
 
 /// Encodes a character for the font that contains it. Returns `None` if no font does.
-pub(super) fn encoded(character: char) -> Option<Encoded> {
-    let character = alike(character);
+pub(super) fn encode_char(character: char) -> Option<Encoded> {
+    let character = substitute(character);
     if let Ok(byte @ (32..=126 | 160..=255)) = u8::try_from(u32::from(character)) {
         return Some(Encoded::Letter(byte));
     }
-    let letter = TYPOGRAPHIC.iter().find(|(known, _)| *known == character);
-    let symbol = || SYMBOLS.iter().find(|(known, ..)| *known == character);
+    let letter = TYPOGRAPHIC.iter().find(|(candidate, _)| *candidate == character);
+    let symbol = || SYMBOLS.iter().find(|(candidate, ..)| *candidate == character);
     let symbol = || symbol().map(|(_, byte, _)| Encoded::Symbol(*byte));
     letter.map(|(_, byte)| Encoded::Letter(*byte)).or_else(symbol)
 }
 
 /// Returns a printable substitute: subscript and superscript digits become plain digits, and
 /// special spaces and hyphens become their ASCII forms.
-fn alike(character: char) -> char {
+fn substitute(character: char) -> char {
     let digit = |first: u32| char::from_digit(u32::from(character) - first, 10);
     match character {
         '₀'..='₉' => digit(0x2080).unwrap_or(character),
@@ -98,7 +98,7 @@ fn alike(character: char) -> char {
 /// and dashes, and the symbols and Greek letters used in medicine.
 #[must_use]
 pub fn is_printable(character: char) -> bool {
-    encoded(character).is_some()
+    encode_char(character).is_some()
 }
 
 /// Returns the width of a line of text at font size `size`, both in micrometres. Accented letters
@@ -106,20 +106,20 @@ pub fn is_printable(character: char) -> bool {
 #[must_use]
 pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
     let widths = if is_bold { &BOLD } else { &PLAIN };
-    let of = |character: char| {
-        let character = alike(character);
-        if let Some((.., width)) = SYMBOLS.iter().find(|(known, ..)| *known == character) {
+    let width_of = |character: char| {
+        let character = substitute(character);
+        if let Some((.., width)) = SYMBOLS.iter().find(|(candidate, ..)| *candidate == character) {
             return u64::from(*width);
         }
-        let place = (plain(character) as usize).checked_sub(32);
-        u64::from(place.and_then(|place| widths.get(place)).copied().unwrap_or(WIDEST))
+        let index = (strip_accent(character) as usize).checked_sub(32);
+        u64::from(index.and_then(|index| widths.get(index)).copied().unwrap_or(WIDEST))
     };
-    let thousandths: u64 = text.chars().map(of).sum();
+    let thousandths: u64 = text.chars().map(width_of).sum();
     u32::try_from(thousandths * u64::from(size) / 1_000).unwrap_or(u32::MAX)
 }
 
 /// Strips the accent from a letter. Some punctuation maps to an ASCII character of similar width.
-const fn plain(character: char) -> char {
+const fn strip_accent(character: char) -> char {
     match character {
         'À'..='Å' => 'A',
         'Ç' => 'C',
@@ -167,9 +167,9 @@ mod tests {
         for (character, byte) in
             [(' ', 32), ('~', 126), ('ñ', 0xf1), ('°', 0xb0), ('—', 151), ('₂', b'2'), ('⁹', b'9')]
         {
-            assert_eq!(encoded(character), Some(Encoded::Letter(byte)));
+            assert_eq!(encode_char(character), Some(Encoded::Letter(byte)));
         }
-        assert_eq!(encoded('≥'), Some(Encoded::Symbol(179)));
+        assert_eq!(encode_char('≥'), Some(Encoded::Symbol(179)));
         assert_eq!(text_width_um("≥₂", 1_000, true), 549 + 556);
         for character in ['\n', '\u{7f}', '\u{9f}', '病'] {
             assert!(!is_printable(character), "{character:?}");

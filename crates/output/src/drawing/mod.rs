@@ -22,18 +22,18 @@ const QUIET_MODULES: u32 = 4;
 /// A credential's QR code: its text in alphanumeric mode, with 15 % error correction to tolerate
 /// worn cards.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Picture {
+pub struct QrImage {
     /// Modules per side, excluding the quiet zone.
     modules: u32,
     dark: Vec<bool>,
 }
 
-impl Picture {
+impl QrImage {
     /// Encodes a credential as a QR code.
     ///
     /// # Errors
     /// Fails if the credential exceeds the maximum size.
-    pub fn of(credential: &SignedCredential) -> Result<Self, PictureError> {
+    pub fn encode(credential: &SignedCredential) -> Result<Self, PictureError> {
         let text = credential.to_text();
         let bytes = credential.as_bytes().len();
         if bytes > identity::limits::CREDENTIAL_BYTES_MAX {
@@ -96,8 +96,8 @@ impl Picture {
         let mut encoder = png::Encoder::new(&mut file, side, side);
         encoder.set_color(png::ColorType::Grayscale);
         encoder.set_depth(png::BitDepth::One);
-        let written = encoder.write_header().and_then(|mut w| w.write_image_data(&pixels));
-        written.expect("encoding a correctly sized PNG in memory cannot fail");
+        let result = encoder.write_header().and_then(|mut w| w.write_image_data(&pixels));
+        result.expect("encoding a correctly sized PNG in memory cannot fail");
         Ok(file)
     }
 

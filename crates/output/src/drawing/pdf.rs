@@ -41,13 +41,13 @@ pub fn pdf(drawings: &[Drawing]) -> Vec<u8> {
 
 /// Returns the content stream of a page. PDF's y axis points up from the bottom edge.
 fn content(drawing: &Drawing) -> pdf_writer::Buf {
-    let up = |from_top: u32| points(drawing.height_um() - from_top.min(drawing.height_um()));
+    let flip_y = |from_top: u32| points(drawing.height_um() - from_top.min(drawing.height_um()));
     let mut content = Content::new();
     content.set_line_width(0.3).set_stroke_gray(0.6);
     for shape in drawing.shapes() {
         match shape {
             Shape::Fill { x, y, width, height } => {
-                content.rect(points(*x), up(y + height), points(*width), points(*height));
+                content.rect(points(*x), flip_y(y + height), points(*width), points(*height));
             }
             Shape::Cut { .. } | Shape::Text { .. } => {}
         }
@@ -57,15 +57,15 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
         match shape {
             Shape::Fill { .. } => {}
             Shape::Cut { x, y, width, height } => {
-                content.rect(points(*x), up(y + height), points(*width), points(*height));
+                content.rect(points(*x), flip_y(y + height), points(*width), points(*height));
                 content.stroke();
             }
             Shape::Text { x, y, size, is_bold, text } => {
                 content.begin_text();
-                content.next_line(points(*x), up(*y));
+                content.next_line(points(*x), flip_y(*y));
                 for (is_symbol, bytes) in runs(text) {
-                    let letters = if *is_bold { BOLD } else { PLAIN };
-                    content.set_font(if is_symbol { SYMBOLS } else { letters }, points(*size));
+                    let text_font = if *is_bold { BOLD } else { PLAIN };
+                    content.set_font(if is_symbol { SYMBOLS } else { text_font }, points(*size));
                     content.show(Str(&bytes));
                 }
                 content.end_text();
@@ -79,7 +79,7 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
 fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
     let mut runs: Vec<(bool, Vec<u8>)> = Vec::new();
     for character in text.chars() {
-        let (is_symbol, byte) = match letters::encoded(character) {
+        let (is_symbol, byte) = match letters::encode_char(character) {
             Some(Encoded::Symbol(byte)) => (true, byte),
             Some(Encoded::Letter(byte)) => (false, byte),
             None => (false, b'?'),

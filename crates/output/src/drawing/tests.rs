@@ -3,7 +3,7 @@
 use super::*;
 use crate::drawing::error::SHEET_CARDS_MAX;
 use identity::Day;
-use identity::Fresh;
+use identity::RandomBytes;
 use identity::{Credential, Issuer};
 use ledger::model::PersonId;
 use std::num::NonZeroU128;
@@ -12,12 +12,12 @@ fn signed(generation: u16) -> SignedCredential {
     let day = |text| Day::parse(text).expect("valid test date");
     let person = PersonId(NonZeroU128::new(7 << 100).expect("nonzero ID"));
     let (issued, expires) = (day("2026-04-13"), day("2036-04-12"));
-    let issuer = Issuer::generate(&Fresh::new([1; 32]));
+    let issuer = Issuer::generate(&RandomBytes::new([1; 32]));
     issuer.issue(Credential { person, generation, issued, expires }).expect("dates are in order")
 }
 
 /// Decodes the only QR code in a square bitmap.
-fn scanned(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
+fn scan(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
     let light = |x, y| if is_dark(x, y) { 0 } else { 255 };
     let mut image = rqrr::PreparedImage::prepare_from_greyscale(side, side, light);
     let grids = image.detect_grids();
@@ -28,7 +28,7 @@ fn scanned(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
 #[test]
 fn png_qr_code_can_be_scanned() {
     let signed = signed(1);
-    let picture = Picture::of(&signed).expect("valid credential");
+    let picture = QrImage::encode(&signed).expect("valid credential");
     let file = picture.png(4).expect("valid module size");
     let mut reader =
         png::Decoder::new(std::io::Cursor::new(file)).read_info().expect("valid PNG header");
@@ -37,7 +37,7 @@ fn png_qr_code_can_be_scanned() {
     let side = info.width as usize;
     assert_eq!((info.width, info.height), (picture.side_modules() * 4, info.width));
     let is_dark = |x: usize, y: usize| pixels[y * info.line_size + x / 8] & (0x80 >> (x % 8)) == 0;
-    assert_eq!(scanned(side, is_dark), signed.to_text());
+    assert_eq!(scan(side, is_dark), signed.to_text());
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn card_has_id1_size_and_can_be_scanned() {
             }
         }
     }
-    assert_eq!(scanned(860, |x, y| dark[y * 860 + x]), signed.to_text());
+    assert_eq!(scan(860, |x, y| dark[y * 860 + x]), signed.to_text());
 }
 
 #[test]
@@ -105,11 +105,11 @@ fn sheet_is_letter_sized() {
 
 #[test]
 fn invalid_credential_or_scale_is_rejected() {
-    let none = SignedCredential::from(vec![7; 20]);
-    assert_eq!(card(&none), Err(PictureError::Malformed { bytes: 20 }));
+    let garbage = SignedCredential::from(vec![7; 20]);
+    assert_eq!(card(&garbage), Err(PictureError::Malformed { bytes: 20 }));
     let long = SignedCredential::from(vec![7; 5_000]);
-    assert_eq!(Picture::of(&long), Err(PictureError::Malformed { bytes: 5_000 }));
-    let picture = Picture::of(&signed(1)).expect("valid credential");
+    assert_eq!(QrImage::encode(&long), Err(PictureError::Malformed { bytes: 5_000 }));
+    let picture = QrImage::encode(&signed(1)).expect("valid credential");
     assert_eq!(picture.png(0), Err(PictureError::Pixels { module_pixels: 0 }));
     assert_eq!(picture.png(65), Err(PictureError::Pixels { module_pixels: 65 }));
 }

@@ -11,11 +11,11 @@ use serde_json::{Number, Value, json};
 pub enum Cell {
     /// An unknown or absent value.
     #[default]
-    Nothing,
+    Empty,
     /// Plain text.
     Text(String),
     /// A count, shown with thousands separators.
-    Whole(u64),
+    Count(u64),
     /// An identifier, such as a revision, shown without separators so that it can be pasted back.
     Number(u64),
     /// A decimal number, such as degrees, kilometres or milliseconds.
@@ -26,7 +26,7 @@ pub enum Cell {
         places: usize,
     },
     /// An enum value, with a code for programs and a label for people.
-    Word {
+    Label {
         /// The machine-readable code.
         code: &'static str,
         /// The label in each language.
@@ -38,7 +38,7 @@ pub enum Cell {
     /// the local time under the same key plus `_local`.
     Time {
         /// The timestamp in RFC 3339, for programs.
-        stamp: String,
+        timestamp: String,
         /// The local time in RFC 3339, with its UTC offset.
         local: String,
         /// The time zone's name.
@@ -64,22 +64,22 @@ impl Cell {
     /// Creates a text cell, or an empty cell if the text is empty.
     pub fn text(text: impl Into<String>) -> Self {
         let text = text.into();
-        if text.is_empty() { Self::Nothing } else { Self::Text(text) }
+        if text.is_empty() { Self::Empty } else { Self::Text(text) }
     }
 
     /// Returns the value as JSON.
     #[must_use]
     pub fn json(&self) -> Value {
         match self {
-            Self::Nothing => Value::Null,
+            Self::Empty => Value::Null,
             Self::Text(text) => json!(text),
-            Self::Whole(number) | Self::Number(number) => json!(number),
+            Self::Count(number) | Self::Number(number) => json!(number),
             Self::Decimal { value, .. } => {
                 Number::from_f64(*value).map_or(Value::Null, Value::Number)
             }
-            Self::Word { code, .. } => json!(code),
+            Self::Label { code, .. } => json!(code),
             Self::Flag(flag) => json!(flag),
-            Self::Time { stamp, .. } => json!(stamp),
+            Self::Time { timestamp, .. } => json!(timestamp),
             Self::Age { seconds } => json!(seconds),
             Self::Distance { metres } => json!(metres),
             Self::List(cells) => cells.iter().map(Self::json).collect(),
@@ -107,24 +107,24 @@ impl Cell {
     #[must_use]
     pub fn human(&self, language: Language) -> String {
         match self {
-            Self::Nothing => "–".to_owned(),
+            Self::Empty => "–".to_owned(),
             Self::Text(text) => text.clone(),
-            Self::Whole(number) => grouped(*number),
+            Self::Count(number) => with_separators(*number),
             Self::Number(number) => number.to_string(),
             Self::Decimal { value, places } => format!("{value:.places$}"),
-            Self::Word { names, .. } => names.into_language(language).to_owned(),
+            Self::Label { names, .. } => names.into_language(language).to_owned(),
             Self::Flag(flag) => {
                 let word = if *flag { t!("output-yes") } else { t!("output-no") };
                 word.into_language(language).to_owned()
             }
-            Self::Time { local, zone, .. } => shown(local, zone),
+            Self::Time { local, zone, .. } => format_local_time(local, zone),
             Self::Age { seconds } => age(*seconds),
             Self::Distance { metres: metres @ ..1_000 } => format!("{metres} m"),
             Self::Distance { metres } => format!("{}.{} km", metres / 1_000, metres % 1_000 / 100),
             Self::List(cells) => {
                 cells.iter().map(|cell| cell.human(language)).collect::<Vec<_>>().join(", ")
             }
-            Self::Records(rows) => grouped(rows.len() as u64),
+            Self::Records(rows) => with_separators(rows.len() as u64),
         }
     }
 
@@ -133,7 +133,7 @@ impl Cell {
     pub const fn is_number(&self) -> bool {
         matches!(
             self,
-            Self::Whole(_)
+            Self::Count(_)
                 | Self::Number(_)
                 | Self::Decimal { .. }
                 | Self::Age { .. }
@@ -143,11 +143,11 @@ impl Cell {
 }
 
 /// Formats a number with commas as thousands separators, as is usual in Mexico.
-fn grouped(number: u64) -> String {
+fn with_separators(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);
@@ -156,7 +156,7 @@ fn grouped(number: u64) -> String {
 }
 
 /// Formats `2026-11-22T08:30:00-06:00` as `2026-11-22 08:30:00 America/Mexico_City`.
-fn shown(local: &str, zone: &str) -> String {
+fn format_local_time(local: &str, zone: &str) -> String {
     let clock = local.get(..19).unwrap_or(local).replacen('T', " ", 1);
     format!("{clock} {zone}")
 }

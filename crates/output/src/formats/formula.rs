@@ -7,13 +7,13 @@ use std::borrow::Cow;
 
 /// Escapes text so that spreadsheets do not evaluate it as a formula.
 #[must_use]
-pub fn guarded(text: &str) -> Cow<'_, str> {
+pub fn escape_formula(text: &str) -> Cow<'_, str> {
     if is_formula(text) { Cow::Owned(format!("'{text}")) } else { Cow::Borrowed(text) }
 }
 
-/// Reverses [`guarded`]. Other text is returned unchanged.
+/// Reverses [`escape_formula`]. Other text is returned unchanged.
 #[must_use]
-pub fn unguarded(cell: &str) -> &str {
+pub fn unescape_formula(cell: &str) -> &str {
     cell.strip_prefix('\'').filter(|text| is_formula(text)).unwrap_or(cell)
 }
 
@@ -22,10 +22,10 @@ pub fn unguarded(cell: &str) -> &str {
 fn is_formula(text: &str) -> bool {
     let bare = text.trim_start_matches('\'');
     let is_number = || bare.parse::<f64>().is_ok_and(f64::is_finite);
-    let is_name = |name: &str| name.bytes().all(|one| one.is_ascii_lowercase() || one == b'-');
+    let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
     let is_option = || bare.strip_prefix("--").is_some_and(is_name);
-    let begins = bare.starts_with(['=', '+', '-', '@', '\t', '\r']);
-    bare.len() > 1 && begins && !is_number() && !is_option()
+    let has_formula_prefix = bare.starts_with(['=', '+', '-', '@', '\t', '\r']);
+    bare.len() > 1 && has_formula_prefix && !is_number() && !is_option()
 }
 
 #[cfg(test)]
@@ -47,8 +47,8 @@ mod tests {
             ("'20 de Noviembre'", "'20 de Noviembre'"),
             ("", ""),
         ] {
-            assert_eq!(guarded(text), cell);
-            assert_eq!(unguarded(cell), text);
+            assert_eq!(escape_formula(text), cell);
+            assert_eq!(unescape_formula(cell), text);
         }
     }
 }

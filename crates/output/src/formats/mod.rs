@@ -11,10 +11,10 @@ mod progress;
 mod sheet;
 
 pub use cell::Cell;
-pub use formula::{guarded, unguarded};
+pub use formula::{escape_formula, unescape_formula};
 pub use printer::{Column, Format, Printer, width};
 pub use progress::progress;
-pub use sheet::{Row, Rows, Sheet, joined};
+pub use sheet::{Row, Rows, TableSchema, concat_columns};
 
 #[cfg(test)]
 mod tests;

@@ -1,8 +1,8 @@
 //! Prints records in the requested format.
 
 use super::cell::Cell;
-use super::formula::guarded;
-use super::sheet::{Row, Rows, Sheet};
+use super::formula::escape_formula;
+use super::sheet::{Row, Rows, TableSchema};
 use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
 use i18n::Language;
 use i18n::Message;
@@ -70,7 +70,7 @@ impl<W: Write> Printer<W> {
     /// Sets the maximum line width. A wider table is printed vertically, record by record. `None`
     /// means no limit.
     #[must_use]
-    pub fn within(self, width: Option<u16>) -> Self {
+    pub fn with_max_width(self, width: Option<u16>) -> Self {
         Self { width: width.map_or(usize::MAX, usize::from), ..self }
     }
 
@@ -78,7 +78,7 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn records<T>(&mut self, sheet: &Sheet<T>, rows: &[Row<T>]) -> io::Result<()> {
+    pub fn records<T>(&mut self, sheet: &TableSchema<T>, rows: &[Row<T>]) -> io::Result<()> {
         self.rows(&sheet.with(rows.iter().cloned()))
     }
 
@@ -94,11 +94,11 @@ impl<W: Write> Printer<W> {
                 if rows.is_empty() || table.lines().all(|line| line.chars().count() <= self.width) {
                     return writeln!(self.out, "{table}");
                 }
-                for (at, row) in rows.iter().enumerate() {
-                    if at > 0 {
+                for (index, row) in rows.iter().enumerate() {
+                    if index > 0 {
                         writeln!(self.out)?;
                     }
-                    self.downwards(columns, row)?;
+                    self.print_vertically(columns, row)?;
                 }
                 Ok(())
             }
@@ -119,10 +119,10 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn thing<T>(&mut self, sheet: &Sheet<T>, row: &Row<T>) -> io::Result<()> {
+    pub fn print_record<T>(&mut self, sheet: &TableSchema<T>, row: &Row<T>) -> io::Result<()> {
         let columns = sheet.columns();
         match self.format {
-            Format::Table => self.downwards(columns, row),
+            Format::Table => self.print_vertically(columns, row),
             Format::Json => {
                 serde_json::to_writer_pretty(&mut self.out, &Record(columns, row))?;
                 writeln!(self.out)
@@ -132,11 +132,11 @@ impl<W: Write> Printer<W> {
     }
 
     /// Prints a record's values one per line, skipping empty ones.
-    fn downwards(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
+    fn print_vertically(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
         let title = |column: &Column| column.titles.into_language(self.language);
         let width = columns.iter().map(|c| title(c).chars().count()).max().unwrap_or(0);
-        let known = columns.iter().zip(row).filter(|(_, cell)| **cell != Cell::Nothing);
-        for (column, cell) in known {
+        let non_empty = columns.iter().zip(row).filter(|(_, cell)| **cell != Cell::Empty);
+        for (column, cell) in non_empty {
             let (title, value) = (title(column), cell.human(self.language));
             writeln!(self.out, "{title:width$}  {value}")?;
         }
@@ -147,15 +147,18 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn header<T>(&mut self, sheet: &Sheet<T>) -> io::Result<()> {
+    pub fn header<T>(&mut self, sheet: &TableSchema<T>) -> io::Result<()> {
         self.keys(sheet.columns())
     }
 
     fn keys(&mut self, columns: &[Column]) -> io::Result<()> {
         match self.format {
             Format::Csv => {
-                let own = columns.iter().map(|column| column.key.to_owned());
-                csv_line(&mut self.out, own.chain(times(columns).map(|(_, column)| local(column))))
+                let fields = columns.iter().map(|column| column.key.to_owned());
+                csv_line(
+                    &mut self.out,
+                    fields.chain(time_columns(columns).map(|(_, column)| local_key(column))),
+                )
             }
             Format::Table | Format::Json | Format::Ndjson => Ok(()),
         }
@@ -165,23 +168,27 @@ impl<W: Write> Printer<W> {
     ///
     /// # Errors
     /// Returns any error from the writer.
-    pub fn line<T>(&mut self, sheet: &Sheet<T>, row: &Row<T>) -> io::Result<()> {
+    pub fn line<T>(&mut self, sheet: &TableSchema<T>, row: &Row<T>) -> io::Result<()> {
         self.row(sheet.columns(), row)
     }
 
     fn row(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
         match self.format {
             Format::Csv => {
-                let there = times(columns).map(|(at, _)| clock(&row[at]).unwrap_or_default());
-                csv_line(&mut self.out, row.iter().map(in_csv).chain(there.map(str::to_owned)))?;
+                let local_times = time_columns(columns)
+                    .map(|(index, _)| local_time(&row[index]).unwrap_or_default());
+                csv_line(
+                    &mut self.out,
+                    row.iter().map(csv_field).chain(local_times.map(str::to_owned)),
+                )?;
             }
             Format::Json | Format::Ndjson => {
                 serde_json::to_writer(&mut self.out, &Record(columns, row))?;
                 writeln!(self.out)?;
             }
             Format::Table => {
-                let said = row.iter().filter(|cell| **cell != Cell::Nothing);
-                let texts: Vec<String> = said.map(|cell| cell.human(self.language)).collect();
+                let non_empty = row.iter().filter(|cell| **cell != Cell::Empty);
+                let texts: Vec<String> = non_empty.map(|cell| cell.human(self.language)).collect();
                 writeln!(self.out, "{}", texts.join("  "))?;
             }
         }
@@ -191,19 +198,22 @@ impl<W: Write> Printer<W> {
     /// Builds a table, omitting columns that are empty in every row.
     fn table(&self, rows: &Rows) -> Table {
         let columns = rows.columns();
-        let says = |at: &usize| rows.is_empty() || rows.iter().any(|row| row[*at] != Cell::Nothing);
-        let shown: Vec<usize> = (0..columns.len()).filter(says).collect();
+        let has_values =
+            |index: &usize| rows.is_empty() || rows.iter().any(|row| row[*index] != Cell::Empty);
+        let shown: Vec<usize> = (0..columns.len()).filter(has_values).collect();
         let mut table = Table::new();
         table.load_style(presets::NOTHING).set_content_arrangement(ContentArrangement::Disabled);
         table.set_header(
-            shown.iter().map(|at| columns[*at].titles.into_language(self.language).to_uppercase()),
+            shown
+                .iter()
+                .map(|index| columns[*index].titles.into_language(self.language).to_uppercase()),
         );
         for row in rows.iter() {
-            table.add_row(shown.iter().map(|at| {
-                let cell = &row[*at];
-                let side =
+            table.add_row(shown.iter().map(|index| {
+                let cell = &row[*index];
+                let alignment =
                     if cell.is_number() { CellAlignment::Right } else { CellAlignment::Left };
-                comfy_table::Cell::new(cell.human(self.language)).set_alignment(side)
+                comfy_table::Cell::new(cell.human(self.language)).set_alignment(alignment)
             }));
         }
         for column in table.column_iter_mut() {
@@ -228,22 +238,25 @@ pub(super) fn record<'a>(
     columns: &'a [Column],
     row: &'a [Cell],
 ) -> impl Iterator<Item = (String, Value)> + 'a {
-    let own = columns.iter().zip(row).map(|(column, cell)| (column.key.to_owned(), cell.json()));
-    own.chain(times(columns).map(|(at, column)| (local(column), clock(&row[at]).into())))
+    let fields = columns.iter().zip(row).map(|(column, cell)| (column.key.to_owned(), cell.json()));
+    fields.chain(
+        time_columns(columns)
+            .map(|(index, column)| (local_key(column), local_time(&row[index]).into())),
+    )
 }
 
 /// Returns the time columns with their indexes.
-fn times(columns: &[Column]) -> impl Iterator<Item = (usize, &Column)> {
+fn time_columns(columns: &[Column]) -> impl Iterator<Item = (usize, &Column)> {
     columns.iter().enumerate().filter(|(_, column)| column.is_time())
 }
 
 /// Returns the key of a time column's local time.
-fn local(column: &Column) -> String {
+fn local_key(column: &Column) -> String {
     format!("{}_local", column.key)
 }
 
 /// Returns a cell's local time, or `None` if it is not a time.
-fn clock(cell: &Cell) -> Option<&str> {
+fn local_time(cell: &Cell) -> Option<&str> {
     match cell {
         Cell::Time { local, .. } => Some(local),
         _ => None,
@@ -251,9 +264,9 @@ fn clock(cell: &Cell) -> Option<&str> {
 }
 
 /// Formats a cell as a CSV field, escaping user text that looks like a formula.
-fn in_csv(cell: &Cell) -> String {
+fn csv_field(cell: &Cell) -> String {
     match cell {
-        Cell::Text(_) | Cell::List(_) => guarded(&cell.field()).into_owned(),
+        Cell::Text(_) | Cell::List(_) => escape_formula(&cell.field()).into_owned(),
         _ => cell.field(),
     }
 }

@@ -1,7 +1,7 @@
 //! Table definitions that pair each column with its cell, so that headers and values cannot get out
 //! of step.
 //!
-//! [`sheet!`] is the only way to create a [`Sheet`] and its [`Row`]s. The type parameter ties them
+//! [`sheet!`] is the only way to create a [`TableSchema`] and its [`Row`]s. The type parameter ties them
 //! together.
 
 use super::cell::Cell;
@@ -11,7 +11,7 @@ use std::ops::Deref;
 
 /// The columns of one table.
 #[derive(Debug)]
-pub struct Sheet<T: 'static> {
+pub struct TableSchema<T: 'static> {
     columns: &'static [Column],
     table: PhantomData<fn(T)>,
 }
@@ -30,7 +30,7 @@ pub struct Rows {
     rows: Vec<Vec<Cell>>,
 }
 
-impl<T> Sheet<T> {
+impl<T> TableSchema<T> {
     /// Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
@@ -52,7 +52,7 @@ impl<T> Sheet<T> {
 
     /// Returns a row's cells, or empty cells if the row is `None`.
     pub fn cells(&self, row: impl Into<Option<Row<T>>>) -> Vec<Cell> {
-        row.into().map_or_else(|| vec![Cell::Nothing; self.columns.len()], |row| row.cells)
+        row.into().map_or_else(|| vec![Cell::Empty; self.columns.len()], |row| row.cells)
     }
 }
 
@@ -66,10 +66,10 @@ impl<T> Row<T> {
 
     /// Clears the cells of the columns with these keys.
     #[must_use]
-    pub fn without(mut self, sheet: &Sheet<T>, keys: &[&str]) -> Self {
+    pub fn without(mut self, sheet: &TableSchema<T>, keys: &[&str]) -> Self {
         for (cell, column) in self.cells.iter_mut().zip(sheet.columns) {
             if keys.contains(&column.key) {
-                *cell = Cell::Nothing;
+                *cell = Cell::Empty;
             }
         }
         self
@@ -131,10 +131,10 @@ macro_rules! sheet {
         $visible enum $COLUMNS {}
 
         $(#[$about])*
-        $visible const $COLUMNS: $crate::Sheet<$COLUMNS> = {
+        $visible const $COLUMNS: $crate::TableSchema<$COLUMNS> = {
             const COLUMNS: [$crate::Column; [$($key),*].len()] =
                 [$($crate::Column::new($key, $title)),*];
-            $crate::Sheet::of(&COLUMNS)
+            $crate::TableSchema::of(&COLUMNS)
         };
 
         $(#[$about])*
@@ -153,10 +153,10 @@ macro_rules! sheet {
         $visible enum $COLUMNS {}
 
         $(#[$about])*
-        $visible const $COLUMNS: $crate::Sheet<$COLUMNS> = {
+        $visible const $COLUMNS: $crate::TableSchema<$COLUMNS> = {
             const COLUMNS: [$crate::Column; 0 $(+ $PART.columns().len())*] =
-                $crate::joined(&[$($PART.columns()),*]);
-            $crate::Sheet::of(&COLUMNS)
+                $crate::concat_columns(&[$($PART.columns()),*]);
+            $crate::TableSchema::of(&COLUMNS)
         };
 
         $(#[$about])*
@@ -169,14 +169,14 @@ macro_rules! sheet {
 
 /// Concatenates the columns of several tables.
 #[must_use]
-pub const fn joined<const N: usize>(parts: &[&[Column]]) -> [Column; N] {
+pub const fn concat_columns<const N: usize>(parts: &[&[Column]]) -> [Column; N] {
     let mut all = [parts[0][0]; N];
-    let (mut part, mut at) = (0, 0);
+    let (mut part, mut index) = (0, 0);
     while part < parts.len() {
         let mut column = 0;
         while column < parts[part].len() {
-            all[at] = parts[part][column];
-            (column, at) = (column + 1, at + 1);
+            all[index] = parts[part][column];
+            (column, index) = (column + 1, index + 1);
         }
         part += 1;
     }

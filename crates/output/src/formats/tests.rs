@@ -5,14 +5,14 @@ use crate::sheet;
 use i18n::Language;
 use i18n::t;
 
-const OPEN: Cell = Cell::Word { code: "open", names: t!("word-service-status-open") };
+const OPEN: Cell = Cell::Label { code: "open", names: t!("word-service-status-open") };
 
 sheet! {
     /// A ward.
     WARD ward(name: &str, free: u64, metres: u64, seconds: u64, start: Cell) {
         "clues" t!("column-facility-clues") => Cell::text(name);
         "status" t!("column-commitment-status") => OPEN;
-        "free" t!("column-event-available") => Cell::Whole(free);
+        "free" t!("column-event-available") => Cell::Count(free);
         "distance_metres" t!("column-remedy-distance-metres") => Cell::Distance { metres };
         "last_heard_seconds" t!("column-counts-last-heard-seconds") => Cell::Age { seconds };
         "start_time" t!("column-connection-start-times") => start;
@@ -29,13 +29,13 @@ sheet! {
 
 fn rows() -> Vec<Row<WARD>> {
     let start = Cell::Time {
-        stamp: "2026-11-22T14:30:00Z".to_owned(),
+        timestamp: "2026-11-22T14:30:00Z".to_owned(),
         local: "2026-11-22T08:30:00-06:00".to_owned(),
         zone: "America/Mexico_City",
     };
     vec![
         ward("OCIMB000123", 12_345, 950, 47 * 60, start),
-        ward("Hospital \"El Sol\", piso 2", 0, 12_345, 30, Cell::Nothing),
+        ward("Hospital \"El Sol\", piso 2", 0, 12_345, 30, Cell::Empty),
     ]
 }
 
@@ -69,22 +69,22 @@ fn single_record_is_printed_vertically() {
     let mut out = Vec::new();
     let row = rows().remove(0);
     Printer::new(&mut out, Format::Table, Language::Es)
-        .thing(&WARD, &row)
+        .print_record(&WARD, &row)
         .expect("writing to memory cannot fail");
     insta::assert_snapshot!(String::from_utf8_lossy(&out));
 }
 
 #[test]
 fn table_wider_than_terminal_is_printed_vertically() {
-    let told = |width| {
+    let render = |width| {
         let mut out = Vec::new();
-        let rows = [pair("A", Cell::Whole(1)), pair("B", Cell::Whole(2))];
-        let mut printer = Printer::new(&mut out, Format::Table, Language::En).within(width);
+        let rows = [pair("A", Cell::Count(1)), pair("B", Cell::Count(2))];
+        let mut printer = Printer::new(&mut out, Format::Table, Language::En).with_max_width(width);
         printer.records(&PAIR, &rows).expect("writing to memory cannot fail");
         String::from_utf8(out).expect("the printer writes UTF-8")
     };
-    assert_eq!(told(Some(80)), told(None));
-    assert_eq!(told(Some(9)), "name   A\nstate  1\n\nname   B\nstate  2\n");
+    assert_eq!(render(Some(80)), render(None));
+    assert_eq!(render(Some(9)), "name   A\nstate  1\n\nname   B\nstate  2\n");
 }
 
 #[test]

@@ -11,39 +11,39 @@ use wire::v1::event::Happening;
 
 sheet! {
     /// A signed head and whether its signature is valid, or the error in fetching it.
-    pub HEAD head(address: &str, answer: Result<(&v1::SignedHead, bool), &str>) {
-        let told = |of: fn(&v1::SignedHead) -> Cell| {
-            answer.map_or(Cell::Nothing, |(head, _)| of(head))
+    pub HEAD head(address: &str, response: Result<(&v1::SignedHead, bool), &str>) {
+        let values = |extract: fn(&v1::SignedHead) -> Cell| {
+            response.map_or(Cell::Empty, |(head, _)| extract(head))
         };
         "address" t!("column-head-address") => Cell::text(address);
-        "node" t!("column-head-node") => told(|head| Cell::Number(head.node_id));
+        "node" t!("column-head-node") => values(|head| Cell::Number(head.node_id));
         "jurisdiction" t!("column-head-jurisdiction") =>
-            told(|head| Cell::text(&head.jurisdiction));
-        "revision" t!("column-head-revision") => told(|head| Cell::Number(head.revision));
-        "batches" t!("column-head-batches") => told(|head| Cell::Whole(head.batch_count));
-        "events" t!("column-head-events") => told(|head| Cell::Whole(head.event_count));
-        "root" t!("column-head-root") => told(|head| Cell::text(hexadecimal(&head.root)));
-        "key" t!("column-head-key") => told(|head| Cell::text(hexadecimal(&head.public_key)));
+            values(|head| Cell::text(&head.jurisdiction));
+        "revision" t!("column-head-revision") => values(|head| Cell::Number(head.revision));
+        "batches" t!("column-head-batches") => values(|head| Cell::Count(head.batch_count));
+        "events" t!("column-head-events") => values(|head| Cell::Count(head.event_count));
+        "root" t!("column-head-root") => values(|head| Cell::text(hexadecimal(&head.root)));
+        "key" t!("column-head-key") => values(|head| Cell::text(hexadecimal(&head.public_key)));
         "signed" t!("column-head-signed") =>
-            answer.map_or(Cell::Nothing, |(_, holds)| Cell::Flag(holds));
-        "problem" t!("column-head-problem") => answer.map_or_else(Cell::text, |_| Cell::Nothing);
+            response.map_or(Cell::Empty, |(_, is_valid)| Cell::Flag(is_valid));
+        "problem" t!("column-head-problem") => response.map_or_else(Cell::text, |_| Cell::Empty);
     }
 }
 
 sheet! {
     /// A proof and whether it is valid.
-    pub PROOF proof(proof: &v1::ProveResponse, holds: bool) {
+    pub PROOF proof(proof: &v1::ProveResponse, is_valid: bool) {
         let head = proof.head.clone().unwrap_or_default();
         let hashes = proof.inclusion.len() + proof.consistency.len();
         "first" t!("column-proof-first") => Cell::Number(proof.first);
         "last" t!("column-proof-last") => Cell::Number(proof.last);
         "leaf" t!("column-proof-leaf") => Cell::Number(proof.leaf);
-        "batches" t!("column-proof-batches") => Cell::Whole(head.batch_count);
-        "bytes" t!("column-proof-bytes") => Cell::Whole(32 * hashes as u64);
+        "batches" t!("column-proof-batches") => Cell::Count(head.batch_count);
+        "bytes" t!("column-proof-bytes") => Cell::Count(32 * hashes as u64);
         "head_revision" t!("column-proof-head-revision") => Cell::Number(head.revision);
         "root" t!("column-proof-root") => Cell::text(hexadecimal(&head.root));
         "key" t!("column-proof-key") => Cell::text(hexadecimal(&head.public_key));
-        "holds" t!("column-proof-holds") => Cell::Flag(holds);
+        "holds" t!("column-proof-holds") => Cell::Flag(is_valid);
     }
 }
 
@@ -58,8 +58,8 @@ sheet! {
         "to" t!("column-export-to") => Cell::text(header.to.as_str());
         "first" t!("column-export-first") => Cell::Number(header.base.revision + 1);
         "last" t!("column-export-last") => Cell::Number(header.last);
-        "batches" t!("column-export-batches") => Cell::Whole(report.batches);
-        "events" t!("column-export-events") => Cell::Whole(report.events);
+        "batches" t!("column-export-batches") => Cell::Count(report.batches);
+        "events" t!("column-export-events") => Cell::Count(report.events);
         "root" t!("column-export-root") => Cell::text(hexadecimal(&report.head.head.root));
         "key" t!("column-export-key") => Cell::text(hexadecimal(&header.key));
     }
@@ -67,8 +67,8 @@ sheet! {
 
 sheet! {
     /// One access to or decision about a person.
-    pub SEEN seen(event: &v1::Event) {
-        let told = events::told(event.happening.as_ref());
+    pub ACCESS access(event: &v1::Event) {
+        let values = events::event_cells(event.happening.as_ref());
         let author = event.author.as_ref();
         let (basis, purposes) = match &event.happening {
             Some(Happening::Commitment(change)) => (change.basis.as_ref(), None),
@@ -78,22 +78,22 @@ sheet! {
         };
         "revision" t!("column-seen-revision") => Cell::Number(event.revision);
         "time" t!("column-seen-time") => times::moment(event.time.as_ref(), &event.time_zone);
-        "role" t!("column-seen-role") => author.map_or(Cell::Nothing, |author| {
+        "role" t!("column-seen-role") => author.map_or(Cell::Empty, |author| {
             Cell::text(author.role().as_str_name().trim_start_matches("ROLE_").to_ascii_lowercase())
         });
         "author" t!("column-seen-author") =>
-            author.map_or(Cell::Nothing, |author| Cell::Number(author.principal));
-        "kind" t!("column-seen-kind") => told.kind;
+            author.map_or(Cell::Empty, |author| Cell::Number(author.principal));
+        "kind" t!("column-seen-kind") => values.kind;
         "facility" t!("column-seen-facility") => Cell::text(code(&event.facility));
-        "name" t!("column-seen-name") => told.name;
+        "name" t!("column-seen-name") => values.name;
         "purposes" t!("column-seen-purposes") =>
-            purposes.map_or(Cell::Nothing, |purposes| permissions::purposes(purposes));
-        "basis" t!("column-seen-basis") => basis.map_or(Cell::Nothing, |basis| {
+            purposes.map_or(Cell::Empty, |purposes| permissions::purposes(purposes));
+        "basis" t!("column-seen-basis") => basis.map_or(Cell::Empty, |basis| {
             let kind = basis.kind().as_str_name().trim_start_matches("BASIS_KIND_");
             Cell::text(format!("{}:{}", kind.to_ascii_lowercase(), basis.reference))
         });
         "policy" t!("column-seen-policy") =>
-            event.policy_version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
+            event.policy_version.map_or(Cell::Empty, |version| Cell::Number(version.into()));
         "works_at" t!("column-seen-works-at") => Cell::text(code(&event.author_facility));
     }
 }
@@ -124,15 +124,15 @@ mod tests {
             policy_version: Some(1),
         };
         let row = |event: &v1::Event| -> Vec<serde_json::Value> {
-            seen(event).iter().map(Cell::json).collect()
+            access(event).iter().map(Cell::json).collect()
         };
-        let told = row(&shown("IMB", Some(basis)));
+        let values = row(&shown("IMB", Some(basis)));
         let expected = [json!("institutions/IMB"), json!(["referral-documents"])];
-        assert_eq!((&told[2], &told[6..8]), (&json!("desk"), &expected[..]));
-        assert_eq!(told[8], json!("consent:7"));
-        assert_eq!(told[10], json!("OCIMB000011"), "the author's facility");
+        assert_eq!((&values[2], &values[6..8]), (&json!("desk"), &expected[..]));
+        assert_eq!(values[8], json!("consent:7"));
+        assert_eq!(values[10], json!("OCIMB000011"), "the author's facility");
         // Registry staff access data without an institution or a legal basis.
-        let told = row(&shown("", None));
-        assert_eq!((&told[6], &told[8]), (&json!(null), &json!(null)));
+        let values = row(&shown("", None));
+        assert_eq!((&values[6], &values[8]), (&json!(null), &json!(null)));
     }
 }

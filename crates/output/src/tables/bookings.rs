@@ -1,6 +1,6 @@
 //! Tables for holds and bookings.
 
-use super::schedules::{given, modality, practitioner};
+use super::schedules::{modality, optional_label, practitioner};
 use super::{times, words};
 use crate::formats::{Cell, Row};
 use crate::sheet;
@@ -11,39 +11,39 @@ use wire::v1;
 
 sheet! {
     /// A granted place, with times in its facility's time zone.
-    pub GRANT grant(granted: &v1::Grant, answer: &v1::GrantResponse, zone: &str) {
+    pub GRANT grant(granted: &v1::Grant, response: &v1::GrantResponse, zone: &str) {
         "name" t!("column-grant-name") => Cell::text(&granted.name);
         "id" t!("column-grant-id") => Cell::Number(granted.id);
-        "fencing" t!("column-grant-fencing") => Cell::Number(answer.fencing);
+        "fencing" t!("column-grant-fencing") => Cell::Number(response.fencing);
         "place" t!("column-grant-place") => Cell::text(&granted.place);
         "expire_time" t!("column-grant-expire-time") =>
-            times::time(answer.expire_time.as_ref(), zone);
-        "revision" t!("column-grant-revision") => Cell::Number(answer.revision);
-        "in_the_way" t!("column-grant-in-the-way") => named(&answer.in_the_way);
+            times::time(response.expire_time.as_ref(), zone);
+        "revision" t!("column-grant-revision") => Cell::Number(response.revision);
+        "in_the_way" t!("column-grant-in-the-way") => name_list(&response.in_the_way);
     }
 }
 
 sheet! {
     /// A hold that became a booking.
-    pub CONFIRMED confirmed(name: &str, answer: &v1::ChangeResponse) {
+    pub CONFIRMED confirmed(name: &str, response: &v1::ChangeResponse) {
         "name" t!("column-confirmed-name") => Cell::text(name);
-        "revision" t!("column-confirmed-revision") => Cell::Number(answer.revision);
-        "in_the_way" t!("column-confirmed-in-the-way") => named(&answer.in_the_way);
+        "revision" t!("column-confirmed-revision") => Cell::Number(response.revision);
+        "in_the_way" t!("column-confirmed-in-the-way") => name_list(&response.in_the_way);
     }
 }
 
 /// Returns a list of resource names, or an empty cell if there are none.
-pub(super) fn named(names: &[String]) -> Cell {
+pub(super) fn name_list(names: &[String]) -> Cell {
     match names {
-        [] => Cell::Nothing,
+        [] => Cell::Empty,
         names => Cell::List(names.iter().map(Cell::text).collect()),
     }
 }
 
 sheet! {
     /// A hold or booking, with times in its facility's time zone.
-    pub COMMITMENT row(commitment: &v1::Commitment, told: fn(Option<&Timestamp>, &str) -> Cell) {
-        let time = |time: &Option<Timestamp>| told(time.as_ref(), &commitment.time_zone);
+    pub COMMITMENT row(commitment: &v1::Commitment, format_time: fn(Option<&Timestamp>, &str) -> Cell) {
+        let time = |time: &Option<Timestamp>| format_time(time.as_ref(), &commitment.time_zone);
         "name" t!("column-commitment-name") => Cell::text(&commitment.name);
         "status" t!("column-commitment-status") => words::commitment_status(commitment.status);
         "place" t!("column-commitment-place") => Cell::text(&commitment.place);
@@ -60,17 +60,17 @@ sheet! {
         "dispute_reason" t!("column-commitment-dispute-reason") =>
             Cell::text(&commitment.dispute_reason);
         "fencing" t!("column-commitment-fencing") =>
-            if commitment.fencing == 0 { Cell::Nothing } else { Cell::Number(commitment.fencing) };
+            if commitment.fencing == 0 { Cell::Empty } else { Cell::Number(commitment.fencing) };
         "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
         // The command that records the patient's decision, which only the patient can make.
         "decide_with" t!("column-commitment-decide-with") =>
-            commitment.undecided_time.as_ref().map_or(Cell::Nothing, |_| {
+            commitment.undecided_time.as_ref().map_or(Cell::Empty, |_| {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
             });
         "stranded" t!("column-commitment-stranded") => Cell::Flag(commitment.stranded);
         "attending_time" t!("column-commitment-attending-time") =>
             time(&commitment.attending_time);
-        "modality" t!("column-commitment-modality") => given(modality, commitment.modality);
+        "modality" t!("column-commitment-modality") => optional_label(modality, commitment.modality);
         "practitioner" t!("column-commitment-practitioner") =>
             practitioner(commitment.practitioner);
         "series" t!("column-commitment-series") => Cell::text(&commitment.series);
@@ -81,20 +81,20 @@ sheet! {
 
 sheet! {
     /// A stranded booking and its best alternative, with times in the facility's time zone.
-    pub STRANDED stranded(one: &v1::StrandedBooking) {
-        let booking = one.booking.clone().unwrap_or_default();
-        let next = one.places.first();
+    pub STRANDED stranded(entry: &v1::StrandedBooking) {
+        let booking = entry.booking.clone().unwrap_or_default();
+        let next = entry.places.first();
         let time = |time: Option<&Timestamp>| times::time(time, &booking.time_zone);
         "name" t!("column-stranded-name") => Cell::text(&booking.name);
         "slot_start_time" t!("column-stranded-slot-start-time") =>
             time(booking.slot_start_time.as_ref());
         "person" t!("column-stranded-person") => person(&booking.person);
         "next_place" t!("column-stranded-next-place") =>
-            next.map_or(Cell::Nothing, |slot| Cell::text(&slot.name));
+            next.map_or(Cell::Empty, |slot| Cell::text(&slot.name));
         "next_start_time" t!("column-stranded-next-start-time") =>
-            next.map_or(Cell::Nothing, |at| times::time(at.start_time.as_ref(), &at.time_zone));
+            next.map_or(Cell::Empty, |slot| times::time(slot.start_time.as_ref(), &slot.time_zone));
         "other_places" t!("column-stranded-other-places") => Cell::Text(
-            one.places.iter().skip(1).map(|slot| &*slot.name).collect::<Vec<_>>().join(" "));
+            entry.places.iter().skip(1).map(|slot| &*slot.name).collect::<Vec<_>>().join(" "));
     }
 }
 
@@ -106,11 +106,11 @@ pub fn commitment(commitment: &v1::Commitment) -> Row<COMMITMENT> {
 
 /// Returns the row of a hold or booking in a table that spans facilities.
 #[must_use]
-pub fn commitment_among(commitment: &v1::Commitment) -> Row<COMMITMENT> {
+pub fn commitment_across_facilities(commitment: &v1::Commitment) -> Row<COMMITMENT> {
     row(commitment, times::moment)
 }
 
 /// Formats a person ID, which is random and meaningless outside cupo.
 pub(super) fn person(bytes: &[u8]) -> Cell {
-    Uuid::from_slice(bytes).map_or(Cell::Nothing, |id| Cell::Text(id.to_string()))
+    Uuid::from_slice(bytes).map_or(Cell::Empty, |id| Cell::Text(id.to_string()))
 }

@@ -12,20 +12,20 @@ sheet! {
     /// An event in the time zone of a single facility or, if `zone` is empty, in a table that spans
     /// facilities.
     pub EVENT event(event: &v1::Event, zone: &str) {
-        let told = told(event.happening.as_ref());
+        let event_cells = event_cells(event.happening.as_ref());
         "revision" t!("column-event-revision") => Cell::Number(event.revision);
         "time" t!("column-event-time") => match zone {
             "" => times::moment(event.time.as_ref(), &event.time_zone),
             zone => times::time(event.time.as_ref(), zone),
         };
-        "kind" t!("column-event-kind") => told.kind;
+        "kind" t!("column-event-kind") => event_cells.kind;
         "facility" t!("column-event-facility") => Cell::text(code(&event.facility));
-        "name" t!("column-event-name") => told.name;
-        "status" t!("column-event-status") => told.status;
-        "place" t!("column-event-place") => told.place;
-        "available" t!("column-event-available") => told.available;
-        "person" t!("column-event-person") => told.person;
-        "reason" t!("column-event-reason") => told.reason;
+        "name" t!("column-event-name") => event_cells.name;
+        "status" t!("column-event-status") => event_cells.status;
+        "place" t!("column-event-place") => event_cells.place;
+        "available" t!("column-event-available") => event_cells.available;
+        "person" t!("column-event-person") => event_cells.person;
+        "reason" t!("column-event-reason") => event_cells.reason;
         "author" t!("column-event-author") => permissions::author(event.author.as_ref());
         "works_at" t!("column-event-works-at") => Cell::text(code(&event.author_facility));
     }
@@ -33,14 +33,14 @@ sheet! {
 
 /// Returns the labels of an event's kind and resulting status.
 #[must_use]
-pub fn happened(event: &v1::Event) -> [Cell; 2] {
-    let Told { kind, status, .. } = told(event.happening.as_ref());
+pub fn kind_and_status(event: &v1::Event) -> [Cell; 2] {
+    let EventCells { kind, status, .. } = event_cells(event.happening.as_ref());
     [kind, status]
 }
 
 /// The table cells common to all kinds of event.
 #[derive(Default)]
-pub(super) struct Told {
+pub(super) struct EventCells {
     pub kind: Cell,
     pub name: Cell,
     status: Cell,
@@ -50,37 +50,37 @@ pub(super) struct Told {
     reason: Cell,
 }
 
-pub(super) fn told(happening: Option<&Happening>) -> Told {
-    match happening {
-        None => Told::default(),
-        Some(Happening::Catalogue(change)) => Told {
+pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
+    match event_kind {
+        None => EventCells::default(),
+        Some(Happening::Catalogue(change)) => EventCells {
             kind: words::catalogue_change(change.kind),
             name: Cell::text(&change.name),
-            ..Told::default()
+            ..EventCells::default()
         },
-        Some(Happening::Capacity(change)) => Told {
+        Some(Happening::Capacity(change)) => EventCells {
             kind: words::capacity_change(change.kind),
             name: Cell::text(&change.service),
-            available: Cell::Whole(change.available.into()),
-            ..Told::default()
+            available: Cell::Count(change.available.into()),
+            ..EventCells::default()
         },
-        Some(Happening::Cluster(change)) => Told {
+        Some(Happening::Cluster(change)) => EventCells {
             kind: cluster_words::cluster_change(change.kind),
             name: Cell::text(match (change.level, &change.logins_of) {
                 _ if !change.name.is_empty() => change.name.clone(),
-                (_, Some(of)) => format!("principals/{}", of.principal),
+                (_, Some(author)) => format!("principals/{}", author.principal),
                 (0, None) => format!("revisions/{}-{}", change.first, change.last),
                 (level, None) => format!("levels/{level}"),
             }),
-            ..Told::default()
+            ..EventCells::default()
         },
-        Some(Happening::Agenda(change)) => Told {
+        Some(Happening::Agenda(change)) => EventCells {
             kind: super::schedules::agenda_change(change.kind),
             person: bookings::person(&change.person),
             name: Cell::text(&change.service),
-            ..Told::default()
+            ..EventCells::default()
         },
-        Some(Happening::Commitment(change)) => Told {
+        Some(Happening::Commitment(change)) => EventCells {
             kind: words::commitment_change(change.kind),
             name: Cell::text(&change.name),
             status: words::commitment_status(change.status),
@@ -88,28 +88,28 @@ pub(super) fn told(happening: Option<&Happening>) -> Told {
             person: bookings::person(&change.person),
             // No event has both fields set.
             reason: Cell::text(format!("{}{}", change.reason, change.transferred_to)),
-            ..Told::default()
+            ..EventCells::default()
         },
-        Some(Happening::Person(change)) => Told {
+        Some(Happening::Person(change)) => EventCells {
             kind: words::person_change(change.kind),
             name: Cell::text(subject(change)),
             person: bookings::person(&change.person),
-            ..Told::default()
+            ..EventCells::default()
         },
         Some(Happening::Referral(change)) => {
             let offer = change.offer.clone().unwrap_or_default();
             let status = match (change.stage, offer.refusal) {
-                (0, 0) => Cell::Nothing,
+                (0, 0) => Cell::Empty,
                 (0, refusal) => words::offer_refusal(refusal),
                 (stage, _) => words::referral_stage(stage),
             };
-            Told {
+            EventCells {
                 kind: words::referral_change(change.kind),
                 name: Cell::text(&change.name),
                 status,
                 place: Cell::text(offer.service),
                 person: bookings::person(&change.person),
-                ..Told::default()
+                ..EventCells::default()
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::events::{EVENT, event};
 use super::places::{COST, EXCLUSION, cost, exclusion};
-use super::referrals::{DECISION_ROW, decision_row, records, within};
+use super::referrals::{DECISION_ROW, decision_row, records, search_radius};
 use super::{times, words};
 use crate::formats::{Cell, Row};
 use crate::sheet;
@@ -12,18 +12,18 @@ use wire::v1::event::Happening;
 
 sheet! {
     /// A referral's full history.
-    pub EXPLANATION explanation(name: &str, story: &[v1::Event]) {
+    pub EXPLANATION explanation(name: &str, events: &[v1::Event]) {
         "name" t!("column-explanation-name") => Cell::text(name);
         "events" t!("column-explanation-events") =>
-            records(&EVENT, story.iter().map(|told| event(told, "")));
+            records(&EVENT, events.iter().map(|entry| event(entry, "")));
         "decisions" t!("column-explanation-decisions") =>
-            records(&DECISION, story.iter().filter(|told| decided(told).is_some()).map(decision));
+            records(&DECISION, events.iter().filter(|entry| decision_change(entry).is_some()).map(decision));
     }
 }
 
 /// Returns the referral change if the event is a routing decision.
-pub fn decided(told: &v1::Event) -> Option<&v1::ReferralChange> {
-    match &told.happening {
+pub fn decision_change(entry: &v1::Event) -> Option<&v1::ReferralChange> {
+    match &entry.happening {
         Some(Happening::Referral(change)) if change.decision.is_some() => Some(change),
         _ => None,
     }
@@ -31,30 +31,30 @@ pub fn decided(told: &v1::Event) -> Option<&v1::ReferralChange> {
 
 sheet! {
     /// A routing decision, and whether its recomputed costs match.
-    pub DECISION decision(told: &v1::Event) {
-        let change = decided(told).cloned().unwrap_or_default();
-        let why = change.decision.clone().unwrap_or_default();
+    pub DECISION decision(entry: &v1::Event) {
+        let change = decision_change(entry).cloned().unwrap_or_default();
+        let routing = change.decision.clone().unwrap_or_default();
         "round" t!("column-decision-round") => Cell::Number(change.round.into());
-        "revision" t!("column-decision-revision") => Cell::Number(why.revision);
-        "time" t!("column-decision-time") => times::moment(why.time.as_ref(), &told.time_zone);
+        "revision" t!("column-decision-revision") => Cell::Number(routing.revision);
+        "time" t!("column-decision-time") => times::moment(routing.time.as_ref(), &entry.time_zone);
         "policy_version" t!("column-decision-policy-version") =>
-            why.policy_version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
-        "emergency" t!("column-decision-emergency") => Cell::Flag(why.emergency);
-        "within_minutes" t!("column-decision-within-minutes") => within(&why);
+            routing.policy_version.map_or(Cell::Empty, |version| Cell::Number(version.into()));
+        "emergency" t!("column-decision-emergency") => Cell::Flag(routing.emergency);
+        "within_minutes" t!("column-decision-within-minutes") => search_radius(&routing);
         "widened" t!("column-decision-widened") => Cell::Flag(change.widened);
-        "offers" t!("column-decision-offers") => Cell::Whole(change.offers.into());
-        "check" t!("column-decision-check") => words::decision_check(why.check);
+        "offers" t!("column-decision-offers") => Cell::Count(change.offers.into());
+        "check" t!("column-decision-check") => words::decision_check(routing.check);
         "candidates" t!("column-decision-candidates") =>
-            records(&DECISION_ROW, why.rows.iter().map(decision_row));
-        "costs" t!("column-decision-costs") => records(&COST, why.rows.iter().map(parts));
+            records(&DECISION_ROW, routing.rows.iter().map(decision_row));
+        "costs" t!("column-decision-costs") => records(&COST, routing.rows.iter().map(cost_breakdown));
         "excluded" t!("column-decision-excluded") =>
-            records(&EXCLUSION, why.exclusions.iter().map(exclusion));
+            records(&EXCLUSION, routing.exclusions.iter().map(exclusion));
     }
 }
 
 /// Returns a candidate's recomputed cost breakdown.
 #[must_use]
-pub fn parts(row: &v1::DecisionRow) -> Row<COST> {
-    let (place, again) = (row.service.clone(), row.cost);
-    cost(&v1::Candidate { place, cost: again, ..v1::Candidate::default() })
+pub fn cost_breakdown(row: &v1::DecisionRow) -> Row<COST> {
+    let (place, recomputed) = (row.service.clone(), row.cost);
+    cost(&v1::Candidate { place, cost: recomputed, ..v1::Candidate::default() })
 }

@@ -11,9 +11,9 @@ use wire::v1;
 sheet! {
     /// A facility.
     pub FACILITY facility(facility: &v1::Facility) {
-        let degrees = |of: fn(&v1::Position) -> f64| {
+        let degrees = |extract: fn(&v1::Position) -> f64| {
             let position = facility.position.as_ref();
-            position.map_or(Cell::Nothing, |at| Cell::Decimal { value: of(at), places: 4 })
+            position.map_or(Cell::Empty, |point| Cell::Decimal { value: extract(point), places: 4 })
         };
         "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
         "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
@@ -21,9 +21,9 @@ sheet! {
         "level" t!("column-facility-level") => words::level(facility.level);
         "status" t!("column-facility-status") => words::facility_status(facility.status);
         "service_count" t!("column-facility-service-count") =>
-            Cell::Whole(facility.services.len() as u64);
-        "latitude" t!("column-facility-latitude") => degrees(|at| at.latitude);
-        "longitude" t!("column-facility-longitude") => degrees(|at| at.longitude);
+            Cell::Count(facility.services.len() as u64);
+        "latitude" t!("column-facility-latitude") => degrees(|point| point.latitude);
+        "longitude" t!("column-facility-longitude") => degrees(|point| point.longitude);
         "time_zone" t!("column-facility-time-zone") => Cell::text(&facility.time_zone);
         "telephone" t!("column-facility-telephone") => Cell::text(&facility.telephone);
         "envelope_key" t!("column-facility-envelope-key") =>
@@ -53,30 +53,30 @@ sheet! {
     /// A service's intake rules.
     INTAKE intake(service: &v1::Service) {
         let intake = service.intake.unwrap_or_default();
-        let said = |is_said: bool, cell: Cell| if is_said { cell } else { Cell::Nothing };
-        "sex" t!("column-intake-sex") => said(intake.sex != 0, words::sex(intake.sex));
+        let show_if = |is_set: bool, cell: Cell| if is_set { cell } else { Cell::Empty };
+        "sex" t!("column-intake-sex") => show_if(intake.sex != 0, words::sex(intake.sex));
         "reserved_beds" t!("column-intake-reserved-beds") =>
-            said(intake.reserved_beds > 0, Cell::Whole(intake.reserved_beds.into()));
+            show_if(intake.reserved_beds > 0, Cell::Count(intake.reserved_beds.into()));
         "automatic" t!("column-intake-automatic") =>
-            said(intake.automatic, Cell::Flag(true));
+            show_if(intake.automatic, Cell::Flag(true));
     }
 }
 
 sheet! {
     /// A service's bed counts at `now`; empty for a service without beds.
     COUNTS counts(beds: Option<&v1::Capacity>, now: Moment) {
-        let whole = |of: fn(&v1::Capacity) -> u32| {
-            beds.map_or(Cell::Nothing, |beds| Cell::Whole(of(beds).into()))
+        let facility_with_services = |extract: fn(&v1::Capacity) -> u32| {
+            beds.map_or(Cell::Empty, |beds| Cell::Count(extract(beds).into()))
         };
-        "available" t!("column-counts-available") => whole(|beds| beds.available);
-        "committed" t!("column-counts-committed") => whole(|beds| beds.committed);
+        "available" t!("column-counts-available") => facility_with_services(|beds| beds.available);
+        "committed" t!("column-counts-committed") => facility_with_services(|beds| beds.committed);
         "overcommitted" t!("column-counts-overcommitted") =>
-            whole(|beds| beds.overcommitted);
-        "registered" t!("column-counts-registered") => whole(|beds| beds.registered);
+            facility_with_services(|beds| beds.overcommitted);
+        "registered" t!("column-counts-registered") => facility_with_services(|beds| beds.registered);
         "registration" t!("column-counts-registration") =>
-            beds.map_or(Cell::Nothing, |beds| words::registration(beds.registration));
+            beds.map_or(Cell::Empty, |beds| words::registration(beds.registration));
         "freshness" t!("column-counts-freshness") =>
-            beds.map_or(Cell::Nothing, |beds| words::freshness(beds.freshness));
+            beds.map_or(Cell::Empty, |beds| words::freshness(beds.freshness));
         "last_heard_seconds" t!("column-counts-last-heard-seconds") =>
             times::age(beds.and_then(|beds| beds.heard_time.as_ref()), now);
     }
@@ -101,7 +101,7 @@ sheet! {
 
 sheet! {
     /// A service with its beds and intake rules, for machine-readable output.
-    pub OFFER offer(service: &v1::Service, beds: Option<&v1::Capacity>, now: Moment) = {
+    pub SERVICE_DETAILS service_details(service: &v1::Service, beds: Option<&v1::Capacity>, now: Moment) = {
         NAMED named(&service.name, service.kind.as_ref());
         STATUS status(service);
         COUNTS counts(beds, now);
@@ -111,9 +111,9 @@ sheet! {
 
 sheet! {
     /// A facility with its services, as one record.
-    pub WHOLE whole(own: &v1::Facility, beds: &[v1::Capacity], now: Moment) = {
-        FACILITY facility(own);
-        SERVICES services(own, beds, now);
+    pub FACILITY_WITH_SERVICES facility_with_services(message: &v1::Facility, beds: &[v1::Capacity], now: Moment) = {
+        FACILITY facility(message);
+        SERVICES services(message, beds, now);
     }
 }
 
@@ -121,21 +121,29 @@ sheet! {
     /// A facility's services, nested in its record.
     SERVICES services(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) {
         "services" t!("column-services-services") =>
-            Cell::Records(OFFER.with(offers(facility, beds, now)));
+            Cell::Records(SERVICE_DETAILS.with(service_rows(facility, beds, now)));
     }
 }
 
 sheet! {
     /// A facility joined with one of its services, if it has any.
-    pub WITH_OFFER with_offer(own: &v1::Facility, service: Option<Row<OFFER>>) = {
-        FACILITY facility(own);
-        OFFER service;
+    pub WITH_SERVICE with_service(message: &v1::Facility, service: Option<Row<SERVICE_DETAILS>>) = {
+        FACILITY facility(message);
+        SERVICE_DETAILS service;
     }
 }
 
 /// Returns a row for every service of a facility, with its beds at `now`.
 #[must_use]
-pub fn offers(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) -> Vec<Row<OFFER>> {
+pub fn service_rows(
+    facility: &v1::Facility,
+    beds: &[v1::Capacity],
+    now: Moment,
+) -> Vec<Row<SERVICE_DETAILS>> {
     let counted = |name: &str| beds.iter().find(|beds| beds.name == name);
-    facility.services.iter().map(|one| offer(one, counted(&one.name), now)).collect()
+    facility
+        .services
+        .iter()
+        .map(|service| service_details(service, counted(&service.name), now))
+        .collect()
 }

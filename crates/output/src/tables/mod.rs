@@ -18,20 +18,22 @@ mod times;
 mod wards;
 pub mod words;
 
-pub use crate::tables::audit::{EXPORT, HEAD, PROOF, SEEN, export, head, proof, seen};
+pub use crate::tables::audit::{ACCESS, EXPORT, HEAD, PROOF, access, export, head, proof};
 pub use bookings::{
-    COMMITMENT, CONFIRMED, GRANT, STRANDED, commitment, commitment_among, confirmed, grant,
-    stranded,
+    COMMITMENT, CONFIRMED, GRANT, STRANDED, commitment, commitment_across_facilities, confirmed,
+    grant, stranded,
 };
 pub use cluster::{
-    MEMBER, MEMBER_LEVEL, MEMBERSHIP, SNAPSHOT, Standing, VERIFIED, member, member_level,
+    MEMBER, MEMBER_LEVEL, MEMBERSHIP, SNAPSHOT, ServerStatus, VERIFIED, member, member_level,
     membership, snapshot, verified,
 };
-pub use events::{EVENT, event, happened};
-pub use explanations::{DECISION, EXPLANATION, decided, decision, explanation, parts};
+pub use events::{EVENT, event, kind_and_status};
+pub use explanations::{
+    DECISION, EXPLANATION, cost_breakdown, decision, decision_change, explanation,
+};
 pub use facilities::{
-    CAPACITY, FACILITY, OFFER, SERVICE, WHOLE, WITH_OFFER, capacity, facility, offers, service,
-    whole, with_offer,
+    CAPACITY, FACILITY, FACILITY_WITH_SERVICES, SERVICE, SERVICE_DETAILS, WITH_SERVICE, capacity,
+    facility, facility_with_services, service, service_rows, with_service,
 };
 pub use people::{
     CREDENTIAL, FEED, PERSON, VERIFIED_PERSON, credential, feed, person, person_number,
@@ -43,12 +45,12 @@ pub use permissions::{
 };
 pub use places::{COST, EXCLUSION, PLACE, REMEDY, cost, exclusion, place, remedies};
 pub use referrals::{
-    ASKED_OFFER, DECISION_ROW, MADE_OFFER, REFERRAL, REFERRAL_CHANGE, SUGGESTED, TRIAGE_RULE,
-    asked_offer, decision_row, made_offer, referral, referral_change, suggested, triage_rules,
+    DECISION_ROW, MADE_OFFER, PENDING_OFFER, REFERRAL, REFERRAL_CHANGE, SUGGESTED, TRIAGE_RULE,
+    decision_row, made_offer, pending_offer, referral, referral_change, suggested, triage_rules,
 };
 
 pub use slots::{CLINIC_DAY, FREE_DAY, SLOT, clinic_day, free_day, slot, weekday};
-pub use times::{NO_PLACE, clocks, moment, now, time};
+pub use times::{NO_FACILITY, moment, now, time, zone_label};
 pub use wards::{WARD, ward};
 pub use words::{area as bed_area, attributes, basis_kind, kind, level, referral_stage, triage};
 
@@ -57,12 +59,17 @@ use wire::v1::{ErrorReason, Outcome};
 
 /// Returns the description and hint for a rejected batch item, or `None` if it succeeded.
 #[must_use]
-pub fn refusal(outcome: &Outcome) -> Option<Texts<String>> {
+pub fn rejection_text(outcome: &Outcome) -> Option<Texts<String>> {
     let reason = Some(outcome.reason()).filter(|reason| *reason != ErrorReason::Unspecified)?;
-    let (row, facts) = (wire::reason::row(reason), outcome.metadata.clone().into_iter().collect());
-    let remedy = row.remedy_here(&facts);
+    let (row, metadata) =
+        (wire::reason::catalogue_entry(reason), outcome.metadata.clone().into_iter().collect());
+    let hint = row.cli_hint(&metadata);
     Some(Texts::each(|language| {
-        format!("{}; {}", row.what(&facts, language), remedy.clone().into_language(language))
+        format!(
+            "{}; {}",
+            row.description(&metadata, language),
+            hint.clone().into_language(language)
+        )
     }))
 }
 

@@ -12,15 +12,15 @@ sheet! {
         let affiliations = person.affiliations.iter().map(affiliation);
         let merged = person.merged_from.iter().map(|number| bookings::person(number)).collect();
         let [generation, until, status] = match &person.credential {
-            None => [Cell::Nothing, Cell::Nothing, Cell::Nothing],
-            Some(held) => [
-                Cell::Number(held.generation.into()),
-                Cell::text(&held.until_date),
-                words::credential_status(held.status),
+            None => [Cell::Empty, Cell::Empty, Cell::Empty],
+            Some(current) => [
+                Cell::Number(current.generation.into()),
+                Cell::text(&current.until_date),
+                words::credential_status(current.status),
             ],
         };
         "number" t!("column-person-number") => bookings::person(&person.number);
-        "standing" t!("column-person-standing") => words::standing(person.standing);
+        "standing" t!("column-person-standing") => words::registration_status(person.standing);
         "institution_codes" t!("column-person-institution-codes") =>
             texts(&person.institution_codes);
         "affiliations" t!("column-person-affiliations") =>
@@ -28,7 +28,7 @@ sheet! {
         "credential_generation" t!("column-person-credential-generation") => generation;
         "credential_status" t!("column-person-credential-status") => status;
         "credential_until_date" t!("column-person-credential-until-date") => until;
-        "links" t!("column-person-links") => Cell::Whole(person.links.into());
+        "links" t!("column-person-links") => Cell::Count(person.links.into());
         "merged_from" t!("column-person-merged-from") => list(merged);
         "representatives" t!("column-person-representatives") =>
             Cell::Records(REPRESENTATION.with(person.representatives.iter().map(representation)));
@@ -47,12 +47,12 @@ words::words! {
 
 sheet! {
     /// One person's representation of another.
-    REPRESENTATION representation(known: &v1::Representation) {
+    REPRESENTATION representation(entry: &v1::Representation) {
         "representative" t!("column-representation-representative") =>
-            bookings::person(&known.representative);
-        "kind" t!("column-representation-kind") => representation_kind(known.kind);
-        "person" t!("column-representation-person") => bookings::person(&known.person);
-        "until_date" t!("column-representation-until-date") => Cell::text(&known.until_date);
+            bookings::person(&entry.representative);
+        "kind" t!("column-representation-kind") => representation_kind(entry.kind);
+        "person" t!("column-representation-person") => bookings::person(&entry.person);
+        "until_date" t!("column-representation-until-date") => Cell::text(&entry.until_date);
     }
 }
 
@@ -64,12 +64,12 @@ pub fn person_number(bytes: &[u8]) -> Cell {
 
 sheet! {
     /// An affiliation.
-    AFFILIATION affiliation(said: &v1::Affiliation) {
+    AFFILIATION affiliation(optional_label: &v1::Affiliation) {
         "institution_code" t!("column-affiliation-institution-code") =>
-            Cell::text(&said.institution_code);
-        "coverage" t!("column-affiliation-coverage") => words::coverage(said.coverage);
-        "from_date" t!("column-affiliation-from-date") => Cell::text(&said.from_date);
-        "until_date" t!("column-affiliation-until-date") => Cell::text(&said.until_date);
+            Cell::text(&optional_label.institution_code);
+        "coverage" t!("column-affiliation-coverage") => words::coverage(optional_label.coverage);
+        "from_date" t!("column-affiliation-from-date") => Cell::text(&optional_label.from_date);
+        "until_date" t!("column-affiliation-until-date") => Cell::text(&optional_label.until_date);
     }
 }
 
@@ -79,61 +79,61 @@ sheet! {
         "institution_code" t!("column-feed-institution-code") => Cell::text(&feed.institution_code);
         "sequence" t!("column-feed-sequence") => Cell::Number(feed.sequence);
         "age_seconds" t!("column-feed-age-seconds") => Cell::Age { seconds: feed.age_seconds };
-        "changed" t!("column-feed-changed") => Cell::Whole(feed.changed);
+        "changed" t!("column-feed-changed") => Cell::Count(feed.changed);
     }
 }
 
 sheet! {
     /// A person's eligibility for care.
-    pub VERIFIED_PERSON verified_person(answer: &v1::VerifyResponse) {
-        let reason = match answer.reason() {
+    pub VERIFIED_PERSON verified_person(response: &v1::VerifyResponse) {
+        let reason = match response.reason() {
             v1::ErrorReason::Unspecified => "",
             reason => reason.as_str_name().trim_start_matches("ERROR_REASON_"),
         };
-        let details = answer.metadata.iter().map(|(key, value)| format!("{key}={value}"));
+        let details = response.metadata.iter().map(|(key, value)| format!("{key}={value}"));
         let details = details.collect::<Vec<_>>();
-        let basis = answer.basis.as_ref();
+        let basis = response.basis.as_ref();
         let version = basis.and_then(|basis| basis.policy_version);
-        "permitted" t!("column-verified-person-permitted") => Cell::Flag(answer.permitted);
-        "standing" t!("column-verified-person-standing") => said(answer.standing, words::standing);
-        "coverage" t!("column-verified-person-coverage") => said(answer.coverage, words::coverage);
+        "permitted" t!("column-verified-person-permitted") => Cell::Flag(response.permitted);
+        "standing" t!("column-verified-person-standing") => optional_label(response.standing, words::registration_status);
+        "coverage" t!("column-verified-person-coverage") => optional_label(response.coverage, words::coverage);
         "basis" t!("column-verified-person-basis") =>
-            basis.map_or(Cell::Nothing, |basis| words::basis_kind(basis.kind));
+            basis.map_or(Cell::Empty, |basis| words::basis_kind(basis.kind));
         "reference" t!("column-verified-person-reference") =>
-            basis.map_or(Cell::Nothing, |basis| Cell::Number(basis.reference));
+            basis.map_or(Cell::Empty, |basis| Cell::Number(basis.reference));
         "policy_version" t!("column-verified-person-policy-version") =>
-            version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
-        "since_date" t!("column-verified-person-since-date") => Cell::text(&answer.since_date);
+            version.map_or(Cell::Empty, |version| Cell::Number(version.into()));
+        "since_date" t!("column-verified-person-since-date") => Cell::text(&response.since_date);
         "reason" t!("column-verified-person-reason") => Cell::text(reason);
         "metadata" t!("column-verified-person-metadata") => texts(&details);
         "credential_status" t!("column-verified-person-credential-status") =>
-            said(answer.credential, words::credential_status);
+            optional_label(response.credential, words::credential_status);
         "credential_good" t!("column-verified-person-credential-good") =>
-            Cell::Flag(answer.credential_good);
+            Cell::Flag(response.credential_good);
         "institution_codes" t!("column-verified-person-institution-codes") =>
-            texts(&answer.institution_codes);
-        "number" t!("column-verified-person-number") => bookings::person(&answer.number);
-        "revision" t!("column-verified-person-revision") => Cell::Number(answer.revision);
+            texts(&response.institution_codes);
+        "number" t!("column-verified-person-number") => bookings::person(&response.number);
+        "revision" t!("column-verified-person-revision") => Cell::Number(response.revision);
         "staleness_milliseconds" t!("column-verified-person-staleness-milliseconds") =>
-            Cell::Number(answer.staleness_milliseconds);
+            Cell::Number(response.staleness_milliseconds);
     }
 }
 
 sheet! {
     /// A credential's current state.
-    pub CREDENTIAL credential(answer: &v1::ChangeCredentialResponse) {
-        let held = answer.credential.clone().unwrap_or_default();
-        "number" t!("column-credential-number") => bookings::person(&answer.number);
-        "generation" t!("column-credential-generation") => Cell::Number(held.generation.into());
-        "status" t!("column-credential-status") => words::credential_status(held.status);
-        "until_date" t!("column-credential-until-date") => Cell::text(&held.until_date);
-        "revision" t!("column-credential-revision") => Cell::Number(answer.revision);
+    pub CREDENTIAL credential(response: &v1::ChangeCredentialResponse) {
+        let current = response.credential.clone().unwrap_or_default();
+        "number" t!("column-credential-number") => bookings::person(&response.number);
+        "generation" t!("column-credential-generation") => Cell::Number(current.generation.into());
+        "status" t!("column-credential-status") => words::credential_status(current.status);
+        "until_date" t!("column-credential-until-date") => Cell::text(&current.until_date);
+        "revision" t!("column-credential-revision") => Cell::Number(response.revision);
     }
 }
 
 /// Returns an enum value's label, or an empty cell if it is unspecified.
-fn said(number: i32, word: fn(i32) -> Cell) -> Cell {
-    if number == 0 { Cell::Nothing } else { word(number) }
+fn optional_label(number: i32, label: fn(i32) -> Cell) -> Cell {
+    if number == 0 { Cell::Empty } else { label(number) }
 }
 
 /// Returns a list of texts, or an empty cell if there are none.
@@ -143,5 +143,5 @@ pub(super) fn texts(texts: &[String]) -> Cell {
 
 /// Returns a list cell, or an empty cell if there are no items.
 pub(super) fn list(cells: Vec<Cell>) -> Cell {
-    if cells.is_empty() { Cell::Nothing } else { Cell::List(cells) }
+    if cells.is_empty() { Cell::Empty } else { Cell::List(cells) }
 }

@@ -10,19 +10,19 @@ use wire::v1;
 sheet! {
     /// A consent.
     pub CONSENT consent(consent: &v1::Consent) {
-        let given = consent.given.unwrap_or_default();
-        let [purposes, places, from, until] = scope(consent.scope.as_ref());
+        let statement = consent.given.unwrap_or_default();
+        let [purposes, institutions, from, until] = scope(consent.scope.as_ref());
         "id" t!("column-consent-id") => Cell::Number(consent.id);
         "purposes" t!("column-consent-purposes") => purposes;
-        "institution_codes" t!("column-consent-institution-codes") => places;
+        "institution_codes" t!("column-consent-institution-codes") => institutions;
         "from_time" t!("column-consent-from-time") => from;
         "until_time" t!("column-consent-until-time") => until;
-        "channel" t!("column-consent-channel") => words::channel(given.channel);
-        "witness" t!("column-consent-witness") => given.witness.map_or(Cell::Nothing, Cell::Number);
+        "channel" t!("column-consent-channel") => words::channel(statement.channel);
+        "witness" t!("column-consent-witness") => statement.witness.map_or(Cell::Empty, Cell::Number);
         "grant_time" t!("column-consent-grant-time") =>
-            times::moment(consent.grant_time.as_ref(), times::NO_PLACE);
+            times::moment(consent.grant_time.as_ref(), times::NO_FACILITY);
         "revoke_time" t!("column-consent-revoke-time") =>
-            times::moment(consent.revoke_time.as_ref(), times::NO_PLACE);
+            times::moment(consent.revoke_time.as_ref(), times::NO_FACILITY);
         "commitments" t!("column-consent-commitments") => texts(&consent.commitments);
         "evidence" t!("column-consent-evidence") => words::evidence(consent.evidence);
         "recorded_by" t!("column-consent-recorded-by") => author(consent.recorded_by.as_ref());
@@ -30,14 +30,14 @@ sheet! {
             author(consent.countersigned_by.as_ref());
         "used" t!("column-consent-used") => Cell::Flag(consent.used);
         "dispute_time" t!("column-consent-dispute-time") =>
-            times::moment(consent.dispute_time.as_ref(), times::NO_PLACE);
+            times::moment(consent.dispute_time.as_ref(), times::NO_FACILITY);
     }
 }
 
 sheet! {
     /// A disputed consent, for auditors.
     pub CONSENT_DISPUTE consent_dispute(consent: &v1::Consent) {
-        let witness = consent.given.and_then(|given| given.witness);
+        let witness = consent.given.and_then(|statement| statement.witness);
         "id" t!("column-consent-dispute-id") => Cell::Number(consent.id);
         "person" t!("column-consent-dispute-person") => bookings::person(&consent.person);
         "evidence" t!("column-consent-dispute-evidence") => words::evidence(consent.evidence);
@@ -45,39 +45,39 @@ sheet! {
             author(consent.recorded_by.as_ref());
         "recorded_at" t!("column-consent-dispute-recorded-at") => Cell::text(&consent.recorded_at);
         "witness" t!("column-consent-dispute-witness") =>
-            witness.map_or(Cell::Nothing, Cell::Number);
+            witness.map_or(Cell::Empty, Cell::Number);
         "countersigned_by" t!("column-consent-dispute-countersigned-by") =>
             author(consent.countersigned_by.as_ref());
         "grant_time" t!("column-consent-dispute-grant-time") =>
-            times::moment(consent.grant_time.as_ref(), times::NO_PLACE);
+            times::moment(consent.grant_time.as_ref(), times::NO_FACILITY);
         "dispute_time" t!("column-consent-dispute-dispute-time") =>
-            times::moment(consent.dispute_time.as_ref(), times::NO_PLACE);
+            times::moment(consent.dispute_time.as_ref(), times::NO_FACILITY);
     }
 }
 
 sheet! {
     /// A consent request.
-    pub CONSENT_REQUEST consent_request(asked: &v1::ConsentRequest) {
-        "id" t!("column-consent-request-id") => Cell::Number(asked.id);
-        "purposes" t!("column-consent-request-purposes") => purposes(&asked.purposes);
+    pub CONSENT_REQUEST consent_request(request: &v1::ConsentRequest) {
+        "id" t!("column-consent-request-id") => Cell::Number(request.id);
+        "purposes" t!("column-consent-request-purposes") => purposes(&request.purposes);
         "institution_codes" t!("column-consent-request-institution-codes") =>
-            texts(&asked.institution_codes);
+            texts(&request.institution_codes);
         "through_time" t!("column-consent-request-through-time") =>
-            times::moment(asked.through_time.as_ref(), &asked.time_zone);
+            times::moment(request.through_time.as_ref(), &request.time_zone);
         "deadline_time" t!("column-consent-request-deadline-time") =>
-            times::moment(asked.deadline_time.as_ref(), &asked.time_zone);
-        "holds" t!("column-consent-request-holds") => texts(&asked.holds);
+            times::moment(request.deadline_time.as_ref(), &request.time_zone);
+        "holds" t!("column-consent-request-holds") => texts(&request.holds);
     }
 }
 
 sheet! {
     /// A judicial order.
     pub ORDER order(order: &v1::Order) {
-        let [purposes, places, from, until] = scope(order.scope.as_ref());
+        let [purposes, institutions, from, until] = scope(order.scope.as_ref());
         "id" t!("column-order-id") => Cell::Number(order.id);
         "person" t!("column-order-person") => bookings::person(&order.person);
         "purposes" t!("column-order-purposes") => purposes;
-        "institution_codes" t!("column-order-institution-codes") => places;
+        "institution_codes" t!("column-order-institution-codes") => institutions;
         "from_time" t!("column-order-from-time") => from;
         "until_time" t!("column-order-until-time") => until;
         "issuer" t!("column-order-issuer") => Cell::text(&order.issuer);
@@ -86,21 +86,21 @@ sheet! {
         "countersigned_by" t!("column-order-countersigned-by") =>
             author(order.countersigned_by.as_ref());
         "end_time" t!("column-order-end-time") =>
-            times::moment(order.end_time.as_ref(), times::NO_PLACE);
+            times::moment(order.end_time.as_ref(), times::NO_FACILITY);
     }
 }
 
 sheet! {
     /// A pending justification.
-    pub JUSTIFICATION justification(owed: &v1::Justification) {
-        "id" t!("column-justification-id") => Cell::Number(owed.id);
-        "person" t!("column-justification-person") => bookings::person(&owed.person);
+    pub JUSTIFICATION justification(pending: &v1::Justification) {
+        "id" t!("column-justification-id") => Cell::Number(pending.id);
+        "person" t!("column-justification-person") => bookings::person(&pending.person);
         "commitment_id" t!("column-justification-commitment-id") =>
-            Cell::Number(owed.commitment_id);
-        "author" t!("column-justification-author") => author(owed.author.as_ref());
+            Cell::Number(pending.commitment_id);
+        "author" t!("column-justification-author") => author(pending.author.as_ref());
         "due_time" t!("column-justification-due-time") =>
-            times::moment(owed.due_time.as_ref(), times::NO_PLACE);
-        "overdue" t!("column-justification-overdue") => Cell::Flag(owed.overdue);
+            times::moment(pending.due_time.as_ref(), times::NO_FACILITY);
+        "overdue" t!("column-justification-overdue") => Cell::Flag(pending.overdue);
     }
 }
 
@@ -109,8 +109,8 @@ fn scope(scope: Option<&v1::Scope>) -> [Cell; 4] {
     [
         purposes(&scope.purposes),
         texts(&scope.institution_codes),
-        times::moment(scope.from_time.as_ref(), times::NO_PLACE),
-        times::moment(scope.until_time.as_ref(), times::NO_PLACE),
+        times::moment(scope.from_time.as_ref(), times::NO_FACILITY),
+        times::moment(scope.until_time.as_ref(), times::NO_FACILITY),
     ]
 }
 
@@ -121,5 +121,5 @@ pub(super) fn purposes(purposes: &[i32]) -> Cell {
 
 /// Formats an author as `--author` accepts it: `desk:17`.
 pub(super) fn author(author: Option<&v1::Author>) -> Cell {
-    author.map_or(Cell::Nothing, |author| Cell::Text(wire::convert::request::author_text(author)))
+    author.map_or(Cell::Empty, |author| Cell::Text(wire::convert::request::author_text(author)))
 }

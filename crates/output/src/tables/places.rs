@@ -1,7 +1,7 @@
 //! Tables for search results and exclusions.
 
 use super::referrals::records;
-use super::schedules::{given, quota};
+use super::schedules::{optional_label, quota};
 use super::slots::{FREE_DAY, free_day};
 use super::{times, words};
 use crate::formats::{Cell, Row};
@@ -13,9 +13,9 @@ use wire::v1;
 
 sheet! {
     /// A cost breakdown, in minutes of travel time.
-    pub COST cost(found: &v1::Candidate) {
-        let cost = found.cost.unwrap_or_default();
-        "place" t!("column-cost-place") => Cell::text(&found.place);
+    pub COST cost(candidate: &v1::Candidate) {
+        let cost = candidate.cost.unwrap_or_default();
+        "place" t!("column-cost-place") => Cell::text(&candidate.place);
         "total_minutes" t!("column-cost-total-minutes") => minutes(cost.total_seconds);
         "way_minutes" t!("column-cost-way-minutes") => minutes(cost.way_seconds);
         "wait_minutes" t!("column-cost-wait-minutes") => minutes(cost.wait_seconds);
@@ -35,8 +35,8 @@ pub(super) fn minutes(seconds: u32) -> Cell {
 
 sheet! {
     /// A search relaxation and the place that it would find.
-    pub REMEDY remedy(what: Cell, place: &v1::Candidate) {
-        "remedy" t!("column-remedy-remedy") => what;
+    pub REMEDY remedy(label: Cell, place: &v1::Candidate) {
+        "remedy" t!("column-remedy-remedy") => label;
         "place" t!("column-remedy-place") => Cell::text(&place.place);
         "distance_metres" t!("column-remedy-distance-metres") => distance(place.distance_metres);
         "cost_minutes" t!("column-remedy-cost-minutes") =>
@@ -47,59 +47,59 @@ sheet! {
 }
 
 fn distance(metres: Option<u32>) -> Cell {
-    metres.map_or(Cell::Nothing, |metres| Cell::Distance { metres: metres.into() })
+    metres.map_or(Cell::Empty, |metres| Cell::Distance { metres: metres.into() })
 }
 
 /// Returns a row for each search relaxation that finds a place.
 #[must_use]
-pub fn remedies(found: &v1::Remedies) -> Vec<Row<REMEDY>> {
+pub fn remedies(message: &v1::Remedies) -> Vec<Row<REMEDY>> {
     let all = [
-        ("permission", t!("output-person-permission"), &found.permitted),
-        ("distance", t!("output-more-distance"), &found.farther),
-        ("time", t!("output-more-time"), &found.later),
-        ("no-isolation", t!("output-no-isolation"), &found.without_isolation),
-        ("neither", t!("output-neither-isolation-nor"), &found.without_both),
-        ("no-ventilator", t!("output-no-ventilator"), &found.without_ventilator),
+        ("permission", t!("output-person-permission"), &message.permitted),
+        ("distance", t!("output-more-distance"), &message.farther),
+        ("time", t!("output-more-time"), &message.later),
+        ("no-isolation", t!("output-no-isolation"), &message.without_isolation),
+        ("neither", t!("output-neither-isolation-nor"), &message.without_both),
+        ("no-ventilator", t!("output-no-ventilator"), &message.without_ventilator),
     ];
-    let some = all.into_iter().filter_map(|(code, names, place)| {
-        Some(remedy(Cell::Word { code, names }, place.as_ref()?))
+    let rows = all.into_iter().filter_map(|(code, names, place)| {
+        Some(remedy(Cell::Label { code, names }, place.as_ref()?))
     });
-    some.collect()
+    rows.collect()
 }
 
 sheet! {
     /// A search result, with its report age at `now`.
-    pub PLACE place(found: &v1::Candidate, now: Moment) {
-        let slot = found.start_time.is_some();
-        "place" t!("column-place-place") => Cell::text(&found.place);
-        "display_name" t!("column-place-display-name") => Cell::text(&found.facility_display_name);
-        "institution" t!("column-place-institution") => Cell::text(code(&found.institution));
-        "kind" t!("column-place-kind") => words::kind(found.kind.as_ref());
+    pub PLACE place(candidate: &v1::Candidate, now: Moment) {
+        let slot = candidate.start_time.is_some();
+        "place" t!("column-place-place") => Cell::text(&candidate.place);
+        "display_name" t!("column-place-display-name") => Cell::text(&candidate.facility_display_name);
+        "institution" t!("column-place-institution") => Cell::text(code(&candidate.institution));
+        "kind" t!("column-place-kind") => words::kind(candidate.kind.as_ref());
         "distance_metres" t!("column-place-distance-metres") =>
-            distance(found.distance_metres);
-        "free" t!("column-place-free") => Cell::Whole(found.free.into());
+            distance(candidate.distance_metres);
+        "free" t!("column-place-free") => Cell::Count(candidate.free.into());
         "last_heard_seconds" t!("column-place-last-heard-seconds") =>
-            times::age(found.heard_time.as_ref(), now);
+            times::age(candidate.heard_time.as_ref(), now);
         "freshness" t!("column-place-freshness") =>
-            if slot { Cell::Nothing } else { words::freshness(found.freshness) };
+            if slot { Cell::Empty } else { words::freshness(candidate.freshness) };
         "start_time" t!("column-place-start-time") =>
-            times::time(found.start_time.as_ref(), &found.time_zone);
+            times::time(candidate.start_time.as_ref(), &candidate.time_zone);
         "end_time" t!("column-place-end-time") =>
-            times::time(found.end_time.as_ref(), &found.time_zone);
+            times::time(candidate.end_time.as_ref(), &candidate.time_zone);
         "cost_minutes" t!("column-place-cost-minutes") =>
-            minutes(found.cost.unwrap_or_default().total_seconds);
+            minutes(candidate.cost.unwrap_or_default().total_seconds);
         "basis" t!("column-place-basis") =>
-            if found.basis == 0 { Cell::Nothing } else { words::basis_kind(found.basis) };
+            if candidate.basis == 0 { Cell::Empty } else { words::basis_kind(candidate.basis) };
         "days" t!("column-place-days") =>
-            records(&FREE_DAY, found.days.iter().map(free_day));
-        "quota" t!("column-place-quota") => given(quota, found.quota);
+            records(&FREE_DAY, candidate.days.iter().map(free_day));
+        "quota" t!("column-place-quota") => optional_label(quota, candidate.quota);
     }
 }
 
 sheet! {
     /// The services excluded for one reason.
-    pub EXCLUSION exclusion(left: &v1::Exclusion) {
-        "excluded" t!("column-exclusion-excluded") => Cell::Whole(left.count.into());
-        "why" t!("column-exclusion-why") => words::exclusion_reason(left.reason);
+    pub EXCLUSION exclusion(entry: &v1::Exclusion) {
+        "excluded" t!("column-exclusion-excluded") => Cell::Count(entry.count.into());
+        "why" t!("column-exclusion-why") => words::exclusion_reason(entry.reason);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::places::{EXCLUSION, REMEDY, exclusion, minutes, remedies};
 use super::{bookings, times, words};
-use crate::formats::{Cell, Row, Sheet};
+use crate::formats::{Cell, Row, TableSchema};
 use crate::sheet;
 use i18n::t;
 use i18n::{Language, Texts};
@@ -12,59 +12,59 @@ use wire::v1;
 
 sheet! {
     /// A referral, with triage rule texts in `language`.
-    pub REFERRAL referral(found: &v1::Referral, language: Language) {
-        let time = |time: &Option<Timestamp>| times::moment(time.as_ref(), &found.time_zone);
-        let why = found.decision.clone().unwrap_or_default();
-        "name" t!("column-referral-name") => Cell::text(&found.name);
-        "need" t!("column-referral-need") => needed(found.need.as_ref());
-        "stage" t!("column-referral-stage") => words::referral_stage(found.stage);
+    pub REFERRAL referral(message: &v1::Referral, language: Language) {
+        let time = |time: &Option<Timestamp>| times::moment(time.as_ref(), &message.time_zone);
+        let routing = message.decision.clone().unwrap_or_default();
+        "name" t!("column-referral-name") => Cell::text(&message.name);
+        "need" t!("column-referral-need") => need_cell(message.need.as_ref());
+        "stage" t!("column-referral-stage") => words::referral_stage(message.stage);
         "close_reason" t!("column-referral-close-reason") =>
-            said(found.close_reason, words::close_reason);
-        "triage" t!("column-referral-triage") => said(found.triage, words::triage);
-        "suggestion" t!("column-referral-suggestion") => level(found.suggestion.as_ref());
+            optional_label(message.close_reason, words::close_reason);
+        "triage" t!("column-referral-triage") => optional_label(message.triage, words::triage);
+        "suggestion" t!("column-referral-suggestion") => level(message.suggestion.as_ref());
         "rules_version" t!("column-referral-rules-version") =>
-            rules_version(found.suggestion.as_ref());
-        "urgency" t!("column-referral-urgency") => said(found.urgency, words::triage);
-        "owner" t!("column-referral-owner") => said(found.owner, words::referral_owner);
+            rules_version(message.suggestion.as_ref());
+        "urgency" t!("column-referral-urgency") => optional_label(message.urgency, words::triage);
+        "owner" t!("column-referral-owner") => optional_label(message.owner, words::referral_owner);
         "owner_facility" t!("column-referral-owner-facility") =>
-            Cell::text(code(&found.owner_facility));
-        "origin" t!("column-referral-origin") => Cell::text(code(&found.origin));
-        "person" t!("column-referral-person") => bookings::person(&found.person);
-        "known_at" t!("column-referral-known-at") => Cell::text(code(&found.known_at));
-        "request_time" t!("column-referral-request-time") => time(&found.request_time);
-        "since_time" t!("column-referral-since-time") => time(&found.since_time);
-        "deadline_time" t!("column-referral-deadline-time") => time(&found.deadline_time);
-        "escalate_time" t!("column-referral-escalate-time") => time(&found.escalate_time);
-        "expected_time" t!("column-referral-expected-time") => time(&found.expected_time);
-        "commitment" t!("column-referral-commitment") => Cell::text(&found.commitment);
+            Cell::text(code(&message.owner_facility));
+        "origin" t!("column-referral-origin") => Cell::text(code(&message.origin));
+        "person" t!("column-referral-person") => bookings::person(&message.person);
+        "known_at" t!("column-referral-known-at") => Cell::text(code(&message.known_at));
+        "request_time" t!("column-referral-request-time") => time(&message.request_time);
+        "since_time" t!("column-referral-since-time") => time(&message.since_time);
+        "deadline_time" t!("column-referral-deadline-time") => time(&message.deadline_time);
+        "escalate_time" t!("column-referral-escalate-time") => time(&message.escalate_time);
+        "expected_time" t!("column-referral-expected-time") => time(&message.expected_time);
+        "commitment" t!("column-referral-commitment") => Cell::text(&message.commitment);
         "queue_position" t!("column-referral-queue-position") =>
-            found.queue_position.map_or(Cell::Nothing, Cell::Whole);
-        "waits_for" t!("column-referral-waits-for") => Cell::text(&found.waits_for);
-        "round" t!("column-referral-round") => Cell::Number(found.round.into());
+            message.queue_position.map_or(Cell::Empty, Cell::Count);
+        "waits_for" t!("column-referral-waits-for") => Cell::text(&message.waits_for);
+        "round" t!("column-referral-round") => Cell::Number(message.round.into());
         "offers" t!("column-referral-offers") =>
-            records(&MADE_OFFER, found.offers.iter().map(made_offer));
-        "within_minutes" t!("column-referral-within-minutes") => within(&why);
+            records(&MADE_OFFER, message.offers.iter().map(made_offer));
+        "within_minutes" t!("column-referral-within-minutes") => search_radius(&routing);
         "candidates" t!("column-referral-candidates") =>
-            records(&DECISION_ROW, why.rows.iter().map(decision_row));
+            records(&DECISION_ROW, routing.rows.iter().map(decision_row));
         "excluded" t!("column-referral-excluded") =>
-            records(&EXCLUSION, why.exclusions.iter().map(exclusion));
+            records(&EXCLUSION, routing.exclusions.iter().map(exclusion));
         "reasons" t!("column-referral-reasons") =>
-            records(&TRIAGE_RULE, triage_rules(found.suggestion.as_ref(), language));
-        "in_the_way" t!("column-referral-in-the-way") => bookings::named(&found.in_the_way);
+            records(&TRIAGE_RULE, triage_rules(message.suggestion.as_ref(), language));
+        "in_the_way" t!("column-referral-in-the-way") => bookings::name_list(&message.in_the_way);
     }
 }
 
 /// Returns the search radius in minutes, or an empty cell for the whole country.
-pub(super) fn within(why: &v1::Decision) -> Cell {
-    why.within_seconds.map_or(Cell::Nothing, minutes)
+pub(super) fn search_radius(routing: &v1::Decision) -> Cell {
+    routing.within_seconds.map_or(Cell::Empty, minutes)
 }
 
 /// Describes a need with the labels of the matching service kind.
-fn needed(need: Option<&v1::Need>) -> Cell {
+fn need_cell(need: Option<&v1::Need>) -> Cell {
     use v1::need::Kind as Needed;
     use v1::service_kind::Kind;
-    let Some(need) = need else { return Cell::Nothing };
-    let fits = need.kind.as_ref().map(|needed| match needed {
+    let Some(need) = need else { return Cell::Empty };
+    let service_kind = need.kind.as_ref().map(|need_kind| match need_kind {
         Needed::Bed(bed) => Kind::Bed(v1::BedType {
             area: bed.area,
             age_group: bed.age_group,
@@ -75,81 +75,81 @@ fn needed(need: Option<&v1::Need>) -> Cell {
         Needed::Outpatient(slot) => Kind::Outpatient(slot.specialty),
         Needed::Teleconsultation(slot) => Kind::Teleconsultation(slot.specialty),
     });
-    let mut told = words::kind(Some(&v1::ServiceKind { kind: fits }));
-    if let Cell::List(told) = &mut told
+    let mut labels = words::kind(Some(&v1::ServiceKind { kind: service_kind }));
+    if let Cell::List(labels) = &mut labels
         && need.sex != 0
     {
-        told.push(words::sex(need.sex));
+        labels.push(words::sex(need.sex));
     }
-    told
+    labels
 }
 
 /// Returns an enum value's label, or an empty cell if it is unspecified.
-fn said(number: i32, word: fn(i32) -> Cell) -> Cell {
-    if number == 0 { Cell::Nothing } else { word(number) }
+fn optional_label(number: i32, label: fn(i32) -> Cell) -> Cell {
+    if number == 0 { Cell::Empty } else { label(number) }
 }
 
-pub(super) fn records<T>(sheet: &Sheet<T>, rows: impl IntoIterator<Item = Row<T>>) -> Cell {
+pub(super) fn records<T>(sheet: &TableSchema<T>, rows: impl IntoIterator<Item = Row<T>>) -> Cell {
     let rows = sheet.with(rows);
-    if rows.is_empty() { Cell::Nothing } else { Cell::Records(rows) }
+    if rows.is_empty() { Cell::Empty } else { Cell::Records(rows) }
 }
 
 sheet! {
     /// A referral's state after a change, with triage rule texts in `language`.
     pub REFERRAL_CHANGE referral_change(
-        answer: &v1::ReferralChangeResponse,
-        instead: Option<&v1::Remedies>,
+        response: &v1::ReferralChangeResponse,
+        alternatives: Option<&v1::Remedies>,
         language: Language
     ) {
-        "name" t!("column-referral-change-name") => Cell::text(&answer.name);
-        "stage" t!("column-referral-change-stage") => words::referral_stage(answer.stage);
-        "commitment" t!("column-referral-change-commitment") => Cell::text(&answer.commitment);
-        "round" t!("column-referral-change-round") => Cell::Number(answer.round.into());
-        "revision" t!("column-referral-change-revision") => Cell::Number(answer.revision);
-        "suggestion" t!("column-referral-change-suggestion") => level(answer.suggestion.as_ref());
+        "name" t!("column-referral-change-name") => Cell::text(&response.name);
+        "stage" t!("column-referral-change-stage") => words::referral_stage(response.stage);
+        "commitment" t!("column-referral-change-commitment") => Cell::text(&response.commitment);
+        "round" t!("column-referral-change-round") => Cell::Number(response.round.into());
+        "revision" t!("column-referral-change-revision") => Cell::Number(response.revision);
+        "suggestion" t!("column-referral-change-suggestion") => level(response.suggestion.as_ref());
         "reasons" t!("column-referral-change-reasons") =>
-            records(&TRIAGE_RULE, triage_rules(answer.suggestion.as_ref(), language));
-        "others" t!("column-referral-change-others") => bookings::named(&answer.others);
+            records(&TRIAGE_RULE, triage_rules(response.suggestion.as_ref(), language));
+        "others" t!("column-referral-change-others") => bookings::name_list(&response.others);
         "nowhere" t!("column-referral-change-nowhere") =>
-            instead.map_or(Cell::Nothing, |instead| Cell::Flag(instead.nowhere));
+            alternatives.map_or(Cell::Empty, |alternatives| Cell::Flag(alternatives.nowhere));
         "instead" t!("column-referral-change-instead") =>
-            records(&REMEDY, instead.map(remedies).unwrap_or_default());
-        "in_the_way" t!("column-referral-change-in-the-way") => bookings::named(&answer.in_the_way);
+            records(&REMEDY, alternatives.map(remedies).unwrap_or_default());
+        "in_the_way" t!("column-referral-change-in-the-way") => bookings::name_list(&response.in_the_way);
     }
 }
 
 sheet! {
     /// A triage suggestion, with rule texts in `language`.
-    pub SUGGESTED suggested(answer: &v1::SuggestTriageResponse, language: Language) {
-        let suggestion = answer.suggestion.as_ref();
+    pub SUGGESTED suggested(response: &v1::SuggestTriageResponse, language: Language) {
+        let suggestion = response.suggestion.as_ref();
         "suggestion" t!("column-suggested-suggestion") => level(suggestion);
         "rules_version" t!("column-suggested-rules-version") =>
-            Cell::Number(answer.rules_version.into());
+            Cell::Number(response.rules_version.into());
         "reasons" t!("column-suggested-reasons") =>
             records(&TRIAGE_RULE, triage_rules(suggestion, language));
     }
 }
 
 fn level(suggestion: Option<&v1::Suggestion>) -> Cell {
-    said(suggestion.map_or(0, |suggestion| suggestion.triage), words::triage)
+    optional_label(suggestion.map_or(0, |suggestion| suggestion.triage), words::triage)
 }
 
 fn rules_version(suggestion: Option<&v1::Suggestion>) -> Cell {
-    suggestion.map_or(Cell::Nothing, |one| Cell::Number(one.rules_version.into()))
+    suggestion.map_or(Cell::Empty, |suggestion| Cell::Number(suggestion.rules_version.into()))
 }
 
 sheet! {
     /// A triage rule that matched. Only its number is shown if the server has a different rule set.
     pub TRIAGE_RULE triage_rule(number: u32, rule: Option<&v1::TriageRule>, language: Language) {
-        let told = |of: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Nothing, of);
+        let field = |extract: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Empty, extract);
         "number" t!("column-triage-rule-number") => Cell::Number(number.into());
-        "triage" t!("column-triage-rule-triage") => told(|rule| said(rule.triage, words::triage));
-        "says" t!("column-triage-rule-says") => rule.map_or(Cell::Nothing, |rule| {
+        "triage" t!("column-triage-rule-triage") => field(|rule| optional_label(rule.triage, words::triage));
+        "says" t!("column-triage-rule-says") => rule.map_or(Cell::Empty, |rule| {
             Cell::text(Texts { es: &rule.spanish, en: &rule.english }.into_language(language))
         });
-        "source" t!("column-triage-rule-source") => told(|rule| Cell::text(&rule.source));
+        "source" t!("column-triage-rule-source") => field(|rule| Cell::text(&rule.source));
         "reference" t!("column-triage-rule-reference") =>
-            told(|rule| Cell::Flag(rule.reference));
+            field(|rule| Cell::Flag(rule.reference));
     }
 }
 
@@ -160,8 +160,8 @@ pub fn triage_rules(
     language: Language,
 ) -> Vec<Row<TRIAGE_RULE>> {
     let Some(suggestion) = suggestion else { return Vec::new() };
-    let known = |number: u32| suggestion.reasons.iter().find(|rule| rule.number == number);
-    let row = |number: &u32| triage_rule(*number, known(*number), language);
+    let find_rule = |number: u32| suggestion.reasons.iter().find(|rule| rule.number == number);
+    let row = |number: &u32| triage_rule(*number, find_rule(*number), language);
     suggestion.rules.iter().map(row).collect()
 }
 
@@ -172,23 +172,23 @@ sheet! {
         "place" t!("column-made-offer-place") => Cell::text(&offer.place);
         "kind" t!("column-made-offer-kind") => words::offer_kind(offer.kind);
         "answer" t!("column-made-offer-answer") => words::offer_answer(offer.answer);
-        "refusal" t!("column-made-offer-refusal") => said(offer.refusal, words::offer_refusal);
+        "refusal" t!("column-made-offer-refusal") => optional_label(offer.refusal, words::offer_refusal);
         "deadline_time" t!("column-made-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
         "basis" t!("column-made-offer-basis") =>
-            said(offer.basis.as_ref().map_or(0, |basis| basis.kind), words::basis_kind);
+            optional_label(offer.basis.as_ref().map_or(0, |basis| basis.kind), words::basis_kind);
     }
 }
 
 sheet! {
     /// An offer that a facility must answer.
-    pub ASKED_OFFER asked_offer(asked: &v1::AskedOffer) {
-        let offer = asked.offer.clone().unwrap_or_default();
-        "referral" t!("column-asked-offer-referral") => Cell::text(&asked.referral);
+    pub PENDING_OFFER pending_offer(pending: &v1::AskedOffer) {
+        let offer = pending.offer.clone().unwrap_or_default();
+        "referral" t!("column-asked-offer-referral") => Cell::text(&pending.referral);
         "offer" t!("column-asked-offer-offer") => Cell::Number(offer.number.into());
-        "need" t!("column-asked-offer-need") => needed(asked.need.as_ref());
-        "urgency" t!("column-asked-offer-urgency") => said(asked.urgency, words::triage);
-        "origin" t!("column-asked-offer-origin") => Cell::text(code(&asked.origin));
+        "need" t!("column-asked-offer-need") => need_cell(pending.need.as_ref());
+        "urgency" t!("column-asked-offer-urgency") => optional_label(pending.urgency, words::triage);
+        "origin" t!("column-asked-offer-origin") => Cell::text(code(&pending.origin));
         "place" t!("column-asked-offer-place") => Cell::text(&offer.place);
         "kind" t!("column-asked-offer-kind") => words::offer_kind(offer.kind);
         "deadline_time" t!("column-asked-offer-deadline-time") =>
@@ -206,11 +206,11 @@ sheet! {
         "way_minutes" t!("column-decision-row-way-minutes") => minutes(row.way_seconds);
         "wait_minutes" t!("column-decision-row-wait-minutes") => minutes(row.wait_seconds);
         "load_permille" t!("column-decision-row-load-permille") =>
-            Cell::Whole(row.load_permille.into());
+            Cell::Count(row.load_permille.into());
         "heard_seconds" t!("column-decision-row-heard-seconds") =>
             Cell::Age { seconds: row.heard_seconds.into() };
-        "broken" t!("column-decision-row-broken") => Cell::Whole(row.broken.into());
-        "divergence" t!("column-decision-row-divergence") => Cell::Whole(row.divergence.into());
+        "broken" t!("column-decision-row-broken") => Cell::Count(row.broken.into());
+        "divergence" t!("column-decision-row-divergence") => Cell::Count(row.divergence.into());
         "crossing" t!("column-decision-row-crossing") => Cell::Flag(row.crossing);
         "known" t!("column-decision-row-known") => Cell::Flag(row.known);
     }

@@ -62,91 +62,101 @@ words! {
 }
 
 /// Returns an enum value's label, or an empty cell if it is unspecified.
-pub(super) fn given(word: fn(i32) -> Cell, number: i32) -> Cell {
-    if number == 0 { Cell::Nothing } else { word(number) }
+pub(super) fn optional_label(to_label: fn(i32) -> Cell, number: i32) -> Cell {
+    if number == 0 { Cell::Empty } else { to_label(number) }
 }
 
 /// Returns the slot that determines the patient's time zone in a teleconsultation. The specialist's
 /// slot is first and the patient's own unit second; for an in-person visit, the specialist's
 /// applies.
 #[must_use]
-pub fn patients_side<'a>(
-    of: &v1::Commitment,
-    it: &'a v1::Teleconsultation,
+pub fn patient_slot<'a>(
+    commitment: &v1::Commitment,
+    teleconsultation: &'a v1::Teleconsultation,
 ) -> Option<&'a v1::Slot> {
-    it.sides.get(1).filter(|_| of.modality() != v1::Modality::InPerson).or(it.sides.first())
+    teleconsultation
+        .sides
+        .get(1)
+        .filter(|_| commitment.modality() != v1::Modality::InPerson)
+        .or(teleconsultation.sides.first())
 }
 
 /// Returns when a visit starts for the patient. A teleconsultation starts with the specialist's
 /// slot, even if a room is reserved from earlier.
 #[must_use]
-pub fn visit_start(of: &v1::Commitment, it: &v1::Teleconsultation) -> Option<Timestamp> {
-    it.sides.first().map_or(of.slot_start_time, |specialist| specialist.start_time)
+pub fn visit_start(
+    commitment: &v1::Commitment,
+    teleconsultation: &v1::Teleconsultation,
+) -> Option<Timestamp> {
+    teleconsultation
+        .sides
+        .first()
+        .map_or(commitment.slot_start_time, |specialist| specialist.start_time)
 }
 
 /// Returns the booking ID by which the patient knows a teleconsultation: the lowest of its group.
 #[must_use]
-pub fn first_number(it: &v1::Teleconsultation) -> Option<u64> {
-    it.bookings.iter().filter_map(|name| code(name).parse().ok()).min()
+pub fn first_booking_id(teleconsultation: &v1::Teleconsultation) -> Option<u64> {
+    teleconsultation.bookings.iter().filter_map(|name| code(name).parse().ok()).min()
 }
 
 sheet! {
     /// A teleconsultation's connection details and each participant's local start time.
-    pub CONNECTION connection(of: &v1::Commitment, it: &v1::Teleconsultation) {
-        let start = |side: &v1::Slot| times::time(side.start_time.as_ref(), &side.time_zone);
-        "modality" t!("column-connection-modality") => given(modality, of.modality);
+    pub CONNECTION connection(schedule: &v1::Commitment, teleconsultation: &v1::Teleconsultation) {
+        let start = |slot: &v1::Slot| times::time(slot.start_time.as_ref(), &slot.time_zone);
+        "modality" t!("column-connection-modality") => optional_label(modality, schedule.modality);
         "services" t!("column-connection-services") =>
-            Cell::List(it.sides.iter().map(|side| Cell::text(&side.service)).collect());
+            Cell::List(teleconsultation.sides.iter().map(|slot| Cell::text(&slot.service)).collect());
         "start_times" t!("column-connection-start-times") =>
-            Cell::List(it.sides.iter().map(start).collect());
+            Cell::List(teleconsultation.sides.iter().map(start).collect());
         "open_time" t!("column-connection-open-time") =>
-            times::time(it.open_time.as_ref(), &of.time_zone);
+            times::time(teleconsultation.open_time.as_ref(), &schedule.time_zone);
         "close_time" t!("column-connection-close-time") =>
-            times::time(it.close_time.as_ref(), &of.time_zone);
-        "video_link" t!("column-connection-video-link") => Cell::text(&it.video_link);
-        "telephone" t!("column-connection-telephone") => Cell::text(&it.telephone);
+            times::time(teleconsultation.close_time.as_ref(), &schedule.time_zone);
+        "video_link" t!("column-connection-video-link") => Cell::text(&teleconsultation.video_link);
+        "telephone" t!("column-connection-telephone") => Cell::text(&teleconsultation.telephone);
     }
 }
 
 sheet! {
     /// A service's attendance and the resulting overbooking.
-    pub ATTENDANCE attendance(of: &v1::Schedule) {
-        "service" t!("column-attendance-service") => Cell::text(code(&of.service));
-        "fulfilled" t!("column-attendance-fulfilled") => Cell::Whole(of.fulfilled.into());
-        "no_shows" t!("column-attendance-no-shows") => Cell::Whole(of.no_shows.into());
+    pub ATTENDANCE attendance(schedule: &v1::Schedule) {
+        "service" t!("column-attendance-service") => Cell::text(code(&schedule.service));
+        "fulfilled" t!("column-attendance-fulfilled") => Cell::Count(schedule.fulfilled.into());
+        "no_shows" t!("column-attendance-no-shows") => Cell::Count(schedule.no_shows.into());
         "overbooking_percent" t!("column-attendance-overbooking-percent") =>
-            Cell::Whole(of.overbooking_percent.into());
+            Cell::Count(schedule.overbooking_percent.into());
         "overbooking_max_percent" t!("column-attendance-overbooking-max-percent") =>
-            Cell::Whole(of.overbooking_max_percent.into());
+            Cell::Count(schedule.overbooking_max_percent.into());
     }
 }
 
 sheet! {
     /// A shift, with the same columns as the file that publishes it.
-    pub SHIFT shift(of: &v1::Schedule, shift: &v1::Shift) {
-        let kept = shift.quotas.unwrap_or_default();
-        "service" t!("column-shift-service") => Cell::text(code(&of.service));
+    pub SHIFT shift(schedule: &v1::Schedule, shift: &v1::Shift) {
+        let reserved = shift.quotas.unwrap_or_default();
+        "service" t!("column-shift-service") => Cell::text(code(&schedule.service));
         "days" t!("column-shift-days") =>
             Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
         "from" t!("column-shift-from") => clock(shift.from_minute);
-        "to" t!("column-shift-to") => ending(shift.until_minute);
-        "minutes" t!("column-shift-minutes") => beyond(0, shift.slot_minutes);
-        "buffer" t!("column-shift-buffer") => beyond(0, shift.buffer_minutes);
-        "capacity" t!("column-shift-capacity") => beyond(0, shift.capacity);
-        "every_weeks" t!("column-shift-every-weeks") => beyond(1, shift.every_weeks);
+        "to" t!("column-shift-to") => end_clock(shift.until_minute);
+        "minutes" t!("column-shift-minutes") => unless_default(0, shift.slot_minutes);
+        "buffer" t!("column-shift-buffer") => unless_default(0, shift.buffer_minutes);
+        "capacity" t!("column-shift-capacity") => unless_default(0, shift.capacity);
+        "every_weeks" t!("column-shift-every-weeks") => unless_default(1, shift.every_weeks);
         "month_weeks" t!("column-shift-month-weeks") => weeks(&shift.month_weeks);
         "first_date" t!("column-shift-first-date") => Cell::text(&shift.first_date);
         "last_date" t!("column-shift-last-date") => Cell::text(&shift.last_date);
         "on_holidays" t!("column-shift-on-holidays") => Cell::Flag(shift.on_holidays);
-        "open_date" t!("column-shift-open-date") => Cell::text(&of.open_date);
-        "time_zone" t!("column-shift-time-zone") => Cell::text(&of.time_zone);
-        "zone_data" t!("column-shift-zone-data") => Cell::text(&of.zone_data);
-        "outdated" t!("column-shift-outdated") => Cell::Flag(of.outdated);
-        "walk_in" t!("column-shift-walk-in") => beyond(0, kept.walk_in);
-        "desk" t!("column-shift-desk") => beyond(0, kept.desk);
-        "app" t!("column-shift-app") => beyond(0, kept.app);
-        "first_visit" t!("column-shift-first-visit") => beyond(0, kept.first_visit);
-        "follow_up" t!("column-shift-follow-up") => beyond(0, kept.follow_up);
+        "open_date" t!("column-shift-open-date") => Cell::text(&schedule.open_date);
+        "time_zone" t!("column-shift-time-zone") => Cell::text(&schedule.time_zone);
+        "zone_data" t!("column-shift-zone-data") => Cell::text(&schedule.zone_data);
+        "outdated" t!("column-shift-outdated") => Cell::Flag(schedule.outdated);
+        "walk_in" t!("column-shift-walk-in") => unless_default(0, reserved.walk_in);
+        "desk" t!("column-shift-desk") => unless_default(0, reserved.desk);
+        "app" t!("column-shift-app") => unless_default(0, reserved.app);
+        "first_visit" t!("column-shift-first-visit") => unless_default(0, reserved.first_visit);
+        "follow_up" t!("column-shift-follow-up") => unless_default(0, reserved.follow_up);
         "practitioner" t!("column-shift-practitioner") => practitioner(shift.practitioner);
     }
 }
@@ -156,60 +166,60 @@ pub const BLOCKED_BY: &str = "cupo schedule close";
 
 sheet! {
     /// A closure, an extra session or a public holiday.
-    pub EXCEPTION exception(of: &v1::Schedule, one: &v1::ScheduleException, source: &str) {
-        "service" t!("column-exception-service") => Cell::text(code(&of.service));
-        "kind" t!("column-exception-kind") => match (source, one.slot_minutes) {
-            ("", 0) if one.practitioner > 0 => word("absent", t!("word-schedule-absent")),
-            ("" | BLOCKED_BY, 0) => word("closed", t!("word-schedule-closed")),
-            ("", _) => word("extra", t!("word-schedule-extra")),
-            _ => word("holiday", t!("word-schedule-holiday")),
+    pub EXCEPTION exception(schedule: &v1::Schedule, entry: &v1::ScheduleException, source: &str) {
+        "service" t!("column-exception-service") => Cell::text(code(&schedule.service));
+        "kind" t!("column-exception-kind") => match (source, entry.slot_minutes) {
+            ("", 0) if entry.practitioner > 0 => label("absent", t!("word-schedule-absent")),
+            ("" | BLOCKED_BY, 0) => label("closed", t!("word-schedule-closed")),
+            ("", _) => label("extra", t!("word-schedule-extra")),
+            _ => label("holiday", t!("word-schedule-holiday")),
         };
-        "first_date" t!("column-exception-first-date") => Cell::text(&one.first_date);
-        "last_date" t!("column-exception-last-date") => Cell::text(&one.last_date);
-        "from" t!("column-exception-from") => clock(one.from_minute);
-        "to" t!("column-exception-to") => ending(one.until_minute);
-        "minutes" t!("column-exception-minutes") => beyond(0, one.slot_minutes);
-        "capacity" t!("column-exception-capacity") => beyond(0, one.capacity);
+        "first_date" t!("column-exception-first-date") => Cell::text(&entry.first_date);
+        "last_date" t!("column-exception-last-date") => Cell::text(&entry.last_date);
+        "from" t!("column-exception-from") => clock(entry.from_minute);
+        "to" t!("column-exception-to") => end_clock(entry.until_minute);
+        "minutes" t!("column-exception-minutes") => unless_default(0, entry.slot_minutes);
+        "capacity" t!("column-exception-capacity") => unless_default(0, entry.capacity);
         "source" t!("column-exception-source") => Cell::text(source);
-        "practitioner" t!("column-exception-practitioner") => practitioner(one.practitioner);
+        "practitioner" t!("column-exception-practitioner") => practitioner(entry.practitioner);
     }
 }
 
 sheet! {
     /// An institution's holiday, with the same columns as the file that publishes it.
-    pub HOLIDAY holiday(one: &v1::Holiday) {
-        "date" t!("column-holiday-date") => Cell::text(&one.date);
-        "name" t!("column-holiday-name") => Cell::text(&one.display_name);
-        "source" t!("column-holiday-source") => Cell::text(&one.source);
+    pub HOLIDAY holiday(entry: &v1::Holiday) {
+        "date" t!("column-holiday-date") => Cell::text(&entry.date);
+        "name" t!("column-holiday-name") => Cell::text(&entry.display_name);
+        "source" t!("column-holiday-source") => Cell::text(&entry.source);
     }
 }
 
 sheet! {
     /// The effect of a schedule change.
-    pub CHANGE change(answer: &v1::ScheduleResponse) {
-        let hours = answer.schedule.clone().unwrap_or_default();
-        let affected = answer.affected.iter().filter_map(|one| one.booking.as_ref());
+    pub CHANGE change(response: &v1::ScheduleResponse) {
+        let schedule = response.schedule.clone().unwrap_or_default();
+        let affected = response.affected.iter().filter_map(|entry| entry.booking.as_ref());
         let affected = affected.map(|booking| booking.name.clone()).collect::<Vec<_>>();
-        "service" t!("column-change-service") => Cell::text(&hours.service);
-        "opened" t!("column-change-opened") => Cell::Whole(answer.opened.into());
-        "removed" t!("column-change-removed") => Cell::Whole(answer.removed.into());
-        "open_date" t!("column-change-open-date") => Cell::text(&hours.open_date);
+        "service" t!("column-change-service") => Cell::text(&schedule.service);
+        "opened" t!("column-change-opened") => Cell::Count(response.opened.into());
+        "removed" t!("column-change-removed") => Cell::Count(response.removed.into());
+        "open_date" t!("column-change-open-date") => Cell::text(&schedule.open_date);
         "release_time" t!("column-change-release-time") =>
-            times::time(hours.release_time.as_ref(), &hours.time_zone);
+            times::time(schedule.release_time.as_ref(), &schedule.time_zone);
         "affected_total" t!("column-change-affected-total") =>
-            Cell::Whole(answer.affected_total.into());
-        "affected" t!("column-change-affected") => bookings::named(&affected);
+            Cell::Count(response.affected_total.into());
+        "affected" t!("column-change-affected") => bookings::name_list(&affected);
     }
 }
 
 sheet! {
     /// An appointment whose patient must be notified.
-    pub AFFECTED affected(one: &v1::AffectedBooking) {
-        let booking = one.booking.clone().unwrap_or_default();
+    pub AFFECTED affected(entry: &v1::AffectedBooking) {
+        let booking = entry.booking.clone().unwrap_or_default();
         "name" t!("column-affected-name") => Cell::text(&booking.name);
         "service" t!("column-affected-service") => Cell::text(&booking.service);
         "same_clock_time" t!("column-affected-same-clock-time") =>
-            times::time(one.same_clock_time.as_ref(), &booking.time_zone);
+            times::time(entry.same_clock_time.as_ref(), &booking.time_zone);
         "slot_start_time" t!("column-affected-slot-start-time") =>
             times::time(booking.slot_start_time.as_ref(), &booking.time_zone);
         "stranded" t!("column-affected-stranded") => Cell::Flag(booking.stranded);
@@ -219,103 +229,103 @@ sheet! {
 
 sheet! {
     /// A waiting-list entry and the place held for it.
-    pub WAITER waiter(one: &v1::Waiter) {
-        let offer = one.offer.clone().unwrap_or_default();
-        "position" t!("column-waiter-position") => Cell::Whole(one.position.into());
-        "person" t!("column-waiter-person") => bookings::person(&one.person);
+    pub WAITING_ENTRY waiting_entry(entry: &v1::Waiter) {
+        let offer = entry.offer.clone().unwrap_or_default();
+        "position" t!("column-waiter-position") => Cell::Count(entry.position.into());
+        "person" t!("column-waiter-person") => bookings::person(&entry.person);
         "offer" t!("column-waiter-offer") => Cell::text(&offer.name);
         "fencing" t!("column-waiter-fencing") =>
-            one.offer.as_ref().map_or(Cell::Nothing, |offer| Cell::Number(offer.fencing));
+            entry.offer.as_ref().map_or(Cell::Empty, |offer| Cell::Number(offer.fencing));
         "slot_start_time" t!("column-waiter-slot-start-time") =>
-            times::time(offer.slot_start_time.as_ref(), &one.time_zone);
+            times::time(offer.slot_start_time.as_ref(), &entry.time_zone);
         "expire_time" t!("column-waiter-expire-time") =>
-            times::time(offer.deadline_time.as_ref(), &one.time_zone);
-        "first_date" t!("column-waiter-first-date") => Cell::text(&one.first_date);
-        "last_date" t!("column-waiter-last-date") => Cell::text(&one.last_date);
-        "offers_left" t!("column-waiter-offers-left") => Cell::Whole(one.offers_left.into());
+            times::time(offer.deadline_time.as_ref(), &entry.time_zone);
+        "first_date" t!("column-waiter-first-date") => Cell::text(&entry.first_date);
+        "last_date" t!("column-waiter-last-date") => Cell::text(&entry.last_date);
+        "offers_left" t!("column-waiter-offers-left") => Cell::Count(entry.offers_left.into());
         "replaces" t!("column-waiter-replaces") => Cell::text(&offer.replaces);
     }
 }
 
 sheet! {
     /// A visit of a series.
-    pub VISIT visit(one: &v1::Visit, zone: &str) {
-        "start_time" t!("column-visit-start-time") => times::time(one.start_time.as_ref(), zone);
-        "booked" t!("column-visit-booked") => Cell::Flag(!one.booking.is_empty());
-        "name" t!("column-visit-name") => Cell::text(&one.booking);
-        "problem" t!("column-visit-problem") => given(visit_problem, one.problem);
+    pub VISIT visit(entry: &v1::Visit, zone: &str) {
+        "start_time" t!("column-visit-start-time") => times::time(entry.start_time.as_ref(), zone);
+        "booked" t!("column-visit-booked") => Cell::Flag(!entry.booking.is_empty());
+        "name" t!("column-visit-name") => Cell::text(&entry.booking);
+        "problem" t!("column-visit-problem") => optional_label(visit_problem, entry.problem);
     }
 }
 
 sheet! {
     /// An appointment after an exchange or a move.
-    pub EXCHANGED exchanged(one: &v1::Commitment) {
+    pub EXCHANGED exchanged(entry: &v1::Commitment) {
         "transferred_from" t!("column-exchanged-transferred-from") =>
-            Cell::text(&one.transferred_from);
-        "name" t!("column-exchanged-name") => Cell::text(&one.name);
+            Cell::text(&entry.transferred_from);
+        "name" t!("column-exchanged-name") => Cell::text(&entry.name);
         "slot_start_time" t!("column-exchanged-slot-start-time") =>
-            times::time(one.slot_start_time.as_ref(), &one.time_zone);
-        "place" t!("column-exchanged-place") => Cell::text(&one.place);
+            times::time(entry.slot_start_time.as_ref(), &entry.time_zone);
+        "place" t!("column-exchanged-place") => Cell::text(&entry.place);
     }
 }
 
 sheet! {
     /// An appointment in a practitioner's day.
-    pub PRACTITIONER_VISIT practitioner_visit(one: &v1::Commitment) {
-        let time = |time: &Option<Timestamp>| times::time(time.as_ref(), &one.time_zone);
+    pub PRACTITIONER_VISIT practitioner_visit(entry: &v1::Commitment) {
+        let time = |time: &Option<Timestamp>| times::time(time.as_ref(), &entry.time_zone);
         "slot_start_time" t!("column-practitioner-visit-slot-start-time") =>
-            time(&one.slot_start_time);
-        "slot_end_time" t!("column-practitioner-visit-slot-end-time") => time(&one.slot_end_time);
-        "service" t!("column-practitioner-visit-service") => Cell::text(code(&one.service));
-        "name" t!("column-practitioner-visit-name") => Cell::text(&one.name);
+            time(&entry.slot_start_time);
+        "slot_end_time" t!("column-practitioner-visit-slot-end-time") => time(&entry.slot_end_time);
+        "service" t!("column-practitioner-visit-service") => Cell::text(code(&entry.service));
+        "name" t!("column-practitioner-visit-name") => Cell::text(&entry.name);
         "status" t!("column-practitioner-visit-status") =>
-            super::words::commitment_status(one.status);
-        "person" t!("column-practitioner-visit-person") => bookings::person(&one.person);
-        "modality" t!("column-practitioner-visit-modality") => given(modality, one.modality);
-        "stranded" t!("column-practitioner-visit-stranded") => Cell::Flag(one.stranded);
+            super::words::commitment_status(entry.status);
+        "person" t!("column-practitioner-visit-person") => bookings::person(&entry.person);
+        "modality" t!("column-practitioner-visit-modality") => optional_label(modality, entry.modality);
+        "stranded" t!("column-practitioner-visit-stranded") => Cell::Flag(entry.stranded);
     }
 }
 
 /// Returns a service's exceptions and the holidays that it observes, sorted by first date.
 #[must_use]
-pub fn exceptions(of: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
-    let rests = of.shifts.iter().any(|shift| !shift.on_holidays);
-    let holidays = of.holidays.iter().filter(|_| rests).map(|day| {
+pub fn exceptions(schedule: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
+    let observes_holidays = schedule.shifts.iter().any(|shift| !shift.on_holidays);
+    let holidays = schedule.holidays.iter().filter(|_| observes_holidays).map(|day| {
         let (first_date, last_date) = (day.date.clone(), day.date.clone());
-        let whole = v1::ScheduleException { first_date, last_date, ..Default::default() };
-        (whole, format!("{} ({})", day.display_name, day.source))
+        let whole_day = v1::ScheduleException { first_date, last_date, ..Default::default() };
+        (whole_day, format!("{} ({})", day.display_name, day.source))
     });
-    let own = of.exceptions.iter().map(|one| (one.clone(), String::new()));
-    let blocked = of.blocked_times.iter().map(|one| (one.clone(), BLOCKED_BY.to_owned()));
+    let own = schedule.exceptions.iter().map(|entry| (entry.clone(), String::new()));
+    let blocked = schedule.blocked_times.iter().map(|entry| (entry.clone(), BLOCKED_BY.to_owned()));
     let mut all: Vec<_> = own.chain(blocked).chain(holidays).collect();
-    all.sort_by(|(one, _), (other, _)| one.first_date.cmp(&other.first_date));
-    all.iter().map(|(one, source)| exception(of, one, source)).collect()
+    all.sort_by(|(entry, _), (other, _)| entry.first_date.cmp(&other.first_date));
+    all.iter().map(|(entry, source)| exception(schedule, entry, source)).collect()
 }
 
 pub(super) fn practitioner(number: u32) -> Cell {
-    if number == 0 { Cell::Nothing } else { Cell::Number(number.into()) }
+    if number == 0 { Cell::Empty } else { Cell::Number(number.into()) }
 }
 
 fn clock(minute: u32) -> Cell {
     Cell::Text(format!("{:02}:{:02}", minute / 60, minute % 60))
 }
 
-fn ending(minute: u32) -> Cell {
+fn end_clock(minute: u32) -> Cell {
     clock(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
 }
 
 /// Returns a number cell, or an empty cell if it has the default value.
-fn beyond(usual: u32, number: u32) -> Cell {
-    if number == usual { Cell::Nothing } else { Cell::Whole(number.into()) }
+fn unless_default(default: u32, number: u32) -> Cell {
+    if number == default { Cell::Empty } else { Cell::Count(number.into()) }
 }
 
 fn weeks(weeks: &[u32]) -> Cell {
     let week = |week: &u32| {
-        if *week == 5 { word("last", t!("word-schedule-last")) } else { beyond(0, *week) }
+        if *week == 5 { label("last", t!("word-schedule-last")) } else { unless_default(0, *week) }
     };
-    if weeks.is_empty() { Cell::Nothing } else { Cell::List(weeks.iter().map(week).collect()) }
+    if weeks.is_empty() { Cell::Empty } else { Cell::List(weeks.iter().map(week).collect()) }
 }
 
-const fn word(code: &'static str, names: Message) -> Cell {
-    Cell::Word { code, names }
+const fn label(code: &'static str, names: Message) -> Cell {
+    Cell::Label { code, names }
 }

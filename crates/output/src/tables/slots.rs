@@ -1,6 +1,6 @@
 //! Tables for availability: days with free slots, and the slots of one day.
 
-use super::schedules::{given, practitioner, quota};
+use super::schedules::{optional_label, practitioner, quota};
 use super::{times, words};
 use crate::formats::Cell;
 use crate::sheet;
@@ -12,7 +12,7 @@ sheet! {
     pub FREE_DAY free_day(day: &v1::FreeDay) {
         "date" t!("column-free-day-date") => Cell::text(&day.date);
         "weekday" t!("column-free-day-weekday") => weekday(times::weekday(&day.date));
-        "free" t!("column-free-day-free") => Cell::Whole(day.free.into());
+        "free" t!("column-free-day-free") => Cell::Count(day.free.into());
         "start_time" t!("column-free-day-start-time") =>
             times::time(day.start_time.as_ref(), &day.time_zone);
         "place" t!("column-free-day-place") => Cell::text(&day.place);
@@ -21,15 +21,15 @@ sheet! {
 
 sheet! {
     /// The facility that has a day with free slots.
-    CLINIC clinic(found: &v1::Candidate) {
-        "display_name" t!("column-clinic-display-name") => Cell::text(&found.facility_display_name);
+    CLINIC clinic(candidate: &v1::Candidate) {
+        "display_name" t!("column-clinic-display-name") => Cell::text(&candidate.facility_display_name);
     }
 }
 
 sheet! {
     /// A day with free slots at a place found by a search.
-    pub CLINIC_DAY clinic_day(found: &v1::Candidate, day: &v1::FreeDay) = {
-        CLINIC clinic(found);
+    pub CLINIC_DAY clinic_day(candidate: &v1::Candidate, day: &v1::FreeDay) = {
+        CLINIC clinic(candidate);
         FREE_DAY free_day(day);
     }
 }
@@ -41,9 +41,9 @@ sheet! {
         "place" t!("column-slot-place") => Cell::text(&slot.name);
         "start_time" t!("column-slot-start-time") => time(slot.start_time.as_ref());
         "end_time" t!("column-slot-end-time") => time(slot.end_time.as_ref());
-        "free" t!("column-slot-free") => Cell::Whole(slot.available.into());
+        "free" t!("column-slot-free") => Cell::Count(slot.available.into());
         "kind" t!("column-slot-kind") => words::kind(slot.kind.as_ref());
-        "quota" t!("column-slot-quota") => given(quota, slot.quota);
+        "quota" t!("column-slot-quota") => optional_label(quota, slot.quota);
         "practitioner" t!("column-slot-practitioner") => practitioner(slot.practitioner);
     }
 }
@@ -52,7 +52,7 @@ sheet! {
 #[must_use]
 pub fn weekday(number: i32) -> Cell {
     let (code, names) = match v1::Weekday::try_from(number).unwrap_or_default() {
-        v1::Weekday::Unspecified => return Cell::Nothing,
+        v1::Weekday::Unspecified => return Cell::Empty,
         v1::Weekday::Monday => ("monday", t!("output-monday")),
         v1::Weekday::Tuesday => ("tuesday", t!("output-tuesday")),
         v1::Weekday::Wednesday => ("wednesday", t!("output-wednesday")),
@@ -61,5 +61,5 @@ pub fn weekday(number: i32) -> Cell {
         v1::Weekday::Saturday => ("saturday", t!("output-saturday")),
         v1::Weekday::Sunday => ("sunday", t!("output-sunday")),
     };
-    Cell::Word { code, names }
+    Cell::Label { code, names }
 }

@@ -16,7 +16,7 @@ fn column_keys_are_unique() {
         keys.dedup();
         assert_eq!(keys.len(), columns.len(), "{keys:?}");
     }
-    for columns in [WITH_OFFER.columns(), CAPACITY.columns(), PLACE.columns(), COST.columns()] {
+    for columns in [WITH_SERVICE.columns(), CAPACITY.columns(), PLACE.columns(), COST.columns()] {
         check(columns);
     }
     for columns in [GRANT.columns(), COMMITMENT.columns(), MEMBER.columns(), EVENT.columns()] {
@@ -50,24 +50,27 @@ fn bed_counts_appear_under_their_keys() {
         ..Default::default()
     };
     let facility = v1::Facility { services: vec![ward, visits], ..Default::default() };
-    let rows = offers(&facility, &[beds], Moment::ZERO);
-    let told = |row: usize, key: &str| {
-        let at =
-            OFFER.columns().iter().position(|column| column.key == key).expect("the column exists");
+    let rows = service_rows(&facility, &[beds], Moment::ZERO);
+    let actual = |row: usize, key: &str| {
+        let at = SERVICE_DETAILS
+            .columns()
+            .iter()
+            .position(|column| column.key == key)
+            .expect("the column exists");
         rows[row][at].field()
     };
     let numbers = ["available", "committed", "registered", "reserved_beds", "automatic"];
-    assert_eq!(numbers.map(|key| told(0, key)), ["7", "2", "30", "4", "true"]);
-    assert_eq!(numbers.map(|key| told(1, key)), [""; 5]);
+    assert_eq!(numbers.map(|key| actual(0, key)), ["7", "2", "30", "4", "true"]);
+    assert_eq!(numbers.map(|key| actual(1, key)), [""; 5]);
 }
 
 #[test]
 fn costs_are_shown_in_minutes() {
     let cost = v1::Cost { total_seconds: 90, ..v1::Cost::default() };
-    let found = v1::Candidate { cost: Some(cost), ..v1::Candidate::default() };
+    let candidate = v1::Candidate { cost: Some(cost), ..v1::Candidate::default() };
     let decided = v1::DecisionRow { total_seconds: 90, ..v1::DecisionRow::default() };
     let minutes = Cell::Decimal { value: 1.5, places: 1 };
-    assert_eq!(place(&found, Moment::ZERO)[10], minutes);
+    assert_eq!(place(&candidate, Moment::ZERO)[10], minutes);
     assert_eq!(decision_row(&decided)[1], minutes);
 }
 
@@ -77,18 +80,18 @@ const EVENING: Timestamp = Timestamp { seconds: 1_809_671_400, nanos: 0 };
 #[test]
 fn times_use_the_facility_time_zone() {
     #[track_caller]
-    fn check(cell: &Cell, stamp: &str, people: &str) {
+    fn check(cell: &Cell, stamp: &str, human: &str) {
         assert_eq!(cell.json(), stamp);
-        assert_eq!(cell.human(Language::Es), people);
+        assert_eq!(cell.human(Language::Es), human);
     }
     let tijuana = "2027-05-06 23:30:00 America/Tijuana";
     check(&time(Some(&EVENING), "America/Tijuana"), "2027-05-06T23:30:00-07:00", tijuana);
     check(&moment(Some(&EVENING), "America/Tijuana"), "2027-05-07T06:30:00Z", tijuana);
     let capital = "2027-05-07 00:30:00 America/Mexico_City";
-    for zone in [NO_PLACE, "Not/AZone"] {
+    for zone in [NO_FACILITY, "Not/AZone"] {
         check(&time(Some(&EVENING), zone), "2027-05-07T06:30:00Z", capital);
     }
-    assert_eq!(time(None, "America/Cancun"), Cell::Nothing);
+    assert_eq!(time(None, "America/Cancun"), Cell::Empty);
 }
 
 #[test]
@@ -96,9 +99,9 @@ fn every_table_shows_facility_local_time() {
     #[track_caller]
     fn check(row: &[Cell]) {
         let times = row.iter().filter(|cell| matches!(cell, Cell::Time { .. }));
-        let told: Vec<_> = times.map(|cell| cell.human(Language::En)).collect();
-        assert!(!told.is_empty(), "the row has a time");
-        for time in told {
+        let actual: Vec<_> = times.map(|cell| cell.human(Language::En)).collect();
+        assert!(!actual.is_empty(), "the row has a time");
+        for time in actual {
             assert_eq!(time, "2027-05-06 23:30:00 America/Tijuana");
         }
     }
@@ -110,10 +113,10 @@ fn every_table_shows_facility_local_time() {
         ..Default::default()
     };
     check(&commitment(&booked));
-    check(&commitment_among(&booked));
+    check(&commitment_across_facilities(&booked));
     let offer = v1::Offer { deadline_time: at, time_zone: time_zone.clone(), ..Default::default() };
     check(&made_offer(&offer));
-    check(&asked_offer(&v1::AskedOffer { offer: Some(offer), ..Default::default() }));
+    check(&pending_offer(&v1::AskedOffer { offer: Some(offer), ..Default::default() }));
     check(&referral(
         &v1::Referral {
             request_time: at,
@@ -129,14 +132,14 @@ fn every_table_shows_facility_local_time() {
         time_zone: time_zone.clone(),
         ..Default::default()
     }));
-    let why = v1::Decision { time: at, ..Default::default() };
-    let change = v1::ReferralChange { decision: Some(why), ..Default::default() };
+    let routing = v1::Decision { time: at, ..Default::default() };
+    let change = v1::ReferralChange { decision: Some(routing), ..Default::default() };
     let happening = Some(v1::event::Happening::Referral(change));
-    let told = v1::Event { time: at, time_zone, happening, ..Default::default() };
-    check(&event(&told, ""));
-    check(&event(&told, "America/Tijuana"));
-    check(&seen(&told));
-    check(&decision(&told));
+    let actual = v1::Event { time: at, time_zone, happening, ..Default::default() };
+    check(&event(&actual, ""));
+    check(&event(&actual, "America/Tijuana"));
+    check(&access(&actual));
+    check(&decision(&actual));
 }
 
 #[test]
@@ -149,14 +152,14 @@ fn service_kind_has_labels() {
         censable: false,
     };
     let kind = |kind| words::kind(Some(&v1::ServiceKind { kind: Some(kind) }));
-    let told = kind(v1::service_kind::Kind::Bed(bed));
+    let actual = kind(v1::service_kind::Kind::Bed(bed));
     assert_eq!(
-        told.human(Language::Es),
+        actual.human(Language::Es),
         "cama, cuidados intensivos, pediátricos, aislamiento, ventilador"
     );
-    assert_eq!(told.field(), "bed intensive paediatric isolation ventilator");
-    let told = kind(v1::service_kind::Kind::Outpatient(v1::Specialty::Cardiology.into()));
-    assert_eq!(told.human(Language::En), "visit, cardiology");
+    assert_eq!(actual.field(), "bed intensive paediatric isolation ventilator");
+    let actual = kind(v1::service_kind::Kind::Outpatient(v1::Specialty::Cardiology.into()));
+    assert_eq!(actual.human(Language::En), "visit, cardiology");
 }
 
 #[test]
@@ -168,23 +171,23 @@ fn need_uses_service_labels() {
     };
     let kind = Some(v1::need::Kind::Bed(bed));
     let need = v1::Need { kind, sex: v1::Sex::Female.into(), ..v1::Need::default() };
-    let asked = v1::AskedOffer { need: Some(need), ..v1::AskedOffer::default() };
-    assert_eq!(asked_offer(&asked)[2].field(), "bed intensive ventilator female");
+    let pending = v1::AskedOffer { need: Some(need), ..v1::AskedOffer::default() };
+    assert_eq!(pending_offer(&pending)[2].field(), "bed intensive ventilator female");
 }
 
 #[test]
 fn unknown_enum_value_is_shown_as_number() {
     assert_eq!(words::commitment_status(999), Cell::Text("999?".into()));
-    let known = words::commitment_status(v1::CommitmentStatus::NoShow.into());
+    let entry = words::commitment_status(v1::CommitmentStatus::NoShow.into());
     let names = i18n::t!("word-commitment-status-no-show");
-    assert_eq!(known, Cell::Word { code: "no_show", names });
+    assert_eq!(entry, Cell::Label { code: "no_show", names });
 }
 
 #[test]
 fn unresponsive_server_keeps_its_row() {
-    let heard = Texts { es: "nadie escucha ahí".to_owned(), en: "nobody listens".to_owned() };
-    let known = v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true };
-    let silent = Standing::Silent { member: Some(&known), heard };
+    let last_error = Texts { es: "nadie escucha ahí".to_owned(), en: "nobody listens".to_owned() };
+    let entry = v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true };
+    let silent = ServerStatus::Unresponsive { member: Some(&entry), last_error };
     let row = member("127.0.0.1:7402", &silent, Language::Es);
     assert_eq!((row[0].field(), row[1].field()), ("2".into(), "127.0.0.1:7402".into()));
     assert!(row.contains(&Cell::text("nadie escucha ahí")), "{row:?}");
@@ -193,7 +196,7 @@ fn unresponsive_server_keeps_its_row() {
 #[test]
 fn removed_node_is_reported_as_removed() {
     let status = v1::GetStatusResponse { node_id: 3, revision: 7, ..Default::default() };
-    let row = member("h:3", &Standing::Stranger { status: &status }, Language::En);
+    let row = member("h:3", &ServerStatus::NonMember { status: &status }, Language::En);
     assert_eq!(row[0].field(), "3");
     assert_eq!(row[2].field(), "false");
     assert!(row.iter().any(|cell| cell.field().contains("removed")), "{row:?}");
@@ -202,7 +205,8 @@ fn removed_node_is_reported_as_removed() {
 #[test]
 fn unknown_triage_rule_is_shown_by_number() {
     let rule = v1::TriageRule { number: 7, spanish: "sí".into(), ..Default::default() };
-    let spoken = v1::Suggestion { rules: vec![7, 9], reasons: vec![rule], ..Default::default() };
-    let rows = triage_rules(Some(&spoken), Language::Es);
+    let suggestion =
+        v1::Suggestion { rules: vec![7, 9], reasons: vec![rule], ..Default::default() };
+    let rows = triage_rules(Some(&suggestion), Language::Es);
     assert_eq!((rows[0][2].clone(), rows[1][0].clone()), (Cell::text("sí"), Cell::Number(9)));
 }

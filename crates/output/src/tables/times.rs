@@ -1,6 +1,6 @@
 //! Time cells in the local time of the facility concerned.
 //!
-//! Tables never show UTC to people: each column passes a time zone, or [`NO_PLACE`].
+//! Tables never show UTC to people: each column passes a time zone, or [`NO_FACILITY`].
 
 use crate::formats::Cell;
 use calendar::{LocalDate, Zone, rfc3339};
@@ -10,14 +10,14 @@ use ledger::model::Moment;
 use prost_types::Timestamp;
 
 /// The zone argument for times that belong to no facility, which are shown in Mexico City time.
-pub const NO_PLACE: &str = "";
+pub const NO_FACILITY: &str = "";
 
 /// Returns a time at a facility in `zone`. Machine-readable output has the zone's UTC offset.
 #[must_use]
 pub fn time(time: Option<&Timestamp>, zone: &str) -> Cell {
     match moment(time, zone) {
-        Cell::Time { local, zone: there, .. } if Zone::parse(zone).is_ok() => {
-            Cell::Time { stamp: local.clone(), local, zone: there }
+        Cell::Time { local, zone: zone_name, .. } if Zone::parse(zone).is_ok() => {
+            Cell::Time { timestamp: local.clone(), local, zone: zone_name }
         }
         cell => cell,
     }
@@ -27,10 +27,10 @@ pub fn time(time: Option<&Timestamp>, zone: &str) -> Cell {
 /// so that times can be compared.
 #[must_use]
 pub fn moment(time: Option<&Timestamp>, zone: &str) -> Cell {
-    let Some(moment) = read(time) else { return Cell::Nothing };
+    let Some(moment) = read(time) else { return Cell::Empty };
     let zone = Zone::parse(zone).unwrap_or(Zone::CAPITAL);
-    let (stamp, local) = (rfc3339::format(moment), rfc3339::format_local(moment, zone));
-    Cell::Time { stamp, local, zone: zone.name() }
+    let (timestamp, local) = (rfc3339::format(moment), rfc3339::format_local(moment, zone));
+    Cell::Time { timestamp, local, zone: zone.name() }
 }
 
 fn read(time: Option<&Timestamp>) -> Option<Moment> {
@@ -40,7 +40,7 @@ fn read(time: Option<&Timestamp>) -> Option<Moment> {
 /// Returns the age of a timestamp at `now`.
 #[must_use]
 pub fn age(time: Option<&Timestamp>, now: Moment) -> Cell {
-    read(time).map_or(Cell::Nothing, |moment| Cell::Age { seconds: now.seconds_since(moment) })
+    read(time).map_or(Cell::Empty, |moment| Cell::Age { seconds: now.seconds_since(moment) })
 }
 
 /// Returns the weekday of a `YYYY-MM-DD` date, from 1 for Monday, or 0 if the date is invalid.
@@ -59,7 +59,7 @@ pub fn now() -> Moment {
 
 /// Returns a time zone's display name, such as `hora de Tijuana`.
 #[must_use]
-pub fn clocks(zone: &str) -> Texts<String> {
+pub fn zone_label(zone: &str) -> Texts<String> {
     let accents = [
         ("ncun", "ncún"),
         ("Meri", "Méri"),
@@ -71,7 +71,8 @@ pub fn clocks(zone: &str) -> Texts<String> {
         Zone::CAPITAL => t!("output-mexico-city").into(),
         zone => {
             let city = wire::names::code(zone.name()).replace('_', " ");
-            let city = accents.iter().fold(city, |city, (bare, right)| city.replace(bare, right));
+            let city =
+                accents.iter().fold(city, |city, (bare, accented)| city.replace(bare, accented));
             Texts::same(city)
         }
     };

@@ -11,8 +11,8 @@ sheet! {
     /// A ward's last count, with its time in the facility's zone. `cupo ward report` accepts the
     /// columns up to `available` as input.
     pub WARD ward(beds: &v1::Capacity, zone: &str) {
-        let count = |of: fn(&v1::BedCount) -> u32| {
-            beds.beds.as_ref().map_or(Cell::Nothing, |counted| Cell::Whole(of(counted).into()))
+        let count = |extract: fn(&v1::BedCount) -> u32| {
+            beds.beds.as_ref().map_or(Cell::Empty, |counted| Cell::Count(extract(counted).into()))
         };
         let facility = beds.name.split("/services/").next().unwrap_or_default();
         "clues" t!("column-ward-clues") => Cell::text(code(facility));
@@ -27,9 +27,9 @@ sheet! {
         "surge" t!("column-ward-surge") => count(|beds| beds.surge);
         "closed" t!("column-ward-closed") => count(|beds| beds.closed);
         "available" t!("column-ward-available") =>
-            beds.reported_available.map_or(Cell::Nothing, |number| Cell::Whole(number.into()));
-        "bookable" t!("column-ward-bookable") => Cell::Whole(beds.available.into());
-        "committed" t!("column-ward-committed") => Cell::Whole(beds.committed.into());
+            beds.reported_available.map_or(Cell::Empty, |number| Cell::Count(number.into()));
+        "bookable" t!("column-ward-bookable") => Cell::Count(beds.available.into());
+        "committed" t!("column-ward-committed") => Cell::Count(beds.committed.into());
         "freshness" t!("column-ward-freshness") => words::freshness(beds.freshness);
         "last_counted_time" t!("column-ward-last-counted-time") =>
             times::time(beds.counted_time.as_ref().or(beds.heard_time.as_ref()), zone);

@@ -19,7 +19,7 @@ macro_rules! words {
         #[must_use]
         pub fn $function(number: i32) -> Cell {
             match <$list>::try_from(number) {
-                $(Ok(<$list>::$value) => Cell::Word {
+                $(Ok(<$list>::$value) => Cell::Label {
                     code: $code,
                     names: $name,
                 },)*
@@ -238,7 +238,7 @@ words! {
     }
 
     /// Returns the label of a person's registration status.
-    standing(v1::Standing) {
+    registration_status(v1::Standing) {
         Unspecified: "unspecified", t!("word-standing-unspecified");
         Registered: "registered", t!("word-standing-registered");
         Newborn: "newborn", t!("word-standing-newborn");
@@ -353,26 +353,26 @@ words! {
 #[must_use]
 pub fn kind(kind: Option<&v1::ServiceKind>) -> Cell {
     use v1::service_kind::Kind;
-    let word = |code, names| Cell::Word { code, names };
+    let label = |code, names| Cell::Label { code, names };
     match kind.and_then(|kind| kind.kind.as_ref()) {
-        None => Cell::Nothing,
+        None => Cell::Empty,
         Some(Kind::Outpatient(number)) => {
-            Cell::List(vec![word("outpatient", t!("output-visit")), specialty(*number)])
+            Cell::List(vec![label("outpatient", t!("output-visit")), specialty(*number)])
         }
         Some(Kind::Teleconsultation(number)) => Cell::List(vec![
-            word("teleconsultation", t!("output-teleconsultation")),
+            label("teleconsultation", t!("output-teleconsultation")),
             specialty(*number),
         ]),
-        Some(Kind::Bed(bed)) => Cell::List(bed_words(bed)),
+        Some(Kind::Bed(bed)) => Cell::List(bed_labels(bed)),
     }
 }
 
-fn bed_words(bed: &v1::BedType) -> Vec<Cell> {
-    let word = |code, names| Cell::Word { code, names };
-    let mut words = vec![word("bed", t!("output-bed")), area(bed.area)];
+fn bed_labels(bed: &v1::BedType) -> Vec<Cell> {
+    let label = |code, names| Cell::Label { code, names };
+    let mut words = vec![label("bed", t!("output-bed")), area(bed.area)];
     words.extend(attributes(bed));
     if bed.censable {
-        words.push(word("censable", t!("output-censable")));
+        words.push(label("censable", t!("output-censable")));
     }
     words
 }
@@ -380,18 +380,18 @@ fn bed_words(bed: &v1::BedType) -> Vec<Cell> {
 /// Returns the labels of a bed's age group and equipment.
 #[must_use]
 pub fn attributes(bed: &v1::BedType) -> Vec<Cell> {
-    let word = |code, names| Cell::Word { code, names };
+    let label = |code, names| Cell::Label { code, names };
     let mut words = Vec::new();
     match v1::AgeGroup::try_from(bed.age_group) {
-        Ok(v1::AgeGroup::Adult) => words.push(word("adult", t!("output-adult"))),
-        Ok(v1::AgeGroup::Paediatric) => words.push(word("paediatric", t!("output-paediatric"))),
+        Ok(v1::AgeGroup::Adult) => words.push(label("adult", t!("output-adult"))),
+        Ok(v1::AgeGroup::Paediatric) => words.push(label("paediatric", t!("output-paediatric"))),
         Ok(v1::AgeGroup::Unspecified) | Err(_) => {}
     }
     if bed.isolation {
-        words.push(word("isolation", t!("output-isolation")));
+        words.push(label("isolation", t!("output-isolation")));
     }
     if bed.ventilator {
-        words.push(word("ventilator", t!("output-ventilator")));
+        words.push(label("ventilator", t!("output-ventilator")));
     }
     words
 }

@@ -1,9 +1,10 @@
 //! Clusters of three replicas in one process, on real disks.
 
 use bytes::Bytes;
-use replica::history::MemoryRoom;
+use replica::history::MemoryStorage;
 use replica::{
-    Instant, Member, Network, NodeId, Pact, Parts, PeerCall, Replica, Role, Settings, Unreachable,
+    ClusterIdentity, Dependencies, Instant, Member, Network, NodeId, PeerCall, Replica, Role,
+    Settings, Unreachable,
 };
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -32,7 +33,7 @@ pub fn run<const CLUSTERS: usize, F: Future<Output = ()>>(
         let mut clusters = [const { Vec::new() }; CLUSTERS];
         for (number, replicas) in clusters.iter_mut().enumerate() {
             *replicas = cluster(&directory.path().join(format!("{number}"))).await;
-            lead(replicas).await;
+            move_leader_first(replicas).await;
         }
         measure(clusters.clone()).await;
         for replica in clusters.into_iter().flatten() {
@@ -42,10 +43,10 @@ pub fn run<const CLUSTERS: usize, F: Future<Output = ()>>(
 }
 
 /// Waits for a leader and moves it to the front.
-async fn lead(replicas: &mut [Replica]) {
+async fn move_leader_first(replicas: &mut [Replica]) {
     loop {
-        if let Some(at) = replicas.iter().position(|r| r.status().role == Role::Leader) {
-            return replicas.swap(0, at);
+        if let Some(index) = replicas.iter().position(|r| r.status().role == Role::Leader) {
+            return replicas.swap(0, index);
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
@@ -57,11 +58,15 @@ async fn cluster(directory: &Path) -> Vec<Replica> {
     let mut replicas = Vec::new();
     for id in 1..=3 {
         let disk = RealDisk::open(&directory.join(format!("{id}"))).expect("open the disk");
-        let settings =
-            Settings::new(NodeId(id), Pact { cluster: 1, fingerprint: [0; 32] }, 1, u128::from(id));
-        let parts = Parts::new(
+        let settings = Settings::new(
+            NodeId(id),
+            ClusterIdentity { cluster: 1, fingerprint: [0; 32] },
+            1,
+            u128::from(id),
+        );
+        let parts = Dependencies::new(
             Arc::new(disk),
-            Box::new(MemoryRoom),
+            Box::new(MemoryStorage),
             Arc::new(mesh.clone()),
             Arc::new(|fatal| panic!("{fatal}")),
         );
@@ -87,8 +92,9 @@ impl Network for Mesh {
     ) -> Result<Bytes, Unreachable> {
         let peer = self.0.lock().expect("the lock is not poisoned").get(&to.id.0).cloned();
         let peer = peer.ok_or_else(|| Unreachable::NotSent { reason: String::from("down") })?;
-        let answer = tokio::time::timeout_at(until, peer.answer(call, body)).await;
-        let answer = answer.map_err(|_| Unreachable::Unknown { reason: String::from("late") })?;
-        answer.map_err(|error| Unreachable::NotSent { reason: error.to_string() })
+        let response = tokio::time::timeout_at(until, peer.handle_peer_call(call, body)).await;
+        let response =
+            response.map_err(|_| Unreachable::Unknown { reason: String::from("late") })?;
+        response.map_err(|error| Unreachable::NotSent { reason: error.to_string() })
     }
 }

@@ -62,29 +62,29 @@ pub fn is_registered(view: &View, version: u8, token: [u8; 16]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fixture::Nation;
-    use ledger::model::{PersonId, Standing};
+    use crate::fixture::SyntheticCountry;
+    use ledger::model::{PersonId, PersonStatus};
     use ledger::operations::{LinkPerson, RegisterPerson};
-    use ledger::{Act, Outcome};
+    use ledger::{Operation, Outcome};
     use std::num::NonZeroU128;
 
     /// Returns a ledger with one person for each list of key versions.
     fn people(versions: &[&[u8]]) -> View {
-        let mut nation = Nation::new(1);
+        let mut country = SyntheticCountry::new(1);
         for (number, versions) in (1..).zip(versions) {
             let person = PersonId(NonZeroU128::new(u128::from(number) << 64).unwrap());
             let mut links = versions.iter().map(|&version| Link {
                 version: NonZeroU8::new(version).unwrap(),
                 token: [16 * version + number; 16],
             });
-            let (standing, link) = (Standing::Registered, links.next());
-            let register = Act::RegisterPerson(RegisterPerson { person, standing, link });
-            let more = links.map(|link| Act::LinkPerson(LinkPerson { person, link }));
-            for applied in nation.ask([register].into_iter().chain(more)) {
+            let (status, link) = (PersonStatus::Registered, links.next());
+            let register = Operation::RegisterPerson(RegisterPerson { person, status, link });
+            let more = links.map(|link| Operation::LinkPerson(LinkPerson { person, link }));
+            for applied in country.apply_operations([register].into_iter().chain(more)) {
                 assert!(matches!(applied.outcome, Outcome::Done(_)), "{applied:?}");
             }
         }
-        nation.ledger
+        country.ledger
     }
 
     #[track_caller]

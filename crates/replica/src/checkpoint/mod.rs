@@ -54,14 +54,14 @@ pub fn write<E>(
     ledger: &Ledger,
     add: impl FnMut(&str, &[u8]) -> Result<(), E>,
 ) -> Result<Vec<u8>, E> {
-    let mut cutter =
-        Cutter { chunk: ChunkWriter::new(), name: String::new(), region: ("", 0), add };
-    write_catalogue(ledger, &mut cutter)?;
-    write_commitments(ledger, &mut cutter)?;
-    write_requests(ledger, &mut cutter)?;
-    people::write(ledger, &mut cutter)?;
-    write_referrals(ledger, &mut cutter)?;
-    cutter.cut()?;
+    let mut chunker =
+        Chunker { chunk: ChunkWriter::new(), name: String::new(), region: ("", 0), add };
+    write_catalogue(ledger, &mut chunker)?;
+    write_commitments(ledger, &mut chunker)?;
+    write_requests(ledger, &mut chunker)?;
+    people::write(ledger, &mut chunker)?;
+    write_referrals(ledger, &mut chunker)?;
+    chunker.flush()?;
     Ok(encode_meta(&ledger.meta()))
 }
 
@@ -75,39 +75,39 @@ pub fn meta(bytes: &[u8]) -> Result<Meta, DecodeError> {
 
 fn write_catalogue<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     for (code, institution) in ledger.institutions() {
         let record = Record::Institution { code, institution: institution.clone() };
-        cutter.put(0, &record)?;
+        chunker.put(0, &record)?;
     }
     for (number, facility) in ledger.facilities_from(FacilityId(0)) {
         let region = u64::from(number.0) / FACILITIES_PER_CHUNK;
-        cutter.put(region.into(), &Record::Facility { number, facility: facility.clone() })?;
+        chunker.put(region.into(), &Record::Facility { number, facility: facility.clone() })?;
     }
     for (number, service) in ledger.services_from(ServiceId(0)) {
         let region = u64::from(number.0) / SERVICES_PER_CHUNK;
-        cutter.put(region.into(), &Record::Service { number, service: service.clone() })?;
+        chunker.put(region.into(), &Record::Service { number, service: service.clone() })?;
     }
     for (number, agenda) in ledger.agendas_from(AgendaId(0)) {
         let region = u64::from(number.0) / AGENDAS_PER_CHUNK;
-        cutter.put(region.into(), &Record::Agenda { number, agenda: agenda.clone() })?;
+        chunker.put(region.into(), &Record::Agenda { number, agenda: agenda.clone() })?;
     }
     Ok(())
 }
 
 fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     for (number, commitment) in ledger.commitments_from(CommitmentId(0)) {
         let region = number.0 / COMMITMENTS_PER_CHUNK;
         let record = Record::Commitment { number, commitment: commitment.clone() };
-        cutter.put(region.into(), &record)?;
+        chunker.put(region.into(), &record)?;
     }
     for (number, commitment) in ledger.ended_from(0) {
         let region = number / ENDED_PER_CHUNK;
-        cutter.put(region.into(), &Record::Ended { number, commitment })?;
+        chunker.put(region.into(), &Record::Ended { number, commitment })?;
     }
     Ok(())
 }
@@ -116,14 +116,14 @@ fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
 /// average chunk size.
 fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     let mut region = 0;
-    for (unique, receipt) in ledger.unique_from(0) {
+    for (unique, receipt) in ledger.unique_requests_from(0) {
         if unique.is_multiple_of(UNIQUES_PER_CHUNK) {
             region = unique;
         }
-        cutter.put(region, &Record::Unique { unique, receipt: receipt.clone() })?;
+        chunker.put(region, &Record::Unique { unique, receipt: receipt.clone() })?;
     }
     region = 0;
     for (stream, content) in ledger.streams() {
@@ -131,26 +131,26 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
             region = stream;
         }
         let (first, used) = (content.first, content.used);
-        cutter.put(region, &Record::Stream { stream, first, used })?;
+        chunker.put(region, &Record::Stream { stream, first, used })?;
     }
     region = 0;
     for (stream, content) in ledger.streams() {
-        let mut receipts = content.receipts.iter_from(0).peekable();
+        let mut receipts = content.outcomes.iter_from(0).peekable();
         while let Some((first, _)) = receipts.peek() {
             let run = first / RECEIPTS_PER_RUN;
             // Stream IDs end in random bits, so this value is pseudo-random but stable between
             // checkpoints.
-            let throw = stream.wrapping_add(run.into());
-            if throw.is_multiple_of(RUNS_PER_CHUNK) {
-                region = throw;
+            let boundary_key = stream.wrapping_add(run.into());
+            if boundary_key.is_multiple_of(RUNS_PER_CHUNK) {
+                region = boundary_key;
             }
-            let mut together = Vec::new();
+            let mut run_receipts = Vec::new();
             while let Some((sequence, receipt)) =
                 receipts.next_if(|(sequence, _)| sequence / RECEIPTS_PER_RUN == run)
             {
-                together.push(StreamReceipt { sequence, receipt: receipt.clone() });
+                run_receipts.push(StreamReceipt { sequence, receipt: receipt.clone() });
             }
-            cutter.put(region, &Record::StreamReceipts { stream, receipts: together })?;
+            chunker.put(region, &Record::StreamReceipts { stream, receipts: run_receipts })?;
         }
     }
     Ok(())
@@ -158,17 +158,17 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
 
 fn write_referrals<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     for (number, referral) in ledger.referrals_from(ReferralId(0)) {
         let region = number.0 / REFERRALS_PER_CHUNK;
-        cutter.put(region.into(), &Record::Referral { number, referral: referral.clone() })?;
+        chunker.put(region.into(), &Record::Referral { number, referral: referral.clone() })?;
     }
     Ok(())
 }
 
 /// Collects records into chunks.
-struct Cutter<F> {
+struct Chunker<F> {
     chunk: ChunkWriter,
     /// The name of the current chunk. Empty until it has a record.
     name: String,
@@ -177,27 +177,27 @@ struct Cutter<F> {
     add: F,
 }
 
-impl<F> Cutter<F> {
+impl<F> Chunker<F> {
     fn put<E>(&mut self, region: u128, record: &Record) -> Result<(), E>
     where
         F: FnMut(&str, &[u8]) -> Result<(), E>,
     {
-        let here = (table_of(record), region);
-        if self.region != here {
-            self.cut()?;
-            self.region = here;
+        let current = (table_of(record), region);
+        if self.region != current {
+            self.flush()?;
+            self.region = current;
         }
         if self.name.is_empty() {
             self.name = name_of(record);
         }
         self.chunk.add(record);
         if self.chunk.bytes().len() >= CHUNK_BYTES_TARGET {
-            self.cut()?;
+            self.flush()?;
         }
         Ok(())
     }
 
-    fn cut<E>(&mut self) -> Result<(), E>
+    fn flush<E>(&mut self) -> Result<(), E>
     where
         F: FnMut(&str, &[u8]) -> Result<(), E>,
     {
@@ -286,7 +286,7 @@ pub enum RestorationError {
     Unreadable(#[from] DecodeError),
     /// The records do not reproduce the ledger that was written.
     #[error("the checkpoint's records are inconsistent: {0}; use an older checkpoint or a peer's")]
-    Unfit(#[from] RestoreError),
+    Inconsistent(#[from] RestoreError),
 }
 
 /// Restores a ledger from chunks, which must be added in the order in which they were written.
@@ -308,8 +308,8 @@ impl Restoration {
     ///
     /// # Errors
     /// Fails if the chunk is invalid, or its records are out of place.
-    pub fn take(&mut self, chunk: &[u8]) -> Result<(), RestorationError> {
-        read_chunk(chunk, |record| self.place(record))
+    pub fn add_chunk(&mut self, chunk: &[u8]) -> Result<(), RestorationError> {
+        read_chunk(chunk, |record| self.restore_record(record))
     }
 
     /// Returns the restored ledger.
@@ -320,7 +320,7 @@ impl Restoration {
         Ok(Ledger::restored(self.restorer)?)
     }
 
-    fn place(&mut self, record: Record) -> Result<(), RestorationError> {
+    fn restore_record(&mut self, record: Record) -> Result<(), RestorationError> {
         let restorer = &mut self.restorer;
         match record {
             Record::Institution { code, institution } => restorer.institution(code, institution),
@@ -333,7 +333,7 @@ impl Restoration {
             Record::Stream { stream, first, used } => restorer.stream(stream, first, used)?,
             Record::StreamReceipts { stream, receipts } => {
                 for StreamReceipt { sequence, receipt } in receipts {
-                    restorer.stream_receipt(stream, sequence, receipt)?;
+                    restorer.stream_outcome(stream, sequence, receipt)?;
                 }
             }
             Record::Person { number, person } => restorer.person(number, person)?,
@@ -347,10 +347,12 @@ impl Restoration {
             Record::ConsentRequest { number, request } => {
                 restorer.consent_request(number, request)?;
             }
-            Record::Justification { number, owed } => restorer.justification(number, owed)?,
+            Record::Justification { number, owed: justification } => {
+                restorer.justification(number, justification)?
+            }
             Record::Envelope { number, envelope } => restorer.envelope(number, envelope)?,
             Record::Referral { number, referral } => restorer.referral(number, referral)?,
-            Record::LoginsEnded { author, at } => restorer.logins_ended(author, at),
+            Record::LoginsEnded { author, at } => restorer.revocation(author, at),
             Record::Calendar { owner, calendar } => restorer.calendar(owner, calendar),
         }
         Ok(())

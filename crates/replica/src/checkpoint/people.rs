@@ -1,6 +1,6 @@
 //! Writes people and their legal-basis records as chunks.
 
-use super::Cutter;
+use super::Chunker;
 use crate::codec::Record;
 use ledger::Ledger;
 use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
@@ -17,74 +17,75 @@ const CONSENTS_PER_CHUNK: u64 = 4_096;
 /// Judicial orders per chunk, about 150 bytes each.
 const ORDERS_PER_CHUNK: u64 = 1_024;
 /// Consent requests or justifications per chunk. They take about 60 bytes each and are short-lived.
-const WAITING_PER_CHUNK: u64 = 4_096;
+const PENDING_PER_CHUNK: u64 = 4_096;
 /// Envelopes per chunk, several kilobytes each.
 const ENVELOPES_PER_CHUNK: u64 = 64;
 
 /// Writes all these records, table by table.
 pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
-    write_register(ledger, cutter)?;
-    write_rights(ledger, cutter)
+    write_register(ledger, chunker)?;
+    write_legal_bases(ledger, chunker)
 }
 
 fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     // Person IDs are random and sparse, so the region is their leading bits, as many as give
     // regions of the target size.
-    let regions = (ledger.people_count() / u64::from(PEOPLE_PER_CHUNK)).max(1).ilog2();
+    let region_bits = (ledger.people_count() / u64::from(PEOPLE_PER_CHUNK)).max(1).ilog2();
     for (number, person) in ledger.people_from(0) {
-        let region = number.key().checked_shr(u128::BITS - regions).unwrap_or_default();
-        cutter.put(region, &Record::Person { number, person: person.clone() })?;
+        let region = number.key().checked_shr(u128::BITS - region_bits).unwrap_or_default();
+        chunker.put(region, &Record::Person { number, person: person.clone() })?;
     }
-    for (author, at) in ledger.all_logins_ended() {
-        cutter.put(0, &Record::LoginsEnded { author, at })?;
+    for (author, at) in ledger.token_revocations() {
+        chunker.put(0, &Record::LoginsEnded { author, at })?;
     }
     for (owner, calendar) in ledger.calendars() {
-        cutter.put(0, &Record::Calendar { owner, calendar })?;
+        chunker.put(0, &Record::Calendar { owner, calendar })?;
     }
     for (institution, feed) in ledger.feeds() {
-        cutter.put(0, &Record::Feed { institution, feed })?;
+        chunker.put(0, &Record::Feed { institution, feed })?;
     }
     for (until, person, generation) in ledger.voided_credentials() {
         let region = until.0 / VOIDED_DAYS_PER_CHUNK;
-        cutter.put(region.into(), &Record::Voided { until, person, generation })?;
+        chunker.put(region.into(), &Record::Voided { until, person, generation })?;
     }
     Ok(())
 }
 
-fn write_rights<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
+fn write_legal_bases<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
-    cutter: &mut Cutter<F>,
+    chunker: &mut Chunker<F>,
 ) -> Result<(), E> {
     for (version, policy) in ledger.policies() {
         let region = version.0 / POLICIES_PER_CHUNK;
-        cutter.put(region.into(), &Record::Policy { version, policy: policy.clone() })?;
+        chunker.put(region.into(), &Record::Policy { version, policy: policy.clone() })?;
     }
     for (number, consent) in ledger.consents_from(ConsentId(0)) {
         let region = number.0 / CONSENTS_PER_CHUNK;
-        cutter.put(region.into(), &Record::Consent { number, consent: consent.clone() })?;
+        chunker.put(region.into(), &Record::Consent { number, consent: consent.clone() })?;
     }
     for (number, order) in ledger.orders_from(OrderId(0)) {
         let region = number.0 / ORDERS_PER_CHUNK;
-        cutter.put(region.into(), &Record::Order { number, order: order.clone() })?;
+        chunker.put(region.into(), &Record::Order { number, order: order.clone() })?;
     }
     for (number, request) in ledger.consent_requests_from(ConsentRequestId(0)) {
-        let region = number.0 / WAITING_PER_CHUNK;
+        let region = number.0 / PENDING_PER_CHUNK;
         let record = Record::ConsentRequest { number, request: request.clone() };
-        cutter.put(region.into(), &record)?;
+        chunker.put(region.into(), &record)?;
     }
-    for (number, owed) in ledger.justifications_from(JustificationId(0)) {
-        let region = number.0 / WAITING_PER_CHUNK;
-        cutter.put(region.into(), &Record::Justification { number, owed: owed.clone() })?;
+    for (number, justification) in ledger.justifications_from(JustificationId(0)) {
+        let region = number.0 / PENDING_PER_CHUNK;
+        chunker
+            .put(region.into(), &Record::Justification { number, owed: justification.clone() })?;
     }
     for (number, envelope) in ledger.envelopes_from(CommitmentId(0)) {
         let region = number.0 / ENVELOPES_PER_CHUNK;
-        cutter.put(region.into(), &Record::Envelope { number, envelope: envelope.clone() })?;
+        chunker.put(region.into(), &Record::Envelope { number, envelope: envelope.clone() })?;
     }
     Ok(())
 }

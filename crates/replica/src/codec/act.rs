@@ -4,27 +4,27 @@ use super::error::DecodeError;
 use super::message::{choice_messages, choices, messages};
 use super::value::Value;
 use super::wire::{Input, write_varint};
-use ledger::Act;
+use ledger::Operation;
 use ledger::operations::{
-    Acknowledge, AffiliationLine, Answer, AnswerConsentRequest, Arrive, AttachEnvelope, BlockSlots,
-    Cancel, ChangeCredential, CloseFacility, CloseService, Confirm, ConfirmCapacity, Correct,
-    CountBeds, CountersignOrder, CredentialChange, DecideBooking, Discharge, Disclose, Dispute,
-    EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend, FeedAffiliations, Fulfil,
-    GrantConsent, HandOut, Heartbeat, Hold, Justify, Leg, LinkPerson, MergeFacility, MergePersons,
-    NoShow, PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy, PutService,
-    RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
-    ReopenService, Report, ReviewBooking, RevokeConsent, ShredEnvelope, Tell, Terms, Transfer,
-    UnlinkPerson, WithdrawAgenda,
+    Acknowledge, AffiliationLine, AnswerConsentRequest, Arrive, AttachEnvelope, BlockSlots, Cancel,
+    ChangeCredential, CloseFacility, CloseService, Confirm, ConfirmCapacity, ConsentAnswer,
+    Correct, CountBeds, CountersignOrder, CredentialChange, DecideBooking, Discharge, Disclose,
+    Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend, FeedAffiliations,
+    Fulfil, GrantConsent, Heartbeat, Hold, HoldItem, Justify, LinkPerson, MergeFacility,
+    MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution,
+    PutPolicy, PutService, RaiseLevel, RecordDeath, RecordExport, RecordRead, RegisterPerson,
+    Release, ReleaseEnvelope, ReopenFacility, ReopenService, Report, ReviewBooking, RevokeConsent,
+    ShredEnvelope, Terms, Transfer, UnlinkPerson, WithdrawAgenda,
 };
 use prost::encoding::WireType;
 
 /// Operation numbers come from the ledger's own table.
 macro_rules! acts {
     ($($(#[$_about:meta])* $number:literal $name:ident: $_roles:ident, $_level:ident;)*) => {
-        choices! { Act { 1 Tick {}, $($number $name(act)),* } }
+        choices! { Operation { 1 Tick {}, $($number $name(act)),* } }
     };
 }
-ledger::each_act!(acts);
+ledger::each_operation!(acts);
 
 messages! {
     PutInstitution { 1 one code, 2 one institution }
@@ -46,7 +46,7 @@ messages! {
     PublishAgenda { 1 one service, 2 one shape }
     BlockSlots { 1 one agenda, 2 one first, 3 one count, 4 one blocked }
     WithdrawAgenda { 1 one agenda }
-    Leg { 1 many candidates }
+    HoldItem { 1 many candidates }
     Confirm { 1 one commitment, 2 one fencing }
     Release { 1 one commitment, 2 one fencing }
     Extend { 1 one commitment, 2 one fencing, 3 one seconds }
@@ -60,7 +60,7 @@ messages! {
     Correct { 1 one commitment, 2 maybe ended, 3 one reason }
     Exchange { 1 one one, 2 one other }
     RecordDeath { 1 one person, 2 maybe mistake }
-    RegisterPerson { 1 one person, 2 one standing, 3 maybe link }
+    RegisterPerson { 1 one person, 2 one status, 3 maybe link }
     LinkPerson { 1 one person, 2 one link }
     UnlinkPerson { 1 one person, 2 many links }
     MergePersons { 1 one duplicate, 2 one into }
@@ -72,7 +72,7 @@ messages! {
     AnswerConsentRequest {
         1 one request, 2 one answer, 3 one channel, 4 maybe witness, 5 added evidence
     }
-    DecideBooking { 1 one commitment, 2 one disposal, 3 one channel, 4 maybe witness }
+    DecideBooking { 1 one commitment, 2 one disposition, 3 one channel, 4 maybe witness }
     ReviewBooking { 1 one commitment }
     EnterOrder { 1 one person, 2 one scope, 3 one issuer, 4 one case }
     CountersignOrder { 1 one order }
@@ -86,12 +86,12 @@ messages! {
     ReleaseEnvelope { 1 one commitment }
     ShredEnvelope { 1 one commitment }
     Disclose { 1 one person, 2 maybe institution, 3 one purpose }
-    Tell { 1 one person, 2 maybe institution, 3 one purpose }
-    HandOut { 1 one extract, 2 one first, 3 one last, 4 one to }
+    RecordRead { 1 one person, 2 maybe institution, 3 one purpose }
+    RecordExport { 1 one kind, 2 one first, 3 one last, 4 one to }
     AffiliationLine { 1 one person, 2 maybe link, 3 one coverage, 4 one from, 5 one until }
     Hold {
-        1 many legs, 2 one terms, 3 one arrival_seconds, 4 maybe person, 6 maybe overcapacity,
-        7 maybe triage, 8 one asks, 9 added another
+        1 many items, 2 one terms, 3 one arrival_seconds, 4 maybe person, 6 maybe overcapacity,
+        7 maybe triage, 8 one request_consent, 9 added allow_conflict
     }
 }
 
@@ -104,10 +104,10 @@ choices! {
         5 Reinstate {},
         6 Revoke {},
     }
-    Answer { 1 Yes { 1 one until }, 2 No {} }
+    ConsentAnswer { 1 Yes { 1 one until }, 2 No {} }
 }
 
-choice_messages!(CredentialChange, Answer);
+choice_messages!(CredentialChange, ConsentAnswer);
 
 /// Encodes a hold's duration in seconds. An absent field means an immediate booking.
 impl Value for Terms {

@@ -9,20 +9,20 @@ use super::wire::{Input, next_key, skip, write_bytes, write_key};
 use bytes::Bytes;
 use ledger::limits::COMMANDS_PER_ENTRY_MAX;
 use ledger::model::{Moment, RequestId};
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use prost::encoding::WireType;
 use std::ops::RangeInclusive;
 
 /// The field numbers reserved for operations, other than the tick.
-const ACTS: RangeInclusive<u32> = 10..=255;
+const OPERATION_FIELDS: RangeInclusive<u32> = 10..=255;
 
 /// The typical size of a command, enough for a booking without reallocating.
-const COMMAND_BYTES_USUAL: usize = 96;
+const COMMAND_BYTES_TYPICAL: usize = 96;
 
 /// Encodes a command. The bytes are forwarded and put into an entry unchanged.
 #[must_use]
 pub fn encode_command(command: &Command) -> Bytes {
-    let mut out = Vec::with_capacity(COMMAND_BYTES_USUAL);
+    let mut out = Vec::with_capacity(COMMAND_BYTES_TYPICAL);
     command.write_fields(&mut out);
     out.into()
 }
@@ -30,18 +30,18 @@ pub fn encode_command(command: &Command) -> Bytes {
 /// Encodes each command like [`encode_command`], sharing one allocation.
 #[must_use]
 pub fn encode_commands(commands: &[Command]) -> Vec<Bytes> {
-    let mut out = Vec::with_capacity(COMMAND_BYTES_USUAL * commands.len());
+    let mut out = Vec::with_capacity(COMMAND_BYTES_TYPICAL * commands.len());
     let mut ends = Vec::with_capacity(commands.len());
     for command in commands {
         command.write_fields(&mut out);
         ends.push(out.len());
     }
-    let mut whole = Bytes::from(out);
+    let mut buffer = Bytes::from(out);
     let mut start = 0;
     let parts = ends.into_iter().map(|end| {
         let length = end - start;
         start = end;
-        whole.split_to(length)
+        buffer.split_to(length)
     });
     parts.collect()
 }
@@ -61,8 +61,8 @@ pub fn decode_command(bytes: &[u8]) -> Result<Command, DecodeError> {
 #[must_use]
 pub fn encode_entry(moment: Moment, commands: &[Command]) -> Bytes {
     assert_count(commands.len());
-    let mut out = Vec::with_capacity(16 + COMMAND_BYTES_USUAL * commands.len());
-    write_head(moment, &mut out);
+    let mut out = Vec::with_capacity(16 + COMMAND_BYTES_TYPICAL * commands.len());
+    write_entry_header(moment, &mut out);
     for command in commands {
         put_value(3, command, &mut out);
     }
@@ -79,7 +79,7 @@ pub fn assemble_entry(moment: Moment, commands: &[Bytes]) -> Bytes {
     assert_count(commands.len());
     let bytes: usize = commands.iter().map(|command| command.len() + 6).sum();
     let mut out = Vec::with_capacity(16 + bytes);
-    write_head(moment, &mut out);
+    write_entry_header(moment, &mut out);
     for command in commands {
         write_key(3, WireType::LengthDelimited, &mut out);
         write_bytes(command, &mut out);
@@ -93,20 +93,20 @@ pub fn assemble_entry(moment: Moment, commands: &[Bytes]) -> Bytes {
 /// Fails if the bytes are invalid, have no commands or too many, or were written by a newer
 /// version.
 pub fn decode_entry(bytes: &[u8]) -> Result<(Moment, Vec<Command>), DecodeError> {
-    DecodeError::bounded("bytes", bytes.len(), ENTRY_BYTES_MAX)
+    DecodeError::check_size("bytes", bytes.len(), ENTRY_BYTES_MAX)
         .and_then(|()| read_entry(bytes))
         .map_err(|error| error.within("entry"))
 }
 
 fn read_entry(mut input: Input<'_>) -> Result<(Moment, Vec<Command>), DecodeError> {
     let (mut format, mut moment) = (None::<Format>, None);
-    let mut commands = Vec::with_capacity(input.len() / COMMAND_BYTES_USUAL + 1);
+    let mut commands = Vec::with_capacity(input.len() / COMMAND_BYTES_TYPICAL + 1);
     while let Some((number, wire)) = next_key(&mut input)? {
         match number {
             1 => one::merge(&mut format, wire, &mut input).map_err(|e| e.within("format"))?,
             2 => one::merge(&mut moment, wire, &mut input).map_err(|e| e.within("moment"))?,
             3 => {
-                DecodeError::bounded("commands", commands.len() + 1, COMMANDS_PER_ENTRY_MAX)?;
+                DecodeError::check_size("commands", commands.len() + 1, COMMANDS_PER_ENTRY_MAX)?;
                 many::merge(&mut commands, wire, &mut input).map_err(|e| e.within("commands"))?;
             }
             _ => skip(number, wire, &mut input)?,
@@ -119,7 +119,7 @@ fn read_entry(mut input: Input<'_>) -> Result<(Moment, Vec<Command>), DecodeErro
     Ok((one::finish(moment)?, commands))
 }
 
-fn write_head(moment: Moment, out: &mut Vec<u8>) {
+fn write_entry_header(moment: Moment, out: &mut Vec<u8>) {
     one::put(1, &Format, out);
     one::put(2, &moment, out);
 }
@@ -144,7 +144,7 @@ messages! {
 
 impl Message for Command {
     fn write_fields(&self, out: &mut Vec<u8>) {
-        self.act.put(out);
+        self.operation.put(out);
         match self.request {
             RequestId::Natural => {}
             RequestId::Unique(uuid) => put_value(3, &uuid, out),
@@ -155,13 +155,13 @@ impl Message for Command {
         one::put(6, &self.not_after, out);
         maybe::put(7, &self.author, out);
         maybe::put(8, &self.policy, out);
-        maybe::put(9, &(!self.presence.is_empty()).then_some(self.presence), out);
+        maybe::put(9, &(!self.caller.is_empty()).then_some(self.caller), out);
     }
 
     fn read_fields(mut input: Input<'_>) -> Result<Self, DecodeError> {
         // Commands omit format 1. A higher format is rejected as soon as it is read.
         let mut format = None::<Format>;
-        let (mut act, mut unique, mut stream) = (None, None, None::<StreamPosition>);
+        let (mut operation, mut unique, mut stream) = (None, None, None::<StreamPosition>);
         let (mut not_after, mut author, mut policy) = (None, None, None);
         let mut presence = None;
         while let Some((number, wire)) = next_key(&mut input)? {
@@ -174,9 +174,9 @@ impl Message for Command {
                 7 => one::merge(&mut author, wire, input).map_err(|e| e.within("author"))?,
                 8 => one::merge(&mut policy, wire, input).map_err(|e| e.within("policy"))?,
                 9 => one::merge(&mut presence, wire, input).map_err(|e| e.within("presence"))?,
-                _ => match Act::read(number, wire, input).map_err(|e| e.within("act"))? {
-                    Some(found) => act = Some(found),
-                    None if ACTS.contains(&number) => {
+                _ => match Operation::read(number, wire, input).map_err(|e| e.within("act"))? {
+                    Some(decoded) => operation = Some(decoded),
+                    None if OPERATION_FIELDS.contains(&number) => {
                         return Err(DecodeError::newer(u64::from(number)).within("act"));
                     }
                     None => skip(number, wire, input)?,
@@ -193,9 +193,9 @@ impl Message for Command {
             request,
             not_after: one::finish(not_after)?,
             author,
-            presence: presence.unwrap_or_default(),
+            caller: presence.unwrap_or_default(),
             policy,
-            act: act.ok_or_else(|| DecodeError::missing().within("act"))?,
+            operation: operation.ok_or_else(|| DecodeError::missing().within("act"))?,
         })
     }
 }

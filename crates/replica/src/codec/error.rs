@@ -10,8 +10,8 @@ pub struct FieldPath(Vec<&'static str>);
 impl fmt::Display for FieldPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Names were pushed while the error propagated, so the innermost is first.
-        for (place, name) in self.0.iter().rev().enumerate() {
-            if place > 0 {
+        for (index, name) in self.0.iter().rev().enumerate() {
+            if index > 0 {
                 f.write_str(".")?;
             }
             f.write_str(name)?;
@@ -95,7 +95,7 @@ impl DecodeError {
     }
 
     /// Fails if `size` exceeds `size_max`.
-    pub(super) fn bounded(what: &'static str, size: usize, size_max: usize) -> Result<(), Self> {
+    pub(super) fn check_size(what: &'static str, size: usize, size_max: usize) -> Result<(), Self> {
         if size <= size_max {
             return Ok(());
         }

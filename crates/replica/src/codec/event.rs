@@ -8,11 +8,11 @@ use super::value::Format;
 use super::wire::{Input, expect, next_key, read_delimited, skip, write_delimited, write_key};
 use bytes::Bytes;
 use ledger::model::{Moment, Revision};
-use ledger::{Event, Happening};
+use ledger::{Event, EventKind};
 use prost::encoding::WireType;
 
 /// The typical size of an encoded event.
-const EVENT_BYTES_USUAL: usize = 80;
+const EVENT_BYTES_TYPICAL: usize = 80;
 
 /// The first event's revision and timestamp. The others are stored as offsets, because the events
 /// of one entry share a timestamp and have close revisions.
@@ -29,7 +29,7 @@ pub fn encode_events(events: &[Event]) -> Bytes {
         revision: events.first().map_or(0, |event| event.revision.0),
         moment: events.first().map_or(0, |event| event.moment.micros()),
     };
-    let mut out = Vec::with_capacity(24 + EVENT_BYTES_USUAL * events.len());
+    let mut out = Vec::with_capacity(24 + EVENT_BYTES_TYPICAL * events.len());
     one::put(1, &Format, &mut out);
     one::put(2, &base.revision, &mut out);
     one::put(3, &Moment::from_micros(base.moment), &mut out);
@@ -45,7 +45,7 @@ pub fn encode_events(events: &[Event]) -> Bytes {
 /// # Errors
 /// Fails if the bytes are invalid or were written by a newer version.
 pub fn decode_events(bytes: &[u8]) -> Result<Vec<Event>, DecodeError> {
-    DecodeError::bounded("bytes", bytes.len(), EVENTS_BYTES_MAX)
+    DecodeError::check_size("bytes", bytes.len(), EVENTS_BYTES_MAX)
         .and_then(|()| read_events(bytes))
         .map_err(|error| error.within("events"))
 }
@@ -75,18 +75,18 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
 }
 
 fn write_event(event: &Event, base: Base, out: &mut Vec<u8>) {
-    event.happening.put(out);
+    event.kind.put(out);
     // The offsets wrap, so that events in any order round-trip.
     one::put(10, &event.revision.0.wrapping_sub(base.revision), out);
     one::put(11, &event.moment.micros().wrapping_sub(base.moment), out);
     maybe::put(12, &event.facility, out);
     maybe::put(13, &event.author, out);
     maybe::put(14, &event.policy, out);
-    added::put(15, &event.office, out);
+    added::put(15, &event.caller_facility, out);
 }
 
 fn read_event(mut input: Input<'_>, base: Base) -> Result<Event, DecodeError> {
-    let (mut happening, mut revision, mut moment) = (None, None, None);
+    let (mut kind, mut revision, mut moment) = (None, None, None);
     let (mut facility, mut author, mut policy, mut office) = (None, None, None, None);
     while let Some((number, wire)) = next_key(&mut input)? {
         let input = &mut input;
@@ -97,8 +97,8 @@ fn read_event(mut input: Input<'_>, base: Base) -> Result<Event, DecodeError> {
             13 => one::merge(&mut author, wire, input).map_err(|e| e.within("author"))?,
             14 => one::merge(&mut policy, wire, input).map_err(|e| e.within("policy"))?,
             15 => one::merge(&mut office, wire, input).map_err(|e| e.within("office"))?,
-            _ => match Happening::read(number, wire, input).map_err(|e| e.within("happening"))? {
-                Some(found) => happening = Some(found),
+            _ => match EventKind::read(number, wire, input).map_err(|e| e.within("happening"))? {
+                Some(decoded) => kind = Some(decoded),
                 None if matches!(number, 1..=9 | 20..=255) => {
                     return Err(DecodeError::newer(u64::from(number)).within("happening"));
                 }
@@ -112,14 +112,14 @@ fn read_event(mut input: Input<'_>, base: Base) -> Result<Event, DecodeError> {
         moment: Moment::from_micros(base.moment.wrapping_add(moment)),
         facility,
         author,
-        office: added::finish(office)?,
+        caller_facility: added::finish(office)?,
         policy,
-        happening: happening.ok_or_else(|| DecodeError::missing().within("happening"))?,
+        kind: kind.ok_or_else(|| DecodeError::missing().within("happening"))?,
     })
 }
 
 choices! {
-    Happening {
+    EventKind {
         1 InstitutionPut { 1 one code, 2 one institution },
         2 FacilityPut { 1 one clues },
         3 FacilityClosed { 1 one clues },
@@ -136,9 +136,9 @@ choices! {
         24 FacilityReopened { 1 one clues },
         25 ServiceReopened { 1 one service },
         26 EnvelopeKeyPublished { 1 one clues, 2 one fingerprint },
-        27 Scheduled(what),
+        27 Schedule(what),
         30 Granted {
-            1 one commitment, 2 one place, 3 one service, 4 one number, 5 one start, 6 one joint,
+            1 one commitment, 2 one place, 3 one service, 4 one number, 5 one start, 6 one group,
             7 one booked, 8 one deadline, 9 maybe person, 10 maybe basis,
             11 maybe transferred_from, 12 one overcapacity, 13 maybe reason
         },
@@ -155,13 +155,13 @@ choices! {
             1 one commitment, 2 maybe ended, 3 one number, 4 one deadline, 5 one reason
         },
         39 Exchanged { 1 one commitment, 2 maybe person, 3 one place, 4 one number, 5 one with },
-        50 PersonRegistered { 1 one person, 2 one standing },
+        50 PersonRegistered { 1 one person, 2 one status },
         51 PersonLinked { 1 one person, 2 one version },
         52 PersonErased { 1 one person },
         53 PersonsMerged { 1 one person, 2 one into },
         54 AffiliationChanged { 1 one person, 2 one affiliation },
         55 CredentialChanged { 1 one person, 2 one generation, 3 one status, 4 one until },
-        56 FeedTaken { 1 one institution, 2 one sequence, 3 one changed, 4 one unknown },
+        56 FeedApplied { 1 one institution, 2 one sequence, 3 one changed, 4 one unknown },
         57 PersonUnlinked { 1 one person, 2 one version },
         58 PersonDied { 1 one person, 2 maybe mistake },
         59 Represented(one),
@@ -184,15 +184,15 @@ choices! {
         71 Justified { 1 one justification, 2 one person, 3 one reason },
         72 JustificationOverdue { 1 one justification, 2 one person },
         73 PolicyPut { 1 one version },
-        74 Denied { 1 one person, 2 one deed, 3 one denial, 4 maybe institution },
+        74 Denied { 1 one person, 2 one action, 3 one denial, 4 maybe institution },
         75 LevelRaised { 1 one level },
-        76 LoginsEnded { 1 one of },
+        76 TokensRevoked { 1 one of },
         80 EnvelopeAttached { 1 one commitment, 2 one person, 3 one hash },
         81 EnvelopeReleased { 1 one commitment, 2 one person, 3 one hash, 4 maybe basis },
         82 EnvelopeShredded { 1 one commitment, 2 one person },
         83 Disclosed { 1 one person, 2 maybe institution, 3 one purpose, 4 maybe basis },
-        84 HandedOut { 1 one extract, 2 one first, 3 one last, 4 one to },
-        85 Shown(what),
-        100 Referral { 1 one referral, 2 maybe person, 3 one step },
+        84 Exported { 1 one kind, 2 one first, 3 one last, 4 one to },
+        85 Read(what),
+        100 Referral { 1 one referral, 2 maybe person, 3 one event },
     }
 }

@@ -33,18 +33,18 @@ pub(super) mod one {
 
     #[inline]
     pub(in crate::codec) fn merge<V: Value>(
-        found: &mut Option<V>,
+        decoded: &mut Option<V>,
         wire: WireType,
         input: &mut Input<'_>,
     ) -> Result<(), DecodeError> {
         expect(wire, V::WIRE)?;
-        *found = Some(V::read(input)?);
+        *decoded = Some(V::read(input)?);
         Ok(())
     }
 
     #[inline]
-    pub(in crate::codec) fn finish<V: Value>(found: Option<V>) -> Result<V, DecodeError> {
-        found.map_or_else(V::absent, Ok)
+    pub(in crate::codec) fn finish<V: Value>(decoded: Option<V>) -> Result<V, DecodeError> {
+        decoded.map_or_else(V::absent, Ok)
     }
 }
 
@@ -61,8 +61,8 @@ pub(super) mod maybe {
     }
 
     #[inline]
-    pub(in crate::codec) fn finish<V>(found: Option<V>) -> Result<Option<V>, DecodeError> {
-        Ok(found)
+    pub(in crate::codec) fn finish<V>(decoded: Option<V>) -> Result<Option<V>, DecodeError> {
+        Ok(decoded)
     }
 }
 
@@ -70,16 +70,16 @@ pub(super) mod maybe {
 pub(super) mod added {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, Value, maybe};
-    use ledger::model::Added;
+    use ledger::model::Since;
 
     #[inline]
-    pub(in crate::codec) fn put<V: Value>(number: u32, value: &Added<V>, out: &mut Vec<u8>) {
+    pub(in crate::codec) fn put<V: Value>(number: u32, value: &Since<V>, out: &mut Vec<u8>) {
         maybe::put(number, &value.0, out);
     }
 
     #[inline]
-    pub(in crate::codec) fn finish<V>(found: Option<V>) -> Result<Added<V>, DecodeError> {
-        Ok(Added(found))
+    pub(in crate::codec) fn finish<V>(decoded: Option<V>) -> Result<Since<V>, DecodeError> {
+        Ok(Since(decoded))
     }
 }
 
@@ -106,25 +106,25 @@ pub(super) mod many {
 
     #[inline]
     pub(in crate::codec) fn merge<C: Collection>(
-        found: &mut C,
+        decoded: &mut C,
         wire: WireType,
         input: &mut Input<'_>,
     ) -> Result<(), DecodeError> {
         if wire == C::Item::WIRE {
-            found.add(Value::read(input)?);
+            decoded.add(Value::read(input)?);
             return Ok(());
         }
         expect(wire, WireType::LengthDelimited)?;
         let mut packed = read_delimited(input)?;
         while !packed.is_empty() {
-            found.add(Value::read(&mut packed)?);
+            decoded.add(Value::read(&mut packed)?);
         }
         Ok(())
     }
 
     #[inline]
-    pub(in crate::codec) fn finish<C>(found: C) -> Result<C, DecodeError> {
-        Ok(found)
+    pub(in crate::codec) fn finish<C>(decoded: C) -> Result<C, DecodeError> {
+        Ok(decoded)
     }
 }
 
@@ -140,8 +140,8 @@ pub(super) mod fixed {
     }
 
     #[inline]
-    pub(in crate::codec) fn finish(found: Option<Fixed>) -> Result<u64, DecodeError> {
-        one::finish(found).map(|found| found.0)
+    pub(in crate::codec) fn finish(decoded: Option<Fixed>) -> Result<u64, DecodeError> {
+        one::finish(decoded).map(|decoded| decoded.0)
     }
 }
 
@@ -153,8 +153,8 @@ pub(super) mod inline {
     use crate::codec::wire::skip;
 
     /// Keeps the whole enclosing message, which is read again for the inlined fields.
-    pub(in crate::codec) fn start(whole: Input<'_>) -> Input<'_> {
-        whole
+    pub(in crate::codec) fn start(message_bytes: Input<'_>) -> Input<'_> {
+        message_bytes
     }
 
     pub(in crate::codec) fn put<M: Message>(_: u32, value: &M, out: &mut Vec<u8>) {
@@ -169,8 +169,8 @@ pub(super) mod inline {
         skip(1, wire, input)
     }
 
-    pub(in crate::codec) fn finish<M: Message>(whole: Input<'_>) -> Result<M, DecodeError> {
-        M::read_fields(whole)
+    pub(in crate::codec) fn finish<M: Message>(message_bytes: Input<'_>) -> Result<M, DecodeError> {
+        M::read_fields(message_bytes)
     }
 }
 
@@ -185,14 +185,16 @@ pub(super) mod choice {
         value.put(out);
     }
 
-    pub(in crate::codec) fn finish<C: Choice>(mut whole: Input<'_>) -> Result<C, DecodeError> {
+    pub(in crate::codec) fn finish<C: Choice>(
+        mut message_bytes: Input<'_>,
+    ) -> Result<C, DecodeError> {
         let (mut chosen, mut missing) = (None, DecodeError::missing());
-        while let Some((number, wire)) = next_key(&mut whole)? {
-            match C::read(number, wire, &mut whole)? {
-                Some(found) => chosen = Some(found),
+        while let Some((number, wire)) = next_key(&mut message_bytes)? {
+            match C::read(number, wire, &mut message_bytes)? {
+                Some(decoded) => chosen = Some(decoded),
                 None => {
                     missing = DecodeError::newer(u64::from(number));
-                    skip(number, wire, &mut whole)?;
+                    skip(number, wire, &mut message_bytes)?;
                 }
             }
         }

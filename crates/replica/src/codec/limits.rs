@@ -10,7 +10,7 @@ pub const COMMAND_BYTES_MAX: usize = 1024 * 1024;
 
 /// The maximum size of the results of one entry's commands. The largest result is a rejection that
 /// lists commitments.
-pub const ANSWERS_BYTES_MAX: usize = 32 * 1024 * 1024;
+pub const RESPONSES_BYTES_MAX: usize = 32 * 1024 * 1024;
 
 /// The maximum size of the events decoded at once, which is that of one journal batch.
 pub const EVENTS_BYTES_MAX: usize = 32 * 1024 * 1024;

@@ -72,8 +72,8 @@ macro_rules! messages {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Fields for $type {
-            fn publish_fields(fields: &mut crate::codec::tests::Published<'_>) {
+        impl crate::codec::tests::TestFields for $type {
+            fn publish_fields(fields: &mut crate::codec::tests::MessageBuilder<'_>) {
                 $(crate::codec::tests::mode::$mode::publish(
                     fields,
                     $number,
@@ -82,7 +82,7 @@ macro_rules! messages {
                 );)*
             }
 
-            fn draw_fields(draw: &mut crate::codec::tests::Draw) -> Self {
+            fn draw_fields(draw: &mut crate::codec::tests::Generator) -> Self {
                 Self {
                     $($field: crate::codec::tests::mode::$mode::draw(draw),)*
                     $($($derived: Default::default(),)*)?
@@ -123,14 +123,14 @@ macro_rules! nested {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Known for $type {
-            fn publish(types: &mut crate::codec::tests::Types) -> String {
-                let publish = <Self as crate::codec::tests::Fields>::publish_fields;
+        impl crate::codec::tests::TestValue for $type {
+            fn publish(types: &mut crate::codec::tests::Schema) -> String {
+                let publish = <Self as crate::codec::tests::TestFields>::publish_fields;
                 types.message(stringify!($type), publish)
             }
 
-            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
-                crate::codec::tests::Fields::draw_fields(draw)
+            fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
+                crate::codec::tests::TestFields::draw_fields(draw)
             }
         }
     };
@@ -191,8 +191,8 @@ macro_rules! choices {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Fields for $type {
-            fn publish_fields(fields: &mut crate::codec::tests::Published<'_>) {
+        impl crate::codec::tests::TestFields for $type {
+            fn publish_fields(fields: &mut crate::codec::tests::MessageBuilder<'_>) {
                 fields.choice(stringify!($type), |choice| {$(
                     $(crate::codec::tests::mode::one::publish(
                         choice,
@@ -225,11 +225,11 @@ macro_rules! choices {
                 )*});
             }
 
-            fn draw_fields(draw: &mut crate::codec::tests::Draw) -> Self {
-                let variants: &[fn(&mut crate::codec::tests::Draw) -> Self] = &[$(
+            fn draw_fields(draw: &mut crate::codec::tests::Generator) -> Self {
+                let variants: &[fn(&mut crate::codec::tests::Generator) -> Self] = &[$(
                     |_draw| Self::$variant
                         $(({
-                            let $value = crate::codec::tests::Known::draw(_draw);
+                            let $value = crate::codec::tests::TestValue::draw(_draw);
                             $value
                         }))?
                         $({ $($field: crate::codec::tests::mode::$mode::draw(_draw)),* })?

@@ -2,25 +2,25 @@
 
 use super::error::DecodeError;
 use super::field::{many, one, put_value};
-use super::limits::ANSWERS_BYTES_MAX;
+use super::limits::RESPONSES_BYTES_MAX;
 use super::message::{Choice, Message, choice_messages, choices, messages, nested};
 use super::value::{Format, Value, listed};
 use super::wire::{Input, next_key, read_delimited, skip, write_bytes};
 use bytes::Bytes;
-use ledger::limits::{COMMANDS_PER_ENTRY_MAX, LEGS_MAX};
-use ledger::{Applied, Bound, Done, Granted, Outcome, Refusal};
+use ledger::limits::{COMMANDS_PER_ENTRY_MAX, ITEMS_MAX};
+use ledger::{Applied, Done, Granted, Limit, Outcome, Rejection};
 use prost::encoding::WireType;
 
 /// The typical size of an encoded result.
-const APPLIED_BYTES_USUAL: usize = 24;
+const APPLIED_BYTES_TYPICAL: usize = 24;
 
 /// The field number of a rejection among the outcomes.
-const REFUSED: u32 = 15;
+const REJECTED_FIELD: u32 = 15;
 
 /// Encodes the results of commands, in order.
 #[must_use]
 pub fn encode_applied(applied: &[Applied]) -> Bytes {
-    let mut out = Vec::with_capacity(8 + APPLIED_BYTES_USUAL * applied.len());
+    let mut out = Vec::with_capacity(8 + APPLIED_BYTES_TYPICAL * applied.len());
     one::put(1, &Format, &mut out);
     for applied in applied {
         put_value(2, applied, &mut out);
@@ -34,18 +34,18 @@ pub fn encode_applied(applied: &[Applied]) -> Bytes {
 /// Fails if the bytes are invalid, have more results than one entry can, or were written by a newer
 /// version.
 pub fn decode_applied(bytes: &[u8]) -> Result<Vec<Applied>, DecodeError> {
-    DecodeError::bounded("bytes", bytes.len(), ANSWERS_BYTES_MAX)
-        .and_then(|()| read_answers(bytes))
+    DecodeError::check_size("bytes", bytes.len(), RESPONSES_BYTES_MAX)
+        .and_then(|()| read_results(bytes))
         .map_err(|error| error.within("answers"))
 }
 
-fn read_answers(mut input: Input<'_>) -> Result<Vec<Applied>, DecodeError> {
+fn read_results(mut input: Input<'_>) -> Result<Vec<Applied>, DecodeError> {
     let (mut format, mut applied) = (None::<Format>, Vec::new());
     while let Some((number, wire)) = next_key(&mut input)? {
         match number {
             1 => one::merge(&mut format, wire, &mut input).map_err(|e| e.within("format"))?,
             2 => {
-                DecodeError::bounded("applied", applied.len() + 1, COMMANDS_PER_ENTRY_MAX)?;
+                DecodeError::check_size("applied", applied.len() + 1, COMMANDS_PER_ENTRY_MAX)?;
                 many::merge(&mut applied, wire, &mut input).map_err(|e| e.within("applied"))?;
             }
             _ => skip(number, wire, &mut input)?,
@@ -57,7 +57,7 @@ fn read_answers(mut input: Input<'_>) -> Result<Vec<Applied>, DecodeError> {
 
 messages! {
     Applied { 1 one revision, 2 one outcome }
-    Granted { 1 one first, 2 one fencing, 3 one legs, 4 one choices }
+    Granted { 1 one first, 2 one fencing, 3 one items, 4 one choices }
 }
 
 choices! {
@@ -71,7 +71,7 @@ choices! {
         7 Overcommitted { 1 one by },
         8 ClaimHeld { 1 one registered },
         9 Person(person),
-        10 Fed { 1 one changed, 2 one unknown },
+        10 FeedApplied { 1 one changed, 2 one unknown },
         11 Consent(consent),
         12 Withdrawn { 1 one kept, 2 one released, 3 one undecided },
         13 Order(order),
@@ -84,31 +84,31 @@ choices! {
 
 /// The numbers of rejections and their fields come from the ledger's own table.
 macro_rules! refusals {
-    (pub enum Refusal { $($(#[$_about:meta])* $number:literal $name:ident
+    (pub enum Rejection { $($(#[$_about:meta])* $number:literal $name:ident
         $({ $($(#[$_which:meta])* $key:literal $mode:ident $field:ident: $_type:ty,)* })?,
     )* }) => {
-        choices! { Refusal { $($number $name { $($($key $mode $field),*)? }),* } }
+        choices! { Rejection { $($number $name { $($($key $mode $field),*)? }),* } }
     };
 }
-ledger::refusals!(refusals);
+ledger::rejections!(refusals);
 
-choice_messages!(Refusal);
+choice_messages!(Rejection);
 
 impl Message for Outcome {
     fn write_fields(&self, out: &mut Vec<u8>) {
         match self {
             Self::Done(done) => done.put(out),
-            Self::Refused(refusal) => put_value(REFUSED, refusal, out),
+            Self::Rejected(rejection) => put_value(REJECTED_FIELD, rejection, out),
         }
     }
 
     fn read_fields(mut input: Input<'_>) -> Result<Self, DecodeError> {
         let mut outcome = None;
         while let Some((number, wire)) = next_key(&mut input)? {
-            if number == REFUSED {
-                let mut refusals = Vec::new();
-                many::merge(&mut refusals, wire, &mut input).map_err(|e| e.within("refused"))?;
-                outcome = refusals.pop().map(Self::Refused);
+            if number == REJECTED_FIELD {
+                let mut rejections = Vec::new();
+                many::merge(&mut rejections, wire, &mut input).map_err(|e| e.within("refused"))?;
+                outcome = rejections.pop().map(Self::Rejected);
             } else if let Some(done) = Done::read(number, wire, &mut input)? {
                 outcome = Some(Self::Done(done));
             } else {
@@ -125,7 +125,7 @@ nested!(Outcome);
 macro_rules! bounds {
     ($($number:literal $name:ident),*) => {
         listed! {
-            Bound: bound => match bound { $(Self::$name => $number as u8),* },
+            Limit: bound => match bound { $(Self::$name => $number as u8),* },
                 number => match number {
                     $($number => Some(Self::$name),)*
                     _ => None,
@@ -151,7 +151,7 @@ bounds! {
 
 /// Encodes the index of the chosen candidate for each item, one byte each, without trailing zeros.
 /// Usually there is one item and its first candidate is chosen, so nothing is written.
-impl Value for [u8; LEGS_MAX] {
+impl Value for [u8; ITEMS_MAX] {
     const WIRE: WireType = WireType::LengthDelimited;
 
     fn is_zero(&self) -> bool {
@@ -165,13 +165,13 @@ impl Value for [u8; LEGS_MAX] {
 
     fn read(input: &mut Input<'_>) -> Result<Self, DecodeError> {
         let bytes = read_delimited(input)?;
-        let mut choices = [0; LEGS_MAX];
+        let mut choices = [0; ITEMS_MAX];
         let used = choices.get_mut(..bytes.len()).ok_or_else(DecodeError::out_of_bounds)?;
         used.copy_from_slice(bytes);
         Ok(choices)
     }
 
     fn absent() -> Result<Self, DecodeError> {
-        Ok([0; LEGS_MAX])
+        Ok([0; ITEMS_MAX])
     }
 }

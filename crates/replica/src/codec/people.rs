@@ -3,11 +3,11 @@
 use super::message::messages;
 use super::value::numbered;
 use ledger::model::{
-    Acceptance, Affiliation, Attestation, Channel, Cohort, Consent, ConsentDispute, ConsentRequest,
-    ConsentReview, Coverage, Credential, CredentialStatus, Deed, Detour, Disposal, Envelope,
-    Evidence, EvidenceRules, Extract, Feeders, Justification, JustificationReason, Link, Order,
-    Person, Policy, Purpose, RarePerson, Representation, RepresentationKind, Representatives,
-    Routing, Rule, Scope, Sex, Standing, Triage,
+    Acceptance, Action, Affiliation, Attestation, Channel, Cohort, Consent, ConsentDispute,
+    ConsentRequest, ConsentReview, Coverage, Credential, CredentialStatus, Detour, Disposition,
+    Envelope, Evidence, EvidenceRules, ExportKind, Feeders, Justification, JustificationReason,
+    Link, Order, Person, PersonExtras, PersonStatus, Policy, Purpose, Representation,
+    RepresentationKind, Representatives, Routing, Rule, Scope, Sex, Triage,
 };
 use ledger::operations::{
     CloseConsentDispute, CountersignConsent, DisputeConsent, EndRepresentation,
@@ -18,15 +18,15 @@ messages! {
     Link { 1 one version, 2 one token }
     Affiliation { 1 one institution, 2 one coverage, 3 one from, 4 one until }
     Credential { 1 one generation, 2 one until, 3 one status }
-    Person { 1 one standing, 2 maybe link, 3 maybe affiliation, 4 maybe credential, 5 maybe rare }
-    RarePerson {
+    Person { 1 one status, 2 maybe link, 3 maybe affiliation, 4 maybe credential, 5 maybe extras }
+    PersonExtras {
         1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 added died,
         6 added representatives
     }
     Representatives { 1 many all }
     Representation { 1 one person, 2 one representative, 3 one kind, 4 one until }
     EndRepresentation { 1 one person, 2 one representative }
-    Feed { 1 one sequence, 2 one heard, 3 one changed }
+    Feed { 1 one sequence, 2 one received_at, 3 one changed }
     Scope { 1 one purposes, 2 many institutions, 3 one from, 4 one until }
     Consent {
         1 one person, 2 one scope, 3 one channel, 4 maybe witness, 5 one granted, 6 one revoked,
@@ -42,8 +42,8 @@ messages! {
     EvidenceRules { 1 one staff_statement, 2 one countersigned }
     Feeders { 1 many all }
     Order {
-        1 one person, 2 one scope, 3 one issuer, 4 one case, 5 one entered,
-        6 maybe countersigned, 7 one ended
+        1 one person, 2 one scope, 3 one issuer, 4 one case, 5 one entered_by,
+        6 maybe countersigned_by, 7 one ended
     }
     ConsentRequest {
         1 one person, 2 one purposes, 3 many institutions, 4 one through, 5 one deadline
@@ -51,7 +51,7 @@ messages! {
     Justification { 1 one person, 2 one commitment, 3 one author, 4 one due, 5 one overdue }
     Policy {
         1 one source, 2 many rules, 3 maybe unaffiliated, 4 one person_required, 5 one emergency,
-        6 one answer_seconds, 7 one decide_seconds, 8 one undecided, 9 one justify_seconds,
+        6 one answer_seconds, 7 one decide_seconds, 8 one default_disposition, 9 one justify_seconds,
         10 one order_roles, 11 one credential_days, 12 many cohorts, 13 one journal_days,
         14 one routing, 15 one referral, 16 added overdue_seconds, 17 added evidence,
         18 added feeders
@@ -59,18 +59,18 @@ messages! {
     Routing {
         1 one detour_permille, 2 many detours, 3 one town_kmh, 4 one country_kmh, 5 one highway_kmh,
         6 one night_permille, 7 one wait_permille, 8 one load_seconds, 9 one age_permille,
-        10 one refusal_seconds, 11 one divergence_seconds, 12 one crossing_seconds,
+        10 one decline_seconds, 11 one divergence_seconds, 12 one crossing_seconds,
         13 one newcomer_seconds
     }
     Detour { 1 one state, 2 one permille }
-    Rule { 1 one basis, 2 one deeds, 3 one purposes, 4 one from, 5 one until }
+    Rule { 1 one basis, 2 one actions, 3 one purposes, 4 one from, 5 one until }
     Cohort { 1 one born_from, 2 one born_through, 3 one opens }
     Crossing { 1 one person, 2 one basis }
     Envelope { 1 one hash, 2 one sealed, 3 one attached, 4 one releases }
 }
 
 numbered! {
-    Standing, Coverage, CredentialStatus, Purpose, Deed, Channel, Triage, Disposal,
-    JustificationReason, Sex, Acceptance, Denial, Extract, RepresentationKind, Evidence,
+    PersonStatus, Coverage, CredentialStatus, Purpose, Action, Channel, Triage, Disposition,
+    JustificationReason, Sex, Acceptance, Denial, ExportKind, RepresentationKind, Evidence,
     ConsentReview
 }

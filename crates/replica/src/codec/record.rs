@@ -7,17 +7,17 @@ use super::message::{Choice, Message, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip};
 use ledger::model::{
-    Agenda, AgendaId, Author, Calendar, CalendarOwner, Claim, Commitment, CommitmentId, Consent,
-    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
-    Facility, FacilityId, Institution, InstitutionCode, Intake, Justification, JustificationId,
-    Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Rare, Referral, ReferralId,
-    Restoration, Service, ServiceCode, ServiceId, Statement, Trust, Ward,
+    Agenda, AgendaId, Author, Calendar, CalendarOwner, Commitment, CommitmentExtras, CommitmentId,
+    Consent, ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
+    ExcessClaim, Facility, FacilityId, Institution, InstitutionCode, Intake, Justification,
+    JustificationId, Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Referral,
+    ReferralId, Restoration, Service, ServiceCode, ServiceId, Unreliability, Ward, WardReport,
 };
-use ledger::{Feed, Journal, Meta, Receipt};
+use ledger::{CachedOutcome, Feed, Journal, Meta};
 use std::ops::RangeInclusive;
 
 /// The field numbers reserved for tables, including future ones.
-const TABLES: RangeInclusive<u32> = 2..=255;
+const TABLE_FIELDS: RangeInclusive<u32> = 2..=255;
 
 /// One record of a checkpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub(crate) enum Record {
     Agenda { number: AgendaId, agenda: Agenda },
     Commitment { number: CommitmentId, commitment: Commitment },
     Ended { number: u64, commitment: CommitmentId },
-    Unique { unique: u128, receipt: Receipt },
+    Unique { unique: u128, receipt: CachedOutcome },
     Stream { stream: u128, first: u64, used: Moment },
     StreamReceipts { stream: u128, receipts: Vec<StreamReceipt> },
     Person { number: PersonId, person: Person },
@@ -49,7 +49,7 @@ pub(crate) enum Record {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StreamReceipt {
     pub sequence: u64,
-    pub receipt: Receipt,
+    pub receipt: CachedOutcome,
 }
 
 choices! {
@@ -106,20 +106,20 @@ impl ChunkWriter {
     }
 }
 
-/// Decodes a chunk, passing each record to `take`.
+/// Decodes a chunk, passing each record to `on_record`.
 ///
 /// # Errors
-/// Fails if the bytes are invalid or were written by a newer version, or if `take` fails.
+/// Fails if the bytes are invalid or were written by a newer version, or if `on_record` fails.
 pub(crate) fn read_chunk<E: From<DecodeError>>(
     bytes: &[u8],
-    mut take: impl FnMut(Record) -> Result<(), E>,
+    mut on_record: impl FnMut(Record) -> Result<(), E>,
 ) -> Result<(), E> {
-    DecodeError::bounded("chunk", bytes.len(), CHUNK_BYTES_MAX)?;
+    DecodeError::check_size("chunk", bytes.len(), CHUNK_BYTES_MAX)?;
     let (mut input, mut format) = (bytes, None::<Format>);
     while let Some(record) =
         next_record(&mut format, &mut input).map_err(|error| error.within("chunk"))?
     {
-        take(record)?;
+        on_record(record)?;
     }
     one::finish(format).map_err(|error| error.within("format").within("chunk"))?;
     Ok(())
@@ -134,7 +134,7 @@ fn next_record(
             one::merge(format, wire, input).map_err(|error| error.within("format"))?;
         } else if let Some(record) = Record::read(number, wire, input)? {
             return Ok(Some(record));
-        } else if TABLES.contains(&number) {
+        } else if TABLE_FIELDS.contains(&number) {
             return Err(DecodeError::newer(u64::from(number)).within("table"));
         } else {
             skip(number, wire, input)?;
@@ -170,7 +170,7 @@ messages! {
     }
     Restoration { 1 one incarnation, 2 one last, 3 one first, 4 one commitment, 5 one referral }
     Journal { 5 one events, 6 one head }
-    Receipt { 1 fixed fingerprint, 2 one revision, 3 one outcome }
+    CachedOutcome { 1 fixed fingerprint, 2 one revision, 3 one outcome }
     StreamReceipt { 1 one sequence, 2 one receipt }
     Facility {
         1 one clues, 2 one profile, 3 one status, 4 many aliases, 5 many services,
@@ -181,33 +181,33 @@ messages! {
     EnvelopeKey { 1 one clues, 2 one public, 3 one fingerprint, 4 one since }
     Service {
         1 one facility, 2 one code, 3 one profile, 4 one status, 5 maybe ward, 6 one intake,
-        7 one trust, 8 added timetable, 9 added waiting, 10 added attendance; agendas
+        7 one unreliability, 8 added timetable, 9 added waiting, 10 added attendance; agendas
     }
     Intake { 1 one sex, 2 one reserved, 3 one accepts }
-    Trust { 1 one broken, 2 one since }
+    Unreliability { 1 one count, 2 one since }
     Ward {
-        1 one registered, 2 maybe statement, 3 maybe claim, 4 one heard, 5 one returned,
-        6 many awaiting_return, 7 one last_number, 10 added eased_through,
+        1 one registered, 2 maybe report, 3 maybe claim, 4 one last_heard, 5 one returned,
+        6 many awaiting_return, 7 one last_number, 10 added placed_through,
         11 added contradicted, 12 added counted; live, unaccounted
     }
-    Statement {
+    WardReport {
         1 one sequence, 2 one beds, 3 one available, 4 one accounted_through, 5 many exceptions,
         6 added reported_through
     }
-    Claim { 1 one beds, 2 one sequence, 3 one at }
+    ExcessClaim { 1 one beds, 2 one sequence, 3 one at }
     Agenda {
         1 one service, 2 one facility, 3 one shape, 4 many blocked, 5 added dropped,
-        6 added closed, 7 added sessions, 8 added served, 9 added weeks_over, 10 added staffing;
+        6 added closed, 7 added sessions, 8 added served, 9 added evicted_weeks, 10 added staffing;
         taken
     }
     Commitment {
-        1 one place, 2 one number, 3 one status, 4 one joint, 5 one overdue, 6 one fencing,
+        1 one place, 2 one number, 3 one status, 4 one group, 5 one overdue, 6 one fencing,
         7 one deadline, 8 one granted, 9 one arrival_seconds, 10 maybe person, 11 maybe author,
-        12 maybe rare
+        12 maybe extras
     }
-    Rare {
+    CommitmentExtras {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
-        5 maybe undecided, 6 maybe referral, 7 added settled, 10 added arrived, 11 added attending,
+        5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived, 11 added attendance_confirmed_at,
         12 added modality, 13 added series, 14 added successor
     }
 }

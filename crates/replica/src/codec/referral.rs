@@ -4,15 +4,16 @@ use super::error::DecodeError;
 use super::message::{Message, choice_messages, choices, messages, nested};
 use super::value::{Value, listed, numbered};
 use super::wire::Input;
-use ledger::Referred;
+use ledger::ReferralEvent;
 use ledger::model::{
-    ByTriage, CloseReason, Decision, Excluded, InstitutionTimes, Need, NeedKind, Offer,
-    OfferAnswer, OfferKind, Overcapacity, Reach, Referral, ReferralTimes, RefusalReason,
-    ReturnReason, Row, Stage, Suggestion,
+    ByTriage, CloseReason, Decision, DeclineReason, Excluded, InstitutionTimes, Need, NeedKind,
+    Offer, OfferAnswer, OfferKind, Overcapacity, RankedCandidate, Referral, ReferralTimes,
+    ReturnReason, SearchRadius, Stage, Suggestion,
 };
 use ledger::operations::{
-    AdvanceReferral, Advice, AnswerOffer, CloseReferral, Exit, MakeOffers, OfferMode, OfferReply,
-    Offering, Progress, RequestReferral, Return, ReturnReferral, SetIntake, TriageReferral,
+    AdvanceReferral, AnswerOffer, CloseReferral, EarlyCloseReason, InitialOffering, MakeOffers,
+    OfferMode, OfferReply, Offering, Progress, RequestReferral, Return, ReturnReferral, SetIntake,
+    TriageReferral,
 };
 use prost::encoding::WireType;
 
@@ -20,9 +21,9 @@ messages! {
     SetIntake { 1 one service, 2 one intake }
     RequestReferral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
-        6 added known_at, 7 one advice
+        6 added known_at, 7 one initial_offering
     }
-    TriageReferral { 1 one referral, 2 maybe triage, 3 maybe suggested, 4 one advice }
+    TriageReferral { 1 one referral, 2 maybe triage, 3 maybe suggested, 4 one initial_offering }
     Offering {
         3 one mode, 4 many candidates, 5 one seconds, 6 one arrival_seconds, 7 one widened,
         8 maybe overcapacity, 9 one decision
@@ -31,16 +32,16 @@ messages! {
     AnswerOffer { 1 one referral, 2 one offer, 3 one answer }
     AdvanceReferral { 1 one referral, 2 one progress }
     CloseReferral { 1 one referral, 2 one exit }
-    ReturnReferral { 1 one referral, 2 one how }
+    ReturnReferral { 1 one referral, 2 one method }
     Need { 1 one kind, 2 maybe near, 3 one level, 4 one sex }
     Suggestion { 1 one triage, 2 one rules, 3 one reasons }
     Decision {
         1 one revision, 2 one moment, 3 maybe policy, 4 many rows, 5 many excluded, 6 one emergency,
-        7 added within_seconds
+        7 added radius_seconds
     }
-    Row {
-        1 one service, 2 one metres, 3 one way_seconds, 4 one wait_seconds, 5 one load_permille,
-        6 one heard_seconds, 7 one broken, 8 one divergence, 9 one crossing, 10 one known,
+    RankedCandidate {
+        1 one service, 2 one metres, 3 one travel_seconds, 4 one wait_seconds, 5 one load_permille,
+        6 one report_age_seconds, 7 one unreliability, 8 one divergence, 9 one crossing, 10 one patient_known,
         11 one cost
     }
     Excluded { 1 one reason, 2 one count }
@@ -51,17 +52,17 @@ messages! {
     Referral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
         6 one author, 7 one requested, 8 one round, 9 one stage, 10 one since, 11 one deadline,
-        12 one expected, 13 one announced, 14 maybe escalated, 15 maybe commitment, 16 many offers,
-        17 one last_offer, 18 many passed, 19 maybe decision, 20 added known_at,
+        12 one expected_arrival, 13 one announced_arrival, 14 maybe escalated, 15 maybe commitment, 16 many offers,
+        17 one last_offer, 18 many skipped_services, 19 maybe decision, 20 added known_at,
         21 added triaged_by
     }
     ReferralTimes {
         1 one within, 2 many institutions, 3 one answer, 4 one invitations, 5 one triage_seconds,
-        6 one return_seconds, 7 one expire_seconds, 8 added reach, 9 added overcapacity
+        6 one return_seconds, 7 one expire_seconds, 8 added search_radius, 9 added overcapacity
     }
-    Overcapacity { 1 one way_seconds, 2 one reason, 3 one beds }
+    Overcapacity { 1 one extra_travel_seconds, 2 one reason, 3 one beds }
     Levels { 1 one red, 2 one orange, 3 one yellow, 4 one green, 5 one blue }
-    Reach { 1 one way, 2 one stay, 3 one growth }
+    SearchRadius { 1 one radius, 2 one widen_after, 3 one growth }
     InstitutionTimes { 1 one institution, 2 one within }
 }
 
@@ -71,14 +72,14 @@ choices! {
         2 Slot { 1 one specialty, 2 one remote, 3 one earliest, 4 one latest },
     }
     OfferKind { 1 Held(hold), 2 Invited {}, 3 Notified(booking) }
-    OfferReply { 1 Accept {}, 2 Refuse(reason), 3 Overcapacity(reason) }
+    OfferReply { 1 Accept {}, 2 Decline(reason), 3 Overcapacity(reason) }
     Progress {
         1 TransportArranged { 1 one expected },
         2 Departed { 1 one expected },
         3 Admitted {},
     }
-    Return { 1 Visit { 1 many candidates }, 2 Stated(reason) }
-    Referred {
+    Return { 1 Visit { 1 many candidates }, 2 Waived(reason) }
+    ReferralEvent {
         1 Requested { 1 maybe origin, 2 one need },
         2 Triaged { 1 maybe triage, 2 maybe suggested },
         3 Decided { 1 one round, 2 one offers, 3 one widened, 4 one decision },
@@ -87,8 +88,8 @@ choices! {
         },
         5 Agreed { 1 one offer, 2 one service, 3 one commitment },
         6 Accepted { 1 one offer, 2 one service, 3 one commitment, 4 maybe basis },
-        7 Refused { 1 one offer, 2 one service, 3 one reason, 4 one broken },
-        8 OfferEnded { 1 one offer, 2 one service, 3 one answer, 4 one broken },
+        7 Refused { 1 one offer, 2 one service, 3 one reason, 4 one contradicts_report },
+        8 OfferEnded { 1 one offer, 2 one service, 3 one answer, 4 one contradicts_report },
         9 Advanced { 1 one stage, 2 one commitment, 3 one announced },
         10 Escalated { 1 one stage },
         11 Reopened { 1 one commitment, 2 one ending },
@@ -98,9 +99,9 @@ choices! {
     }
 }
 
-choice_messages!(NeedKind, OfferKind, OfferReply, Progress, Return, Referred);
+choice_messages!(NeedKind, OfferKind, OfferReply, Progress, Return, ReferralEvent);
 
-numbered!(OfferMode, Exit, CloseReason, RefusalReason, ReturnReason);
+numbered!(OfferMode, EarlyCloseReason, CloseReason, DeclineReason, ReturnReason);
 
 listed! {
     OfferAnswer: answer => match answer {
@@ -122,7 +123,7 @@ listed! {
         8 => Some(Self::Declined),
         _ => number
             .checked_sub(REFUSED)
-            .and_then(RefusalReason::from_number)
+            .and_then(DeclineReason::from_number)
             .map(Self::Refused),
     };
     Stage: stage => match stage {
@@ -149,7 +150,7 @@ const REFUSED: u8 = 10;
 /// A closed referral's stage is encoded as this plus the reason's number.
 const CLOSED: u8 = 20;
 
-impl Value for Advice {
+impl Value for InitialOffering {
     const WIRE: WireType = Offering::WIRE;
 
     fn is_zero(&self) -> bool {

@@ -2,11 +2,11 @@
 
 use super::message::{choice_messages, choices, messages};
 use super::value::numbered;
-use ledger::Scheduled;
+use ledger::ScheduleEvent;
 use ledger::model::{
-    Assignment, Attendance, Closure, Contact, Dropped, Horizon, Modality, Offset, Practitioners,
-    Quotas, Schedule, Session, Sessions, Shift, SlotList, Staffing, Timetable, Waiter, WaitingList,
-    Weekly,
+    Assignment, Attendance, Closure, Contact, DroppedSlots, Horizon, Modality, Offset,
+    Practitioners, Quotas, Schedule, Session, Sessions, Shift, SlotList, Staffing, Timetable,
+    WaitingEntry, WaitingList, Weekly,
 };
 use ledger::operations::{
     Attend, BookSeries, CancelSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
@@ -30,20 +30,20 @@ messages! {
         1 one schedule, 2 one zone, 3 one zone_data, 4 one horizon, 5 one version,
         6 added staffed
     }
-    Dropped { 1 many slots }
+    DroppedSlots { 1 many slots }
     PutSchedule {
-        1 one service, 2 one timetable, 3 many shapes, 4 one strands, 5 added sessions,
+        1 one service, 2 one timetable, 3 many shapes, 4 one allow_stranding, 5 added sessions,
         6 added practitioners
     }
     RollSchedule {
         1 one service, 2 one version, 3 one horizon, 4 many shapes, 5 added sessions,
         6 added practitioners
     }
-    Waiter {
+    WaitingEntry {
         1 one person, 2 one author, 3 one since, 4 one earliest, 5 one latest, 6 many offered,
         7 maybe hold
     }
-    WaitingList { 1 many waiters }
+    WaitingList { 1 many entries }
     Attend { 1 one commitment }
     JoinWaiting { 1 one service, 2 one person, 3 one earliest, 4 one latest }
     LeaveWaiting { 1 one service, 2 one person }
@@ -70,13 +70,13 @@ messages! {
 }
 
 choices! {
-    Scheduled {
+    ScheduleEvent {
         1 Put { 1 one service, 2 one timetable },
         2 Rolled { 1 one service, 2 one horizon },
         3 SlotsDropped { 1 one agenda, 2 one first, 3 one count, 4 one dropped },
         4 Attending { 1 one commitment },
-        5 Waiting { 1 one service, 2 one waiter },
-        6 PlaceOffered { 1 one service, 2 one waiter },
+        5 Waiting { 1 one service, 2 one entry },
+        6 PlaceOffered { 1 one service, 2 one entry },
         7 Left { 1 one service, 2 one person },
         8 QuotasSet { 1 one agenda, 2 maybe sessions },
         9 KeptClosed { 1 one agenda, 2 many slots },
@@ -87,5 +87,5 @@ choices! {
     }
 }
 
-choice_messages!(Scheduled);
+choice_messages!(ScheduleEvent);
 numbered!(Modality);

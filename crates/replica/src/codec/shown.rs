@@ -1,7 +1,7 @@
 //! The field numbers of calendars and audited list reads.
 
 use super::message::{choice_messages, choices, messages};
-use ledger::Shown;
+use ledger::ReadEvent;
 use ledger::model::{Calendar, CalendarOwner};
 use ledger::operations::{PutCalendar, ReadList};
 
@@ -16,10 +16,10 @@ choices! {
         1 AtService { 1 one service },
         2 OfPerson { 1 one person },
     }
-    Shown {
+    ReadEvent {
         1 ListRead { 1 one facility, 2 one at },
         2 CalendarPut { 1 one owner, 2 maybe calendar },
     }
 }
 
-choice_messages!(CalendarOwner, Shown);
+choice_messages!(CalendarOwner, ReadEvent);

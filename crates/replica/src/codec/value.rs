@@ -7,7 +7,7 @@ use super::wire::{
 };
 use ledger::Digest;
 use ledger::model::{
-    AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, Deeds, FacilityId,
+    Actions, AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, FacilityId,
     FeatureLevel, Fingerprint, InstitutionCode, JournalDays, JustificationId, Moment, OrderId,
     PersonId, PolicyVersion, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode, ServiceId,
     Specialty, Text,
@@ -63,12 +63,12 @@ macro_rules! numbers {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Known for $type {
-            fn publish(_: &mut crate::codec::tests::Types) -> String {
+        impl crate::codec::tests::TestValue for $type {
+            fn publish(_: &mut crate::codec::tests::Schema) -> String {
                 crate::codec::tests::number(stringify!($type), |$number: u64| $from)
             }
 
-            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
                 draw.number(|$number: u64| $from)
             }
         }
@@ -92,7 +92,7 @@ numbers! {
     Revision: n => n.0, Some(Revision(n));
     JournalDays: n => u64::from(n.0), u16::try_from(n).ok().map(JournalDays);
     Day: n => u64::from(n.0), u16::try_from(n).ok().map(Day);
-    Deeds: n => u64::from(n.0), u8::try_from(n).ok().map(Deeds);
+    Actions: n => u64::from(n.0), u8::try_from(n).ok().map(Actions);
     Purposes: n => u64::from(n.0), u8::try_from(n).ok().map(Purposes);
     Roles: n => u64::from(n.0), u8::try_from(n).ok().map(Roles);
     NonZeroU8: n => u64::from(n.get()), u8::try_from(n).ok().and_then(NonZeroU8::new);
@@ -137,12 +137,12 @@ macro_rules! listed {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Known for $type {
-            fn publish(types: &mut crate::codec::tests::Types) -> String {
+        impl crate::codec::tests::TestValue for $type {
+            fn publish(types: &mut crate::codec::tests::Schema) -> String {
                 types.list(stringify!($type), |$number: u8| -> Option<Self> { $from })
             }
 
-            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
                 let known = (0..=u8::MAX).filter_map(|$number: u8| -> Option<Self> { $from });
                 *draw.one_of(&known.collect::<Vec<_>>())
             }
@@ -185,12 +185,12 @@ macro_rules! fixed {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Known for $type {
-            fn publish(_: &mut crate::codec::tests::Types) -> String {
+        impl crate::codec::tests::TestValue for $type {
+            fn publish(_: &mut crate::codec::tests::Schema) -> String {
                 "fixed64".to_owned()
             }
 
-            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
                 $from(draw.number(Some))
             }
         }
@@ -291,12 +291,12 @@ macro_rules! bytes {
         }
 
         #[cfg(test)]
-        impl crate::codec::tests::Known for $type {
-            fn publish(_: &mut crate::codec::tests::Types) -> String {
+        impl crate::codec::tests::TestValue for $type {
+            fn publish(_: &mut crate::codec::tests::Schema) -> String {
                 "bytes".to_owned()
             }
 
-            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
                 draw.raw(|$bytes: &[u8]| $from)
             }
         }
@@ -361,12 +361,12 @@ macro_rules! texts {
         }
 
         #[cfg(test)]
-        impl$(<const $constant: usize>)? crate::codec::tests::Known for $type {
-            fn publish(_: &mut crate::codec::tests::Types) -> String {
+        impl$(<const $constant: usize>)? crate::codec::tests::TestValue for $type {
+            fn publish(_: &mut crate::codec::tests::Schema) -> String {
                 "string".to_owned()
             }
 
-            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Generator) -> Self {
                 draw.text($from)
             }
         }

@@ -26,9 +26,9 @@ pub(super) fn read_varint(input: &mut Input<'_>) -> Result<u64, DecodeError> {
 }
 
 pub(super) fn read_fixed(input: &mut Input<'_>) -> Result<u64, DecodeError> {
-    let (word, rest) = input.split_first_chunk().ok_or_else(DecodeError::malformed)?;
+    let (bytes, rest) = input.split_first_chunk().ok_or_else(DecodeError::malformed)?;
     *input = rest;
-    Ok(u64::from_le_bytes(*word))
+    Ok(u64::from_le_bytes(*bytes))
 }
 
 /// Reads the content of a length-delimited field.
@@ -40,8 +40,8 @@ pub(super) fn read_delimited<'a>(input: &mut Input<'a>) -> Result<Input<'a>, Dec
 }
 
 /// Fails if a field has an unexpected wire type.
-pub(super) fn expect(found: WireType, expected: WireType) -> Result<(), DecodeError> {
-    if found == expected { Ok(()) } else { Err(DecodeError::malformed()) }
+pub(super) fn expect(actual: WireType, expected: WireType) -> Result<(), DecodeError> {
+    if actual == expected { Ok(()) } else { Err(DecodeError::malformed()) }
 }
 
 pub(super) fn write_key(number: u32, wire: WireType, out: &mut Vec<u8>) {

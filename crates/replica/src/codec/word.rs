@@ -6,15 +6,15 @@ use super::value::{Value, listed, numbered};
 use super::wire::{Input, read_varint, write_varint};
 use ledger::model::{
     AgeGroup, AgendaId, AgendaShape, Alias, Author, Basis, BasisKind, BedArea, BedCount, BedType,
-    Ending, FacilityProfile, FacilityStatus, Holiday, Holidays, Institution, Joint, Level, Place,
-    Position, Presence, Registered, Role, ServiceId, ServiceKind, ServiceProfile, ServiceStatus,
-    SlotId, Status,
+    CallerContext, Ending, FacilityProfile, FacilityStatus, GroupPosition, Holiday, Holidays,
+    Institution, Level, Place, Position, Registered, Role, ServiceId, ServiceKind, ServiceProfile,
+    ServiceStatus, SlotId, Status,
 };
 use prost::encoding::WireType;
 
 messages! {
     Author { 1 one principal, 2 one role }
-    Presence { 1 added facility, 2 added person, 3 added representative }
+    CallerContext { 1 added facility, 2 added person, 3 added representative }
     Basis { 1 one kind, 2 one reference, 3 maybe policy }
     Institution { 1 one name, 2 added holidays }
     Holidays { 1 many days }
@@ -93,8 +93,8 @@ impl Value for Place {
         let number = match self {
             Self::Bed(service) => u64::from(service.0) << PLACE_BITS | PLACE_BED,
             Self::Slot(slot) => {
-                let which = u64::from(slot.agenda.0) << INDEX_BITS | u64::from(slot.index);
-                which << PLACE_BITS | PLACE_SLOT
+                let id_bits = u64::from(slot.agenda.0) << INDEX_BITS | u64::from(slot.index);
+                id_bits << PLACE_BITS | PLACE_SLOT
             }
         };
         write_varint(number, out);
@@ -102,12 +102,12 @@ impl Value for Place {
 
     fn read(input: &mut Input<'_>) -> Result<Self, DecodeError> {
         let number = read_varint(input)?;
-        let which = number >> PLACE_BITS;
+        let id_bits = number >> PLACE_BITS;
         match number & ((1 << PLACE_BITS) - 1) {
-            PLACE_BED => u32::try_from(which).ok().map(|service| Self::Bed(ServiceId(service))),
-            PLACE_SLOT => u32::try_from(which >> INDEX_BITS).ok().map(|agenda| {
+            PLACE_BED => u32::try_from(id_bits).ok().map(|service| Self::Bed(ServiceId(service))),
+            PLACE_SLOT => u32::try_from(id_bits >> INDEX_BITS).ok().map(|agenda| {
                 // The truncated high bits are the agenda's ID.
-                Self::Slot(SlotId { agenda: AgendaId(agenda), index: which as u16 })
+                Self::Slot(SlotId { agenda: AgendaId(agenda), index: id_bits as u16 })
             }),
             kind => return Err(DecodeError::newer(kind)),
         }
@@ -120,7 +120,7 @@ impl Value for Place {
 }
 
 /// Nearly every commitment is granted on its own, in which case nothing is written.
-impl Value for Joint {
+impl Value for GroupPosition {
     const WIRE: WireType = WireType::Varint;
 
     fn is_zero(&self) -> bool {

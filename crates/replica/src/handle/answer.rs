@@ -3,18 +3,22 @@
 use crate::error::{PeerError, ProposeError};
 use crate::handle::inner::Inner;
 use crate::limits::PEER_BODY_BYTES_MAX;
-use crate::maintenance::incoming::AskJournalWord;
+use crate::maintenance::incoming::JournalRequestMessage;
 use crate::member::{Member, NodeId};
-use crate::membership::handover::ElectWord;
-use crate::membership::hello::HelloWord;
-use crate::membership::pulse::PulseWord;
-use crate::membership::{ChangeWord, ChangedWord};
-use crate::peers::wrapping::{Heading, read, unwrap};
-use crate::propose::forward::{self, ForwardWord, ForwardedWord};
-use crate::raft::network::{ChunkWord, DoneWord, InstalledWord, MissingWord, OfferWord};
+use crate::membership::handover::ElectMessage;
+use crate::membership::hello::HandshakeMessage;
+use crate::membership::pulse::GossipMessage;
+use crate::membership::{ChangeMessage, ChangeResponseMessage};
+use crate::peers::wrapping::{PeerHeader, decode_message, split_header};
+use crate::propose::forward::{self, ForwardMessage, ForwardResponseMessage};
+use crate::raft::network::{
+    ChunkMessage, EmptyMessage, InstallResponseMessage, MissingChunksMessage, OfferMessage,
+};
 use crate::raft::snapshot::SnapshotHandle;
-use crate::raft::words::{AppendWord, AppendedWord, AskVoteWord, VotedWord};
-use crate::read::{self, IndexWord};
+use crate::raft::words::{
+    AppendMessage, AppendResponseMessage, VoteRequestMessage, VoteResponseMessage,
+};
+use crate::read::{self, ReadIndexMessage};
 use crate::runtime::Instant;
 use crate::runtime::fatal::Fatal;
 use crate::runtime::parts::PeerCall;
@@ -25,71 +29,87 @@ use prost::Message;
 
 impl Inner {
     /// Handles a peer's call and returns the encoded response.
-    pub(crate) async fn answer(&self, call: PeerCall, body: Bytes) -> Result<Bytes, PeerError> {
+    pub(crate) async fn handle_peer_call(
+        &self,
+        call: PeerCall,
+        body: Bytes,
+    ) -> Result<Bytes, PeerError> {
         if body.len() > PEER_BODY_BYTES_MAX {
             let reason = format!("{} bytes exceed the limit of {PEER_BODY_BYTES_MAX}", body.len());
             return Err(PeerError::Malformed { reason });
         }
-        if call == PeerCall::Hello {
+        if call == PeerCall::Handshake {
             // Respond to a handshake even from another cluster, so that the caller can report the
             // mismatch.
-            return Ok(encode(&self.hello()));
+            return Ok(encode(&self.handshake()));
         }
-        let (heading, body) = unwrap(&self.settings.pact, body)?;
-        self.check_store(call, heading)?;
-        if call.is_of_agreement() && !self.core.gate.is_introduced() {
+        let (header, body) = split_header(&self.settings.cluster_identity, body)?;
+        self.check_store(call, header)?;
+        if call.is_consensus() && !self.core.gate.is_startup_checked() {
             return Err(unavailable(
                 "this node is still checking its previous state with its peers",
             ));
         }
-        let from = heading.from;
+        let from = header.from;
         match call {
-            PeerCall::Hello => Ok(encode(&self.hello())),
-            PeerCall::Vote => self.vote(read(body)?).await.map(|word| encode(&word)),
-            PeerCall::Append => self.append(read(body)?).await.map(|word| encode(&word)),
-            PeerCall::Offer => self.offer(read(body)?).await.map(|word| encode(&word)),
-            PeerCall::Chunk => self.chunk(read(body)?).await.map(|word| encode(&word)),
-            PeerCall::Install => self.install(from, read(body)?).await.map(|word| encode(&word)),
+            PeerCall::Handshake => Ok(encode(&self.handshake())),
+            PeerCall::Vote => {
+                self.vote(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Append => {
+                self.append(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Offer => {
+                self.offer(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Chunk => {
+                self.chunk(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Install => {
+                self.install(from, decode_message(body)?).await.map(|message| encode(&message))
+            }
             PeerCall::Journal => {
-                let ask: AskJournalWord = read(body)?;
-                let page = self.incoming.page(ask.after);
+                let request: JournalRequestMessage = decode_message(body)?;
+                let page = self.checkpoint_receiver.page(request.after);
                 // A node that cannot read its journal must not lead followers that need it.
-                if let Some(fatal) = page.as_ref().err().and_then(Fatal::of_reading) {
+                if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
                     (self.core.fatal)(fatal);
                 }
-                page.map(|word| encode(&word)).map_err(unavailable)
+                page.map(|message| encode(&message)).map_err(unavailable)
             }
-            PeerCall::Forward => self.forwarded(read(body)?).await.map(|word| encode(&word)),
+            PeerCall::Forward => {
+                self.handle_forward(decode_message(body)?).await.map(|message| encode(&message))
+            }
             PeerCall::ReadIndex => {
                 let index = read::confirm(&self.core).await;
                 let confirmed = index.is_some();
-                Ok(encode(&IndexWord { confirmed, index: index.unwrap_or(0) }))
+                Ok(encode(&ReadIndexMessage { confirmed, index: index.unwrap_or(0) }))
             }
-            PeerCall::Pulse => {
-                let word: PulseWord = read(body)?;
-                self.pulse.answer(from, &word).map(|word| encode(&word))
+            PeerCall::Gossip => {
+                let message: GossipMessage = decode_message(body)?;
+                self.gossip.handle(from, &message).map(|message| encode(&message))
             }
             PeerCall::Elect => {
-                let word: ElectWord = read(body)?;
-                self.handover.stand(word.term);
-                Ok(encode(&DoneWord {}))
+                let message: ElectMessage = decode_message(body)?;
+                self.leadership_transfer.campaign(message.term);
+                Ok(encode(&EmptyMessage {}))
             }
             PeerCall::Membership => {
-                let word: ChangeWord = read(body)?;
-                let change = word
+                let message: ChangeMessage = decode_message(body)?;
+                let change = message
                     .change()
                     .ok_or_else(|| malformed("the request specifies no membership change"))?;
-                let result = self.registrar.carry_out(change).await;
-                Ok(encode(&ChangedWord::from(result)))
+                let result = self.registrar.apply_on_leader(change).await;
+                Ok(encode(&ChangeResponseMessage::from(result)))
             }
         }
     }
 
-    fn hello(&self) -> HelloWord {
-        HelloWord::new(&self.settings, self.has_begun())
+    fn handshake(&self) -> HandshakeMessage {
+        HandshakeMessage::new(&self.settings, self.is_initialised())
     }
 
-    fn has_begun(&self) -> bool {
+    fn is_initialised(&self) -> bool {
         let metrics = self.core.metrics.borrow();
         metrics.current_term > 0 || metrics.last_log_index.is_some()
     }
@@ -97,81 +117,94 @@ impl Inner {
     /// Guard G5: consensus calls are accepted only if this node's store ID is the one in the
     /// caller's membership. Otherwise a node that lost its disk could vote twice in a term, and
     /// forget entries that it had acknowledged.
-    fn check_store(&self, call: PeerCall, heading: Heading) -> Result<(), PeerError> {
-        if !call.is_of_agreement() || heading.store == self.settings.store {
+    fn check_store(&self, call: PeerCall, header: PeerHeader) -> Result<(), PeerError> {
+        if !call.is_consensus() || header.store == self.settings.store {
             return Ok(());
         }
-        tracing::error!(from = %heading.from, ?call, "peer call rejected: it is addressed to a different store of this node");
+        tracing::error!(from = %header.from, ?call, "peer call rejected: it is addressed to a different store of this node");
         // If this store is initialised, the caller may not know yet that it replaced an older one.
         // An empty store is unknown to every peer, so this node must have lost its data.
-        if !self.has_begun() {
-            (self.core.fatal)(Fatal::Lost { node: self.settings.node });
+        if !self.is_initialised() {
+            (self.core.fatal)(Fatal::DiskLost { node: self.settings.node });
         }
         Err(PeerError::OtherStore)
     }
 
-    async fn vote(&self, word: AskVoteWord) -> Result<VotedWord, PeerError> {
-        let request = word.request().ok_or_else(|| malformed("a required field is missing"))?;
+    async fn vote(&self, message: VoteRequestMessage) -> Result<VoteResponseMessage, PeerError> {
+        let request = message.request().ok_or_else(|| malformed("a required field is missing"))?;
         self.core.raft.vote(request).await.map(Into::into).map_err(unavailable)
     }
 
-    async fn append(&self, word: AppendWord) -> Result<AppendedWord, PeerError> {
-        let request = word.request().ok_or_else(|| malformed("a required field is missing"))?;
+    async fn append(&self, message: AppendMessage) -> Result<AppendResponseMessage, PeerError> {
+        let request = message.request().ok_or_else(|| malformed("a required field is missing"))?;
         // Heartbeats are still accepted, because a node with a full disk is not dead.
         if !request.entries.is_empty() && self.core.gate.is_out_of_space() {
             return Err(unavailable("the disk is full"));
         }
         let response = self.core.raft.append_entries(request).await.map_err(unavailable)?;
         if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
-            self.handover.heard_leader();
+            self.leadership_transfer.record_leader_contact();
         }
-        Ok(AppendedWord::new(&response, self.core.clocks.own().micros()))
+        Ok(AppendResponseMessage::new(&response, self.core.clocks.local().micros()))
     }
 
-    async fn offer(&self, word: OfferWord) -> Result<MissingWord, PeerError> {
-        let missing = self.incoming.offer(word.manifest).await.map_err(unavailable)?;
+    async fn offer(&self, message: OfferMessage) -> Result<MissingChunksMessage, PeerError> {
+        let missing =
+            self.checkpoint_receiver.offer(message.manifest).await.map_err(unavailable)?;
         let hashes = missing.iter().map(|hash| Bytes::copy_from_slice(hash)).collect();
-        Ok(MissingWord { hashes })
+        Ok(MissingChunksMessage { hashes })
     }
 
-    async fn chunk(&self, word: ChunkWord) -> Result<DoneWord, PeerError> {
-        let hash = word.hash[..].try_into().map_err(|_| malformed("a hash must have 32 bytes"))?;
-        self.incoming.accept(hash, word.bytes).await.map_err(unavailable)?;
-        Ok(DoneWord {})
+    async fn chunk(&self, message: ChunkMessage) -> Result<EmptyMessage, PeerError> {
+        let hash =
+            message.hash[..].try_into().map_err(|_| malformed("a hash must have 32 bytes"))?;
+        self.checkpoint_receiver.accept(hash, message.bytes).await.map_err(unavailable)?;
+        Ok(EmptyMessage {})
     }
 
-    async fn install(&self, from: NodeId, word: OfferWord) -> Result<InstalledWord, PeerError> {
-        let (Some(vote), Some(place)) = (word.vote, word.place) else {
+    async fn install(
+        &self,
+        from: NodeId,
+        message: OfferMessage,
+    ) -> Result<InstallResponseMessage, PeerError> {
+        let (Some(vote), Some(snapshot_meta)) = (message.vote, message.position) else {
             return Err(malformed("a required field is missing"));
         };
-        if word.leader_address.is_empty() {
+        if message.leader_address.is_empty() {
             return Err(malformed("the sender's address is missing"));
         }
-        let leader = Member { id: from, address: word.leader_address };
-        let prepared = self.incoming.prepared(&word.manifest, &leader).map_err(unavailable)?;
+        let leader = Member { id: from, address: message.leader_address };
+        let prepared =
+            self.checkpoint_receiver.prepared(&message.manifest, &leader).map_err(unavailable)?;
         let Some(ledger) = prepared else {
-            return Ok(InstalledWord { vote: None });
+            return Ok(InstallResponseMessage { vote: None });
         };
-        let snapshot = Box::new(SnapshotHandle::Received(word.manifest, ledger));
-        let snapshot = Snapshot { meta: place.into(), snapshot };
+        let snapshot = Box::new(SnapshotHandle::Received(message.manifest, ledger));
+        let snapshot = Snapshot { meta: snapshot_meta.into(), snapshot };
         let installed = self.core.raft.install_full_snapshot(vote.into(), snapshot).await;
         let installed = installed.map_err(unavailable)?;
-        Ok(InstalledWord { vote: Some(installed.vote.into()) })
+        Ok(InstallResponseMessage { vote: Some(installed.vote.into()) })
     }
 
-    async fn forwarded(&self, word: ForwardWord) -> Result<ForwardedWord, PeerError> {
-        let not_leading = || ForwardedWord::of(&Err(ProposeError::NotReady));
-        if !self.core.leads() || self.core.gate.is_handing_over() || self.core.gate.is_stopping() {
+    async fn handle_forward(
+        &self,
+        message: ForwardMessage,
+    ) -> Result<ForwardResponseMessage, PeerError> {
+        let not_leading = || ForwardResponseMessage::of(&Err(ProposeError::NotReady));
+        if !self.core.is_leader()
+            || self.core.gate.is_transferring_leadership()
+            || self.core.gate.is_stopping()
+        {
             return Ok(not_leading());
         }
         let level = self.core.published.position().level;
-        let inspected = forward::inspect(&word.commands, level);
+        let inspected = forward::validate(&message.commands, level);
         let Some(identified) = inspected.map_err(|reason| malformed(&reason))? else {
             return Ok(not_leading());
         };
-        let until = Instant::now() + forward::time_here(word.wait_millis);
-        let answer = self.submit(word.commands, identified, true, until).await;
-        Ok(ForwardedWord::of(&answer))
+        let deadline = Instant::now() + forward::leader_timeout(message.wait_millis);
+        let result = self.submit(message.commands, identified, true, deadline).await;
+        Ok(ForwardResponseMessage::of(&result))
     }
 }
 

@@ -5,20 +5,20 @@ use crate::error::ProposeError;
 use crate::history::History;
 use crate::journal;
 use crate::limits::{NO_QUORUM_RETRY, OVERLOADED_RETRY};
-use crate::maintenance::incoming::Incoming;
-use crate::maintenance::soundness::Kept;
+use crate::maintenance::incoming::CheckpointReceiver;
+use crate::maintenance::soundness::StoreReaders;
 use crate::member::Member;
-use crate::membership::Registrar;
-use crate::membership::handover::Handover;
-use crate::membership::pulse::Pulse;
+use crate::membership::MembershipManager;
+use crate::membership::handover::LeadershipTransfer;
+use crate::membership::pulse::Gossip;
 use crate::raft::config::Metrics;
-use crate::raft::submission::{Answer, Submission, Waitroom};
+use crate::raft::submission::{ProposalQueue, Submission, SubmissionResult};
 use crate::raft::{members, writer};
 use crate::read::Reader;
 use crate::runtime::Instant;
 use crate::settings::Settings;
 use crate::status::{LogStatus, MemberStatus, Role, Status};
-use crate::views::watch::Watchtower;
+use crate::views::watch::WatchRegistry;
 use bytes::Bytes;
 use openraft::ServerState;
 use std::sync::{Arc, PoisonError};
@@ -29,19 +29,19 @@ use tokio::sync::{mpsc, oneshot, watch};
 pub(crate) struct Inner {
     pub settings: Settings,
     pub core: Core,
-    pub waitroom: Arc<Waitroom>,
+    pub proposal_queue: Arc<ProposalQueue>,
     pub submissions: mpsc::UnboundedSender<Submission>,
     pub reader: Reader,
-    pub tower: Watchtower,
-    pub pulse: Pulse,
-    pub registrar: Registrar,
-    pub handover: Handover,
-    pub incoming: Incoming,
+    pub watches: WatchRegistry,
+    pub gossip: Gossip,
+    pub registrar: MembershipManager,
+    pub leadership_transfer: LeadershipTransfer,
+    pub checkpoint_receiver: CheckpointReceiver,
     pub history: Arc<History>,
-    pub kept: Kept,
+    pub readers: StoreReaders,
     pub covered: watch::Receiver<u64>,
-    pub log: mpsc::Sender<writer::Order>,
-    pub journal: mpsc::Sender<journal::Order>,
+    pub log: mpsc::Sender<writer::Request>,
+    pub journal: mpsc::Sender<journal::Request>,
     pub stopping: watch::Sender<bool>,
 }
 
@@ -50,22 +50,22 @@ impl Inner {
     pub async fn submit(
         &self,
         commands: Vec<Bytes>,
-        identified: bool,
+        has_request_ids: bool,
         forwarded: bool,
-        until: Instant,
-    ) -> Answer {
+        deadline: Instant,
+    ) -> SubmissionResult {
         self.admit(forwarded)?;
         let bytes = commands.iter().map(Bytes::len).sum();
         let count = commands.len();
-        let room = self.waitroom.enter(count, bytes)?;
-        let (submission, stage, answer) =
-            Submission::new(room, commands, identified, forwarded, until);
+        let permit = self.proposal_queue.reserve(count, bytes)?;
+        let (submission, stage, response) =
+            Submission::new(permit, commands, has_request_ids, forwarded, deadline);
         self.core.gate.set_idle(false);
         if self.submissions.send(submission).is_err() {
             return Err(ProposeError::Stopping);
         }
-        match tokio::time::timeout_at(until, answer).await {
-            Ok(Ok(answer)) => answer,
+        match tokio::time::timeout_at(deadline, response).await {
+            Ok(Ok(response)) => response,
             _ if !stage.abandon() => Err(ProposeError::OutcomeUnknown),
             _ if self.core.gate.is_stopping() => Err(ProposeError::Stopping),
             _ if self.has_leader() => {
@@ -78,12 +78,12 @@ impl Inner {
     fn admit(&self, forwarded: bool) -> Result<(), ProposeError> {
         // While a leader with a full disk transfers leadership, forwarded commands are returned to
         // their senders, which retry on the next leader.
-        let passes = forwarded && self.core.gate.is_handing_over();
+        let skips_disk_check = forwarded && self.core.gate.is_transferring_leadership();
         if self.core.gate.is_stopping() {
             Err(ProposeError::Stopping)
         } else if self.core.gate.is_diverged() {
             Err(ProposeError::Diverged)
-        } else if self.core.gate.is_full() && !passes {
+        } else if self.core.gate.is_full() && !skips_disk_check {
             Err(ProposeError::Full)
         } else if self.core.metrics.borrow().membership_config.log_id().is_none() {
             Err(ProposeError::NotReady)
@@ -94,29 +94,29 @@ impl Inner {
 
     fn has_leader(&self) -> bool {
         let metrics = self.core.metrics.borrow();
-        let lonely = metrics.millis_since_quorum_ack.is_some_and(|millis| {
+        let lost_quorum = metrics.millis_since_quorum_ack.is_some_and(|millis| {
             Duration::from_millis(millis) > self.settings.election.wait_max * 2
         });
-        metrics.current_leader.is_some() && !(metrics.state.is_leader() && lonely)
+        metrics.current_leader.is_some() && !(metrics.state.is_leader() && lost_quorum)
     }
 
-    pub async fn wind_up(&self) {
-        self.handover.give().await;
+    pub async fn drain(&self) {
+        self.leadership_transfer.transfer().await;
         self.core.gate.idle().await;
     }
 
     /// Stops all tasks, and syncs the log and the journal.
-    pub async fn end(&self) {
+    pub async fn shutdown(&self) {
         self.stopping.send_replace(true);
         if self.core.raft.shutdown().await.is_err() {
             tracing::error!("raft had already stopped before shutdown");
         }
         let (done, synced) = oneshot::channel();
-        if self.log.send(writer::Order::Finish(done)).await.is_err() || synced.await.is_err() {
+        if self.log.send(writer::Request::Finish(done)).await.is_err() || synced.await.is_err() {
             tracing::error!("failed to sync the raft log during shutdown");
         }
         let (done, synced) = oneshot::channel();
-        let sent = self.journal.send(journal::Order::Sync(done)).await.is_ok();
+        let sent = self.journal.send(journal::Request::Sync(done)).await.is_ok();
         if !sent || !matches!(synced.await, Ok(Ok(_))) {
             tracing::error!("failed to sync the journal during shutdown");
         }
@@ -127,7 +127,7 @@ impl Inner {
         let (revision, moment, digest) = self
             .core
             .published
-            .tell(|ledger| (ledger.revision(), ledger.moment(), ledger.digest()));
+            .with_ledger(|ledger| (ledger.revision(), ledger.moment(), ledger.digest()));
         let position = self.core.published.position();
         let role = match metrics.state {
             ServerState::Leader => Role::Leader,
@@ -153,35 +153,38 @@ impl Inner {
             log: LogStatus {
                 last: metrics.last_log_index.unwrap_or(0),
                 applied: position.index,
-                covered: *self.covered.borrow(),
+                checkpointed: *self.covered.borrow(),
                 purged: metrics.purged.map_or(0, |id| id.index),
             },
-            history: self.history.revision().ok(),
+            indexed_revision: self.history.revision().ok(),
             age: self.core.published.age(Instant::now()),
-            waiting: self.waitroom.commands(),
-            full: self.core.gate.is_full(),
-            clock_off: self.core.gate.is_clock_off(),
+            queued: self.proposal_queue.commands(),
+            disk_full: self.core.gate.is_full(),
+            clock_skewed: self.core.gate.is_clock_skewed(),
             diverged: self.core.gate.is_diverged(),
         }
     }
 
     fn member_statuses(&self, metrics: &Metrics) -> Vec<MemberStatus> {
         let voters = members::voters(metrics);
-        let heard = self.pulse.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let peer_status = self.gossip.peers.lock().unwrap_or_else(PoisonError::into_inner);
         let own = self.settings.node;
         let status = |member: Member| {
             let (revision, level) = if member.id == own {
                 (Some(self.core.published.position().revision), Some(self.core.level))
             } else {
-                let heard = heard.get(&member.id);
-                (heard.map(|heard| heard.revision), heard.map(|heard| heard.level))
+                let peer_status = peer_status.get(&member.id);
+                (
+                    peer_status.map(|peer_status| peer_status.revision),
+                    peer_status.map(|peer_status| peer_status.level),
+                )
             };
             MemberStatus {
-                votes: voters.contains(&member.id),
+                is_voter: voters.contains(&member.id),
                 revision,
                 level,
-                silent: member.id != own
-                    && !heard.get(&member.id).is_some_and(|it| self.pulse.is_recent(it)),
+                is_silent: member.id != own
+                    && !peer_status.get(&member.id).is_some_and(|it| self.gossip.is_recent(it)),
                 member,
             }
         };

@@ -5,9 +5,9 @@ pub(crate) mod inner;
 pub(crate) mod open;
 pub(crate) mod start;
 
-use crate::backup::CheckpointCopy;
+use crate::backup::CheckpointBackup;
 use crate::codec;
-use crate::core::AgreedClock;
+use crate::core::ClusterClock;
 use crate::error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseError, ReadError, StartError,
     WatchError,
@@ -18,7 +18,7 @@ use crate::history::{
 };
 use crate::journal::leaves::Leaves;
 use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY};
-use crate::maintenance::soundness::Soundness;
+use crate::maintenance::soundness::IntegrityReport;
 use crate::member::MemberLevel;
 use crate::member::{Member, NodeId};
 use crate::membership::Change;
@@ -27,7 +27,7 @@ use crate::read::Consistency;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;
 use crate::runtime::clock::Clock;
-use crate::runtime::parts::{Parts, PeerCall};
+use crate::runtime::parts::{Dependencies, PeerCall};
 use crate::settings::Settings;
 use crate::status::Status;
 use crate::views::watch::Watch;
@@ -44,22 +44,22 @@ pub struct Replica {
 }
 
 /// The timeout for draining pending commands at shutdown.
-const STOP: Duration = Duration::from_secs(8);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(8);
 /// The timeout for a requested checkpoint.
-const CHECKPOINT: Duration = Duration::from_secs(300);
+const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(300);
 /// How long a backup waits for the history index. Without it, the tree over a restored journal
 /// would start from empty.
-const HISTORY: Duration = Duration::from_secs(5);
+const HISTORY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The polling interval while waiting for the history index.
-const HISTORY_LOOK: Duration = Duration::from_millis(100);
+const HISTORY_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Replica {
     /// Starts a replica from the data on its disk.
     ///
     /// # Errors
     /// Fails if that data cannot be used.
-    pub async fn start(settings: Settings, parts: Parts) -> Result<Self, StartError> {
-        let inner = start::start(settings, parts).await?;
+    pub async fn start(settings: Settings, dependencies: Dependencies) -> Result<Self, StartError> {
+        let inner = start::start(settings, dependencies).await?;
         Ok(Self { inner: Arc::new(inner) })
     }
 
@@ -72,13 +72,13 @@ impl Replica {
     pub async fn propose(
         &self,
         commands: Vec<Command>,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Vec<Applied>, ProposeError> {
-        let in_force = self.inner.core.published.position().level;
-        if let Some(level) = crate::raft::level_check::waited_for(&commands, in_force) {
-            self.check_level(level, until).await?;
+        let current_level = self.inner.core.published.position().level;
+        if let Some(level) = crate::raft::level_check::missing_level(&commands, current_level) {
+            self.check_level(level, deadline).await?;
         }
-        let identified = commands.iter().all(|c| c.request != RequestId::Natural);
+        let has_request_ids = commands.iter().all(|c| c.request != RequestId::Natural);
         let commands = codec::encode_commands(&commands);
         let bytes = commands.iter().map(Bytes::len).sum();
         let given = commands.len();
@@ -86,13 +86,17 @@ impl Replica {
             let (bound, bytes_bound) = (CALL_COMMANDS_MAX, CALL_BYTES_MAX);
             return Err(ProposeError::Size { given, bound, bytes, bytes_bound });
         }
-        self.inner.submit(commands, identified, false, until).await
+        self.inner.submit(commands, has_request_ids, false, deadline).await
     }
 
     /// Checks that the cluster has reached a feature level, using a linearizable read because this
     /// node may not have seen the change yet.
-    async fn check_level(&self, level: FeatureLevel, until: Instant) -> Result<(), ProposeError> {
-        match self.read(Consistency::Linearizable, until).await {
+    async fn check_level(
+        &self,
+        level: FeatureLevel,
+        deadline: Instant,
+    ) -> Result<(), ProposeError> {
+        match self.read(Consistency::Linearizable, deadline).await {
             Ok(view) if view.level() >= level => Ok(()),
             Ok(_) => Err(ProposeError::Level { level }),
             Err(_) => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
@@ -101,7 +105,7 @@ impl Replica {
 
     /// Queries every member for the feature level that it supports.
     pub async fn member_levels(&self) -> Vec<MemberLevel> {
-        levels::ask(&self.inner.core).await
+        levels::query_members(&self.inner.core).await
     }
 
     /// Raises the cluster to the highest feature level that any member supports, if all do. Returns
@@ -113,12 +117,12 @@ impl Replica {
     pub async fn raise_level(
         &self,
         author: Option<Author>,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<FeatureLevel, RaiseError> {
-        let level = levels::common(&self.member_levels().await)?;
-        let raised = self.propose(vec![levels::raise(level, author)], until).await?;
+        let level = levels::common_level(&self.member_levels().await)?;
+        let raised = self.propose(vec![levels::raise(level, author)], deadline).await?;
         match raised.into_iter().next().map(|applied| applied.outcome) {
-            Some(Outcome::Refused(refusal)) => Err(RaiseError::Refused(refusal)),
+            Some(Outcome::Rejected(rejection)) => Err(RaiseError::Rejected(rejection)),
             _ => Ok(level),
         }
     }
@@ -131,16 +135,20 @@ impl Replica {
 
     /// Reads this node's newest state, which may be stale. This blocks applying, so for anything
     /// but a quick lookup take a view, which makes the ledger copy on write instead.
-    pub fn look_up<T>(&self, what: impl FnOnce(&View) -> T) -> T {
-        self.inner.core.published.tell(what)
+    pub fn look_up<T>(&self, read: impl FnOnce(&View) -> T) -> T {
+        self.inner.core.published.with_ledger(read)
     }
 
     /// Returns a view with the requested consistency.
     ///
     /// # Errors
     /// Fails if none is available before the deadline.
-    pub async fn read(&self, want: Consistency, until: Instant) -> Result<Arc<View>, ReadError> {
-        self.inner.reader.read(want, until).await
+    pub async fn read(
+        &self,
+        consistency: Consistency,
+        deadline: Instant,
+    ) -> Result<Arc<View>, ReadError> {
+        self.inner.reader.read(consistency, deadline).await
     }
 
     /// Watches the events after a revision.
@@ -151,7 +159,7 @@ impl Replica {
         if self.inner.core.gate.is_stopping() {
             return Err(WatchError::Stopping);
         }
-        self.inner.tower.watch(after)
+        self.inner.watches.watch(after)
     }
 
     /// Bootstraps a cluster with these members, which must include this node.
@@ -191,8 +199,8 @@ impl Replica {
     ///
     /// # Errors
     /// Fails if the call comes from another cluster, is malformed, or cannot be handled right now.
-    pub async fn answer(&self, call: PeerCall, body: Bytes) -> Result<Bytes, PeerError> {
-        self.inner.answer(call, body).await
+    pub async fn handle_peer_call(&self, call: PeerCall, body: Bytes) -> Result<Bytes, PeerError> {
+        self.inner.handle_peer_call(call, body).await
     }
 
     /// Returns the revision that the history index has reached, or `None` while it is not open.
@@ -210,19 +218,19 @@ impl Replica {
         self.inner.history.query(query)
     }
 
-    /// Returns a page of the events about a person, newest first. `also` lists the IDs of merged
+    /// Returns a page of the events about a person, newest first. `merged_ids` lists the IDs of merged
     /// duplicates.
     ///
     /// # Errors
     /// Same as [`Replica::history`].
-    pub fn seen(
+    pub fn person_events(
         &self,
         person: PersonId,
-        also: &[PersonId],
+        merged_ids: &[PersonId],
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        self.inner.history.seen(person, also, after, limit)
+        self.inner.history.person_events(person, merged_ids, after, limit)
     }
 
     /// Returns a page of a trail's events up to revision `last`, newest first.
@@ -265,15 +273,15 @@ impl Replica {
 
     /// Returns the first revision that the journal retains.
     #[must_use]
-    pub fn first_kept(&self) -> Revision {
-        Revision(self.inner.kept.journal.beginning().base.revision + 1)
+    pub fn first_retained(&self) -> Revision {
+        Revision(self.inner.readers.journal.beginning().base.revision + 1)
     }
 
     /// Iterates over the journal's durable batches, from the one that contains this revision to the
     /// current end. Starts at the first retained batch if that one was pruned.
     #[must_use]
     pub fn leaves(&self, from: Revision) -> Leaves {
-        Leaves::new(&self.inner.kept.journal, from)
+        Leaves::new(&self.inner.readers.journal, from)
     }
 
     /// Takes a checkpoint and waits until it is durable.
@@ -286,13 +294,13 @@ impl Replica {
         if *covered.borrow() >= wanted {
             return Ok(());
         }
-        let taken = self.inner.core.raft.trigger().snapshot().await;
-        taken.map_err(|_| CheckpointError::Stopping)?;
+        let triggered = self.inner.core.raft.trigger().snapshot().await;
+        triggered.map_err(|_| CheckpointError::Stopping)?;
         let durable = covered.wait_for(|covered| *covered >= wanted);
-        match tokio::time::timeout(CHECKPOINT, durable).await {
+        match tokio::time::timeout(CHECKPOINT_TIMEOUT, durable).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) => Err(CheckpointError::Stopping),
-            Err(_) => Err(CheckpointError::Late),
+            Err(_) => Err(CheckpointError::TimedOut),
         }
     }
 
@@ -300,8 +308,8 @@ impl Replica {
     ///
     /// # Errors
     /// Fails if its metadata cannot be decoded.
-    pub fn newest_checkpoint(&self) -> Result<Option<CheckpointCopy>, String> {
-        CheckpointCopy::newest(&self.inner.kept.checkpoints)
+    pub fn newest_checkpoint(&self) -> Result<Option<CheckpointBackup>, String> {
+        CheckpointBackup::newest(&self.inner.readers.checkpoints)
     }
 
     /// Returns the newest checkpoint as a standalone backup. It includes the cluster ID and, if the
@@ -309,39 +317,39 @@ impl Replica {
     ///
     /// # Errors
     /// Same as [`Replica::newest_checkpoint`].
-    pub async fn checkpoint_to_keep(&self) -> Result<Option<CheckpointCopy>, String> {
+    pub async fn backup_checkpoint(&self) -> Result<Option<CheckpointBackup>, String> {
         let Some(newest) = self.newest_checkpoint()? else { return Ok(None) };
-        let until = Instant::now() + HISTORY;
-        let mut note = self.inner.history.note_behind(newest.revision());
-        while note.is_none() && Instant::now() < until {
-            tokio::time::sleep(HISTORY_LOOK).await;
-            note = self.inner.history.note_behind(newest.revision());
+        let deadline = Instant::now() + HISTORY_TIMEOUT;
+        let mut note = self.inner.history.note_after(newest.revision());
+        while note.is_none() && Instant::now() < deadline {
+            tokio::time::sleep(HISTORY_POLL_INTERVAL).await;
+            note = self.inner.history.note_after(newest.revision());
         }
         let core = &self.inner.core;
-        newest.signed(core.pact.cluster, note, &core.identity_keys).map(Some)
+        newest.with_cluster_info(core.cluster_identity.cluster, note, &core.identity_keys).map(Some)
     }
 
     /// Checks the integrity of the state in memory and on disk. Reads everything on the calling
     /// thread, which takes minutes for years of journal.
     #[must_use]
-    pub fn look_through(&self) -> Soundness {
-        self.inner.kept.look(&self.view())
+    pub fn check_integrity(&self) -> IntegrityReport {
+        self.inner.readers.check(&self.view())
     }
 
     /// Transfers leadership to another node, if this one leads. Returns true if it is no longer the
     /// leader.
     pub async fn step_down(&self) -> bool {
-        self.inner.handover.give().await
+        self.inner.leadership_transfer.transfer().await
     }
 
     /// Shuts down gracefully: stops accepting commands, transfers leadership, waits for pending
     /// commands, and syncs.
     pub async fn stop(&self) {
         if self.inner.core.gate.begin_stopping() {
-            if tokio::time::timeout(STOP, self.inner.wind_up()).await.is_err() {
+            if tokio::time::timeout(SHUTDOWN_TIMEOUT, self.inner.drain()).await.is_err() {
                 tracing::warn!("timed out waiting for pending commands during shutdown");
             }
-            self.inner.end().await;
+            self.inner.shutdown().await;
         }
     }
 
@@ -362,7 +370,7 @@ impl Replica {
     #[must_use]
     pub fn clock(&self) -> Arc<dyn Clock> {
         let (clocks, metrics) = (self.inner.core.clocks.clone(), self.inner.core.metrics.clone());
-        Arc::new(AgreedClock { clocks, metrics })
+        Arc::new(ClusterClock { clocks, metrics })
     }
 
     /// Returns the time since this node's view was last confirmed as current. This is

@@ -5,16 +5,16 @@ use crate::error::StartError;
 use crate::gate::Gate;
 use crate::handle::inner::Inner;
 use crate::handle::open::{Opened, open};
-use crate::history::{Follower, History, Pace};
+use crate::history::{History, IndexingRate, JournalFollower};
 use crate::journal;
-use crate::limits::RECALL_QUEUE_MAX;
-use crate::maintenance::history_driver::{self, Historian};
-use crate::maintenance::incoming::Incoming;
-use crate::maintenance::keeper::Keeper;
-use crate::maintenance::soundness::Kept;
-use crate::membership::Registrar;
-use crate::membership::handover::Handover;
-use crate::membership::pulse::{Life, Pulse};
+use crate::limits::CATCH_UP_QUEUE_MAX;
+use crate::maintenance::history_driver::{self, Indexer};
+use crate::maintenance::incoming::CheckpointReceiver;
+use crate::maintenance::keeper::Housekeeper;
+use crate::maintenance::soundness::StoreReaders;
+use crate::membership::MembershipManager;
+use crate::membership::handover::LeadershipTransfer;
+use crate::membership::pulse::{Gossip, ProcessRun};
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
 use crate::peers::digests::Digests;
@@ -22,19 +22,19 @@ use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
 use crate::raft::early_send::EarlySend;
 use crate::raft::log::LogStore;
-use crate::raft::machine::{self, Growth, Machine, Surroundings};
+use crate::raft::machine::{self, LogGrowth, StateMachine, StateMachineContext};
 use crate::raft::network::NetworkFactory;
-use crate::raft::submission::Waitroom;
-use crate::raft::waiting::Waiting;
+use crate::raft::submission::ProposalQueue;
+use crate::raft::waiting::PendingProposals;
 use crate::read::Reader;
-use crate::runtime::background::desk;
 use crate::runtime::background::failures::TaskFailures;
 use crate::runtime::background::supervisor::{OnPanic, Supervisor};
-use crate::runtime::parts::Parts;
+use crate::runtime::background::worker_job;
+use crate::runtime::parts::Dependencies;
 use crate::settings::Settings;
-use crate::views::published::Published;
-use crate::views::recall::Recaller;
-use crate::views::watch::Watchtower;
+use crate::views::published::PublishedState;
+use crate::views::recall::CatchUpWorker;
+use crate::views::watch::WatchRegistry;
 use ledger::Ledger;
 use std::sync::{Arc, Mutex};
 use store::checkpoint::CheckpointReader;
@@ -45,70 +45,78 @@ use tokio::sync::{mpsc, watch};
 ///
 /// # Errors
 /// Fails if the data on disk cannot be used, or the settings are inconsistent.
-pub(crate) async fn start(settings: Settings, parts: Parts) -> Result<Inner, StartError> {
-    let tasks = supervisor(&settings, &parts);
-    let (ledger, opened) = open(&settings, &parts, &tasks)?;
-    let (waiting, back) = Waiting::new();
-    let around = surroundings(&settings, &parts, &opened, ledger, waiting);
-    let covered = around.covered.subscribe();
-    let (store, started) = (settings.store, parts.clock.now().micros());
-    let life = Life { store, started, held: held(&opened), ..Life::default() };
-    let core = agree(&settings, &parts, &opened, &around, &tasks).await?;
+pub(crate) async fn start(
+    settings: Settings,
+    dependencies: Dependencies,
+) -> Result<Inner, StartError> {
+    let tasks = supervisor(&settings, &dependencies);
+    let (ledger, opened) = open(&settings, &dependencies, &tasks)?;
+    let (pending, requeued) = PendingProposals::new();
+    let context = state_machine_context(&settings, &dependencies, &opened, ledger, pending);
+    let covered = context.covered.subscribe();
+    let (store, started) = (settings.store, dependencies.clock.now().micros());
+    let run =
+        ProcessRun { store, started, held: last_held_entry(&opened), ..ProcessRun::default() };
+    let core = start_raft(&settings, &dependencies, &opened, &context, &tasks).await?;
     let stopping = watch::Sender::new(false);
 
     let (submissions, incoming) = mpsc::unbounded_channel();
-    let proposer = Proposer { core: core.clone(), waiting: around.waiting, incoming, back };
+    let proposer = Proposer { core: core.clone(), waiting: context.pending, incoming, requeued };
     tasks.spawn("proposer", proposer.run());
     let (reader, rounds) = Reader::new(core.clone(), settings.election.heartbeat);
     tasks.spawn("read-index", rounds.run());
-    let (lease, heard, attempts) = (settings.election.wait_max, Arc::default(), Arc::default());
-    let handover = Handover { core: core.clone(), lease, heard, attempts };
-    let pulse = Pulse {
+    let (lease, last_leader_contact, attempts) =
+        (settings.election.wait_max, Arc::default(), Arc::default());
+    let leadership_transfer =
+        LeadershipTransfer { core: core.clone(), lease, last_leader_contact, attempts };
+    let gossip = Gossip {
         core: core.clone(),
-        digests: around.digests,
-        handover: handover.clone(),
-        interval: settings.pulse_interval,
-        life,
-        heard: Arc::new(Mutex::default()),
+        digests: context.digests,
+        leadership_transfer: leadership_transfer.clone(),
+        interval: settings.gossip_interval,
+        run,
+        peers: Arc::new(Mutex::default()),
     };
-    tasks.spawn("pulse", pulse.clone().run());
-    let keeper = Keeper {
+    tasks.spawn("pulse", gossip.clone().run());
+    let housekeeper = Housekeeper {
         core: core.clone(),
-        growth: around.growth,
+        growth: context.growth,
         policy: settings.checkpoint,
         journal: opened.journal.clone(),
-        disk: parts.disk.clone(),
+        disk: dependencies.disk.clone(),
         free_bytes_min: settings.free_bytes_min,
         stopping: stopping.subscribe(),
     };
-    keeper.start();
+    housekeeper.start();
     let journal = opened.journal_reader;
-    let kept = Kept { checkpoints: opened.checkpoints.clone(), journal: journal.clone() };
-    let (recall, job) = desk(Recaller(journal.clone()), RECALL_QUEUE_MAX);
-    tasks.start(&*parts.background, "recall", job, OnPanic::SkipBatch);
-    let tower = Watchtower::new(around.published, journal.clone(), recall, stopping.subscribe());
-    let incoming = Incoming::new(
+    let readers =
+        StoreReaders { checkpoints: opened.checkpoints.clone(), journal: journal.clone() };
+    let (catch_up, job) = worker_job(CatchUpWorker(journal.clone()), CATCH_UP_QUEUE_MAX);
+    tasks.start(&*dependencies.background, "recall", job, OnPanic::SkipBatch);
+    let watches =
+        WatchRegistry::new(context.published, journal.clone(), catch_up, stopping.subscribe());
+    let checkpoint_receiver = CheckpointReceiver::new(
         opened.checkpoint_worker,
         opened.journal.clone(),
         journal.clone(),
         core.peers.clone(),
     );
     let journal = (journal, opened.journal.clone());
-    let shown = (core.published.clone(), opened.checkpoints);
-    let history = remember(&settings, parts, journal, shown, &stopping, &tasks);
+    let state = (core.published.clone(), opened.checkpoints);
+    let history = start_history(&settings, dependencies, journal, state, &stopping, &tasks);
     Ok(Inner {
         settings,
-        waitroom: Arc::new(Waitroom::default()),
+        proposal_queue: Arc::new(ProposalQueue::default()),
         submissions,
         reader,
-        tower,
-        pulse,
-        registrar: Registrar { core: core.clone() },
+        watches,
+        gossip,
+        registrar: MembershipManager { core: core.clone() },
         core,
-        handover,
-        incoming,
+        leadership_transfer,
+        checkpoint_receiver,
         history,
-        kept,
+        readers,
         covered,
         log: opened.log,
         journal: opened.journal,
@@ -116,38 +124,41 @@ pub(crate) async fn start(settings: Settings, parts: Parts) -> Result<Inner, Sta
     })
 }
 
-fn supervisor(settings: &Settings, parts: &Parts) -> Supervisor {
-    Supervisor::new(TaskFailures::new(settings.node, parts.clock.clone()), parts.fatal.clone())
+fn supervisor(settings: &Settings, dependencies: &Dependencies) -> Supervisor {
+    Supervisor::new(
+        TaskFailures::new(settings.node, dependencies.clock.clone()),
+        dependencies.fatal.clone(),
+    )
 }
 
 /// Creates the components that the state machine uses.
-fn surroundings(
+fn state_machine_context(
     settings: &Settings,
-    parts: &Parts,
+    dependencies: &Dependencies,
     opened: &Opened,
     ledger: Ledger,
-    waiting: Waiting,
-) -> Surroundings {
+    pending: PendingProposals,
+) -> StateMachineContext {
     let digests = Digests::default();
     digests.reset(ledger.revision());
     let last = machine::last(opened.meta.last_log_id);
-    let published = Published::new(ledger, last, settings.ring);
-    Surroundings {
+    let published = PublishedState::new(ledger, last, settings.ring);
+    StateMachineContext {
         level: settings.level,
         published: Arc::new(published),
         digests: Arc::new(digests),
-        waiting: Arc::new(waiting),
+        pending: Arc::new(pending),
         journal: opened.journal.clone(),
         checkpoint_worker: opened.checkpoint_worker.clone(),
         checkpoints: opened.checkpoints.clone(),
         covered: Arc::new(watch::Sender::new(last.index)),
-        growth: Arc::new(Growth::default()),
-        fatal: parts.fatal.clone(),
+        growth: Arc::new(LogGrowth::default()),
+        fatal: dependencies.fatal.clone(),
     }
 }
 
 /// Returns the last entry that this node holds, in its log or its newest checkpoint.
-fn held(opened: &Opened) -> u64 {
+fn last_held_entry(opened: &Opened) -> u64 {
     let state = opened.log_reader.state();
     let purged = state.purge.map_or(0, |(index, _)| index);
     let covered = opened.meta.last_log_id.map_or(0, |last| last.index);
@@ -155,78 +166,79 @@ fn held(opened: &Opened) -> u64 {
 }
 
 /// Starts raft. openraft applies the log's committed entries before this returns.
-async fn agree(
+async fn start_raft(
     settings: &Settings,
-    parts: &Parts,
+    dependencies: &Dependencies,
     opened: &Opened,
-    around: &Surroundings,
+    context: &StateMachineContext,
     tasks: &Supervisor,
 ) -> Result<Core, StartError> {
     let config = config::config(settings).map_err(|reason| StartError::Settings { reason })?;
     let node = settings.node;
-    let clocks = Arc::new(Clocks::new(node, parts.clock.clone()));
-    let peers = Peers::new(parts.network.clone(), settings.pact, node, tasks.clone());
-    let early = Arc::new(EarlySend::default());
+    let clocks = Arc::new(Clocks::new(node, dependencies.clock.clone()));
+    let peers =
+        Peers::new(dependencies.network.clone(), settings.cluster_identity, node, tasks.clone());
+    let early_send = Arc::new(EarlySend::default());
     let log = LogStore::new(
         node.0,
         opened.log_reader.clone(),
         opened.log.clone(),
-        around.waiting.clone(),
-        early.clone(),
-        around.covered.subscribe(),
+        context.pending.clone(),
+        early_send.clone(),
+        context.covered.subscribe(),
     );
-    let machine = Machine::new(around.clone(), &opened.meta);
+    let machine = StateMachine::new(context.clone(), &opened.meta);
     let network = NetworkFactory {
         peers: peers.clone(),
         clocks: clocks.clone(),
         checkpoints: opened.checkpoints.clone(),
         heartbeat: settings.election.heartbeat,
-        early,
+        early_send,
         metrics: Arc::default(),
-        fatal: parts.fatal.clone(),
+        fatal: dependencies.fatal.clone(),
     };
-    let known = network.metrics.clone();
+    let metrics_cell = network.metrics.clone();
     let raft = Raft::new(node.0, config, network, log, machine).await;
-    let raft = raft.map_err(|error| StartError::Agreement { reason: error.to_string() })?;
-    known.set(raft.metrics()).expect("raft starts only once");
+    let raft = raft.map_err(|error| StartError::Raft { reason: error.to_string() })?;
+    metrics_cell.set(raft.metrics()).expect("raft starts only once");
     // Elections stay disabled until the peers have reported their last known state of this node.
     raft.runtime_config().elect(false);
     Ok(Core {
         node,
-        pact: settings.pact,
+        cluster_identity: settings.cluster_identity,
         store: settings.store,
         level: settings.level,
-        residence: settings.residence.clone(),
+        residence: settings.residency.clone(),
         identity_keys: Arc::new(settings.identity_keys.clone()),
         metrics: raft.metrics(),
         raft,
         peers,
         clocks,
-        published: around.published.clone(),
+        published: context.published.clone(),
         gate: Arc::new(Gate::new()),
         tasks: tasks.clone(),
-        fatal: parts.fatal.clone(),
+        fatal: dependencies.fatal.clone(),
     })
 }
 
 /// Starts the history indexer.
-fn remember(
+fn start_history(
     settings: &Settings,
-    parts: Parts,
-    (reader, journal): (JournalReader, mpsc::Sender<journal::Order>),
-    (published, checkpoints): (Arc<Published>, CheckpointReader),
+    dependencies: Dependencies,
+    (reader, journal): (JournalReader, mpsc::Sender<journal::Request>),
+    (published, checkpoints): (Arc<PublishedState>, CheckpointReader),
     stopping: &watch::Sender<bool>,
     tasks: &Supervisor,
 ) -> Arc<History> {
-    let history = Arc::new(History::new(parts.index));
+    let history = Arc::new(History::new(dependencies.index));
     let events_per_second = settings.history_events_per_second;
-    let pace = Pace { events_per_second, ..Pace::default() };
-    let historian = Historian::new(Follower::new(history.clone(), pace), reader);
-    let (historian, job) = desk(historian, 1);
-    tasks.start(&*parts.background, history_driver::TASK, job, OnPanic::SkipBatch);
+    let rate = IndexingRate { events_per_second, ..IndexingRate::default() };
+    let indexer = Indexer::new(JournalFollower::new(history.clone(), rate), reader);
+    let (indexer, job) = worker_job(indexer, 1);
+    tasks.start(&*dependencies.background, history_driver::TASK, job, OnPanic::SkipBatch);
     let failures = tasks.failures().clone();
     let driver =
-        history_driver::Driver { historian, journal, published, checkpoints, pace, failures };
+        history_driver::Driver { indexer, journal, published, checkpoints, rate, failures };
     tasks.spawn("history-driver", driver.drive(stopping.subscribe()));
     history
 }

@@ -1,12 +1,12 @@
 //! Indexes the journal incrementally.
 
 use super::error::HistoryError;
-use super::stump::Stump;
-use super::tree::Trunk;
+use super::stump::PrunedPrefix;
+use super::tree::TreeState;
 use super::{History, Trail, key, trail};
 use crate::codec::{decode_events, encode_events};
 use ledger::model::{Moment, Revision};
-use ledger::{Event, Happening};
+use ledger::{Event, EventKind};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use store::journal::{Batch, JournalReader, chain};
 
 /// The rate limit for an index that is catching up, so that it does not starve other work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pace {
+pub struct IndexingRate {
     /// The average number of events to index per second.
     pub events_per_second: u32,
     /// The number of events plus entries after which a step ends. An entry's events are never
@@ -24,16 +24,16 @@ pub struct Pace {
     pub events_per_step: usize,
 }
 
-impl Default for Pace {
+impl Default for IndexingRate {
     fn default() -> Self {
         Self { events_per_second: 20_000, events_per_step: 1_024 }
     }
 }
 
-impl Pace {
+impl IndexingRate {
     /// Returns the time to sleep after a step of this many events.
     #[must_use]
-    pub fn rest(&self, events: usize) -> Duration {
+    pub fn sleep_after(&self, events: usize) -> Duration {
         let events = u32::try_from(events).unwrap_or(u32::MAX);
         Duration::from_secs(1) * events / self.events_per_second.max(1)
     }
@@ -41,7 +41,7 @@ impl Pace {
 
 /// The result of one indexing step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct StepResult {
     /// The number of events indexed.
     pub events: usize,
     /// The revision that the index has reached.
@@ -49,24 +49,24 @@ pub struct Step {
     /// The number of revisions by which the index lags the journal's durable end.
     pub behind: u64,
     /// Whether the index was discarded and is being rebuilt.
-    pub renewed: bool,
+    pub rebuilt: bool,
 }
 
-/// Indexes the journal step by step. Its driver sleeps between steps as [`Pace`] specifies, and
+/// Indexes the journal step by step. Its driver sleeps between steps as [`IndexingRate`] specifies, and
 /// waits for new entries once it has caught up.
-pub struct Follower {
+pub struct JournalFollower {
     pub(super) history: Arc<History>,
-    pub(super) pace: Pace,
+    pub(super) rate: IndexingRate,
     /// A buffer that is empty between steps. It is reused, because having the OS zero such a large
     /// allocation for each step would cost as much as the step itself.
     changes: Vec<Change>,
 }
 
-impl Follower {
+impl JournalFollower {
     /// Creates the follower of a history. Each history must have only one.
     #[must_use]
-    pub const fn new(history: Arc<History>, pace: Pace) -> Self {
-        Self { history, pace, changes: Vec::new() }
+    pub const fn new(history: Arc<History>, rate: IndexingRate) -> Self {
+        Self { history, rate, changes: Vec::new() }
     }
 
     /// Indexes some events, or prepares the index for that. Discards an index that is unusable or
@@ -74,8 +74,8 @@ impl Follower {
     ///
     /// # Errors
     /// Fails if the journal cannot be read or an index operation fails. The next step retries.
-    pub fn step(&mut self, journal: &JournalReader) -> Result<Step, HistoryError> {
-        if self.history.suspect.load(Ordering::Relaxed) {
+    pub fn step(&mut self, journal: &JournalReader) -> Result<StepResult, HistoryError> {
+        if self.history.needs_rebuild.load(Ordering::Relaxed) {
             tracing::warn!("history: index is unreadable; rebuilding it");
             return self.rebuild(journal);
         }
@@ -100,76 +100,94 @@ impl Follower {
     ///
     /// # Errors
     /// Fails if a new index cannot be created.
-    pub fn rebuild(&mut self, journal: &JournalReader) -> Result<Step, HistoryError> {
-        self.history.replace(|room| Ok(room.renew()?))?;
+    pub fn rebuild(&mut self, journal: &JournalReader) -> Result<StepResult, HistoryError> {
+        self.history.replace(|storage| Ok(storage.recreate()?))?;
         let behind = journal.end().revision;
-        Ok(Step { events: 0, revision: 0, behind, renewed: true })
+        Ok(StepResult { events: 0, revision: 0, behind, rebuilt: true })
     }
 
     /// Performs one step. Returns `None` if the index does not match the journal.
-    fn advance(&mut self, journal: &JournalReader) -> Result<Option<Step>, HistoryError> {
+    fn advance(&mut self, journal: &JournalReader) -> Result<Option<StepResult>, HistoryError> {
         if self.history.index().is_none() {
-            self.history.replace(|room| Ok(room.open()?))?;
+            self.history.replace(|storage| Ok(storage.open()?))?;
         }
         let history = Arc::clone(&self.history);
         let index = history.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         let mark = index.mark()?;
         let end = journal.end();
-        let stump = Stump::read(index)?;
+        let pruned = PrunedPrefix::read(index)?;
         // The index must be pruned before the journal. If the journal's note cannot be decoded,
         // there is no state to rebuild from.
-        let begun = Stump::decode(&journal.beginning().note);
-        if begun.as_ref().is_some_and(|begun| begun.mark.revision > stump.mark.revision) {
-            return match begun.filter(|_| mark == Mark::GENESIS) {
-                Some(begun) => Self::begin(index, &begun, end.revision).map(Some),
+        let journal_start = PrunedPrefix::decode(&journal.beginning().note);
+        if journal_start
+            .as_ref()
+            .is_some_and(|journal_start| journal_start.mark.revision > pruned.mark.revision)
+        {
+            return match journal_start.filter(|_| mark == Mark::GENESIS) {
+                Some(journal_start) => {
+                    Self::initialise(index, &journal_start, end.revision).map(Some)
+                }
                 None => Ok(None),
             };
         }
-        let filled = trail::fill_in(index, journal, self.pace.events_per_step)?;
-        let unfilled = mark.revision.saturating_sub(trail::complete(index)?);
+        let backfilled = trail::backfill(index, journal, self.rate.events_per_step)?;
+        let backfill_lag = mark.revision.saturating_sub(trail::complete_through(index)?);
         if end.revision <= mark.revision {
             // After a restart, the journal may still be catching up to the index's mark.
-            let agrees = end.revision < mark.revision || end.head == mark.head;
-            let step =
-                Step { events: filled, revision: mark.revision, behind: unfilled, renewed: false };
-            return Ok(agrees.then_some(step));
+            let matches_journal = end.revision < mark.revision || end.head == mark.head;
+            let step = StepResult {
+                events: backfilled,
+                revision: mark.revision,
+                behind: backfill_lag,
+                rebuilt: false,
+            };
+            return Ok(matches_journal.then_some(step));
         }
-        let Some(trunk) = Trunk::read(index, mark)? else {
+        let Some(tree) = TreeState::read(index, mark)? else {
             return Ok(None);
         };
-        let Some(mut taken) = self.take(journal, mark, trunk)? else {
+        let Some(mut pending) = self.read_batches(journal, mark, tree)? else {
             return Ok(None);
         };
-        taken.changes.extend((unfilled == 0).then(|| trail::note(taken.mark.revision)));
-        index.apply_batch(&taken.changes, taken.mark)?;
-        taken.changes.clear();
-        self.changes = taken.changes;
-        let (events, revision) = (taken.events + filled, taken.mark.revision);
-        let behind = end.revision.saturating_sub(revision).max(unfilled);
-        Ok(Some(Step { events, revision, behind, renewed: false }))
+        pending
+            .changes
+            .extend((backfill_lag == 0).then(|| trail::mark_complete(pending.mark.revision)));
+        index.apply_batch(&pending.changes, pending.mark)?;
+        pending.changes.clear();
+        self.changes = pending.changes;
+        let (events, revision) = (pending.events + backfilled, pending.mark.revision);
+        let behind = end.revision.saturating_sub(revision).max(backfill_lag);
+        Ok(Some(StepResult { events, revision, behind, rebuilt: false }))
     }
 
     /// Initialises an empty index at the journal's start.
-    fn begin(index: &dyn Index, stump: &Stump, end: u64) -> Result<Step, HistoryError> {
-        index.apply_batch(&[stump.change(), Trunk::on(stump).change()], stump.mark)?;
-        let revision = stump.mark.revision;
+    fn initialise(
+        index: &dyn Index,
+        pruned: &PrunedPrefix,
+        end: u64,
+    ) -> Result<StepResult, HistoryError> {
+        index.apply_batch(
+            &[pruned.to_change(), TreeState::from_pruned_prefix(pruned).to_change()],
+            pruned.mark,
+        )?;
+        let revision = pruned.mark.revision;
         let behind = end.saturating_sub(revision);
-        Ok(Step { events: 0, revision, behind, renewed: false })
+        Ok(StepResult { events: 0, revision, behind, rebuilt: false })
     }
 
     /// Reads batches after the mark. Returns `None` if the journal does not continue from it.
-    fn take(
+    fn read_batches(
         &mut self,
         journal: &JournalReader,
         mark: Mark,
-        trunk: Trunk,
-    ) -> Result<Option<Taken>, HistoryError> {
+        tree: TreeState,
+    ) -> Result<Option<PendingChanges>, HistoryError> {
         let changes = std::mem::take(&mut self.changes);
-        let mut taken = Taken { changes, events: 0, batches: 0, mark, trunk };
+        let mut pending = PendingChanges { changes, events: 0, batches: 0, mark, tree };
         for batch in journal.read_from(mark.revision + 1) {
             let batch = batch?;
-            if taken.batches == 0 && !continues(&batch, mark) {
+            if pending.batches == 0 && !continues(&batch, mark) {
                 let begins_later = batch.first > mark.revision + 1;
                 if begins_later && mark == Mark::GENESIS {
                     let (first, revision) = (batch.first, mark.revision);
@@ -177,13 +195,13 @@ impl Follower {
                 }
                 return Ok(None);
             }
-            taken.add(&batch)?;
-            if taken.events + taken.batches >= self.pace.events_per_step {
+            pending.add(&batch)?;
+            if pending.events + pending.batches >= self.rate.events_per_step {
                 break;
             }
         }
-        taken.changes.push(taken.trunk.change());
-        Ok((taken.batches > 0).then_some(taken))
+        pending.changes.push(pending.tree.to_change());
+        Ok((pending.batches > 0).then_some(pending))
     }
 }
 
@@ -195,28 +213,28 @@ fn continues(batch: &Batch, mark: Mark) -> bool {
 }
 
 /// The index changes collected in one step.
-struct Taken {
+struct PendingChanges {
     changes: Vec<Change>,
     events: usize,
     /// The number of batches read. They count as work too, because most reports change nothing and
     /// give batches without events.
     batches: usize,
     mark: Mark,
-    trunk: Trunk,
+    tree: TreeState,
 }
 
-impl Taken {
+impl PendingChanges {
     fn add(&mut self, batch: &Batch) -> Result<(), HistoryError> {
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: batch.first, source })?;
-        for (event, place) in placed(&events) {
-            self.changes.extend(keys(event, place).map(|(key, has_value)| {
+        for (event, ordinal) in with_ordinals(&events) {
+            self.changes.extend(keys(event, ordinal).map(|(key, has_value)| {
                 let value = if has_value { value_of(event) } else { Vec::new() };
                 Change::Put { key, value }
             }));
         }
         let moment = events.last().map(|event| event.moment);
-        self.changes.push(self.trunk.grow(batch, events.len() as u64, moment));
+        self.changes.push(self.tree.append(batch, events.len() as u64, moment));
         self.events += events.len();
         self.batches += 1;
         self.mark = Mark { revision: batch.last, head: batch.head };
@@ -225,12 +243,12 @@ impl Taken {
 }
 
 /// Returns a batch's events, each with its index among the events of its revision.
-pub(super) fn placed(events: &[Event]) -> impl Iterator<Item = (&Event, u32)> {
-    let (mut revision, mut place) = (Revision::ZERO, 0);
+pub(super) fn with_ordinals(events: &[Event]) -> impl Iterator<Item = (&Event, u32)> {
+    let (mut revision, mut ordinal) = (Revision::ZERO, 0);
     events.iter().map(move |event| {
-        place = if event.revision == revision { place + 1 } else { 0 };
+        ordinal = if event.revision == revision { ordinal + 1 } else { 0 };
         revision = event.revision;
-        (event, place)
+        (event, ordinal)
     })
 }
 
@@ -239,28 +257,35 @@ pub(super) fn value_of(event: &Event) -> Vec<u8> {
 }
 
 /// Returns an event's index keys, each with whether the event is stored as its value.
-pub(super) fn keys(event: &Event, place: u32) -> impl Iterator<Item = (Vec<u8>, bool)> {
-    let seen = event.happening.person().map(|who| (key::seen(who, event.revision, place), true));
+pub(super) fn keys(event: &Event, ordinal: u32) -> impl Iterator<Item = (Vec<u8>, bool)> {
+    let person_key = event
+        .kind
+        .person()
+        .map(|person| (key::person_event(person, event.revision, ordinal), true));
     // A merge is also indexed under the surviving person, which leads to the ID that has the
     // remaining events.
-    let merged = match event.happening {
-        Happening::PersonsMerged { into, .. } => Some(into),
+    let merged = match event.kind {
+        EventKind::PersonsMerged { into, .. } => Some(into),
         _ => None,
     };
-    let merged = merged.map(|into| (key::seen(into, event.revision, place), true));
-    let commitment = event.happening.commitment();
-    let own = commitment.map(|id| (key::event(id, event.revision, place), true));
-    let referral = match event.happening {
-        Happening::Referral { referral, .. } => Some(referral),
+    let merged = merged.map(|into| (key::person_event(into, event.revision, ordinal), true));
+    let commitment = event.kind.commitment();
+    let commitment_key = commitment.map(|id| (key::event(id, event.revision, ordinal), true));
+    let referral = match event.kind {
+        EventKind::Referral { referral, .. } => Some(referral),
         _ => None,
     };
-    let story = referral.map(|id| (key::referral(id, event.revision, place), true));
+    let referral_key = referral.map(|id| (key::referral(id, event.revision, ordinal), true));
     let (mut of_person, mut of_facility) = (None, None);
-    if let (Some(id), Happening::Granted { person, start, .. }) = (commitment, &event.happening) {
+    if let (Some(id), EventKind::Granted { person, start, .. }) = (commitment, &event.kind) {
         of_person = person.map(|person| (key::person(person, event.revision, id), false));
         let when = if *start == Moment::ZERO { event.moment } else { *start };
         of_facility = event.facility.map(|at| (key::facility(at, when, id), false));
     }
-    let trails = Trail::of(event).map(move |one| (key::trail(one, event.revision, place), true));
-    [seen, merged, own, story, of_person, of_facility].into_iter().flatten().chain(trails)
+    let trails =
+        Trail::of(event).map(move |trail| (key::trail(trail, event.revision, ordinal), true));
+    [person_key, merged, commitment_key, referral_key, of_person, of_facility]
+        .into_iter()
+        .flatten()
+        .chain(trails)
 }

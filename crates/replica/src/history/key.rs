@@ -17,38 +17,38 @@ const OF_FACILITY: u8 = b'f';
 /// Events of a referral: referral, revision, ordinal within the revision.
 const OF_REFERRAL: u8 = b'r';
 /// Events about a person, newest first: person, inverted revision, ordinal within the revision.
-const SEEN: u8 = b's';
+const PERSON_EVENT: u8 = b's';
 /// Events of a trail, newest first: trail, inverted revision, inverted ordinal.
 const TRAIL: u8 = b'a';
 /// The revision up to which trails are complete.
-const TRAILED: u8 = b'A';
+const TRAILS_COMPLETE: u8 = b'A';
 /// Leaves of the Merkle tree, one per journal batch: leaf number.
 const LEAF: u8 = b't';
 /// The tree's current state.
 const TREE: u8 = b'T';
 /// The tree's pruned prefix.
-const STUMP: u8 = b'S';
+const PRUNED_PREFIX: u8 = b'S';
 
 /// The size of the commitment ID at the end of a person or facility key.
 const COMMITMENT_BYTES: usize = 8;
 
 /// Returns the prefix of all events of a commitment.
 pub(super) fn events_of(commitment: CommitmentId) -> Vec<u8> {
-    joined(&[&[EVENT], &commitment.0.to_be_bytes()])
+    concat(&[&[EVENT], &commitment.0.to_be_bytes()])
 }
 
 /// Returns the key of one event. A commitment may have several at one revision, because timers that
 /// expire at an entry's timestamp fire with its first command.
-pub(super) fn event(commitment: CommitmentId, revision: Revision, place: u32) -> Vec<u8> {
+pub(super) fn event(commitment: CommitmentId, revision: Revision, ordinal: u32) -> Vec<u8> {
     let mut key = events_of(commitment);
     key.extend(revision.0.to_be_bytes());
-    key.extend(place.to_be_bytes());
+    key.extend(ordinal.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all bookings of a person.
 pub(super) fn of_person(person: PersonId) -> Vec<u8> {
-    joined(&[&[OF_PERSON], &person.0.get().to_be_bytes()])
+    concat(&[&[OF_PERSON], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of a person's booking that was granted at this revision.
@@ -61,7 +61,7 @@ pub(super) fn person(person: PersonId, granted: Revision, commitment: Commitment
 
 /// Returns the prefix of all bookings at a facility.
 pub(super) fn of_facility(facility: FacilityId) -> Vec<u8> {
-    joined(&[&[OF_FACILITY], &facility.0.to_be_bytes()])
+    concat(&[&[OF_FACILITY], &facility.0.to_be_bytes()])
 }
 
 /// Returns a key that sorts just before a facility's bookings at or after this time.
@@ -80,62 +80,62 @@ pub(super) fn facility(facility: FacilityId, moment: Moment, commitment: Commitm
 }
 
 /// Returns the prefix of all events about a person.
-pub(super) fn seen_of(person: PersonId) -> Vec<u8> {
-    joined(&[&[SEEN], &person.0.get().to_be_bytes()])
+pub(super) fn person_events(person: PersonId) -> Vec<u8> {
+    concat(&[&[PERSON_EVENT], &person.0.get().to_be_bytes()])
 }
 
 /// Returns the key of one event about a person.
-pub(super) fn seen(person: PersonId, revision: Revision, place: u32) -> Vec<u8> {
-    let mut key = seen_of(person);
+pub(super) fn person_event(person: PersonId, revision: Revision, ordinal: u32) -> Vec<u8> {
+    let mut key = person_events(person);
     key.extend((!revision.0).to_be_bytes());
-    key.extend(place.to_be_bytes());
+    key.extend(ordinal.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all events of a referral.
 pub(super) fn of_referral(referral: ReferralId) -> Vec<u8> {
-    joined(&[&[OF_REFERRAL], &referral.0.to_be_bytes()])
+    concat(&[&[OF_REFERRAL], &referral.0.to_be_bytes()])
 }
 
 /// Returns the key of one event of a referral.
-pub(super) fn referral(referral: ReferralId, revision: Revision, place: u32) -> Vec<u8> {
+pub(super) fn referral(referral: ReferralId, revision: Revision, ordinal: u32) -> Vec<u8> {
     let mut key = of_referral(referral);
     key.extend(revision.0.to_be_bytes());
-    key.extend(place.to_be_bytes());
+    key.extend(ordinal.to_be_bytes());
     key
 }
 
 /// Returns the prefix of all events of a trail.
 pub(super) fn of_trail(trail: Trail) -> Vec<u8> {
     match trail {
-        Trail::Author(who) => {
-            joined(&[&[TRAIL, b'a', who.role as u8], &who.principal.to_be_bytes()])
+        Trail::Author(author) => {
+            concat(&[&[TRAIL, b'a', author.role as u8], &author.principal.to_be_bytes()])
         }
-        Trail::Facility(at) => joined(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
+        Trail::Facility(at) => concat(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
         Trail::Withdrawals => vec![TRAIL, b'w'],
-        Trail::Agenda(agenda) => joined(&[&[TRAIL, b'g'], &agenda.0.to_be_bytes()]),
-        Trail::Schedule(service) => joined(&[&[TRAIL, b's'], &service.0.to_be_bytes()]),
+        Trail::Agenda(agenda) => concat(&[&[TRAIL, b'g'], &agenda.0.to_be_bytes()]),
+        Trail::Schedule(service) => concat(&[&[TRAIL, b's'], &service.0.to_be_bytes()]),
     }
 }
 
 /// Returns a key that sorts just before a trail's events up to this revision.
 pub(super) fn trail_through(trail: Trail, revision: Revision) -> Vec<u8> {
-    joined(&[&of_trail(trail), &(!revision.0).to_be_bytes()])
+    concat(&[&of_trail(trail), &(!revision.0).to_be_bytes()])
 }
 
 /// Returns the key of one event of a trail.
-pub(super) fn trail(trail: Trail, revision: Revision, place: u32) -> Vec<u8> {
-    joined(&[&trail_through(trail, revision), &(!place).to_be_bytes()])
+pub(super) fn trail(trail: Trail, revision: Revision, ordinal: u32) -> Vec<u8> {
+    concat(&[&trail_through(trail, revision), &(!ordinal).to_be_bytes()])
 }
 
 /// Returns the key that stores the revision up to which trails are complete.
-pub(super) fn trailed() -> Vec<u8> {
-    vec![TRAILED]
+pub(super) fn trails_complete() -> Vec<u8> {
+    vec![TRAILS_COMPLETE]
 }
 
 /// Returns the key of a tree leaf, counting from 0.
 pub(super) fn leaf(number: u64) -> Vec<u8> {
-    joined(&[&[LEAF], &number.to_be_bytes()])
+    concat(&[&[LEAF], &number.to_be_bytes()])
 }
 
 /// Returns the key of the tree's current state.
@@ -144,8 +144,8 @@ pub(super) fn tree() -> Vec<u8> {
 }
 
 /// Returns the key of the tree's pruned prefix.
-pub(super) fn stump() -> Vec<u8> {
-    vec![STUMP]
+pub(super) fn pruned_prefix() -> Vec<u8> {
+    vec![PRUNED_PREFIX]
 }
 
 /// Returns the commitment ID at the end of a person or facility key, or `None` if the key is too
@@ -155,7 +155,7 @@ pub(super) fn commitment(key: &[u8]) -> Option<CommitmentId> {
     Some(CommitmentId(u64::from_be_bytes(*bytes)))
 }
 
-fn joined(parts: &[&[u8]]) -> Vec<u8> {
+fn concat(parts: &[&[u8]]) -> Vec<u8> {
     parts.concat()
 }
 

@@ -1,8 +1,8 @@
 //! A read model of the history of bookings (by person, by facility and time, or by ID) and of
 //! referrals. It indexes the journal asynchronously, at its own pace.
 //!
-//! Start at [`History::query`], [`History::seen`], [`History::referral`], [`History::trail`],
-//! [`History::tree`], [`Follower::step`] and [`Follower::retire`].
+//! Start at [`History::query`], [`History::person_events`], [`History::referral`], [`History::trail`],
+//! [`History::tree`], [`JournalFollower::step`] and [`JournalFollower::prune`].
 //!
 //! Invariants:
 //! - Every response gives the revision up to which it is complete.
@@ -29,13 +29,13 @@ mod tree;
 
 pub use error::HistoryError;
 pub use events::EventPage;
-pub use follower::{Follower, Pace, Step};
-pub use query::{By, HistoryEntry, HistoryPage, HistoryQuery, HistoryToken};
-pub use retire::{Retention, Retired};
-pub use room::{DirectoryRoom, IndexRoom, MemoryRoom};
-pub(crate) use stump::note_of_nothing;
+pub use follower::{IndexingRate, JournalFollower, StepResult};
+pub use query::{HistoryEntry, HistoryPage, HistoryQuery, HistorySubject, HistoryToken};
+pub use retire::{PruneResult, Retention};
+pub use room::{DirectoryStorage, IndexStorage, MemoryStorage};
+pub(crate) use stump::note_without_tree;
 pub use trail::Trail;
-pub use tree::{Leaf, Standing, Tree};
+pub use tree::{Leaf, Tree, TreeHead};
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{PoisonError, RwLock, RwLockReadGuard};
@@ -51,21 +51,21 @@ pub const ENTRY_EVENTS_MAX: usize = 64;
 const _: () = assert!(PAGE_ENTRIES_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 const _: () = assert!(ENTRY_EVENTS_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 
-/// The read side of the history. Any number of threads can query it while a [`Follower`] adds to
+/// The read side of the history. Any number of threads can query it while a [`JournalFollower`] adds to
 /// it.
 pub struct History {
-    room: Box<dyn IndexRoom>,
+    storage: Box<dyn IndexStorage>,
     /// The index, or `None` while there is no usable one.
     index: RwLock<Option<Box<dyn Index>>>,
     /// Whether a reader has found invalid data in the index.
-    suspect: AtomicBool,
+    needs_rebuild: AtomicBool,
 }
 
 impl History {
     /// Creates a history on this storage. It can be queried after its follower's first step.
     #[must_use]
-    pub fn new(room: Box<dyn IndexRoom>) -> Self {
-        Self { room, index: RwLock::new(None), suspect: AtomicBool::new(false) }
+    pub fn new(storage: Box<dyn IndexStorage>) -> Self {
+        Self { storage, index: RwLock::new(None), needs_rebuild: AtomicBool::new(false) }
     }
 
     fn index(&self) -> RwLockReadGuard<'_, Option<Box<dyn Index>>> {
@@ -81,12 +81,12 @@ impl History {
     /// directory.
     fn replace(
         &self,
-        make: impl FnOnce(&dyn IndexRoom) -> Result<Box<dyn Index>, HistoryError>,
+        make: impl FnOnce(&dyn IndexStorage) -> Result<Box<dyn Index>, HistoryError>,
     ) -> Result<(), HistoryError> {
         let mut index = self.index.write().unwrap_or_else(PoisonError::into_inner);
         *index = None;
-        self.suspect.store(false, Ordering::Relaxed);
-        *index = Some(make(self.room.as_ref())?);
+        self.needs_rebuild.store(false, Ordering::Relaxed);
+        *index = Some(make(self.storage.as_ref())?);
         Ok(())
     }
 }

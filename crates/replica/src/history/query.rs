@@ -12,9 +12,9 @@ use store::index::{Index, IndexError, Pair};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryQuery {
     /// The subject of the query.
-    pub by: By,
+    pub subject: HistorySubject,
     /// For a person: the IDs of merged duplicates, whose bookings are included.
-    pub also: Vec<PersonId>,
+    pub merged: Vec<PersonId>,
     /// The previous page's token. `None` for the first page.
     pub after: Option<HistoryToken>,
     /// The maximum number of entries, clamped to the range from 1 to [`PAGE_ENTRIES_MAX`].
@@ -23,7 +23,7 @@ pub struct HistoryQuery {
 
 /// The subject of a history query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum By {
+pub enum HistorySubject {
     /// A person's bookings, newest first.
     Person(PersonId),
     /// The bookings at a facility, in time order: slots by their start, and beds by when they were
@@ -94,16 +94,19 @@ impl History {
     pub fn query(&self, query: &HistoryQuery) -> Result<HistoryPage, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
-        self.judge(read_page(index, query))
+        self.flag_if_unusable(read_page(index, query))
     }
 
     /// Returns the result unchanged, but flags the index for a rebuild if the error shows that it
     /// is unusable. The follower touches only new data and would never notice.
-    pub(super) fn judge<T>(&self, answer: Result<T, HistoryError>) -> Result<T, HistoryError> {
-        if let Err(HistoryError::Unreadable { .. } | HistoryError::Index(_)) = &answer {
-            self.suspect.store(true, Ordering::Relaxed);
+    pub(super) fn flag_if_unusable<T>(
+        &self,
+        result: Result<T, HistoryError>,
+    ) -> Result<T, HistoryError> {
+        if let Err(HistoryError::Unreadable { .. } | HistoryError::Index(_)) = &result {
+            self.needs_rebuild.store(true, Ordering::Relaxed);
         }
-        answer
+        result
     }
 
     /// Returns the revision that the index has reached.
@@ -118,14 +121,14 @@ impl History {
 }
 
 fn read_page(index: &dyn Index, query: &HistoryQuery) -> Result<HistoryPage, HistoryError> {
-    let range = Range::of(index, query)?;
-    match query.by {
-        By::Commitment(commitment) => events_page(index, &range, commitment),
-        By::Person(_) => {
-            let also: Vec<_> = query.also.iter().map(|one| key::of_person(*one)).collect();
-            bookings_page(index, &range, &also, |_| true)
+    let range = PageRange::for_query(index, query)?;
+    match query.subject {
+        HistorySubject::Commitment(commitment) => events_page(index, &range, commitment),
+        HistorySubject::Person(_) => {
+            let merged: Vec<_> = query.merged.iter().map(|id| key::of_person(*id)).collect();
+            bookings_page(index, &range, &merged, |_| true)
         }
-        By::Facility { facility, until, .. } => {
+        HistorySubject::Facility { facility, until, .. } => {
             let end = key::facility_from(facility, until);
             bookings_page(index, &range, &[], |key| key < end.as_slice())
         }
@@ -133,28 +136,28 @@ fn read_page(index: &dyn Index, query: &HistoryQuery) -> Result<HistoryPage, His
 }
 
 /// The key range that a page reads.
-pub(super) struct Range {
+pub(super) struct PageRange {
     pub(super) prefix: Vec<u8>,
     pub(super) after: Option<Vec<u8>>,
     pub(super) limit: u64,
     pub(super) revision: Revision,
 }
 
-impl Range {
-    fn of(index: &dyn Index, query: &HistoryQuery) -> Result<Self, HistoryError> {
-        let (prefix, after) = match query.by {
-            By::Person(person) => (key::of_person(person), None),
-            By::Commitment(commitment) => (key::events_of(commitment), None),
-            By::Facility { facility, from, .. } => {
+impl PageRange {
+    fn for_query(index: &dyn Index, query: &HistoryQuery) -> Result<Self, HistoryError> {
+        let (prefix, after) = match query.subject {
+            HistorySubject::Person(person) => (key::of_person(person), None),
+            HistorySubject::Commitment(commitment) => (key::events_of(commitment), None),
+            HistorySubject::Facility { facility, from, .. } => {
                 (key::of_facility(facility), Some(key::facility_from(facility, from)))
             }
         };
-        Self::behind(index, prefix, after, query.after.as_ref(), query.limit)
+        Self::starting_after(index, prefix, after, query.after.as_ref(), query.limit)
     }
 
     /// Returns the range of keys with `prefix` that come after both `after` and the token's
     /// position.
-    pub(super) fn behind(
+    pub(super) fn starting_after(
         index: &dyn Index,
         prefix: Vec<u8>,
         mut after: Option<Vec<u8>>,
@@ -163,9 +166,9 @@ impl Range {
     ) -> Result<Self, HistoryError> {
         let mut revision = Revision(index.mark()?.revision);
         if let Some(token) = token {
-            let fits = token.key.starts_with(&prefix)
+            let matches_query = token.key.starts_with(&prefix)
                 && after.as_ref().is_none_or(|after| token.key >= *after);
-            if !fits {
+            if !matches_query {
                 return Err(HistoryError::ForeignToken);
             }
             if token.revision > revision {
@@ -179,22 +182,22 @@ impl Range {
         Ok(Self { prefix, after, limit, revision })
     }
 
-    /// Reads the page, treating keys with a prefix in `also` as if they had this range's prefix.
+    /// Reads the page, treating keys with a prefix in `merged` as if they had this range's prefix.
     /// Merged people thus have one history, in one order.
     pub(super) fn read(
         &self,
         index: &dyn Index,
-        also: &[Vec<u8>],
+        merged: &[Vec<u8>],
     ) -> Result<Vec<Pair>, IndexError> {
         let mut pairs = index.range(&self.prefix, self.after.as_deref(), self.limit)?;
-        if also.is_empty() {
+        if merged.is_empty() {
             return Ok(pairs);
         }
-        let own = self.prefix.len();
-        for prefix in also {
-            let after = self.after.as_ref().map(|after| [prefix, &after[own..]].concat());
-            let found = index.range(prefix, after.as_deref(), self.limit)?;
-            let renamed = found.into_iter();
+        let prefix_len = self.prefix.len();
+        for prefix in merged {
+            let after = self.after.as_ref().map(|after| [prefix, &after[prefix_len..]].concat());
+            let more_pairs = index.range(prefix, after.as_deref(), self.limit)?;
+            let renamed = more_pairs.into_iter();
             pairs.extend(
                 renamed.map(|(key, value)| ([&self.prefix, &key[prefix.len()..]].concat(), value)),
             );
@@ -215,7 +218,7 @@ impl Range {
 
 fn events_page(
     index: &dyn Index,
-    range: &Range,
+    range: &PageRange,
     commitment: CommitmentId,
 ) -> Result<HistoryPage, HistoryError> {
     let pairs = index.range(&range.prefix, range.after.as_deref(), range.limit)?;
@@ -228,18 +231,18 @@ fn events_page(
 
 fn bookings_page(
     index: &dyn Index,
-    range: &Range,
-    also: &[Vec<u8>],
+    range: &PageRange,
+    merged: &[Vec<u8>],
     within: impl Fn(&[u8]) -> bool,
 ) -> Result<HistoryPage, HistoryError> {
-    let pairs = range.read(index, also)?;
+    let pairs = range.read(index, merged)?;
     let last = pairs.last().map(|(key, _)| key.as_slice()).filter(|key| within(key));
     let next = range.next(pairs.len(), last);
     let mut entries = Vec::with_capacity(pairs.len());
     for (key, _) in pairs.iter().take_while(|(key, _)| within(key)) {
         let Some(commitment) = key::commitment(key) else { continue };
-        let found = index.range(&key::events_of(commitment), None, ENTRY_EVENTS_MAX as u64)?;
-        let events = read_events(found, range.revision)?;
+        let more_pairs = index.range(&key::events_of(commitment), None, ENTRY_EVENTS_MAX as u64)?;
+        let events = read_events(more_pairs, range.revision)?;
         // A commitment granted after the first page was read has no events at the pinned revision.
         if !events.is_empty() {
             entries.push(HistoryEntry { commitment, events });

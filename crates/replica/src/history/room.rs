@@ -4,50 +4,50 @@ use std::path::PathBuf;
 use store::index::{Index, IndexError, Mark, MemoryIndex, SledIndex};
 
 /// Opens the history index, and recreates it when it is unusable.
-pub trait IndexRoom: Send + Sync {
+pub trait IndexStorage: Send + Sync {
     /// Opens the existing index.
     ///
     /// # Errors
-    /// [`IndexError::Unusable`] if the caller must call [`IndexRoom::renew`].
+    /// [`IndexError::Unusable`] if the caller must call [`IndexStorage::recreate`].
     fn open(&self) -> Result<Box<dyn Index>, IndexError>;
 
     /// Discards the index, which must be closed, and creates an empty one.
     ///
     /// # Errors
     /// Fails if a file operation fails.
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError>;
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError>;
 }
 
 /// Stores the index in its own directory.
 #[derive(Clone, Debug)]
-pub struct DirectoryRoom {
+pub struct DirectoryStorage {
     /// The directory. The same name with a suffix is used while the index is created or discarded.
     pub path: PathBuf,
 }
 
-impl IndexRoom for DirectoryRoom {
+impl IndexStorage for DirectoryStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         // The follower checks the mark against the journal's chain, because it may have to wait
         // until the journal reaches it.
-        let agrees = |_: &Mark| true;
-        Ok(Box::new(SledIndex::open(&self.path, &agrees)?))
+        let accept_any_mark = |_: &Mark| true;
+        Ok(Box::new(SledIndex::open(&self.path, &accept_any_mark)?))
     }
 
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError> {
         Ok(Box::new(SledIndex::reset(&self.path)?))
     }
 }
 
 /// Stores the index in memory. It is rebuilt at every start.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct MemoryRoom;
+pub struct MemoryStorage;
 
-impl IndexRoom for MemoryRoom {
+impl IndexStorage for MemoryStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         Ok(Box::new(MemoryIndex::new()))
     }
 
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError> {
         self.open()
     }
 }

@@ -9,7 +9,7 @@ use store::journal::JournalEnd;
 
 /// The summary of the pruned part of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Stump {
+pub(super) struct PrunedPrefix {
     /// The last pruned revision, and the chain head there.
     pub mark: Mark,
     /// The number of pruned events.
@@ -20,7 +20,7 @@ pub(super) struct Stump {
     pub frontier: Frontier,
 }
 
-impl Stump {
+impl PrunedPrefix {
     const FIXED_BYTES: usize = 8 * 4 + 32;
 
     /// Returns the prefix of a journal that has never been pruned.
@@ -31,7 +31,7 @@ impl Stump {
 
     /// Reads the prefix stored in an index.
     pub fn read(index: &dyn Index) -> Result<Self, IndexError> {
-        let Some(value) = index.value(&key::stump())? else {
+        let Some(value) = index.get(&key::pruned_prefix())? else {
             return Ok(Self::genesis());
         };
         let unusable =
@@ -49,12 +49,12 @@ impl Stump {
         let size = self.frontier.size();
         let mut peaks = self.frontier.peaks().iter();
         let mut begin = 0;
-        for own in (0..u64::BITS).rev().filter(|own| size >> own & 1 == 1) {
+        for peak_level in (0..u64::BITS).rev().filter(|peak_level| size >> peak_level & 1 == 1) {
             let peak = peaks.next()?;
-            if (own, begin >> own) == (level, index) {
+            if (peak_level, begin >> peak_level) == (level, index) {
                 return Some(*peak);
             }
-            begin += 1 << own;
+            begin += 1 << peak_level;
         }
         None
     }
@@ -70,7 +70,9 @@ impl Stump {
     pub fn decode(value: &[u8]) -> Option<Self> {
         let (fixed, peaks) = value.split_first_chunk::<{ Self::FIXED_BYTES }>()?;
         let (numbers, head) = fixed.split_at(32);
-        let at = |place: usize| Some(u64::from_be_bytes(*numbers.get(8 * place..)?.first_chunk()?));
+        let at = |position: usize| {
+            Some(u64::from_be_bytes(*numbers.get(8 * position..)?.first_chunk()?))
+        };
         let (peaks, rest) = peaks.as_chunks();
         rest.is_empty().then_some(())?;
         Some(Self {
@@ -82,34 +84,34 @@ impl Stump {
     }
 
     /// Returns the index change that stores this prefix.
-    pub fn change(&self) -> Change {
-        Change::Put { key: key::stump(), value: self.encode() }
+    pub fn to_change(&self) -> Change {
+        Change::Put { key: key::pruned_prefix(), value: self.encode() }
     }
 }
 
 /// Returns the note for a journal that starts at `base` when the earlier tree is unknown. The tree
 /// starts again from empty.
-pub(crate) fn note_of_nothing(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
+pub(crate) fn note_without_tree(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
     let mark = Mark { revision: base.revision, head: base.head };
-    Stump { mark, events, moment, frontier: Frontier::default() }.encode()
+    PrunedPrefix { mark, events, moment, frontier: Frontier::default() }.encode()
 }
 
 impl History {
     /// Returns the note for a journal that starts after `revision`, if an indexed batch ends there.
-    pub(crate) fn note_behind(&self, revision: Revision) -> Option<Vec<u8>> {
+    pub(crate) fn note_after(&self, revision: Revision) -> Option<Vec<u8>> {
         let note = self.tree(|tree| {
             let leaf = tree.leaf_of(revision)?.filter(|leaf| leaf.last == revision);
             let Some(leaf) = leaf else { return Ok(None) };
             let mark = Mark { revision: revision.0, head: leaf.head };
             let (events, moment) = (leaf.events, leaf.moment);
             let frontier = tree.frontier(leaf.number + 1)?;
-            Ok(frontier.map(|frontier| Stump { mark, events, moment, frontier }.encode()))
+            Ok(frontier.map(|frontier| PrunedPrefix { mark, events, moment, frontier }.encode()))
         });
         note.ok().flatten()
     }
 }
 
 const _: () = assert!(
-    Stump::FIXED_BYTES + audit::limits::PEAKS_MAX * size_of::<Hash>()
+    PrunedPrefix::FIXED_BYTES + audit::limits::PEAKS_MAX * size_of::<Hash>()
         <= store::limits::NOTE_BYTES_MAX
 );

@@ -2,19 +2,21 @@
 //! its index was lost, corrupted or swapped.
 
 use super::{
-    By, DirectoryRoom, Follower, History, HistoryEntry, HistoryError, HistoryPage, HistoryQuery,
-    HistoryToken, IndexRoom, MemoryRoom, PAGE_ENTRIES_MAX, Pace, Step,
+    DirectoryStorage, History, HistoryEntry, HistoryError, HistoryPage, HistoryQuery,
+    HistorySubject, HistoryToken, IndexStorage, IndexingRate, JournalFollower, MemoryStorage,
+    PAGE_ENTRIES_MAX, StepResult,
 };
 use crate::codec::encode_events;
-use crate::fixture::Nation;
+use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    Added, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Moment, Need, NeedKind,
-    PersonId, Position, ReferralId, Revision, Role, Sex, Standing, Triage,
+    AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Moment, Need, NeedKind, PersonId,
+    PersonStatus, Position, ReferralId, Revision, Role, Sex, Since, Triage,
 };
 use ledger::operations::{
-    Advice, CloseReferral, Exit, MergePersons, RegisterPerson, RequestReferral, TriageReferral,
+    CloseReferral, EarlyCloseReason, InitialOffering, MergePersons, RegisterPerson,
+    RequestReferral, TriageReferral,
 };
-use ledger::{Act, Command, Event, Happening, Outcome};
+use ledger::{Command, Event, EventKind, Operation, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU128;
 use std::sync::Arc;
@@ -25,18 +27,20 @@ use store::disk::MemoryDisk;
 use store::index::{Change, Index, IndexError, Mark, MemoryIndex, Pair};
 use store::journal::{Journal, JournalOptions, JournalReader};
 
-pub(super) const PACE: Pace = Pace { events_per_second: 20_000, events_per_step: 200 };
+pub(super) const PACE: IndexingRate =
+    IndexingRate { events_per_second: 20_000, events_per_step: 200 };
 
 /// A synthetic country whose events are written to a journal, one entry at a time.
 pub(super) struct World {
-    pub(super) nation: Nation,
+    pub(super) country: SyntheticCountry,
     journal: Journal,
     pub(super) events: Vec<Event>,
 }
 
 impl World {
     fn new() -> Self {
-        let mut world = Self { nation: Nation::new(10), journal: journal(), events: Vec::new() };
+        let mut world =
+            Self { country: SyntheticCountry::new(10), journal: journal(), events: Vec::new() };
         world.write();
         world
     }
@@ -46,37 +50,37 @@ impl World {
         let mut world = Self::new();
         for _ in 0..6 {
             world.book(200);
-            let newest = world.nation.ledger.meta().next_commitment;
-            world.nation.cancel([newest - 1, newest - 50]);
+            let newest = world.country.ledger.meta().next_commitment;
+            world.country.cancel([newest - 1, newest - 50]);
             world.write();
         }
         world
     }
 
     pub(super) fn book(&mut self, count: usize) {
-        self.nation.book(count);
+        self.country.book(count);
         self.write();
     }
 
     /// Prunes the journal through the segment that ends at `through`.
-    pub(super) fn lose(&mut self, through: u64, note: Vec<u8>) {
+    pub(super) fn prune(&mut self, through: u64, note: Vec<u8>) {
         self.journal.remove_through(through, note).expect("a segment ends there");
     }
 
     /// Registers two people and merges them. Returns the duplicate and the survivor.
     pub(super) fn merge(&mut self) -> [PersonId; 2] {
-        let who = [1, 2].map(|number| PersonId(NonZeroU128::MIN.saturating_add(number)));
+        let people = [1, 2].map(|number| PersonId(NonZeroU128::MIN.saturating_add(number)));
         let enter = |person| {
-            let standing = Standing::Unidentified;
-            Act::RegisterPerson(RegisterPerson { person, standing, link: None })
+            let status = PersonStatus::Unidentified;
+            Operation::RegisterPerson(RegisterPerson { person, status, link: None })
         };
-        let merge = MergePersons { duplicate: who[0], into: who[1] };
-        let acts = [enter(who[0]), enter(who[1]), Act::MergePersons(merge)];
-        let commands = acts.map(Command::natural);
-        let nation = &mut self.nation;
-        nation.ledger.apply(nation.ledger.moment(), &commands, &mut nation.events);
+        let merge = MergePersons { duplicate: people[0], into: people[1] };
+        let operations = [enter(people[0]), enter(people[1]), Operation::MergePersons(merge)];
+        let commands = operations.map(Command::unkeyed);
+        let country = &mut self.country;
+        country.ledger.apply(country.ledger.moment(), &commands, &mut country.events);
         self.write();
-        who
+        people
     }
 
     /// Requests two referrals. The first is triaged and then withdrawn.
@@ -86,7 +90,7 @@ impl World {
         let kind = NeedKind::Bed { area, age, isolation: false, ventilator: false };
         let need = Need { kind, near, level: Level::NotApplicable, sex: Sex::Any };
         let desk = Author { principal: 5, role: Role::Desk };
-        let first = self.nation.ledger.meta().next_referral;
+        let first = self.country.ledger.meta().next_referral;
         let ids = [first, first + 1].map(ReferralId);
         let request = RequestReferral {
             origin: None,
@@ -94,33 +98,37 @@ impl World {
             need,
             triage: None,
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         };
         let (referral, triage) = (ids[0], Some(Triage::Green));
-        let acts = [
-            Act::RequestReferral(request.clone()),
-            Act::RequestReferral(request),
-            Act::TriageReferral(TriageReferral {
+        let operations = [
+            Operation::RequestReferral(request.clone()),
+            Operation::RequestReferral(request),
+            Operation::TriageReferral(TriageReferral {
                 referral,
                 triage,
                 suggested: None,
-                advice: Advice::default(),
+                initial_offering: InitialOffering::default(),
             }),
-            Act::CloseReferral(CloseReferral { referral, exit: Exit::Withdrawn }),
+            Operation::CloseReferral(CloseReferral { referral, exit: EarlyCloseReason::Withdrawn }),
         ];
-        let commands = acts.map(|act| Command { author: Some(desk), ..Command::natural(act) });
-        let nation = &mut self.nation;
-        let applied = nation.ledger.apply(nation.ledger.moment(), &commands, &mut nation.events);
-        assert!(applied.iter().all(|one| matches!(one.outcome, Outcome::Done(_))), "{applied:?}");
+        let commands = operations
+            .map(|operation| Command { author: Some(desk), ..Command::unkeyed(operation) });
+        let country = &mut self.country;
+        let applied = country.ledger.apply(country.ledger.moment(), &commands, &mut country.events);
+        assert!(
+            applied.iter().all(|result| matches!(result.outcome, Outcome::Done(_))),
+            "{applied:?}"
+        );
         self.write();
         ids
     }
 
     /// Writes the events since the last call to the journal, as one entry.
     fn write(&mut self) {
-        let events = std::mem::take(&mut self.nation.events);
-        let (first, last) = (self.journal.end().revision + 1, self.nation.ledger.revision().0);
+        let events = std::mem::take(&mut self.country.events);
+        let (first, last) = (self.journal.end().revision + 1, self.country.ledger.revision().0);
         self.journal
             .append(first, last, &encode_events(&events))
             .expect("the in-memory write succeeds");
@@ -139,7 +147,7 @@ impl World {
     }
 
     fn events_of(&self, id: CommitmentId) -> Vec<Event> {
-        self.events.iter().filter(|event| about(event) == Some(id)).cloned().collect()
+        self.events.iter().filter(|event| commitment_of(event) == Some(id)).cloned().collect()
     }
 }
 
@@ -150,27 +158,27 @@ fn journal() -> Journal {
 }
 
 const fn granted_in(event: &Event) -> Option<CommitmentId> {
-    match event.happening {
-        Happening::Granted { commitment, .. } => Some(commitment),
+    match event.kind {
+        EventKind::Granted { commitment, .. } => Some(commitment),
         _ => None,
     }
 }
 
-const fn about(event: &Event) -> Option<CommitmentId> {
-    match event.happening {
-        Happening::Ended { commitment, .. } => Some(commitment),
+const fn commitment_of(event: &Event) -> Option<CommitmentId> {
+    match event.kind {
+        EventKind::Ended { commitment, .. } => Some(commitment),
         _ => granted_in(event),
     }
 }
 
-pub(super) fn open(room: impl IndexRoom + 'static) -> (Arc<History>, Follower) {
-    let history = Arc::new(History::new(Box::new(room)));
-    (history.clone(), Follower::new(history, PACE))
+pub(super) fn open(storage: impl IndexStorage + 'static) -> (Arc<History>, JournalFollower) {
+    let history = Arc::new(History::new(Box::new(storage)));
+    (history.clone(), JournalFollower::new(history, PACE))
 }
 
 /// Steps until the index reaches the journal's end, and returns every step.
 #[track_caller]
-pub(super) fn catch_up(follower: &mut Follower, journal: &JournalReader) -> Vec<Step> {
+pub(super) fn catch_up(follower: &mut JournalFollower, journal: &JournalReader) -> Vec<StepResult> {
     let mut steps = Vec::new();
     loop {
         let step = follower.step(journal).expect("the journal is readable");
@@ -182,13 +190,13 @@ pub(super) fn catch_up(follower: &mut Follower, journal: &JournalReader) -> Vec<
     }
 }
 
-fn query(by: By, limit: usize) -> HistoryQuery {
-    HistoryQuery { by, also: Vec::new(), after: None, limit }
+fn query(subject: HistorySubject, limit: usize) -> HistoryQuery {
+    HistoryQuery { subject, merged: Vec::new(), after: None, limit }
 }
 
 /// Reads all pages, passing tokens through their byte encoding as a client would.
 #[track_caller]
-fn all(history: &History, by: By, limit: usize) -> Vec<HistoryEntry> {
+fn query_all(history: &History, by: HistorySubject, limit: usize) -> Vec<HistoryEntry> {
     let (mut entries, mut after) = (Vec::new(), None);
     loop {
         let query = HistoryQuery { after, ..query(by, limit) };
@@ -219,9 +227,9 @@ fn contents(history: &History) -> (BTreeMap<Vec<u8>, Vec<u8>>, Mark) {
     (pairs, index.mark().expect("the index is readable"))
 }
 
-fn someone(world: &World) -> PersonId {
-    let person = world.events.iter().find_map(|event| match event.happening {
-        Happening::Granted { person, .. } => person,
+fn person_with_booking(world: &World) -> PersonId {
+    let person = world.events.iter().find_map(|event| match event.kind {
+        EventKind::Granted { person, .. } => person,
         _ => None,
     });
     person.expect("a person has a booking")
@@ -230,36 +238,36 @@ fn someone(world: &World) -> PersonId {
 #[test]
 fn person_query_returns_bookings_newest_first() {
     let world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
-    let who = someone(&world);
+    let who = person_with_booking(&world);
     let expected = world.expected(
-        |event| matches!(event.happening, Happening::Granted { person, .. } if person == Some(who)),
+        |event| matches!(event.kind, EventKind::Granted { person, .. } if person == Some(who)),
     );
     for limit in [1, 2, PAGE_ENTRIES_MAX] {
-        let found = all(&history, By::Person(who), limit);
+        let entries = query_all(&history, HistorySubject::Person(who), limit);
         let newest_first: Vec<u64> = expected.iter().rev().copied().collect();
-        assert_eq!(ids(&found), newest_first);
-        for entry in found {
+        assert_eq!(ids(&entries), newest_first);
+        for entry in entries {
             assert_eq!(entry.events, world.events_of(entry.commitment));
         }
     }
-    let nobody = By::Person(PersonId(NonZeroU128::MAX));
-    assert_eq!(all(&history, nobody, 10), []);
+    let unknown_person = HistorySubject::Person(PersonId(NonZeroU128::MAX));
+    assert_eq!(query_all(&history, unknown_person, 10), []);
 }
 
 #[test]
 fn facility_query_returns_bookings_in_a_time_range() {
     let world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
-    let when = |event: &Event| match event.happening {
-        Happening::Granted { start: Moment::ZERO, .. } => Some(event.moment),
-        Happening::Granted { start, .. } => Some(start),
+    let when = |event: &Event| match event.kind {
+        EventKind::Granted { start: Moment::ZERO, .. } => Some(event.moment),
+        EventKind::Granted { start, .. } => Some(start),
         _ => None,
     };
     let facility = FacilityId(3);
-    let second_day = Moment::from_seconds(world.nation.seconds + 86_400);
+    let second_day = Moment::from_seconds(world.country.seconds + 86_400);
     for (from, until) in [
         (Moment::ZERO, Moment::MAX),
         (Moment::ZERO, second_day),
@@ -272,11 +280,12 @@ fn facility_query_returns_bookings_in_a_time_range() {
                 && when(event).is_some_and(|at| from <= at && at < until)
         });
         for limit in [7, PAGE_ENTRIES_MAX] {
-            let found = all(&history, By::Facility { facility, from, until }, limit);
-            let times: Vec<_> = found.iter().filter_map(|entry| when(&entry.events[0])).collect();
+            let entries =
+                query_all(&history, HistorySubject::Facility { facility, from, until }, limit);
+            let times: Vec<_> = entries.iter().filter_map(|entry| when(&entry.events[0])).collect();
             assert!(times.is_sorted(), "sorted by time");
-            assert_eq!(ids(&found).into_iter().collect::<BTreeSet<_>>(), expected);
-            assert_eq!(found.len(), expected.len());
+            assert_eq!(ids(&entries).into_iter().collect::<BTreeSet<_>>(), expected);
+            assert_eq!(entries.len(), expected.len());
         }
     }
 }
@@ -284,38 +293,40 @@ fn facility_query_returns_bookings_in_a_time_range() {
 #[test]
 fn commitment_query_pages_through_its_events() {
     let world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
-    let ended =
-        world.events.iter().find(|event| matches!(event.happening, Happening::Ended { .. }));
-    let id = ended.and_then(about).expect("a booking was cancelled");
+    let ended = world.events.iter().find(|event| matches!(event.kind, EventKind::Ended { .. }));
+    let id = ended.and_then(commitment_of).expect("a booking was cancelled");
     let expected = world.events_of(id);
     assert_eq!(expected.len(), 2);
     for limit in [1, 2, 3] {
-        let found = all(&history, By::Commitment(id), limit);
-        let events: Vec<Event> = found.into_iter().flat_map(|entry| entry.events).collect();
+        let entries = query_all(&history, HistorySubject::Commitment(id), limit);
+        let events: Vec<Event> = entries.into_iter().flat_map(|entry| entry.events).collect();
         assert_eq!(events, expected);
     }
-    let unknown = By::Commitment(CommitmentId(u64::MAX));
+    let unknown = HistorySubject::Commitment(CommitmentId(u64::MAX));
     let page = history.query(&query(unknown, 5)).expect("the index is readable");
-    let revision = world.nation.ledger.revision();
+    let revision = world.country.ledger.revision();
     assert_eq!(page, HistoryPage { entries: vec![], next: None, revision });
 }
 
 #[test]
 fn page_token_pins_its_revision_and_query() {
     let mut world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
-    let everything =
-        By::Facility { facility: FacilityId(3), from: Moment::ZERO, until: Moment::MAX };
-    let before = all(&history, everything, PAGE_ENTRIES_MAX);
+    let everything = HistorySubject::Facility {
+        facility: FacilityId(3),
+        from: Moment::ZERO,
+        until: Moment::MAX,
+    };
+    let before = query_all(&history, everything, PAGE_ENTRIES_MAX);
     let first = history.query(&query(everything, 5)).expect("the index is readable");
-    assert_eq!(first.revision, world.nation.ledger.revision());
+    assert_eq!(first.revision, world.country.ledger.revision());
 
     world.book(300);
     catch_up(&mut follower, &world.reader());
-    assert!(all(&history, everything, PAGE_ENTRIES_MAX).len() > before.len());
+    assert!(query_all(&history, everything, PAGE_ENTRIES_MAX).len() > before.len());
     let (mut pinned, mut after) = (first.entries, first.next.clone());
     while let Some(token) = after {
         let next = HistoryQuery { after: Some(token), ..query(everything, 5) };
@@ -326,11 +337,15 @@ fn page_token_pins_its_revision_and_query() {
     }
     assert_eq!(pinned, before);
 
-    let elsewhere =
-        By::Facility { facility: FacilityId(4), from: Moment::ZERO, until: Moment::MAX };
+    let elsewhere = HistorySubject::Facility {
+        facility: FacilityId(4),
+        from: Moment::ZERO,
+        until: Moment::MAX,
+    };
     let foreign = HistoryQuery { after: first.next.clone(), ..query(elsewhere, 5) };
     assert!(matches!(history.query(&foreign), Err(HistoryError::ForeignToken)));
-    let later = By::Facility { facility: FacilityId(3), from: Moment::MAX, until: Moment::MAX };
+    let later =
+        HistorySubject::Facility { facility: FacilityId(3), from: Moment::MAX, until: Moment::MAX };
     let early = HistoryQuery { after: first.next.clone(), ..query(later, 5) };
     assert!(matches!(history.query(&early), Err(HistoryError::ForeignToken)));
     assert_eq!(HistoryToken::from_bytes(&[0; 7]), None);
@@ -343,9 +358,9 @@ fn page_token_pins_its_revision_and_query() {
 #[test]
 fn steps_are_bounded_and_report_their_lag() {
     let world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     assert!(matches!(
-        history.query(&query(By::Commitment(CommitmentId(1)), 1)),
+        history.query(&query(HistorySubject::Commitment(CommitmentId(1)), 1)),
         Err(HistoryError::NotReady)
     ));
     assert!(matches!(history.revision(), Err(HistoryError::NotReady)));
@@ -355,23 +370,26 @@ fn steps_are_bounded_and_report_their_lag() {
     let end = world.journal.end().revision;
     for step in &steps {
         assert_eq!(step.revision + step.behind, end);
-        assert!(!step.renewed);
+        assert!(!step.rebuilt);
     }
     let events: usize = steps.iter().map(|step| step.events).sum();
     assert_eq!(events, world.events.len());
     assert_eq!(history.revision().expect("the index is open"), Revision(end));
-    let idle = Step { events: 0, revision: end, behind: 0, renewed: false };
+    let idle = StepResult { events: 0, revision: end, behind: 0, rebuilt: false };
     assert_eq!(follower.step(&world.reader()).expect("the journal is readable"), idle);
 
-    assert_eq!(PACE.rest(0), Duration::ZERO);
-    assert_eq!(PACE.rest(20_000), Duration::from_secs(1));
-    assert_eq!(Pace { events_per_second: 0, ..PACE }.rest(2), Duration::from_secs(2));
+    assert_eq!(PACE.sleep_after(0), Duration::ZERO);
+    assert_eq!(PACE.sleep_after(20_000), Duration::from_secs(1));
+    assert_eq!(
+        IndexingRate { events_per_second: 0, ..PACE }.sleep_after(2),
+        Duration::from_secs(2)
+    );
 }
 
 #[test]
 fn rebuilt_index_equals_incrementally_built_one() {
     let mut world = World::new();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     for _ in 0..5 {
         world.book(100);
         catch_up(&mut follower, &world.reader());
@@ -379,20 +397,20 @@ fn rebuilt_index_equals_incrementally_built_one() {
     let original = contents(&history);
     assert!(original.0.len() > 1_000);
     let step = follower.rebuild(&world.reader()).expect("the in-memory write succeeds");
-    assert_eq!((step.revision, step.behind, step.renewed), (0, world.journal.end().revision, true));
+    assert_eq!((step.revision, step.behind, step.rebuilt), (0, world.journal.end().revision, true));
     assert_eq!(contents(&history), (BTreeMap::new(), Mark::GENESIS));
     catch_up(&mut follower, &world.reader());
     assert_eq!(contents(&history), original);
 }
 
 /// Storage whose index opens at a given mark, with one undecodable event.
-struct Prepared(Mark);
+struct PreparedStorage(Mark);
 
 const LEFT_OVER: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";
 
-impl IndexRoom for Prepared {
+impl IndexStorage for PreparedStorage {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
-        let index = MemoryRoom.open()?;
+        let index = MemoryStorage.open()?;
         let change = Change::Put { key: LEFT_OVER.to_vec(), value: vec![0x08, 2] };
         // An empty tree, which is all that the follower needs.
         let tree = Change::Put { key: super::key::tree(), value: vec![0; 24] };
@@ -400,42 +418,42 @@ impl IndexRoom for Prepared {
         Ok(index)
     }
 
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
-        MemoryRoom.renew()
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError> {
+        MemoryStorage.recreate()
     }
 }
 
 /// An index on a disk that is temporarily full. After a failed write, it writes nothing until it is
 /// reopened.
 #[derive(Clone, Default)]
-struct Narrow {
-    kept: Arc<MemoryIndex>,
+struct FullDiskIndex {
+    inner: Arc<MemoryIndex>,
     full: Arc<AtomicBool>,
     failed: Arc<AtomicBool>,
 }
 
-impl IndexRoom for Narrow {
+impl IndexStorage for FullDiskIndex {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         self.failed.store(false, Ordering::Relaxed);
         Ok(Box::new(self.clone()))
     }
 
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError> {
         panic!("the index must not be discarded")
     }
 }
 
-impl Index for Narrow {
+impl Index for FullDiskIndex {
     fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
         let full = self.full.load(Ordering::Relaxed);
         if self.failed.fetch_or(full, Ordering::Relaxed) || full {
             return Err(StoreError::Full { file: String::from("the index") }.into());
         }
-        self.kept.apply_batch(changes, mark)
+        self.inner.apply_batch(changes, mark)
     }
 
-    fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
-        self.kept.value(key)
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
+        self.inner.get(key)
     }
 
     fn range(
@@ -444,41 +462,41 @@ impl Index for Narrow {
         after: Option<&[u8]>,
         limit: u64,
     ) -> Result<Vec<Pair>, IndexError> {
-        self.kept.range(prefix, after, limit)
+        self.inner.range(prefix, after, limit)
     }
 
     fn flush(&self) -> Result<(), IndexError> {
-        self.kept.flush()
+        self.inner.flush()
     }
 
     fn mark(&self) -> Result<Mark, IndexError> {
-        self.kept.mark()
+        self.inner.mark()
     }
 }
 
 #[test]
 fn indexing_resumes_after_a_full_disk() {
     let mut world = World::new();
-    let room = Narrow::default();
-    let (history, mut follower) = open(room.clone());
+    let storage = FullDiskIndex::default();
+    let (history, mut follower) = open(storage.clone());
     world.book(100);
     catch_up(&mut follower, &world.reader());
     world.book(100);
-    room.full.store(true, Ordering::Relaxed);
+    storage.full.store(true, Ordering::Relaxed);
     for _ in 0..2 {
         let error = follower.step(&world.reader()).expect_err("the disk is full");
         assert!(error.to_string().contains("no space left"), "{error}");
     }
-    room.full.store(false, Ordering::Relaxed);
+    storage.full.store(false, Ordering::Relaxed);
     let steps = catch_up(&mut follower, &world.reader());
-    assert!(steps.iter().all(|step| !step.renewed), "{steps:?}");
+    assert!(steps.iter().all(|step| !step.rebuilt), "{steps:?}");
     assert_eq!(contents(&history).1.revision, world.journal.end().revision);
 }
 
 #[test]
 fn index_with_a_mismatched_mark_is_rebuilt() {
     let world = World::busy();
-    let (expected, mut first) = open(MemoryRoom);
+    let (expected, mut first) = open(MemoryStorage);
     catch_up(&mut first, &world.reader());
     let end = world.journal.end();
     let revisions: Vec<u64> = world
@@ -491,9 +509,9 @@ fn index_with_a_mismatched_mark_is_rebuilt() {
         Mark { revision: revisions[2] - 1, head: [7; 32] },
         Mark { revision: end.revision, head: [7; 32] },
     ] {
-        let (history, mut follower) = open(Prepared(mark));
+        let (history, mut follower) = open(PreparedStorage(mark));
         let steps = catch_up(&mut follower, &world.reader());
-        assert_eq!(steps.iter().filter(|step| step.renewed).count(), 1, "{mark:?}");
+        assert_eq!(steps.iter().filter(|step| step.rebuilt).count(), 1, "{mark:?}");
         assert_eq!(contents(&history), contents(&expected));
     }
 }
@@ -503,19 +521,20 @@ fn index_is_rebuilt_after_a_reader_finds_corruption() {
     let world = World::busy();
     let first = world.reader().read_from(1).next().expect("there are events");
     let first = first.expect("the journal is readable");
-    let (history, mut follower) = open(Prepared(Mark { revision: first.last, head: first.head }));
+    let (history, mut follower) =
+        open(PreparedStorage(Mark { revision: first.last, head: first.head }));
     let steps = catch_up(&mut follower, &world.reader());
     assert!(
-        steps.iter().all(|step| !step.renewed),
+        steps.iter().all(|step| !step.rebuilt),
         "the follower does not recheck indexed data: {steps:?}"
     );
 
-    let damaged = query(By::Commitment(CommitmentId(9)), 5);
-    assert!(matches!(history.query(&damaged), Err(HistoryError::Unreadable { .. })));
+    let corrupt_query = query(HistorySubject::Commitment(CommitmentId(9)), 5);
+    assert!(matches!(history.query(&corrupt_query), Err(HistoryError::Unreadable { .. })));
     let steps = catch_up(&mut follower, &world.reader());
-    assert!(steps[0].renewed);
-    assert!(steps[1..].iter().all(|step| !step.renewed));
-    let page = history.query(&damaged).expect("the index was rebuilt");
+    assert!(steps[0].rebuilt);
+    assert!(steps[1..].iter().all(|step| !step.rebuilt));
+    let page = history.query(&corrupt_query).expect("the index was rebuilt");
     assert_eq!(page.entries[0].events, world.events_of(CommitmentId(9)));
 }
 
@@ -528,13 +547,13 @@ fn index_ahead_of_a_rewound_journal_waits_for_it() {
     let mark = Mark { revision: heads[4].last, head: heads[4].head };
     let payloads: Vec<_> = heads.iter().map(|b| (b.first, b.last, b.payload.clone())).collect();
     world.journal = journal();
-    let (history, mut follower) = open(Prepared(mark));
-    for (place, (first, last, payload)) in payloads.iter().enumerate() {
+    let (history, mut follower) = open(PreparedStorage(mark));
+    for (position, (first, last, payload)) in payloads.iter().enumerate() {
         world.journal.append(*first, *last, payload).expect("the in-memory write succeeds");
         world.journal.sync().expect("the in-memory sync succeeds");
         let step = follower.step(&world.reader()).expect("the journal is readable");
         let revision = mark.revision.max(*last);
-        assert_eq!((step.revision, step.renewed), (revision, false), "batch {place}");
+        assert_eq!((step.revision, step.rebuilt), (revision, false), "batch {position}");
     }
     assert!(contents(&history).0.contains_key(LEFT_OVER.as_slice()));
 }
@@ -542,32 +561,32 @@ fn index_ahead_of_a_rewound_journal_waits_for_it() {
 #[test]
 fn lost_or_corrupt_index_directory_is_rebuilt() {
     let world = World::busy();
-    let (expected, mut first) = open(MemoryRoom);
+    let (expected, mut first) = open(MemoryStorage);
     catch_up(&mut first, &world.reader());
     let folder = tempfile::tempdir().expect("a temporary directory is created");
-    let room = DirectoryRoom { path: folder.path().join("history") };
+    let storage = DirectoryStorage { path: folder.path().join("history") };
 
-    let (history, mut follower) = open(room.clone());
+    let (history, mut follower) = open(storage.clone());
     catch_up(&mut follower, &world.reader());
     assert_eq!(contents(&history), contents(&expected));
     drop((history, follower));
 
     // An intact index is reused without reindexing.
-    let (history, mut follower) = open(room.clone());
+    let (history, mut follower) = open(storage.clone());
     let steps = catch_up(&mut follower, &world.reader());
     assert_eq!((steps.len(), steps[0].events), (1, 0));
     drop((history, follower));
 
-    std::fs::write(room.path.join("db"), [0x5a; 70_000]).expect("the file can be written");
-    std::fs::write(room.path.join("conf"), "no configuration").expect("the file can be written");
-    let (history, mut follower) = open(room.clone());
+    std::fs::write(storage.path.join("db"), [0x5a; 70_000]).expect("the file can be written");
+    std::fs::write(storage.path.join("conf"), "no configuration").expect("the file can be written");
+    let (history, mut follower) = open(storage.clone());
     let steps = catch_up(&mut follower, &world.reader());
-    assert!(steps[0].renewed, "{steps:?}");
+    assert!(steps[0].rebuilt, "{steps:?}");
     assert_eq!(contents(&history), contents(&expected));
     drop((history, follower));
 
-    std::fs::remove_dir_all(&room.path).expect("the directory exists");
-    let (history, mut follower) = open(room);
+    std::fs::remove_dir_all(&storage.path).expect("the directory exists");
+    let (history, mut follower) = open(storage);
     catch_up(&mut follower, &world.reader());
     assert_eq!(contents(&history), contents(&expected));
 }
@@ -578,7 +597,7 @@ fn undecodable_events_stop_indexing_with_their_revision() {
     let last = world.journal.end().revision;
     world.journal.append(last + 1, last + 2, b"\x08\x02").expect("the in-memory write succeeds");
     world.journal.sync().expect("the in-memory sync succeeds");
-    let (_, mut follower) = open(MemoryRoom);
+    let (_, mut follower) = open(MemoryStorage);
     let mut results = (0..10).map(|_| follower.step(&world.reader()));
     let error = results.find_map(Result::err).expect("the last entry is not readable");
     let expected = format!("the events at revision {} cannot be read: events.format 2", last + 1);

@@ -3,12 +3,12 @@
 //! An index written by an older version has no trails for that period. It stays in use while they
 //! are backfilled.
 
-use super::follower::{placed, value_of};
-use super::stump::Stump;
+use super::follower::{value_of, with_ordinals};
+use super::stump::PrunedPrefix;
 use super::{EventPage, History, HistoryError, HistoryToken, key};
 use crate::codec::decode_events;
 use ledger::model::{AgendaId, Author, FacilityId, Revision, Role, ServiceId};
-use ledger::{Event, Happening, Scheduled};
+use ledger::{Event, EventKind, ScheduleEvent};
 use store::index::{Change, Index};
 use store::journal::JournalReader;
 
@@ -33,26 +33,31 @@ impl Trail {
     /// Returns the trails that an event belongs to.
     pub(super) fn of(event: &Event) -> impl Iterator<Item = Self> {
         let is_routine = matches!(
-            event.happening,
-            Happening::BedsChanged { .. }
-                | Happening::Returned { .. }
-                | Happening::AgendaPublished { .. }
-                | Happening::Scheduled(Scheduled::Rolled { .. })
+            event.kind,
+            EventKind::BedsChanged { .. }
+                | EventKind::Returned { .. }
+                | EventKind::AgendaPublished { .. }
+                | EventKind::Schedule(ScheduleEvent::Rolled { .. })
         );
         let all = [
             event.author.filter(|author| author.role != Role::Citizen).map(Self::Author),
             event.facility.map(Self::Facility),
-            event.office.0.filter(|office| Some(*office) != event.facility).map(Self::Facility),
-            matches!(event.happening, Happening::ConsentRevoked { .. })
-                .then_some(Self::Withdrawals),
+            event
+                .caller_facility
+                .0
+                .filter(|office| Some(*office) != event.facility)
+                .map(Self::Facility),
+            matches!(event.kind, EventKind::ConsentRevoked { .. }).then_some(Self::Withdrawals),
         ];
-        let calendar = match event.happening {
-            Happening::AgendaPublished { agenda, .. }
-            | Happening::SlotsBlocked { agenda, .. }
-            | Happening::Scheduled(Scheduled::SlotsDropped { agenda, .. }) => {
+        let calendar = match event.kind {
+            EventKind::AgendaPublished { agenda, .. }
+            | EventKind::SlotsBlocked { agenda, .. }
+            | EventKind::Schedule(ScheduleEvent::SlotsDropped { agenda, .. }) => {
                 Some(Self::Agenda(agenda))
             }
-            Happening::Scheduled(Scheduled::Put { service, .. }) => Some(Self::Schedule(service)),
+            EventKind::Schedule(ScheduleEvent::Put { service, .. }) => {
+                Some(Self::Schedule(service))
+            }
             _ => None,
         };
         all.into_iter().flatten().filter(move |_| !is_routine).chain(calendar)
@@ -61,7 +66,7 @@ impl Trail {
 
 impl History {
     /// Returns a trail's events up to revision `last`, newest first. `limit` works as in
-    /// [`History::seen`].
+    /// [`History::person_events`].
     ///
     /// # Errors
     /// Same as [`History::query`], and [`HistoryError::Behind`] until trails are backfilled up to
@@ -74,7 +79,7 @@ impl History {
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
         let wanted = self.revision()?.min(last).0;
-        let revision = complete(self.index().as_deref().ok_or(HistoryError::NotReady)?)?;
+        let revision = complete_through(self.index().as_deref().ok_or(HistoryError::NotReady)?)?;
         if revision < wanted {
             return Err(HistoryError::Behind { revision, wanted });
         }
@@ -83,23 +88,23 @@ impl History {
 }
 
 /// Returns the revision up to which an index's trails are complete.
-pub(super) fn complete(index: &dyn Index) -> Result<u64, HistoryError> {
-    let noted = index.value(&key::trailed())?.and_then(|bytes| bytes.try_into().ok());
-    Ok(noted.map_or(0, u64::from_be_bytes).max(Stump::read(index)?.mark.revision))
+pub(super) fn complete_through(index: &dyn Index) -> Result<u64, HistoryError> {
+    let stored = index.get(&key::trails_complete())?.and_then(|bytes| bytes.try_into().ok());
+    Ok(stored.map_or(0, u64::from_be_bytes).max(PrunedPrefix::read(index)?.mark.revision))
 }
 
 /// Returns the change that marks trails as complete up to `revision`.
-pub(super) fn note(revision: u64) -> Change {
-    Change::Put { key: key::trailed(), value: revision.to_be_bytes().to_vec() }
+pub(super) fn mark_complete(revision: u64) -> Change {
+    Change::Put { key: key::trails_complete(), value: revision.to_be_bytes().to_vec() }
 }
 
-/// Backfills the trails of about `most` already indexed events. Returns the amount of work done.
-pub(super) fn fill_in(
+/// Backfills the trails of about `max_events` already indexed events. Returns the amount of work done.
+pub(super) fn backfill(
     index: &dyn Index,
     journal: &JournalReader,
-    most: usize,
+    max_events: usize,
 ) -> Result<usize, HistoryError> {
-    let (mark, mut through) = (index.mark()?, complete(index)?);
+    let (mark, mut through) = (index.mark()?, complete_through(index)?);
     if through >= mark.revision.min(journal.end().revision) {
         return Ok(0);
     }
@@ -108,16 +113,16 @@ pub(super) fn fill_in(
         let batch = batch?;
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: batch.first, source })?;
-        for (event, place) in placed(&events) {
-            let keys = Trail::of(event).map(|trail| key::trail(trail, event.revision, place));
+        for (event, ordinal) in with_ordinals(&events) {
+            let keys = Trail::of(event).map(|trail| key::trail(trail, event.revision, ordinal));
             changes.extend(keys.map(|key| Change::Put { key, value: value_of(event) }));
         }
         (through, count) = (batch.last, count + events.len() + 1);
-        if through >= mark.revision || count >= most {
+        if through >= mark.revision || count >= max_events {
             break;
         }
     }
-    changes.push(note(through));
+    changes.push(mark_complete(through));
     index.apply_batch(&changes, mark)?;
     Ok(count)
 }

@@ -5,27 +5,27 @@ pub(crate) mod leaves;
 
 use crate::codec;
 use crate::limits::JOURNAL_BATCH_BYTES;
-use crate::runtime::background::{Announcements, Worker};
+use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
 use ledger::{Event, Ledger};
 use std::sync::Arc;
 use store::StoreError;
-use store::journal::{Beginning, Head, Journal, chain};
+use store::journal::{Head, Journal, JournalStart, chain};
 use tokio::sync::oneshot;
 
 /// A request to the journal writer.
-pub(crate) enum Order {
+pub(crate) enum Request {
     /// Append the events of an entry.
     Append(Page),
     /// Sync, and respond with the journal's end.
     Sync(oneshot::Sender<Result<(u64, Head), String>>),
     /// Sync without responding.
-    Tidy,
+    BackgroundSync,
     /// Prune the oldest segments through this revision, and store the note that summarises them.
     Remove(u64, Vec<u8>),
     /// Discard the journal and restart it at another node's start.
-    BeginAnew(Beginning),
+    Reset(JournalStart),
 }
 
 /// The events of one entry, or part of them if there are very many.
@@ -43,7 +43,7 @@ impl Page {
     /// Splits an entry's events into pages of at most `bytes_max` bytes; usually there is one.
     /// Splits fall between revisions and are the same on every node. The events of one revision
     /// always stay together.
-    pub fn parted(
+    pub fn split(
         first: u64,
         last: u64,
         mut events: Vec<Event>,
@@ -56,26 +56,29 @@ impl Page {
         }
         let next = middle.clamp(first + 1, last);
         let later = events.split_off(events.partition_point(|event| event.revision.0 < next));
-        let mut pages = Self::parted(first, next - 1, events, bytes_max);
-        pages.extend(Self::parted(next, last, later, bytes_max));
+        let mut pages = Self::split(first, next - 1, events, bytes_max);
+        pages.extend(Self::split(next, last, later, bytes_max));
         pages
     }
 }
 
 /// Splits the events of the entry just applied, which had `commands` commands, into pages, and
 /// extends the ledger's hash chain with them.
-pub(crate) fn chained(
+pub(crate) fn chain_events(
     ledger: &mut Ledger,
     commands: usize,
     events: Vec<Event>,
 ) -> Vec<(Page, Vec<Event>)> {
     let last = ledger.revision().0;
     let first = last + 1 - commands as u64;
-    let pages = Page::parted(first, last, events, JOURNAL_BATCH_BYTES);
+    let pages = Page::split(first, last, events, JOURNAL_BATCH_BYTES);
     for (page, events) in &pages {
         let before = ledger.journal();
         let head = chain(&before.head, page.first, page.last, &page.payload);
-        ledger.seal(ledger::Journal { events: before.events + events.len() as u64, head });
+        ledger.set_journal_head(ledger::Journal {
+            events: before.events + events.len() as u64,
+            head,
+        });
     }
     pages
 }
@@ -117,30 +120,30 @@ impl JournalWriter {
         }
     }
 
-    fn carry_out(
+    fn handle(
         &mut self,
-        order: Order,
-        announcements: &mut Announcements,
+        request: Request,
+        completions: &mut Completions,
     ) -> Result<(), StoreError> {
-        match order {
-            Order::Append(page) => self.append(&page)?,
-            Order::Tidy => self.journal.sync()?,
-            Order::Remove(through, note) => self.remove(through, note)?,
-            Order::BeginAnew(beginning) => {
+        match request {
+            Request::Append(page) => self.append(&page)?,
+            Request::BackgroundSync => self.journal.sync()?,
+            Request::Remove(through, note) => self.remove(through, note)?,
+            Request::Reset(beginning) => {
                 tracing::info!(
                     revision = beginning.base.revision,
                     "journal: resetting to the start of the leader's journal"
                 );
-                self.journal.begin_anew(beginning)?;
+                self.journal.reset_to(beginning)?;
             }
-            Order::Sync(done) => {
+            Request::Sync(done) => {
                 let synced = self.journal.sync();
                 let end = self.journal.end();
                 let result = match &synced {
                     Ok(()) => Ok((end.revision, end.head)),
                     Err(error) => Err(error.to_string()),
                 };
-                announcements.push(move || drop(done.send(result)));
+                completions.push(move || drop(done.send(result)));
                 synced?;
             }
         }
@@ -149,17 +152,17 @@ impl JournalWriter {
 }
 
 impl Worker for JournalWriter {
-    type Order = Order;
+    type Request = Request;
 
-    fn work(&mut self, orders: Vec<Order>, announcements: &mut Announcements) {
-        for order in orders {
+    fn work(&mut self, requests: Vec<Request>, completions: &mut Completions) {
+        for request in requests {
             if let Some(reason) = self.failed.clone() {
-                if let Order::Sync(done) = order {
-                    announcements.push(move || drop(done.send(Err(reason))));
+                if let Request::Sync(done) = request {
+                    completions.push(move || drop(done.send(Err(reason))));
                 }
                 continue;
             }
-            if let Err(error) = self.carry_out(order, announcements) {
+            if let Err(error) = self.handle(request, completions) {
                 let reason = error.to_string();
                 tracing::error!(%reason, "journal: write failed");
                 self.failed = Some(reason.clone());
@@ -172,8 +175,8 @@ impl Worker for JournalWriter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::Happening;
-    use ledger::model::{Added, CommitmentId, Moment, Revision};
+    use ledger::EventKind;
+    use ledger::model::{CommitmentId, Moment, Revision, Since};
 
     #[test]
     fn large_entry_is_split_between_revisions() {
@@ -182,18 +185,18 @@ mod tests {
             moment: Moment::from_seconds(1),
             facility: None,
             author: None,
-            office: Added(None),
+            caller_facility: Since(None),
             policy: None,
-            happening: Happening::Overdue { commitment: CommitmentId(at) },
+            kind: EventKind::Overdue { commitment: CommitmentId(at) },
         };
         // Some revisions have no events, and one has very many.
         let at = [(5, 1), (5, 2), (7, 3), (8, 90), (9, 4), (12, 5)];
         let events = at.iter().flat_map(|(revision, many)| (0..*many).map(|at| (*revision, at)));
         let events: Vec<Event> = events.map(event).collect();
-        let whole = Page::parted(5, 13, events.clone(), usize::MAX);
+        let whole = Page::split(5, 13, events.clone(), usize::MAX);
         assert_eq!(whole.len(), 1);
-        let most = whole[0].0.payload.len() / 4;
-        let pages = Page::parted(5, 13, events.clone(), most);
+        let bytes_max = whole[0].0.payload.len() / 4;
+        let pages = Page::split(5, 13, events.clone(), bytes_max);
         assert!(pages.len() > 2);
         let mut next = 5;
         for (page, events) in &pages {
@@ -201,7 +204,7 @@ mod tests {
             next = page.last + 1;
             let within = |event: &Event| (page.first..=page.last).contains(&event.revision.0);
             assert!(events.iter().all(within));
-            assert!(page.payload.len() <= most || page.first == page.last, "{page:?}");
+            assert!(page.payload.len() <= bytes_max || page.first == page.last, "{page:?}");
             assert_eq!(codec::decode_events(&page.payload).as_ref(), Ok(events));
         }
         assert_eq!(next, 14);

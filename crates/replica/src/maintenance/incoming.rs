@@ -14,20 +14,20 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use store::StoreError;
 use store::checkpoint::Hash;
-use store::journal::{Beginning, JournalEnd, JournalReader};
+use store::journal::{JournalEnd, JournalReader, JournalStart};
 use store::limits::NOTE_BYTES_MAX;
 use tokio::sync::{mpsc, oneshot};
 
 /// The maximum number of missing hashes per response.
 const HASHES_MAX: usize = 4_096;
 /// The timeout for fetching one page of the journal.
-const STEP: Duration = Duration::from_secs(5);
+const PAGE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The receiver of a checkpoint from the leader.
 #[derive(Clone)]
-pub(crate) struct Incoming {
-    checkpoint_worker: mpsc::Sender<checkpoint_worker::Order>,
-    journal: mpsc::Sender<journal::Order>,
+pub(crate) struct CheckpointReceiver {
+    checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
+    journal: mpsc::Sender<journal::Request>,
     reader: JournalReader,
     peers: Peers,
     state: Arc<Mutex<State>>,
@@ -36,7 +36,7 @@ pub(crate) struct Incoming {
 #[derive(Default)]
 enum State {
     #[default]
-    Nothing,
+    Idle,
     /// The ledger of this manifest is being restored, and its journal fetched.
     Preparing(Bytes),
     /// The checkpoint is ready to install.
@@ -47,7 +47,7 @@ enum State {
 
 /// A request for a page of the journal.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AskJournalWord {
+pub(crate) struct JournalRequestMessage {
     /// The revision after which the page starts.
     #[prost(uint64, tag = "1")]
     pub after: u64,
@@ -55,17 +55,17 @@ pub(crate) struct AskJournalWord {
 
 /// A page of journal batches, in order.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct JournalWord {
+pub(crate) struct JournalMessage {
     #[prost(message, repeated, tag = "1")]
-    pub batches: Vec<BatchWord>,
+    pub batches: Vec<BatchMessage>,
     /// The journal's start, if it is after the requested revision.
     #[prost(message, optional, tag = "2")]
-    pub beginning: Option<BeginningWord>,
+    pub beginning: Option<JournalStartMessage>,
 }
 
 /// The start of a journal.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct BeginningWord {
+pub(crate) struct JournalStartMessage {
     /// The number of its first segment.
     #[prost(uint64, tag = "1")]
     pub segment: u64,
@@ -77,36 +77,36 @@ pub(crate) struct BeginningWord {
     pub head: Bytes,
     /// SHA-256 of the segment before the first one.
     #[prost(bytes = "bytes", tag = "4")]
-    pub former_digest: Bytes,
+    pub previous_digest: Bytes,
     /// The summary of the pruned batches.
     #[prost(bytes = "bytes", tag = "5")]
     pub note: Bytes,
 }
 
-impl BeginningWord {
-    fn of(beginning: &Beginning) -> Self {
+impl JournalStartMessage {
+    fn of(beginning: &JournalStart) -> Self {
         Self {
             segment: beginning.segment,
             revision: beginning.base.revision,
             head: Bytes::copy_from_slice(&beginning.base.head),
-            former_digest: Bytes::copy_from_slice(&beginning.former_digest),
+            previous_digest: Bytes::copy_from_slice(&beginning.previous_digest),
             note: Bytes::copy_from_slice(&beginning.note),
         }
     }
 
-    fn read(&self) -> Option<Beginning> {
+    fn read(&self) -> Option<JournalStart> {
         let head = <[u8; 32]>::try_from(&self.head[..]).ok()?;
-        let former_digest = <[u8; 32]>::try_from(&self.former_digest[..]).ok()?;
+        let previous_digest = <[u8; 32]>::try_from(&self.previous_digest[..]).ok()?;
         let base = JournalEnd { revision: self.revision, head };
-        let sound = self.segment > 0 && self.note.len() <= NOTE_BYTES_MAX;
+        let valid = self.segment > 0 && self.note.len() <= NOTE_BYTES_MAX;
         let note = self.note.to_vec();
-        sound.then_some(Beginning { segment: self.segment, base, former_digest, note })
+        valid.then_some(JournalStart { segment: self.segment, base, previous_digest, note })
     }
 }
 
 /// The events of one entry.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct BatchWord {
+pub(crate) struct BatchMessage {
     #[prost(uint64, tag = "1")]
     pub first: u64,
     #[prost(uint64, tag = "2")]
@@ -115,10 +115,10 @@ pub(crate) struct BatchWord {
     pub payload: Bytes,
 }
 
-impl Incoming {
+impl CheckpointReceiver {
     pub fn new(
-        checkpoint_worker: mpsc::Sender<checkpoint_worker::Order>,
-        journal: mpsc::Sender<journal::Order>,
+        checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
+        journal: mpsc::Sender<journal::Request>,
         reader: JournalReader,
         peers: Peers,
     ) -> Self {
@@ -130,11 +130,11 @@ impl Incoming {
     /// # Errors
     /// The reason why the checkpoint cannot be accepted.
     pub async fn offer(&self, manifest: Bytes) -> Result<Vec<Hash>, String> {
-        if self.is_known(&manifest) {
+        if self.is_in_progress(&manifest) {
             return Ok(Vec::new());
         }
         let mut missing =
-            self.ask(|reply| checkpoint_worker::Order::Begin(manifest, reply)).await?;
+            self.call_worker(|reply| checkpoint_worker::Request::Begin(manifest, reply)).await?;
         missing.truncate(HASHES_MAX);
         Ok(missing)
     }
@@ -144,7 +144,7 @@ impl Incoming {
     /// # Errors
     /// Fails if it is not one of the missing chunks.
     pub async fn accept(&self, hash: Hash, bytes: Bytes) -> Result<(), String> {
-        self.ask(|reply| checkpoint_worker::Order::Accept(hash, bytes, reply)).await
+        self.call_worker(|reply| checkpoint_worker::Request::Accept(hash, bytes, reply)).await
     }
 
     /// Returns the checkpoint's ledger if it is ready. Otherwise starts preparing it, unless that
@@ -157,23 +157,23 @@ impl Incoming {
         match std::mem::take(&mut *state) {
             State::Ready(ready, ledger) if ready == manifest => return Ok(Some(ledger)),
             State::Failed(failed, reason) if failed == manifest => return Err(reason),
-            State::Preparing(known) if known == manifest => *state = State::Preparing(known),
+            State::Preparing(current) if current == manifest => *state = State::Preparing(current),
             _ => {
                 *state = State::Preparing(manifest.clone());
-                let (incoming, manifest, from) = (self.clone(), manifest.clone(), from.clone());
+                let (receiver, manifest, from) = (self.clone(), manifest.clone(), from.clone());
                 self.peers.tasks.spawn("checkpoint-install", async move {
-                    incoming.prepare(manifest, &from).await
+                    receiver.prepare(manifest, &from).await
                 });
             }
         }
         Ok(None)
     }
 
-    fn is_known(&self, manifest: &Bytes) -> bool {
+    fn is_in_progress(&self, manifest: &Bytes) -> bool {
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match &*state {
-            State::Nothing | State::Failed(..) => false,
-            State::Preparing(known) | State::Ready(known, _) => known == manifest,
+            State::Idle | State::Failed(..) => false,
+            State::Preparing(current) | State::Ready(current, _) => current == manifest,
         }
     }
 
@@ -181,7 +181,7 @@ impl Incoming {
         let prepared = self.fetch(manifest.clone(), from).await;
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         // Another leader's checkpoint may have replaced this one meanwhile.
-        if !matches!(&*state, State::Preparing(known) if *known == manifest) {
+        if !matches!(&*state, State::Preparing(current) if *current == manifest) {
             return;
         }
         *state = match prepared {
@@ -196,7 +196,8 @@ impl Incoming {
     /// Restores the ledger, then fetches the journal up to it, because a node that may vote must
     /// have the whole journal.
     async fn fetch(&self, manifest: Bytes, from: &Member) -> Result<Box<Ledger>, String> {
-        let ledger = self.ask(|reply| checkpoint_worker::Order::Restore(manifest, reply)).await?;
+        let ledger =
+            self.call_worker(|reply| checkpoint_worker::Request::Restore(manifest, reply)).await?;
         let wanted = ledger.revision().0;
         loop {
             let (end, head) = self.sync_journal().await?;
@@ -213,18 +214,19 @@ impl Incoming {
     /// Fetches the journal after a revision. If the leader has pruned that part, this journal is
     /// reset to the leader's start. The chain from there must still lead to the checkpoint.
     async fn fetch_page(&self, after: u64, wanted: u64, from: &Member) -> Result<(), String> {
-        let ask = AskJournalWord { after };
-        let page: Result<JournalWord, _> =
-            self.peers.call(from, PeerCall::Journal, &ask, STEP).await;
+        let request = JournalRequestMessage { after };
+        let page: Result<JournalMessage, _> =
+            self.peers.call(from, PeerCall::Journal, &request, PAGE_TIMEOUT).await;
         let page = page.map_err(|error| error.to_string())?;
         let mut after = after;
         if let Some(beginning) = &page.beginning {
-            let sound =
-                beginning.read().filter(|one| (after + 1..=wanted).contains(&one.base.revision));
+            let valid = beginning
+                .read()
+                .filter(|start| (after + 1..=wanted).contains(&start.base.revision));
             let beginning =
-                sound.ok_or("the start of the leader's journal is invalid for this checkpoint")?;
+                valid.ok_or("the start of the leader's journal is invalid for this checkpoint")?;
             after = beginning.base.revision;
-            let sent = self.journal.send(journal::Order::BeginAnew(beginning)).await;
+            let sent = self.journal.send(journal::Request::Reset(beginning)).await;
             sent.map_err(|error| error.to_string())?;
             if after == wanted {
                 return Ok(());
@@ -240,7 +242,7 @@ impl Incoming {
             }
             end = batch.last;
             let page = Page { first: batch.first, last: batch.last, payload: batch.payload };
-            let sent = self.journal.send(journal::Order::Append(page)).await;
+            let sent = self.journal.send(journal::Request::Append(page)).await;
             sent.map_err(|error| error.to_string())?;
         }
         Ok(())
@@ -250,7 +252,7 @@ impl Incoming {
     ///
     /// # Errors
     /// Fails if the journal cannot be read.
-    pub fn page(&self, after: u64) -> Result<JournalWord, StoreError> {
+    pub fn page(&self, after: u64) -> Result<JournalMessage, StoreError> {
         let mut batches = Vec::new();
         let mut bytes = 0;
         let beginning = self.reader.beginning();
@@ -263,28 +265,28 @@ impl Incoming {
             }
             bytes += batch.payload.len();
             let (first, last) = (batch.first, batch.last);
-            batches.push(BatchWord { first, last, payload: Bytes::from_owner(batch.payload) });
+            batches.push(BatchMessage { first, last, payload: Bytes::from_owner(batch.payload) });
             if bytes >= JOURNAL_PAGE_BYTES {
                 break;
             }
         }
-        let beginning = beginning.map(|beginning| BeginningWord::of(&beginning));
-        Ok(JournalWord { batches, beginning })
+        let beginning = beginning.map(|beginning| JournalStartMessage::of(&beginning));
+        Ok(JournalMessage { batches, beginning })
     }
 
     async fn sync_journal(&self) -> Result<(u64, store::journal::Head), String> {
-        let (done, answer) = oneshot::channel();
-        let sent = self.journal.send(journal::Order::Sync(done)).await;
+        let (done, response) = oneshot::channel();
+        let sent = self.journal.send(journal::Request::Sync(done)).await;
         sent.map_err(|error| error.to_string())?;
-        answer.await.map_err(|error| error.to_string())?
+        response.await.map_err(|error| error.to_string())?
     }
 
-    async fn ask<T>(
+    async fn call_worker<T>(
         &self,
-        order: impl FnOnce(checkpoint_worker::Reply<T>) -> checkpoint_worker::Order,
+        request: impl FnOnce(checkpoint_worker::Reply<T>) -> checkpoint_worker::Request,
     ) -> Result<T, String> {
-        let (reply, answer) = oneshot::channel();
-        self.checkpoint_worker.send(order(reply)).await.map_err(|error| error.to_string())?;
-        answer.await.map_err(|error| error.to_string())?.map_err(|error| error.to_string())
+        let (reply, response) = oneshot::channel();
+        self.checkpoint_worker.send(request(reply)).await.map_err(|error| error.to_string())?;
+        response.await.map_err(|error| error.to_string())?.map_err(|error| error.to_string())
     }
 }

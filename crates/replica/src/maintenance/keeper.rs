@@ -6,7 +6,7 @@ use crate::gate::Gate;
 use crate::journal;
 use crate::limits::{FREE_BYTES_INTERVAL, JOURNAL_SYNC_INTERVAL};
 use crate::raft::config::{Metrics, Raft};
-use crate::raft::machine::Growth;
+use crate::raft::machine::LogGrowth;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;
 use crate::runtime::fatal::Fatal;
@@ -18,17 +18,17 @@ use store::disk::Disk;
 use tokio::sync::{mpsc, watch};
 
 /// The housekeeping tasks of a node.
-pub(crate) struct Keeper {
+pub(crate) struct Housekeeper {
     pub core: Core,
-    pub growth: Arc<Growth>,
+    pub growth: Arc<LogGrowth>,
     pub policy: CheckpointPolicy,
-    pub journal: mpsc::Sender<journal::Order>,
+    pub journal: mpsc::Sender<journal::Request>,
     pub disk: Arc<dyn Disk>,
     pub free_bytes_min: u64,
     pub stopping: watch::Receiver<bool>,
 }
 
-impl Keeper {
+impl Housekeeper {
     /// Starts all housekeeping tasks.
     pub fn start(self) {
         let Self { core, growth, policy, journal, disk, free_bytes_min, stopping } = self;
@@ -38,9 +38,10 @@ impl Keeper {
         let sync = async move { sync_journal(&journal).await };
         tasks.spawn("journal-sync", until_stop(stopping.clone(), sync));
         let failures = tasks.failures().clone();
-        let space = async move { look_at_space(&*disk, &gate, free_bytes_min, &failures).await };
+        let space =
+            async move { monitor_disk_space(&*disk, &gate, free_bytes_min, &failures).await };
         tasks.spawn(DISK_SPACE, until_stop(stopping.clone(), space));
-        tasks.spawn("consensus-monitor", guard(core.metrics, stopping, core.fatal));
+        tasks.spawn("consensus-monitor", monitor_raft(core.metrics, stopping, core.fatal));
     }
 }
 
@@ -55,13 +56,13 @@ async fn until_stop(mut stopping: watch::Receiver<bool>, task: impl Future<Outpu
     }
 }
 
-async fn take_checkpoints(raft: &Raft, growth: &Growth, policy: CheckpointPolicy) {
+async fn take_checkpoints(raft: &Raft, growth: &LogGrowth, policy: CheckpointPolicy) {
     let mut earliest = Instant::now();
     loop {
         growth.changed.notified().await;
-        let much = growth.bytes.load(Ordering::Relaxed) >= policy.log_bytes
+        let is_due = growth.bytes.load(Ordering::Relaxed) >= policy.log_bytes
             || growth.entries.load(Ordering::Relaxed) >= policy.log_entries;
-        if !much {
+        if !is_due {
             continue;
         }
         tokio::time::sleep_until(earliest).await;
@@ -73,15 +74,20 @@ async fn take_checkpoints(raft: &Raft, growth: &Growth, policy: CheckpointPolicy
     }
 }
 
-async fn sync_journal(journal: &mpsc::Sender<journal::Order>) {
+async fn sync_journal(journal: &mpsc::Sender<journal::Request>) {
     loop {
         tokio::time::sleep(JOURNAL_SYNC_INTERVAL).await;
         // If the queue is full, sync next time. If it is closed, other senders report that.
-        drop(journal.try_send(journal::Order::Tidy));
+        drop(journal.try_send(journal::Request::BackgroundSync));
     }
 }
 
-async fn look_at_space(disk: &dyn Disk, gate: &Gate, free_bytes_min: u64, failures: &TaskFailures) {
+async fn monitor_disk_space(
+    disk: &dyn Disk,
+    gate: &Gate,
+    free_bytes_min: u64,
+    failures: &TaskFailures,
+) {
     loop {
         match disk.free_bytes() {
             Ok(free) => gate.set_space(free, free_bytes_min),
@@ -92,7 +98,7 @@ async fn look_at_space(disk: &dyn Disk, gate: &Gate, free_bytes_min: u64, failur
 }
 
 /// Guard G4: if raft stops on its own, the node must stop too.
-async fn guard(
+async fn monitor_raft(
     mut metrics: watch::Receiver<Metrics>,
     stopping: watch::Receiver<bool>,
     fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
@@ -108,6 +114,6 @@ async fn guard(
     drop(failed);
     if !*stopping.borrow() {
         tracing::error!(%reason, "raft stopped unexpectedly");
-        fatal(Fatal::Agreement { reason });
+        fatal(Fatal::Raft { reason });
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::checkpoint;
 use crate::raft::checkpoint_worker;
-use crate::raft::snapshot::AboutWord;
+use crate::raft::snapshot::CheckpointMetaMessage;
 use ledger::model::Revision;
 use ledger::{Digest, View};
 use store::StoreError;
@@ -11,14 +11,14 @@ use store::journal::JournalReader;
 
 /// Readers of this node's long-lived data on disk.
 #[derive(Clone)]
-pub(crate) struct Kept {
+pub(crate) struct StoreReaders {
     pub checkpoints: CheckpointReader,
     pub journal: JournalReader,
 }
 
 /// The result of an integrity check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Soundness {
+pub struct IntegrityReport {
     /// The revision of the state in memory.
     pub revision: Revision,
     /// The state's incrementally maintained digest.
@@ -31,56 +31,60 @@ pub struct Soundness {
     pub journal_revision: Revision,
     /// The corruption found on disk and its location, if any. A node with corruption must be
     /// replaced.
-    pub damage: Option<String>,
+    pub corruption: Option<String>,
 }
 
-impl Soundness {
+impl IntegrityReport {
     /// Checks the newest checkpoint of a backup: reads every byte, and restores the state from it.
     /// Returns `None` if there is no checkpoint.
     #[must_use]
     pub fn of_checkpoints(reader: &CheckpointReader) -> Option<Self> {
         let newest = reader.latest()?;
-        let mut found = Self::default();
-        let read = found.read_apart(reader, &newest);
-        found.damage = read.err();
-        Some(found)
+        let mut report = Self::default();
+        let read = report.check_backup(reader, &newest);
+        report.corruption = read.err();
+        Some(report)
     }
 
-    fn read_apart(&mut self, reader: &CheckpointReader, newest: &Checkpoint) -> Result<(), String> {
-        let about = AboutWord::of(newest)?;
-        let numbers = checkpoint::meta(&about.ledger).map_err(|error| error.to_string())?;
-        (self.revision, self.digest) = (numbers.revision, numbers.digest);
-        self.checkpoint_bytes = reader.verify().map_err(|error| error.finding())?;
-        let ledger = checkpoint_worker::restore(reader, &about, &newest.chunks);
+    fn check_backup(
+        &mut self,
+        reader: &CheckpointReader,
+        newest: &Checkpoint,
+    ) -> Result<(), String> {
+        let metadata = CheckpointMetaMessage::of(newest)?;
+        let ledger_meta = checkpoint::meta(&metadata.ledger).map_err(|error| error.to_string())?;
+        (self.revision, self.digest) = (ledger_meta.revision, ledger_meta.digest);
+        self.checkpoint_bytes = reader.verify().map_err(|error| error.describe())?;
+        let ledger = checkpoint_worker::restore(reader, &metadata, &newest.chunks);
         self.recomputed = ledger.map_err(|error| error.to_string())?.recomputed_digest();
         Ok(())
     }
 
     /// Returns whether the check found no problem.
     #[must_use]
-    pub fn is_sound(&self) -> bool {
-        self.digest == self.recomputed && self.damage.is_none()
+    pub fn is_intact(&self) -> bool {
+        self.digest == self.recomputed && self.corruption.is_none()
     }
 }
 
-impl Kept {
+impl StoreReaders {
     /// Checks every record in memory, and every byte of the checkpoints and the journal. Blocks
     /// while it reads the disk.
-    pub fn look(&self, view: &View) -> Soundness {
-        let mut found = Soundness {
+    pub fn check(&self, view: &View) -> IntegrityReport {
+        let mut report = IntegrityReport {
             revision: view.revision(),
             digest: view.digest(),
             recomputed: view.recomputed_digest(),
-            ..Soundness::default()
+            ..IntegrityReport::default()
         };
-        let read = self.read(&mut found);
-        found.damage = read.err().map(|error| error.to_string());
-        found
+        let read = self.read(&mut report);
+        report.corruption = read.err().map(|error| error.to_string());
+        report
     }
 
-    fn read(&self, found: &mut Soundness) -> Result<(), StoreError> {
-        found.checkpoint_bytes = self.checkpoints.verify()?;
-        found.journal_revision = Revision(self.journal.verify()?.revision);
+    fn read(&self, report: &mut IntegrityReport) -> Result<(), StoreError> {
+        report.checkpoint_bytes = self.checkpoints.verify()?;
+        report.journal_revision = Revision(self.journal.verify()?.revision);
         Ok(())
     }
 }
@@ -88,7 +92,7 @@ impl Kept {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fixture::Nation;
+    use crate::fixture::SyntheticCountry;
     use prost::Message;
     use std::sync::Arc;
     use store::checkpoint::Checkpoints;
@@ -99,23 +103,29 @@ mod tests {
     #[test]
     fn backup_check_restores_state_and_detects_corruption() {
         let disk = MemoryDisk::new(1);
-        let mut copy = Checkpoints::open(Arc::new(disk.clone()), "copy").unwrap();
-        assert_eq!(Soundness::of_checkpoints(&copy.reader()), None);
-        let nation = Nation::new(3);
-        let mut writer = copy.write().unwrap();
+        let mut backup = Checkpoints::open(Arc::new(disk.clone()), "copy").unwrap();
+        assert_eq!(IntegrityReport::of_checkpoints(&backup.reader()), None);
+        let country = SyntheticCountry::new(3);
+        let mut writer = backup.write().unwrap();
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
-        let numbers = checkpoint::write(&nation.ledger, add).unwrap();
-        let about = AboutWord { ledger: numbers.into(), ..AboutWord::default() };
-        writer.finish(&about.encode_to_vec()).unwrap();
-        let look = || Soundness::of_checkpoints(&copy.reader()).unwrap();
-        assert!(look().is_sound(), "{:?}", look());
-        let (revision, digest) = (nation.ledger.revision(), nation.ledger.digest());
-        assert_eq!((look().revision, look().recomputed), (revision, digest));
+        let ledger_meta = checkpoint::write(&country.ledger, add).unwrap();
+        let metadata = CheckpointMetaMessage {
+            ledger: ledger_meta.into(),
+            ..CheckpointMetaMessage::default()
+        };
+        writer.finish(&metadata.encode_to_vec()).unwrap();
+        let check = || IntegrityReport::of_checkpoints(&backup.reader()).unwrap();
+        assert!(check().is_intact(), "{:?}", check());
+        let (revision, digest) = (country.ledger.revision(), country.ledger.digest());
+        assert_eq!((check().revision, check().recomputed), (revision, digest));
         let pack = "copy/00000001.pack";
         disk.corrupt(pack, disk.size(pack).unwrap() / 2, 4).unwrap();
-        let damage = look().damage.unwrap_or_default();
-        assert!(damage.contains(pack), "{damage}");
-        assert!(!damage.contains("node"), "a backup's error must not mention a node: {damage}");
+        let corruption = check().corruption.unwrap_or_default();
+        assert!(corruption.contains(pack), "{corruption}");
+        assert!(
+            !corruption.contains("node"),
+            "a backup's error must not mention a node: {corruption}"
+        );
     }
 
     /// A flipped bit is detected in either store, and its file is named.
@@ -131,13 +141,17 @@ mod tests {
             let mut journal = Journal::open(shared, "journal", &JournalOptions::default()).unwrap();
             journal.append(1, 3, &[8; 500]).unwrap();
             journal.sync().unwrap();
-            let kept = Kept { checkpoints: checkpoints.reader(), journal: journal.reader() };
-            let found = kept.look(&View::new(1));
-            assert!(found.is_sound(), "{found:?}");
-            assert_eq!((found.checkpoint_bytes, found.journal_revision), (500, Revision(3)));
+            let readers =
+                StoreReaders { checkpoints: checkpoints.reader(), journal: journal.reader() };
+            let report = readers.check(&View::new(1));
+            assert!(report.is_intact(), "{report:?}");
+            assert_eq!((report.checkpoint_bytes, report.journal_revision), (500, Revision(3)));
             disk.corrupt(file, disk.size(file).unwrap() / 2, 4).unwrap();
-            let found = kept.look(&View::new(1));
-            assert!(found.damage.as_ref().is_some_and(|damage| damage.contains(file)), "{found:?}");
+            let report = readers.check(&View::new(1));
+            assert!(
+                report.corruption.as_ref().is_some_and(|corruption| corruption.contains(file)),
+                "{report:?}"
+            );
         }
     }
 }

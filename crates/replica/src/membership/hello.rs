@@ -2,8 +2,8 @@
 
 use crate::core::Core;
 use crate::error::MembershipError;
-use crate::member::{Member, NodeId, Pact, Residence};
-use crate::raft::words::{store_bytes, store_number};
+use crate::member::{ClusterIdentity, Member, NodeId, Residency};
+use crate::raft::words::{decode_store_id, encode_store_id};
 use crate::runtime::parts::PeerCall;
 use crate::settings::Settings;
 use bytes::Bytes;
@@ -14,11 +14,11 @@ use std::time::Duration;
 
 /// A request for a node's identity.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AskHelloWord {}
+pub(crate) struct HandshakeRequestMessage {}
 
 /// A node's identity, as sent in a handshake.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct HelloWord {
+pub(crate) struct HandshakeMessage {
     #[prost(uint64, tag = "1")]
     pub node: u64,
     /// The cluster ID, 16 bytes.
@@ -29,7 +29,7 @@ pub(crate) struct HelloWord {
     pub fingerprint: Bytes,
     /// Whether the node has ever voted or holds any entry.
     #[prost(bool, tag = "4")]
-    pub begun: bool,
+    pub initialised: bool,
     /// The node's store ID, 16 bytes. It changes if the data is lost.
     #[prost(bytes = "bytes", tag = "5")]
     pub store: Bytes,
@@ -45,19 +45,20 @@ pub(crate) struct HelloWord {
 }
 
 /// The timeout of a handshake.
-const WAIT: Duration = Duration::from_secs(2);
+const TIMEOUT: Duration = Duration::from_secs(2);
 
-impl HelloWord {
+impl HandshakeMessage {
     /// Builds the handshake of a node with these settings.
-    pub fn new(settings: &Settings, begun: bool) -> Self {
-        let Settings { node, pact, store, residence, level, identity_keys, .. } = settings;
+    pub fn new(settings: &Settings, initialised: bool) -> Self {
+        let Settings { node, cluster_identity, store, residency, level, identity_keys, .. } =
+            settings;
         Self {
             node: node.0,
-            cluster: Bytes::copy_from_slice(&pact.cluster.to_be_bytes()),
-            fingerprint: Bytes::copy_from_slice(&pact.fingerprint),
-            begun,
-            store: store_bytes(*store),
-            jurisdiction: residence.here.to_string(),
+            cluster: Bytes::copy_from_slice(&cluster_identity.cluster.to_be_bytes()),
+            fingerprint: Bytes::copy_from_slice(&cluster_identity.fingerprint),
+            initialised,
+            store: encode_store_id(*store),
+            jurisdiction: residency.local.to_string(),
             level: level.0.into(),
             identity_keys: identity_keys.clone(),
         }
@@ -65,12 +66,12 @@ impl HelloWord {
 
     /// Returns the highest feature level that the node supports.
     pub fn level(&self) -> FeatureLevel {
-        heard(self.level)
+        reported_level(self.level)
     }
 
     /// Returns the node's store ID.
     pub fn store(&self) -> u128 {
-        store_number(&self.store)
+        decode_store_id(&self.store)
     }
 
     /// Checks that the node is the expected member, with this cluster's ID, configuration and
@@ -78,16 +79,16 @@ impl HelloWord {
     fn check(
         &self,
         member: &Member,
-        pact: &Pact,
-        residence: &Residence,
-        in_force: FeatureLevel,
+        cluster_identity: &ClusterIdentity,
+        residence: &Residency,
+        current_level: FeatureLevel,
         identity_keys: &BTreeMap<u32, u64>,
     ) -> Result<(), MembershipError> {
         let id = member.id;
-        if self.cluster[..] != pact.cluster.to_be_bytes() {
+        if self.cluster[..] != cluster_identity.cluster.to_be_bytes() {
             return Err(MembershipError::OtherCluster { id });
         }
-        if self.fingerprint[..] != pact.fingerprint {
+        if self.fingerprint[..] != cluster_identity.fingerprint {
             return Err(MembershipError::OtherFingerprint { id });
         }
         if self.node != id.0 {
@@ -98,11 +99,11 @@ impl HelloWord {
             let (found, allowed) = (self.jurisdiction.clone(), residence.allowed_text());
             return Err(MembershipError::OutsideJurisdiction { id, found, allowed });
         }
-        let known = self.level();
-        if known < in_force {
-            return Err(MembershipError::TooOld { id, known, in_force });
+        let supported = self.level();
+        if supported < current_level {
+            return Err(MembershipError::TooOld { id, known: supported, in_force: current_level });
         }
-        if let Some(version) = other_key(identity_keys, &self.identity_keys) {
+        if let Some(version) = mismatched_key_version(identity_keys, &self.identity_keys) {
             return Err(MembershipError::OtherIdentityKeys { id, version });
         }
         Ok(())
@@ -110,13 +111,16 @@ impl HelloWord {
 }
 
 /// Returns a key version for which two nodes have different identity keys, if any.
-pub(crate) fn other_key(own: &BTreeMap<u32, u64>, theirs: &BTreeMap<u32, u64>) -> Option<u32> {
+pub(crate) fn mismatched_key_version(
+    own: &BTreeMap<u32, u64>,
+    peer: &BTreeMap<u32, u64>,
+) -> Option<u32> {
     let differs = |(version, key): &(&u32, &u64)| own.get(*version).is_some_and(|own| own != *key);
-    theirs.iter().find(differs).map(|(version, _)| *version)
+    peer.iter().find(differs).map(|(version, _)| *version)
 }
 
 /// Converts a reported feature level. The first release reports none, which means the first level.
-pub(crate) fn heard(level: u32) -> FeatureLevel {
+pub(crate) fn reported_level(level: u32) -> FeatureLevel {
     let level = u16::try_from(level).unwrap_or(u16::MAX);
     FeatureLevel(level).max(FeatureLevel::FIRST)
 }
@@ -125,15 +129,25 @@ pub(crate) fn heard(level: u32) -> FeatureLevel {
 ///
 /// # Errors
 /// Fails if the member is unreachable or its identity does not match.
-pub(crate) async fn ask(core: &Core, member: &Member) -> Result<HelloWord, MembershipError> {
-    let answer = core.peers.call(member, PeerCall::Hello, &AskHelloWord {}, WAIT).await;
-    let answer: HelloWord = answer.map_err(|error| {
+pub(crate) async fn request(
+    core: &Core,
+    member: &Member,
+) -> Result<HandshakeMessage, MembershipError> {
+    let response =
+        core.peers.call(member, PeerCall::Handshake, &HandshakeRequestMessage {}, TIMEOUT).await;
+    let response: HandshakeMessage = response.map_err(|error| {
         let reason = error.to_string();
         MembershipError::Unreachable { id: member.id, reason }
     })?;
-    let in_force = core.published.position().level;
-    answer.check(member, &core.pact, &core.residence, in_force, &core.identity_keys)?;
-    Ok(answer)
+    let current_level = core.published.position().level;
+    response.check(
+        member,
+        &core.cluster_identity,
+        &core.residence,
+        current_level,
+        &core.identity_keys,
+    )?;
+    Ok(response)
 }
 
 #[cfg(test)]
@@ -143,26 +157,38 @@ mod tests {
 
     #[test]
     fn handshake_rejects_mismatched_nodes() {
-        let pact = Pact { cluster: 1, fingerprint: [2; 32] };
+        let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [2; 32] };
         let member = Member { id: NodeId(4), address: String::from("here") };
         let rows = [
-            (4, pact, "MX", 2, ""),
-            (5, pact, "MX", 2, "is 5, not 4"),
-            (4, Pact { cluster: 9, ..pact }, "MX", 2, "another cluster"),
-            (4, Pact { fingerprint: [3; 32], ..pact }, "MX", 2, "different cluster configuration"),
-            (4, pact, "US", 2, "is in US, and this cluster's data may only be in MX"),
-            (4, pact, "MX", 0, "node 4 supports feature level 1, but the cluster is at 2"),
-            (4, pact, "MX", 3, "node 4 has a different identity key 1"),
+            (4, cluster_identity, "MX", 2, ""),
+            (5, cluster_identity, "MX", 2, "is 5, not 4"),
+            (4, ClusterIdentity { cluster: 9, ..cluster_identity }, "MX", 2, "another cluster"),
+            (
+                4,
+                ClusterIdentity { fingerprint: [3; 32], ..cluster_identity },
+                "MX",
+                2,
+                "different cluster configuration",
+            ),
+            (4, cluster_identity, "US", 2, "is in US, and this cluster's data may only be in MX"),
+            (
+                4,
+                cluster_identity,
+                "MX",
+                0,
+                "node 4 supports feature level 1, but the cluster is at 2",
+            ),
+            (4, cluster_identity, "MX", 3, "node 4 has a different identity key 1"),
         ];
-        for (node, theirs, place, level, expected) in rows {
-            let mut settings = Settings::new(NodeId(node), theirs, 1, 6);
-            settings.residence.here = place.parse().unwrap_or(Jurisdiction::MEXICO);
+        for (node, peer, jurisdiction, level, expected) in rows {
+            let mut settings = Settings::new(NodeId(node), peer, 1, 6);
+            settings.residency.local = jurisdiction.parse().unwrap_or(Jurisdiction::MEXICO);
             // During key rotation, only one node has key version 2.
             settings.identity_keys = [(1, u64::from(level == 3)), (2, 7)].into();
-            let hello = HelloWord { level, ..HelloWord::new(&settings, false) };
+            let handshake = HandshakeMessage { level, ..HandshakeMessage::new(&settings, false) };
             let own = [(1, 0)].into();
-            let text = hello
-                .check(&member, &pact, &Residence::default(), FeatureLevel(2), &own)
+            let text = handshake
+                .check(&member, &cluster_identity, &Residency::default(), FeatureLevel(2), &own)
                 .map_or_else(|e| e.to_string(), |()| "".into());
             assert!(text.contains(expected) && text.is_empty() == expected.is_empty(), "{text}");
         }

@@ -11,7 +11,7 @@ use crate::limits::{ADDRESS_BYTES_MAX, CAUGHT_UP_ENTRIES, MEMBERS_MAX, NO_QUORUM
 use crate::member::{Member, NodeId};
 use crate::raft::config::Node;
 use crate::raft::members;
-use crate::raft::words::MemberWord;
+use crate::raft::words::MemberMessage;
 use crate::runtime::Instant;
 use crate::runtime::parts::PeerCall;
 use ledger::model::FeatureLevel;
@@ -23,7 +23,7 @@ use std::time::Duration;
 
 /// Performs membership changes.
 #[derive(Clone)]
-pub(crate) struct Registrar {
+pub(crate) struct MembershipManager {
     pub core: Core,
 }
 
@@ -39,13 +39,13 @@ pub(crate) enum Change {
 }
 
 /// The timeout for bootstrapping a cluster.
-const BEGIN: Duration = Duration::from_secs(10);
+const BOOTSTRAP_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for a joining node to catch up.
-const CATCH_UP: Duration = Duration::from_secs(600);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(600);
 /// The timeout for a change that is forwarded to the leader.
-const CHANGE: Duration = Duration::from_secs(610);
+const CHANGE_TIMEOUT: Duration = Duration::from_secs(610);
 
-impl Registrar {
+impl MembershipManager {
     /// Bootstraps a cluster with these members.
     ///
     /// # Errors
@@ -56,11 +56,11 @@ impl Registrar {
         for member in members {
             let mut store = self.core.store;
             if member.id != self.core.node {
-                let hello = hello::ask(&self.core, &member).await?;
-                if hello.begun {
+                let handshake = hello::request(&self.core, &member).await?;
+                if handshake.initialised {
                     return Err(MembershipError::Initialized);
                 }
-                store = hello.store();
+                store = handshake.store();
             }
             nodes.insert(member.id.0, Node { address: member.address, store });
         }
@@ -75,9 +75,9 @@ impl Registrar {
             Err(RaftError::Fatal(_)) => return Err(MembershipError::Stopping),
         }
         // openraft returns before the membership is committed.
-        let mut positions = self.core.published.positions();
-        let begun = positions.wait_for(|position| position.index > 0);
-        match tokio::time::timeout(BEGIN, begun).await {
+        let mut positions = self.core.published.subscribe();
+        let committed = positions.wait_for(|position| position.index > 0);
+        match tokio::time::timeout(BOOTSTRAP_TIMEOUT, committed).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) => Err(MembershipError::Stopping),
             Err(_) => {
@@ -94,31 +94,33 @@ impl Registrar {
     pub async fn change(&self, change: Change) -> Result<(), MembershipError> {
         let leader = self.leader()?;
         if leader.id == self.core.node {
-            return self.carry_out(change).await;
+            return self.apply_on_leader(change).await;
         }
-        let ask = ChangeWord::from(change);
-        let answer = self.core.peers.call(&leader, PeerCall::Membership, &ask, CHANGE).await;
-        let answer: ChangedWord = answer.map_err(|error| {
+        let request = ChangeMessage::from(change);
+        let response =
+            self.core.peers.call(&leader, PeerCall::Membership, &request, CHANGE_TIMEOUT).await;
+        let response: ChangeResponseMessage = response.map_err(|error| {
             let reason = error.to_string();
             MembershipError::Unreachable { id: leader.id, reason }
         })?;
-        answer.result()
+        response.result()
     }
 
     /// Performs a change on the leader.
     ///
     /// # Errors
     /// The reason why the change failed.
-    pub async fn carry_out(&self, change: Change) -> Result<(), MembershipError> {
+    pub async fn apply_on_leader(&self, change: Change) -> Result<(), MembershipError> {
         match change {
             Change::Join(member) => {
                 self.catch_up(&member).await?;
                 let ids = BTreeSet::from([member.id.0]);
-                self.alter(ChangeMembers::AddVoterIds(ids), true).await
+                self.change_membership(ChangeMembers::AddVoterIds(ids), true).await
             }
             Change::Replace(dead, new) => {
-                let known = members::members(&self.core.metrics.borrow());
-                if !known.iter().any(|m| m.id == dead) && !known.contains(&new) {
+                let current_members = members::members(&self.core.metrics.borrow());
+                if !current_members.iter().any(|m| m.id == dead) && !current_members.contains(&new)
+                {
                     return Err(MembershipError::Unknown { id: dead });
                 }
                 self.catch_up(&new).await?;
@@ -126,8 +128,8 @@ impl Registrar {
                 let mut voters: BTreeSet<u64> = voters.map(|id| id.0).collect();
                 voters.remove(&dead.0);
                 voters.insert(new.id.0);
-                self.alter(ChangeMembers::ReplaceAllVoters(voters), false).await?;
-                self.forget(dead).await
+                self.change_membership(ChangeMembers::ReplaceAllVoters(voters), false).await?;
+                self.remove_node(dead).await
             }
             Change::Remove(id) => {
                 if !members::members(&self.core.metrics.borrow()).iter().any(|m| m.id == id) {
@@ -135,9 +137,9 @@ impl Registrar {
                 }
                 if members::voters(&self.core.metrics.borrow()).contains(&id) {
                     let ids = BTreeSet::from([id.0]);
-                    self.alter(ChangeMembers::RemoveVoters(ids), false).await?;
+                    self.change_membership(ChangeMembers::RemoveVoters(ids), false).await?;
                 }
-                self.forget(id).await
+                self.remove_node(id).await
             }
         }
     }
@@ -151,7 +153,7 @@ impl Registrar {
     /// Adds a node as a learner, or updates the address of a member that still has its data. Then
     /// waits until it has caught up.
     async fn catch_up(&self, member: &Member) -> Result<(), MembershipError> {
-        let store = hello::ask(&self.core, member).await?.store();
+        let store = hello::request(&self.core, member).await?.store();
         let (members, recorded) = {
             let metrics = self.core.metrics.borrow();
             let recorded = metrics.membership_config.membership().get_node(&member.id.0);
@@ -168,7 +170,7 @@ impl Registrar {
         if recorded.is_some() && !members.contains(member) {
             let node = Node { address: member.address.clone(), store };
             let moved = BTreeMap::from([(member.id.0, node)]);
-            self.alter(ChangeMembers::SetNodes(moved), true).await?;
+            self.change_membership(ChangeMembers::SetNodes(moved), true).await?;
         }
         let members = members::members(&self.core.metrics.borrow());
         if members.len() >= MEMBERS_MAX && !members.contains(member) {
@@ -178,28 +180,29 @@ impl Registrar {
         if !members.contains(member) {
             let node = Node { address: member.address.clone(), store };
             let nodes = BTreeMap::from([(member.id.0, node)]);
-            self.alter(ChangeMembers::AddNodes(nodes), true).await?;
+            self.change_membership(ChangeMembers::AddNodes(nodes), true).await?;
         }
-        self.wait_for(member.id).await
+        self.wait_until_caught_up(member.id).await
     }
 
     /// Waits until a learner has nearly all of the log.
-    async fn wait_for(&self, id: NodeId) -> Result<(), MembershipError> {
+    async fn wait_until_caught_up(&self, id: NodeId) -> Result<(), MembershipError> {
         let mut metrics = self.core.metrics.clone();
-        let until = Instant::now() + CATCH_UP;
+        let deadline = Instant::now() + CATCH_UP_TIMEOUT;
         loop {
             {
                 let metrics = metrics.borrow_and_update();
                 let Some(replication) = &metrics.replication else {
                     return Err(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY });
                 };
-                let has = replication.get(&id.0).copied().flatten().map_or(0, |log| log.index);
+                let matched_index =
+                    replication.get(&id.0).copied().flatten().map_or(0, |log| log.index);
                 let last = metrics.last_log_index.unwrap_or(0);
-                if has > 0 && has + CAUGHT_UP_ENTRIES >= last {
+                if matched_index > 0 && matched_index + CAUGHT_UP_ENTRIES >= last {
                     return Ok(());
                 }
             }
-            match tokio::time::timeout_at(until, metrics.changed()).await {
+            match tokio::time::timeout_at(deadline, metrics.changed()).await {
                 Ok(Ok(())) => {}
                 Ok(Err(_)) => return Err(MembershipError::Stopping),
                 Err(_) => {
@@ -211,15 +214,15 @@ impl Registrar {
     }
 
     /// Removes a non-voting node from the membership.
-    async fn forget(&self, id: NodeId) -> Result<(), MembershipError> {
+    async fn remove_node(&self, id: NodeId) -> Result<(), MembershipError> {
         if members::members(&self.core.metrics.borrow()).iter().any(|m| m.id == id) {
             let ids = BTreeSet::from([id.0]);
-            return self.alter(ChangeMembers::RemoveNodes(ids), false).await;
+            return self.change_membership(ChangeMembers::RemoveNodes(ids), false).await;
         }
         Ok(())
     }
 
-    async fn alter(
+    async fn change_membership(
         &self,
         change: ChangeMembers<u64, Node>,
         retain: bool,
@@ -235,12 +238,12 @@ impl Registrar {
                 seen.await.map(drop).map_err(|_| MembershipError::Stopping)
             }
             Err(RaftError::Fatal(_)) => Err(MembershipError::Stopping),
-            Err(RaftError::APIError(error)) => Err(refused(error)),
+            Err(RaftError::APIError(error)) => Err(to_membership_error(error)),
         }
     }
 }
 
-fn refused(error: ClientWriteError<u64, Node>) -> MembershipError {
+fn to_membership_error(error: ClientWriteError<u64, Node>) -> MembershipError {
     match error {
         ClientWriteError::ForwardToLeader(_) => {
             MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY }
@@ -277,30 +280,31 @@ fn check_members(members: &[Member], own: NodeId) -> Result<(), MembershipError>
 
 /// A membership change, forwarded to the leader.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct ChangeWord {
+pub(crate) struct ChangeMessage {
     /// The node to add.
     #[prost(message, optional, tag = "1")]
-    pub join: Option<MemberWord>,
+    pub join: Option<MemberMessage>,
     /// The node to remove.
     #[prost(uint64, optional, tag = "2")]
     pub remove: Option<u64>,
 }
 
-impl From<Change> for ChangeWord {
+impl From<Change> for ChangeMessage {
     fn from(change: Change) -> Self {
-        let word = |member: Member| MemberWord { id: member.id.0, address: member.address };
+        let message = |member: Member| MemberMessage { id: member.id.0, address: member.address };
         match change {
-            Change::Join(member) => Self { join: Some(word(member)), remove: None },
-            Change::Replace(dead, new) => Self { join: Some(word(new)), remove: Some(dead.0) },
+            Change::Join(member) => Self { join: Some(message(member)), remove: None },
+            Change::Replace(dead, new) => Self { join: Some(message(new)), remove: Some(dead.0) },
             Change::Remove(id) => Self { join: None, remove: Some(id.0) },
         }
     }
 }
 
-impl ChangeWord {
+impl ChangeMessage {
     /// Decodes the change. Returns `None` if the message specifies none.
     pub fn change(self) -> Option<Change> {
-        let member = |word: MemberWord| Member { id: NodeId(word.id), address: word.address };
+        let member =
+            |message: MemberMessage| Member { id: NodeId(message.id), address: message.address };
         match (self.join, self.remove) {
             (Some(join), None) => Some(Change::Join(member(join))),
             (Some(join), Some(dead)) => Some(Change::Replace(NodeId(dead), member(join))),
@@ -312,13 +316,13 @@ impl ChangeWord {
 
 /// The result of a membership change.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct ChangedWord {
+pub(crate) struct ChangeResponseMessage {
     /// 0 for success, otherwise the error's number.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
     /// The node that the error is about.
     #[prost(message, optional, tag = "2")]
-    pub member: Option<MemberWord>,
+    pub member: Option<MemberMessage>,
     /// An extra number for the error: a second node ID, feature levels or a key version.
     #[prost(uint64, tag = "3")]
     pub other: u64,
@@ -327,46 +331,48 @@ pub(crate) struct ChangedWord {
     pub reason: String,
 }
 
-impl From<Result<(), MembershipError>> for ChangedWord {
+impl From<Result<(), MembershipError>> for ChangeResponseMessage {
     fn from(result: Result<(), MembershipError>) -> Self {
         use MembershipError as Error;
-        let node = |id: NodeId| Some(MemberWord { id: id.0, address: String::new() });
-        let word = |kind| Self { kind, ..Self::default() };
+        let node = |id: NodeId| Some(MemberMessage { id: id.0, address: String::new() });
+        let message = |kind| Self { kind, ..Self::default() };
         match result {
-            Ok(()) => word(0),
-            Err(Error::Initialized) => word(1),
-            Err(Error::NoQuorum { .. }) => word(2),
+            Ok(()) => message(0),
+            Err(Error::Initialized) => message(1),
+            Err(Error::NoQuorum { .. }) => message(2),
             Err(Error::Duplicate { existing }) => {
-                let member = MemberWord { id: existing.id.0, address: existing.address };
-                Self { member: Some(member), ..word(3) }
+                let member = MemberMessage { id: existing.id.0, address: existing.address };
+                Self { member: Some(member), ..message(3) }
             }
-            Err(Error::Unknown { id }) => Self { member: node(id), ..word(4) },
-            Err(Error::Unreachable { id, reason }) => Self { member: node(id), reason, ..word(5) },
+            Err(Error::Unknown { id }) => Self { member: node(id), ..message(4) },
+            Err(Error::Unreachable { id, reason }) => {
+                Self { member: node(id), reason, ..message(5) }
+            }
             Err(Error::OtherNode { expected, found }) => {
-                Self { member: node(expected), other: found.0, ..word(6) }
+                Self { member: node(expected), other: found.0, ..message(6) }
             }
-            Err(Error::OtherCluster { id }) => Self { member: node(id), ..word(7) },
-            Err(Error::OtherFingerprint { id }) => Self { member: node(id), ..word(8) },
-            Err(Error::Members { reason }) => Self { reason, ..word(9) },
-            Err(Error::Incomplete { reason }) => Self { reason, ..word(10) },
-            Err(Error::Stopping) => word(11),
+            Err(Error::OtherCluster { id }) => Self { member: node(id), ..message(7) },
+            Err(Error::OtherFingerprint { id }) => Self { member: node(id), ..message(8) },
+            Err(Error::Members { reason }) => Self { reason, ..message(9) },
+            Err(Error::Incomplete { reason }) => Self { reason, ..message(10) },
+            Err(Error::Stopping) => message(11),
             Err(Error::OutsideJurisdiction { id, found, allowed }) => {
-                let member = MemberWord { id: id.0, address: found };
-                Self { member: Some(member), reason: allowed, ..word(12) }
+                let member = MemberMessage { id: id.0, address: found };
+                Self { member: Some(member), reason: allowed, ..message(12) }
             }
-            Err(Error::TooOld { id, known, in_force }) => {
-                let levels = u64::from(in_force.0) << 16 | u64::from(known.0);
-                let reason = Error::TooOld { id, known, in_force }.to_string();
-                Self { member: node(id), other: levels, reason, ..word(13) }
+            Err(Error::TooOld { id, known: current_members, in_force }) => {
+                let levels = u64::from(in_force.0) << 16 | u64::from(current_members.0);
+                let reason = Error::TooOld { id, known: current_members, in_force }.to_string();
+                Self { member: node(id), other: levels, reason, ..message(13) }
             }
             Err(Error::OtherIdentityKeys { id, version }) => {
-                Self { member: node(id), other: version.into(), ..word(14) }
+                Self { member: node(id), other: version.into(), ..message(14) }
             }
         }
     }
 }
 
-impl ChangedWord {
+impl ChangeResponseMessage {
     /// Decodes the result.
     ///
     /// # Errors
@@ -432,8 +438,8 @@ mod tests {
             Err(Error::OtherIdentityKeys { id, version: 2 }),
         ];
         for row in rows {
-            let bytes = ChangedWord::from(row.clone()).encode_to_vec();
-            assert_eq!(ChangedWord::decode(&bytes[..]).unwrap().result(), row);
+            let bytes = ChangeResponseMessage::from(row.clone()).encode_to_vec();
+            assert_eq!(ChangeResponseMessage::decode(&bytes[..]).unwrap().result(), row);
         }
     }
 

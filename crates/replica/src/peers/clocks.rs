@@ -1,6 +1,6 @@
 //! Tracks the members' clocks, so that a single wrong clock cannot move the cluster's time.
 
-use crate::limits::{CLOCK_OFF_MAX, CLOCK_SAMPLE_AGE_MAX, CLOCK_SAMPLE_BEST};
+use crate::limits::{CLOCK_SAMPLE_AGE_MAX, CLOCK_SAMPLE_WINDOW, CLOCK_SKEW_MAX};
 use crate::member::NodeId;
 use crate::runtime::clock::Clock;
 use ledger::model::Moment;
@@ -12,22 +12,22 @@ use std::time::Duration;
 pub(crate) struct Clocks {
     node: NodeId,
     clock: Arc<dyn Clock>,
-    heard: Mutex<BTreeMap<NodeId, Sample>>,
+    samples: Mutex<BTreeMap<NodeId, Sample>>,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Sample {
     moment: Moment,
-    at: Duration,
+    received_at: Duration,
 }
 
 impl Clocks {
     pub fn new(node: NodeId, clock: Arc<dyn Clock>) -> Self {
-        Self { node, clock, heard: Mutex::default() }
+        Self { node, clock, samples: Mutex::default() }
     }
 
     /// Returns this node's wall-clock time.
-    pub fn own(&self) -> Moment {
+    pub fn local(&self) -> Moment {
         self.clock.now()
     }
 
@@ -38,24 +38,24 @@ impl Clocks {
 
     /// Records a member's reported time. The message was delayed in transit, so the recent sample
     /// that implies the latest time is the most accurate.
-    pub fn heard(&self, node: NodeId, moment: Moment) {
+    pub fn samples(&self, node: NodeId, moment: Moment) {
         if moment == Moment::ZERO || node == self.node {
             return;
         }
         let now = self.clock.monotonic();
-        let mut heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_best = heard.get(&node).is_none_or(|best| {
-            let age = now.saturating_sub(best.at);
-            age > CLOCK_SAMPLE_BEST || plus(best.moment, age) <= moment
+        let mut record_sample = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_best = record_sample.get(&node).is_none_or(|best| {
+            let age = now.saturating_sub(best.received_at);
+            age > CLOCK_SAMPLE_WINDOW || plus(best.moment, age) <= moment
         });
         if is_best {
-            heard.insert(node, Sample { moment, at: now });
+            record_sample.insert(node, Sample { moment, received_at: now });
         }
     }
 
     /// Returns the latest time that a majority of the voters have reached, or `None` if there are
     /// too few samples.
-    pub fn quorum(&self, voters: &[NodeId]) -> Option<Moment> {
+    pub fn quorum_time(&self, voters: &[NodeId]) -> Option<Moment> {
         let majority = voters.len() / 2 + 1;
         self.estimates(voters).into_iter().rev().nth(majority - 1)
     }
@@ -63,26 +63,26 @@ impl Clocks {
     /// Returns whether this node's clock is too far from the median for it to lead. Returns false
     /// with fewer than three samples: two nodes cannot tell which is wrong, and the quorum time
     /// limits both.
-    pub fn is_off(&self, voters: &[NodeId]) -> bool {
+    pub fn is_skewed(&self, voters: &[NodeId]) -> bool {
         let estimates = self.estimates(voters);
         if estimates.len() < 3 {
             return false;
         }
-        let middle = estimates[estimates.len() / 2];
-        let off = self.own().micros().abs_diff(middle.micros());
-        Duration::from_micros(off) > CLOCK_OFF_MAX
+        let median = estimates[estimates.len() / 2];
+        let skew = self.local().micros().abs_diff(median.micros());
+        Duration::from_micros(skew) > CLOCK_SKEW_MAX
     }
 
     /// Estimates each voter's current time, in ascending order.
     fn estimates(&self, voters: &[NodeId]) -> Vec<Moment> {
         let now = self.clock.monotonic();
-        let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let samples = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
         let estimate = |voter: &NodeId| {
             if *voter == self.node {
                 return Some(self.clock.now());
             }
-            let sample = heard.get(voter)?;
-            let age = now.saturating_sub(sample.at);
+            let sample = samples.get(voter)?;
+            let age = now.saturating_sub(sample.received_at);
             (age <= CLOCK_SAMPLE_AGE_MAX).then(|| plus(sample.moment, age))
         };
         let mut estimates: Vec<_> = voters.iter().filter_map(estimate).collect();
@@ -120,7 +120,7 @@ pub(crate) mod manual {
             self.micros.store(seconds * 1_000_000, Ordering::Relaxed);
         }
 
-        pub fn pass(&self, time: Duration) {
+        pub fn advance(&self, time: Duration) {
             let micros = u64::try_from(time.as_micros()).unwrap();
             self.micros.fetch_add(micros, Ordering::Relaxed);
             self.monotonic_micros.fetch_add(micros, Ordering::Relaxed);
@@ -158,14 +158,14 @@ mod tests {
             (1_000, &[1_000 + year], Some(1_000), false),
         ];
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
-        for (own, others, quorum, off) in rows {
-            let clocks = Clocks::new(NodeId(1), ManualClock::at(own));
+        for (local, others, quorum_time, skew) in rows {
+            let clocks = Clocks::new(NodeId(1), ManualClock::at(local));
             for (node, other) in (2..).zip(others) {
-                clocks.heard(NodeId(node), Moment::from_seconds(*other));
+                clocks.samples(NodeId(node), Moment::from_seconds(*other));
             }
-            let found = clocks.quorum(&voters);
-            assert_eq!(found, quorum.map(Moment::from_seconds), "{own} {others:?}");
-            assert_eq!(clocks.is_off(&voters), off, "{own} {others:?}");
+            let actual = clocks.quorum_time(&voters);
+            assert_eq!(actual, quorum_time.map(Moment::from_seconds), "{local} {others:?}");
+            assert_eq!(clocks.is_skewed(&voters), skew, "{local} {others:?}");
         }
     }
 
@@ -173,12 +173,12 @@ mod tests {
     fn samples_advance_and_expire() {
         let clock = ManualClock::at(1_000);
         let clocks = Clocks::new(NodeId(1), clock.clone());
-        clocks.heard(NodeId(2), Moment::from_seconds(1_000));
-        clock.pass(Duration::from_secs(5));
+        clocks.samples(NodeId(2), Moment::from_seconds(1_000));
+        clock.advance(Duration::from_secs(5));
         let voters = [NodeId(1), NodeId(2)];
-        assert_eq!(clocks.quorum(&voters), Some(Moment::from_seconds(1_005)));
-        clock.pass(CLOCK_SAMPLE_AGE_MAX);
-        assert_eq!(clocks.quorum(&voters), None);
+        assert_eq!(clocks.quorum_time(&voters), Some(Moment::from_seconds(1_005)));
+        clock.advance(CLOCK_SAMPLE_AGE_MAX);
+        assert_eq!(clocks.quorum_time(&voters), None);
     }
 
     #[test]
@@ -186,18 +186,18 @@ mod tests {
         let clock = ManualClock::at(1_000);
         let clocks = Clocks::new(NodeId(1), clock.clone());
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
-        clocks.heard(NodeId(2), Moment::from_seconds(1_000));
-        clocks.heard(NodeId(3), Moment::from_seconds(1_000));
-        clock.pass(Duration::from_secs(1));
+        clocks.samples(NodeId(2), Moment::from_seconds(1_000));
+        clocks.samples(NodeId(3), Moment::from_seconds(1_000));
+        clock.advance(Duration::from_secs(1));
         // These samples arrive one second late.
-        clocks.heard(NodeId(2), Moment::from_seconds(1_000));
-        clocks.heard(NodeId(3), Moment::from_seconds(1_000));
-        assert!(!clocks.is_off(&voters));
-        assert_eq!(clocks.quorum(&voters), Some(Moment::from_seconds(1_001)));
-        clock.pass(CLOCK_SAMPLE_BEST);
-        clocks.heard(NodeId(2), Moment::from_seconds(900));
-        clocks.heard(NodeId(3), Moment::from_seconds(900));
-        assert!(clocks.is_off(&voters));
-        assert_eq!(clocks.quorum(&voters), Some(Moment::from_seconds(900)));
+        clocks.samples(NodeId(2), Moment::from_seconds(1_000));
+        clocks.samples(NodeId(3), Moment::from_seconds(1_000));
+        assert!(!clocks.is_skewed(&voters));
+        assert_eq!(clocks.quorum_time(&voters), Some(Moment::from_seconds(1_001)));
+        clock.advance(CLOCK_SAMPLE_WINDOW);
+        clocks.samples(NodeId(2), Moment::from_seconds(900));
+        clocks.samples(NodeId(3), Moment::from_seconds(900));
+        assert!(clocks.is_skewed(&voters));
+        assert_eq!(clocks.quorum_time(&voters), Some(Moment::from_seconds(900)));
     }
 }

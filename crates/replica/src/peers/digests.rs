@@ -2,7 +2,7 @@
 //! digests. A node that is in the minority must stop. If there is no known majority, nothing more
 //! is proposed.
 
-use crate::limits::{DIGEST_INTERVAL, DIGESTS_MAX, DIGESTS_PER_PULSE_MAX};
+use crate::limits::{DIGEST_INTERVAL, DIGESTS_MAX, DIGESTS_PER_GOSSIP_MAX};
 use crate::member::NodeId;
 use ledger::Digest;
 use ledger::model::Revision;
@@ -18,14 +18,14 @@ pub(crate) struct Digests {
 #[derive(Default)]
 struct State {
     /// The last interval of revisions for which a digest was recorded.
-    noted: u64,
+    last_interval: u64,
     own: BTreeMap<Revision, Digest>,
     others: BTreeMap<Revision, BTreeMap<NodeId, Digest>>,
 }
 
 /// The result of a digest comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum DigestComparison {
     /// All reported digests agree.
     Equal,
     /// A majority of the voters agrees on a state that differs from this node's.
@@ -39,11 +39,11 @@ pub(crate) enum Verdict {
 impl Digests {
     /// Reports that an entry ended at `revision`. One digest is recorded per interval, at the first
     /// entry that ends in it, which is the same entry on all nodes.
-    pub fn ended(&self, revision: Revision, digest: impl FnOnce() -> Digest) {
+    pub fn record_entry_end(&self, revision: Revision, digest: impl FnOnce() -> Digest) {
         let interval = revision.0 / DIGEST_INTERVAL;
         let mut state = self.lock();
-        if interval > state.noted {
-            state.noted = interval;
+        if interval > state.last_interval {
+            state.last_interval = interval;
             state.own.insert(revision, digest());
             if state.own.len() > DIGESTS_MAX {
                 state.own.pop_first();
@@ -54,14 +54,14 @@ impl Digests {
     /// Discards this node's digests after its state was replaced by a checkpoint.
     pub fn reset(&self, revision: Revision) {
         let mut state = self.lock();
-        state.noted = revision.0 / DIGEST_INTERVAL;
+        state.last_interval = revision.0 / DIGEST_INTERVAL;
         state.own.clear();
     }
 
     /// Returns the newest digests, to send to peers.
     pub fn newest(&self) -> Vec<(Revision, Digest)> {
         let state = self.lock();
-        let newest = state.own.iter().rev().take(DIGESTS_PER_PULSE_MAX);
+        let newest = state.own.iter().rev().take(DIGESTS_PER_GOSSIP_MAX);
         newest.map(|(revision, digest)| (*revision, *digest)).collect()
     }
 
@@ -69,32 +69,32 @@ impl Digests {
     pub fn compare(
         &self,
         from: NodeId,
-        theirs: impl IntoIterator<Item = (Revision, Digest)>,
+        peer_digests: impl IntoIterator<Item = (Revision, Digest)>,
         voters: &[NodeId],
-    ) -> Verdict {
+    ) -> DigestComparison {
         let mut state = self.lock();
-        for (revision, digest) in theirs {
+        for (revision, digest) in peer_digests {
             state.others.entry(revision).or_default().insert(from, digest);
         }
         while state.others.len() > DIGESTS_MAX {
             state.others.pop_first();
         }
         let State { own, others, .. } = &mut *state;
-        let mut verdict = Verdict::Equal;
+        let mut comparison = DigestComparison::Equal;
         let mut minority = None;
-        others.retain(|revision, theirs| {
+        others.retain(|revision, peer_digests| {
             let Some(own) = own.get(revision) else {
                 return true;
             };
-            match judge(*revision, *own, theirs, voters) {
+            match compare_revision(*revision, *own, peer_digests, voters) {
                 // A revision can be dropped once all voters have reported the same digest.
-                Verdict::Equal => return theirs.len() + 1 < voters.len(),
-                stop @ Verdict::Minority(_) => minority = Some(stop),
-                other => verdict = other,
+                DigestComparison::Equal => return peer_digests.len() + 1 < voters.len(),
+                stop @ DigestComparison::Minority(_) => minority = Some(stop),
+                other => comparison = other,
             }
             true
         });
-        minority.unwrap_or(verdict)
+        minority.unwrap_or(comparison)
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
@@ -102,28 +102,28 @@ impl Digests {
     }
 }
 
-fn judge(
+fn compare_revision(
     revision: Revision,
     own: Digest,
-    theirs: &BTreeMap<NodeId, Digest>,
+    peer_digests: &BTreeMap<NodeId, Digest>,
     voters: &[NodeId],
-) -> Verdict {
-    if theirs.values().all(|digest| *digest == own) {
-        return Verdict::Equal;
+) -> DigestComparison {
+    if peer_digests.values().all(|digest| *digest == own) {
+        return DigestComparison::Equal;
     }
     let majority = voters.len() / 2 + 1;
     let votes_for = |digest: Digest| {
-        let others = theirs.iter().filter(|(node, d)| **d == digest && voters.contains(node));
+        let others = peer_digests.iter().filter(|(node, d)| **d == digest && voters.contains(node));
         others.count()
     };
     // This node counts as one vote for its own digest, whether or not it is a voter.
     if votes_for(own) + 1 >= majority {
-        return Verdict::Majority;
+        return DigestComparison::Majority;
     }
-    if theirs.values().any(|digest| *digest != own && votes_for(*digest) >= majority) {
-        return Verdict::Minority(revision);
+    if peer_digests.values().any(|digest| *digest != own && votes_for(*digest) >= majority) {
+        return DigestComparison::Minority(revision);
     }
-    Verdict::Undecided(revision)
+    DigestComparison::Undecided(revision)
 }
 
 #[cfg(test)]
@@ -135,22 +135,22 @@ mod tests {
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
         // This node (1) has digest 7. Each row gives the digests of nodes 2 and 3.
         let rows = [
-            (Some(7), Some(7), Verdict::Equal),
-            (Some(7), None, Verdict::Equal),
-            (Some(7), Some(8), Verdict::Majority),
-            (Some(8), Some(8), Verdict::Minority(Revision(256))),
-            (Some(8), None, Verdict::Undecided(Revision(256))),
-            (Some(8), Some(9), Verdict::Undecided(Revision(256))),
+            (Some(7), Some(7), DigestComparison::Equal),
+            (Some(7), None, DigestComparison::Equal),
+            (Some(7), Some(8), DigestComparison::Majority),
+            (Some(8), Some(8), DigestComparison::Minority(Revision(256))),
+            (Some(8), None, DigestComparison::Undecided(Revision(256))),
+            (Some(8), Some(9), DigestComparison::Undecided(Revision(256))),
         ];
         for (two, three, expected) in rows {
             let digests = Digests::default();
-            digests.ended(Revision(256), || Digest(7));
-            let mut found = Verdict::Equal;
-            for (node, said) in [(NodeId(2), two), (NodeId(3), three)] {
-                let said = said.map(|digest| (Revision(256), Digest(digest)));
-                found = digests.compare(node, said, &voters);
+            digests.record_entry_end(Revision(256), || Digest(7));
+            let mut result = DigestComparison::Equal;
+            for (node, reported) in [(NodeId(2), two), (NodeId(3), three)] {
+                let reported = reported.map(|digest| (Revision(256), Digest(digest)));
+                result = digests.compare(node, reported, &voters);
             }
-            assert_eq!(found, expected, "{two:?} {three:?}");
+            assert_eq!(result, expected, "{two:?} {three:?}");
         }
     }
 
@@ -158,10 +158,10 @@ mod tests {
     fn one_digest_is_recorded_per_interval() {
         let digests = Digests::default();
         for revision in [10, 255, 257, 300, 511, 513, 2_000] {
-            digests.ended(Revision(revision), || Digest(revision));
+            digests.record_entry_end(Revision(revision), || Digest(revision));
         }
-        let noted: Vec<u64> =
+        let last_interval: Vec<u64> =
             digests.newest().into_iter().map(|(revision, _)| revision.0).collect();
-        assert_eq!(noted, [2_000, 513, 257]);
+        assert_eq!(last_interval, [2_000, 513, 257]);
     }
 }

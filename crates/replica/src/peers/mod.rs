@@ -4,7 +4,7 @@ pub(crate) mod clocks;
 pub(crate) mod digests;
 pub(crate) mod wrapping;
 
-use crate::member::{Member, NodeId, Pact};
+use crate::member::{ClusterIdentity, Member, NodeId};
 use crate::runtime::Instant;
 use crate::runtime::background::supervisor::Supervisor;
 use crate::runtime::parts::{Network, PeerCall, Unreachable};
@@ -17,7 +17,7 @@ use std::time::Duration;
 #[derive(Clone)]
 pub(crate) struct Peers {
     network: Arc<dyn Network>,
-    pact: Pact,
+    cluster_identity: ClusterIdentity,
     node: NodeId,
     /// The store ID that the called node must have. 0 accepts any.
     store: u128,
@@ -26,8 +26,13 @@ pub(crate) struct Peers {
 }
 
 impl Peers {
-    pub fn new(network: Arc<dyn Network>, pact: Pact, node: NodeId, tasks: Supervisor) -> Self {
-        Self { network, pact, node, store: 0, tasks }
+    pub fn new(
+        network: Arc<dyn Network>,
+        cluster_identity: ClusterIdentity,
+        node: NodeId,
+        tasks: Supervisor,
+    ) -> Self {
+        Self { network, cluster_identity, node, store: 0, tasks }
     }
 
     /// Returns a client whose calls are accepted only by a node with this store ID.
@@ -44,25 +49,26 @@ impl Peers {
         to: &Member,
         call: PeerCall,
         message: &impl Message,
-        within: Duration,
+        timeout: Duration,
     ) -> Result<A, Unreachable> {
-        let body = wrapping::wrap(&self.pact, self.node, self.store, message);
-        let until = Instant::now() + within;
-        let answer = self.carry(to, call, body, until).await?;
-        A::decode(answer).map_err(|error| Unreachable::Unknown { reason: error.to_string() })
+        let body =
+            wrapping::encode_with_header(&self.cluster_identity, self.node, self.store, message);
+        let deadline = Instant::now() + timeout;
+        let response = self.send(to, call, body, deadline).await?;
+        A::decode(response).map_err(|error| Unreachable::Unknown { reason: error.to_string() })
     }
 
     /// Sends a call and enforces the deadline, without relying on the network to do so.
-    async fn carry(
+    async fn send(
         &self,
         to: &Member,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let answer = self.network.call(to, call, body, until);
-        match tokio::time::timeout_at(until, answer).await {
-            Ok(answer) => answer,
+        let response = self.network.call(to, call, body, deadline);
+        match tokio::time::timeout_at(deadline, response).await {
+            Ok(response) => response,
             Err(_) => Err(Unreachable::Unknown { reason: String::from("the deadline passed") }),
         }
     }

@@ -3,7 +3,7 @@
 //! data that it has lost.
 
 use crate::error::PeerError;
-use crate::member::{NodeId, Pact};
+use crate::member::{ClusterIdentity, NodeId};
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use prost::Message;
 
@@ -11,11 +11,11 @@ use prost::Message;
 /// commands is versioned separately, by the feature level, so that nodes of two releases can
 /// communicate.
 const FORMAT: u8 = 6;
-const BYTES: usize = 1 + 16 + 32 + 8 + 16;
+const HEADER_BYTES: usize = 1 + 16 + 32 + 8 + 16;
 
 /// The sender and target of a peer call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Heading {
+pub(crate) struct PeerHeader {
     /// The sending node.
     pub from: NodeId,
     /// The id of the target's data store; 0 matches any.
@@ -23,11 +23,16 @@ pub(crate) struct Heading {
 }
 
 /// Encodes a message with its header, addressed to the given store id (0 for any).
-pub(crate) fn wrap(pact: &Pact, from: NodeId, store: u128, message: &impl Message) -> Bytes {
-    let mut bytes = BytesMut::with_capacity(BYTES + message.encoded_len());
+pub(crate) fn encode_with_header(
+    identity: &ClusterIdentity,
+    from: NodeId,
+    store: u128,
+    message: &impl Message,
+) -> Bytes {
+    let mut bytes = BytesMut::with_capacity(HEADER_BYTES + message.encoded_len());
     bytes.put_u8(FORMAT);
-    bytes.put_u128(pact.cluster);
-    bytes.put_slice(&pact.fingerprint);
+    bytes.put_u128(identity.cluster);
+    bytes.put_slice(&identity.fingerprint);
     bytes.put_u64(from.0);
     bytes.put_u128(store);
     message.encode_raw(&mut bytes);
@@ -38,30 +43,33 @@ pub(crate) fn wrap(pact: &Pact, from: NodeId, store: u128, message: &impl Messag
 ///
 /// # Errors
 /// If the header is malformed or belongs to another cluster or configuration.
-pub(crate) fn unwrap(pact: &Pact, mut body: Bytes) -> Result<(Heading, Bytes), PeerError> {
+pub(crate) fn split_header(
+    identity: &ClusterIdentity,
+    mut body: Bytes,
+) -> Result<(PeerHeader, Bytes), PeerError> {
     let malformed = |reason: &str| PeerError::Malformed { reason: reason.to_owned() };
-    if body.len() < BYTES {
+    if body.len() < HEADER_BYTES {
         return Err(malformed("it is shorter than the header"));
     }
     if body.get_u8() != FORMAT {
         return Err(malformed("unknown header format: upgrade this node"));
     }
-    if body.get_u128() != pact.cluster {
+    if body.get_u128() != identity.cluster {
         return Err(PeerError::OtherCluster);
     }
-    if body.split_to(32)[..] != pact.fingerprint {
+    if body.split_to(32)[..] != identity.fingerprint {
         return Err(PeerError::OtherFingerprint);
     }
     let from = NodeId(body.get_u64());
     let store = body.get_u128();
-    Ok((Heading { from, store }, body))
+    Ok((PeerHeader { from, store }, body))
 }
 
 /// Decodes a message.
 ///
 /// # Errors
 /// [`PeerError::Malformed`] if decoding fails.
-pub(crate) fn read<M: Message + Default>(body: Bytes) -> Result<M, PeerError> {
+pub(crate) fn decode_message<M: Message + Default>(body: Bytes) -> Result<M, PeerError> {
     M::decode(body).map_err(|error| PeerError::Malformed { reason: error.to_string() })
 }
 
@@ -71,19 +79,23 @@ mod tests {
 
     #[test]
     fn header_of_another_cluster_or_format_is_rejected() {
-        let pact = Pact { cluster: 7, fingerprint: [1; 32] };
-        let wrapped = wrap(&pact, NodeId(3), 5, &String::from("hello"));
-        let (heading, body) = unwrap(&pact, wrapped.clone()).unwrap();
-        assert_eq!(heading, Heading { from: NodeId(3), store: 5 });
-        assert_eq!(read::<String>(body).unwrap(), "hello");
+        let identity = ClusterIdentity { cluster: 7, fingerprint: [1; 32] };
+        let encoded = encode_with_header(&identity, NodeId(3), 5, &String::from("hello"));
+        let (header, body) = split_header(&identity, encoded.clone()).unwrap();
+        assert_eq!(header, PeerHeader { from: NodeId(3), store: 5 });
+        assert_eq!(decode_message::<String>(body).unwrap(), "hello");
         let rows = [
-            (Pact { cluster: 8, ..pact }, wrapped.clone(), "another cluster"),
-            (Pact { fingerprint: [2; 32], ..pact }, wrapped.clone(), "cluster configuration"),
-            (pact, wrapped.slice(..20), "shorter"),
-            (pact, Bytes::from(vec![9; 80]), "format"),
+            (ClusterIdentity { cluster: 8, ..identity }, encoded.clone(), "another cluster"),
+            (
+                ClusterIdentity { fingerprint: [2; 32], ..identity },
+                encoded.clone(),
+                "cluster configuration",
+            ),
+            (identity, encoded.slice(..20), "shorter"),
+            (identity, Bytes::from(vec![9; 80]), "format"),
         ];
-        for (pact, bytes, expected) in rows {
-            let error = unwrap(&pact, bytes).unwrap_err().to_string();
+        for (identity, bytes, expected) in rows {
+            let error = split_header(&identity, bytes).unwrap_err().to_string();
             assert!(error.contains(expected), "{error} does not contain {expected}");
         }
     }

@@ -12,22 +12,22 @@ use crate::codec;
 use crate::core::Core;
 use crate::error::ProposeError;
 use crate::limits::{
-    FORWARDS_IN_FLIGHT_MAX, GATHER_TURNS_MAX, GROUP_BESIDE_COMMANDS_MIN, GROUP_BYTES_MAX,
-    GROUP_COMMANDS_MAX, GROUPS_IN_FLIGHT_MAX, RETRY_PAUSE, TICK_INTERVAL_MIN,
+    FORWARDS_IN_FLIGHT_MAX, GATHER_YIELDS_MAX, GROUP_BYTES_MAX, GROUP_COMMANDS_MAX,
+    GROUPS_IN_FLIGHT_MAX, PIPELINED_GROUP_COMMANDS_MIN, RETRY_DELAY, TICK_INTERVAL_MIN,
 };
 use crate::member::{Member, NodeId};
-use crate::propose::forward::Returned;
-use crate::propose::stamp::Stamper;
+use crate::propose::forward::ForwardResult;
+use crate::propose::stamp::Timestamper;
 use crate::raft::config::Proposal;
 use crate::raft::members;
 use crate::raft::submission::Submission;
-use crate::raft::waiting::Waiting;
+use crate::raft::waiting::PendingProposals;
 use crate::runtime::Instant;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::{FuturesUnordered, StreamExt};
 use ledger::model::Moment;
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
@@ -36,24 +36,24 @@ use tokio::sync::mpsc;
 /// The proposer's channels and shared components.
 pub(crate) struct Proposer {
     pub core: Core,
-    pub waiting: Arc<Waiting>,
+    pub waiting: Arc<PendingProposals>,
     pub incoming: mpsc::UnboundedReceiver<Submission>,
-    pub back: mpsc::UnboundedReceiver<Vec<Submission>>,
+    pub requeued: mpsc::UnboundedReceiver<Vec<Submission>>,
 }
 
 /// The proposer's mutable state.
-struct Work {
+struct ProposerState {
     queue: VecDeque<Submission>,
     /// The groups in flight under the current leadership. Each future yields its ticket and whether
     /// openraft accepted it.
     groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
     /// The groups still in flight from this node's earlier terms as leader.
-    former: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
-    forwards: FuturesUnordered<BoxFuture<'static, Returned>>,
+    previous_groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
+    forwards: FuturesUnordered<BoxFuture<'static, ForwardResult>>,
     /// The term in which this node leads, and its timestamper for that term.
-    stamper: Option<(u64, Stamper)>,
+    timestamper: Option<(u64, Timestamper)>,
     /// The earliest time at which commands are forwarded again.
-    pause: Instant,
+    retry_at: Instant,
     /// The earliest time at which the next tick may be proposed.
     next_tick: Instant,
 }
@@ -65,42 +65,42 @@ enum Role {
     /// Another node leads.
     Follower(Member),
     /// There is no known leader.
-    Nobody,
+    NoLeader,
 }
 
 /// The interval at which a blocked proposer checks again, because clock samples or a member's
 /// address may have arrived.
-const LOOK_AROUND: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 impl Proposer {
     /// Runs until the node stops and every queued command has a response.
     pub async fn run(mut self) {
-        let mut work = Work::new(Instant::now());
-        let mut positions = self.core.published.positions();
+        let mut state = ProposerState::new(Instant::now());
+        let mut positions = self.core.published.subscribe();
         loop {
-            self.gather(&mut work).await;
+            self.gather(&mut state).await;
             let role = self.role();
-            self.pump(&role, &mut work).await;
-            let wake = self.wake(&role, &work);
+            self.dispatch(&role, &mut state).await;
+            let wake = self.next_wakeup(&role, &state);
             tokio::select! {
                 biased;
-                Some((ticket, taken)) = work.groups.next(), if !work.groups.is_empty() => {
-                    if !taken {
-                        self.waiting.withdrawn(ticket);
+                Some((ticket, accepted)) = state.groups.next(), if !state.groups.is_empty() => {
+                    if !accepted {
+                        self.waiting.withdraw(ticket);
                     }
                 }
-                Some((ticket, taken)) = work.former.next(), if !work.former.is_empty() => {
-                    if !taken {
-                        self.waiting.withdrawn(ticket);
+                Some((ticket, accepted)) = state.previous_groups.next(), if !state.previous_groups.is_empty() => {
+                    if !accepted {
+                        self.waiting.withdraw(ticket);
                     }
                 }
-                Some(returned) = work.forwards.next(), if !work.forwards.is_empty() => {
-                    let again = returned.tell();
-                    work.put_back(again);
+                Some(result) = state.forwards.next(), if !state.forwards.is_empty() => {
+                    let retry = result.respond();
+                    state.requeue(retry);
                 }
-                Some(group) = self.back.recv() => work.put_back(group),
+                Some(group) = self.requeued.recv() => state.requeue(group),
                 submission = self.incoming.recv() => match submission {
-                    Some(submission) => work.queue.push_back(submission),
+                    Some(submission) => state.queue.push_back(submission),
                     None => break,
                 },
                 changed = self.core.metrics.changed() => if changed.is_err() {
@@ -111,103 +111,106 @@ impl Proposer {
                 },
                 () = tokio::time::sleep_until(wake) => {}
             }
-            self.take_in(&mut work);
-            self.core.gate.set_idle(work.is_idle());
+            self.drain_incoming(&mut state);
+            self.core.gate.set_idle(state.is_idle());
         }
     }
 
-    fn take_in(&mut self, work: &mut Work) {
+    fn drain_incoming(&mut self, state: &mut ProposerState) {
         while let Ok(submission) = self.incoming.try_recv() {
-            work.queue.push_back(submission);
+            state.queue.push_back(submission);
         }
     }
 
     /// Yields before sending a first group, so that ready tasks on this thread can submit their
     /// commands. A call that just misses it would wait for that whole group, and the next would be
     /// as small.
-    async fn gather(&mut self, work: &mut Work) {
+    async fn gather(&mut self, state: &mut ProposerState) {
         let mut waiting = 0;
-        for _ in 0..GATHER_TURNS_MAX {
-            if !work.groups.is_empty() || work.queue.len() == waiting {
+        for _ in 0..GATHER_YIELDS_MAX {
+            if !state.groups.is_empty() || state.queue.len() == waiting {
                 break;
             }
-            waiting = work.queue.len();
+            waiting = state.queue.len();
             tokio::task::yield_now().await;
-            self.take_in(work);
+            self.drain_incoming(state);
         }
     }
 
     fn role(&self) -> Role {
         let metrics = self.core.metrics.borrow();
         let Some(leader) = metrics.current_leader else {
-            return Role::Nobody;
+            return Role::NoLeader;
         };
         if leader != self.core.node.0 {
             return match members::member(&metrics, leader) {
                 Some(member) => Role::Follower(member),
-                None => Role::Nobody,
+                None => Role::NoLeader,
             };
         }
-        let begun = self.core.published.position().term == metrics.current_term;
-        if metrics.state.is_leader() && begun {
+        let term_started = self.core.published.position().term == metrics.current_term;
+        if metrics.state.is_leader() && term_started {
             Role::Leader(metrics.current_term, members::voters(&metrics))
         } else {
-            Role::Nobody
+            Role::NoLeader
         }
     }
 
     /// Proposes or forwards as many groups as possible.
-    async fn pump(&self, role: &Role, work: &mut Work) {
+    async fn dispatch(&self, role: &Role, state: &mut ProposerState) {
         match role {
-            Role::Leader(term, voters) if !self.core.gate.is_handing_over() => {
-                if work.stamper.is_none_or(|(leading, _)| leading != *term) {
-                    work.stop_leading();
+            Role::Leader(term, voters) if !self.core.gate.is_transferring_leadership() => {
+                if state.timestamper.is_none_or(|(leading, _)| leading != *term) {
+                    state.stop_leading();
                     // The ledger has applied all earlier terms by now, so its timestamp is the
                     // log's latest.
                     let last = self.core.published.position().moment;
-                    let stamper = Stamper::begin(last, &self.core.clocks, voters);
-                    work.stamper = stamper.map(|stamper| (*term, stamper));
+                    let timestamper = Timestamper::begin(last, &self.core.clocks, voters);
+                    state.timestamper = timestamper.map(|timestamper| (*term, timestamper));
                 }
-                while work.may_lead_another() && self.lead(voters, work).await {}
+                while state.may_propose() && self.propose_group(voters, state).await {}
             }
-            Role::Leader(..) => work.send_forwarded_back(),
+            Role::Leader(..) => state.return_forwarded(),
             Role::Follower(leader) => {
-                work.stop_leading();
-                while work.forwards.len() < FORWARDS_IN_FLIGHT_MAX && work.pause <= Instant::now() {
-                    let group = work.group();
+                state.stop_leading();
+                while state.forwards.len() < FORWARDS_IN_FLIGHT_MAX
+                    && state.retry_at <= Instant::now()
+                {
+                    let group = state.next_group();
                     if group.is_empty() {
                         break;
                     }
                     let forward = forward::forward(self.core.clone(), leader.clone(), group);
-                    work.forwards.push(Box::pin(forward));
+                    state.forwards.push(Box::pin(forward));
                 }
             }
-            Role::Nobody => work.stop_leading(),
+            Role::NoLeader => state.stop_leading(),
         }
     }
 
     /// Proposes one group, or a tick if a timer is due. Returns false if there is nothing to
     /// propose.
-    async fn lead(&self, voters: &[NodeId], work: &mut Work) -> bool {
-        let Some((term, mut stamper)) = work.stamper else {
+    async fn propose_group(&self, voters: &[NodeId], state: &mut ProposerState) -> bool {
+        let Some((term, mut timestamper)) = state.timestamper else {
             return false;
         };
-        let moment = stamper.stamp(&self.core.clocks, voters);
-        let group = work.group();
+        let moment = timestamper.next_timestamp(&self.core.clocks, voters);
+        let group = state.next_group();
         let commands: Vec<Bytes> = if group.is_empty() {
-            if !self.is_due(moment) || work.next_tick > Instant::now() || !work.groups.is_empty() {
+            if !self.is_due(moment) || state.next_tick > Instant::now() || !state.groups.is_empty()
+            {
                 return false;
             }
-            vec![codec::encode_command(&Command::natural(Act::Tick))]
+            vec![codec::encode_command(&Command::unkeyed(Operation::Tick))]
         } else {
             group.iter().flat_map(|submission| submission.commands.iter().cloned()).collect()
         };
-        work.next_tick = Instant::now() + TICK_INTERVAL_MIN;
-        work.stamper = Some((term, stamper));
+        state.next_tick = Instant::now() + TICK_INTERVAL_MIN;
+        state.timestamper = Some((term, timestamper));
         let entry = codec::assemble_entry(moment, &commands);
-        let ticket = self.waiting.ticket(group);
+        let ticket = self.waiting.register(group);
         let proposed = self.core.raft.client_write_ff(Proposal { entry, ticket, term }).await;
-        work.groups.push(match proposed {
+        state.groups.push(match proposed {
             Ok(written) => Box::pin(async move {
                 // The state machine responds to callers when it applies the entry. An error means
                 // that openraft rejected the group, or removed it from the log.
@@ -215,7 +218,7 @@ impl Proposer {
             }),
             // Raft has stopped, and this node is stopping. Retrying without a delay would spin.
             Err(_) => Box::pin(async move {
-                tokio::time::sleep(RETRY_PAUSE).await;
+                tokio::time::sleep(RETRY_DELAY).await;
                 (ticket, false)
             }),
         });
@@ -227,54 +230,54 @@ impl Proposer {
     }
 
     /// Returns when to wake up if nothing else happens.
-    fn wake(&self, role: &Role, work: &Work) -> Instant {
+    fn next_wakeup(&self, role: &Role, state: &ProposerState) -> Instant {
         let now = Instant::now();
         match role {
-            Role::Leader(..) if work.stamper.is_none() => now + LOOK_AROUND,
-            Role::Leader(..) if work.groups.is_empty() => {
+            Role::Leader(..) if state.timestamper.is_none() => now + POLL_INTERVAL,
+            Role::Leader(..) if state.groups.is_empty() => {
                 let due = self.core.published.position().due;
                 let far = now + Duration::from_secs(60);
                 due.map_or(far, |due| {
-                    let wait = due.micros().saturating_sub(self.core.clocks.own().micros());
+                    let wait = due.micros().saturating_sub(self.core.clocks.local().micros());
                     let wake = now + Duration::from_micros(wait).min(Duration::from_secs(60));
-                    wake.max(work.next_tick).max(now + Duration::from_millis(1))
+                    wake.max(state.next_tick).max(now + Duration::from_millis(1))
                 })
             }
             Role::Leader(..) => now + Duration::from_secs(60),
-            _ if work.queue.is_empty() => now + Duration::from_secs(60),
-            _ => (now + LOOK_AROUND).max(work.pause.min(now + RETRY_PAUSE)),
+            _ if state.queue.is_empty() => now + Duration::from_secs(60),
+            _ => (now + POLL_INTERVAL).max(state.retry_at.min(now + RETRY_DELAY)),
         }
     }
 }
 
-impl Work {
+impl ProposerState {
     fn new(now: Instant) -> Self {
         Self {
             queue: VecDeque::new(),
             groups: FuturesUnordered::new(),
-            former: FuturesUnordered::new(),
+            previous_groups: FuturesUnordered::new(),
             forwards: FuturesUnordered::new(),
-            stamper: None,
-            pause: now,
+            timestamper: None,
+            retry_at: now,
             next_tick: now,
         }
     }
 
     /// Returns whether a group may be proposed now. The first always may. A concurrent one must be
     /// large, because each costs every node a write and a sync regardless of its size.
-    fn may_lead_another(&self) -> bool {
+    fn may_propose(&self) -> bool {
         let mut commands = 0;
         let mut is_large = || {
             self.queue.iter().any(|waiting| {
                 commands += waiting.commands.len();
-                commands >= GROUP_BESIDE_COMMANDS_MIN
+                commands >= PIPELINED_GROUP_COMMANDS_MIN
             })
         };
         self.groups.is_empty() || (self.groups.len() < GROUPS_IN_FLIGHT_MAX && is_large())
     }
 
     /// Takes the next group from the queue: as many calls as fit, in order, and at least one.
-    fn group(&mut self) -> Vec<Submission> {
+    fn next_group(&mut self) -> Vec<Submission> {
         let now = Instant::now();
         let (mut commands, mut bytes) = (0, 0);
         let mut group: Vec<Submission> = Vec::new();
@@ -287,11 +290,11 @@ impl Work {
             let Some(next) = self.queue.pop_front() else {
                 break;
             };
-            if next.until <= now {
+            if next.deadline <= now {
                 // The deadline has passed. Otherwise a submission with an unknown outcome could be
                 // retried forever.
-                next.tell(Err(ProposeError::NotReady));
-            } else if next.set_out() {
+                next.respond(Err(ProposeError::NotReady));
+            } else if next.mark_in_flight() {
                 // A caller that gave up meanwhile got an error that promises that nothing was
                 // applied, so its commands are skipped.
                 commands += next.commands.len();
@@ -302,9 +305,9 @@ impl Work {
         group
     }
 
-    fn put_back(&mut self, group: Vec<Submission>) {
+    fn requeue(&mut self, group: Vec<Submission>) {
         if !group.is_empty() {
-            self.pause = Instant::now() + RETRY_PAUSE;
+            self.retry_at = Instant::now() + RETRY_DELAY;
         }
         for submission in group.into_iter().rev() {
             self.queue.push_front(submission);
@@ -314,20 +317,20 @@ impl Work {
     /// Ends this node's leadership. Its groups in flight are resolved when their log positions are
     /// applied or overwritten.
     fn stop_leading(&mut self) {
-        if self.stamper.take().is_some() {
-            self.former.extend(std::mem::take(&mut self.groups));
+        if self.timestamper.take().is_some() {
+            self.previous_groups.extend(std::mem::take(&mut self.groups));
         }
-        self.send_forwarded_back();
+        self.return_forwarded();
     }
 
     /// Returns forwarded commands to their senders, which know better where to retry.
-    fn send_forwarded_back(&mut self) {
+    fn return_forwarded(&mut self) {
         if self.queue.iter().any(|submission| submission.forwarded) {
-            let (back, own): (VecDeque<_>, VecDeque<_>) =
+            let (forwarded, own): (VecDeque<_>, VecDeque<_>) =
                 std::mem::take(&mut self.queue).into_iter().partition(|s| s.forwarded);
             self.queue = own;
-            for submission in back {
-                submission.tell(Err(ProposeError::NotReady));
+            for submission in forwarded {
+                submission.respond(Err(ProposeError::NotReady));
             }
         }
     }
@@ -340,24 +343,24 @@ impl Work {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::submission::{Submission, Waitroom};
+    use crate::raft::submission::{ProposalQueue, Submission};
 
     #[tokio::test]
     async fn expired_submission_is_not_sent_again() {
-        let waitroom = Arc::new(Waitroom::default());
+        let proposal_queue = Arc::new(ProposalQueue::default());
         let now = Instant::now();
-        let make = |until| {
-            let room = waitroom.enter(1, 1).unwrap();
-            Submission::new(room, vec![Bytes::from_static(b"x")], true, false, until)
+        let make = |deadline| {
+            let permit = proposal_queue.reserve(1, 1).unwrap();
+            Submission::new(permit, vec![Bytes::from_static(b"x")], true, false, deadline)
         };
-        let (mut doubtful, _stage, answer) = make(now);
-        assert!(doubtful.set_out());
-        doubtful.doubt();
-        let (waits, ..) = make(now + Duration::from_secs(60));
-        let mut work = Work::new(now);
-        work.put_back(vec![doubtful, waits]);
-        assert_eq!(work.group().len(), 1);
-        assert_eq!(answer.await, Ok(Err(ProposeError::OutcomeUnknown)));
-        assert!(work.queue.is_empty());
+        let (mut expired, _stage, response) = make(now);
+        assert!(expired.mark_in_flight());
+        expired.mark_uncertain();
+        let (pending, ..) = make(now + Duration::from_secs(60));
+        let mut state = ProposerState::new(now);
+        state.requeue(vec![expired, pending]);
+        assert_eq!(state.next_group().len(), 1);
+        assert_eq!(response.await, Ok(Err(ProposeError::OutcomeUnknown)));
+        assert!(state.queue.is_empty());
     }
 }

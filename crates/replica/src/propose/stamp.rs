@@ -8,7 +8,7 @@ use std::time::Duration;
 
 /// Assigns timestamps during one term as leader.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Stamper {
+pub(crate) struct Timestamper {
     /// The last timestamp assigned.
     last: Moment,
     /// The quorum-confirmed time at the start of the term. `base_at` is the monotonic time of that
@@ -17,22 +17,22 @@ pub(crate) struct Stamper {
     base_at: Duration,
 }
 
-impl Stamper {
+impl Timestamper {
     /// Starts timestamping after the log's last timestamp. Returns `None` until enough clocks are
     /// known to confirm the time.
     pub fn begin(last: Moment, clocks: &Clocks, voters: &[NodeId]) -> Option<Self> {
-        let quorum = clocks.quorum(voters)?;
-        let base = last.max(clocks.own().min(quorum));
+        let quorum = clocks.quorum_time(voters)?;
+        let base = last.max(clocks.local().min(quorum));
         Some(Self { last, base, base_at: clocks.monotonic() })
     }
 
     /// Returns the next timestamp: the local time, but not before the last timestamp, and not ahead
     /// of the elapsed time or the quorum time by more than the limit.
-    pub fn stamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
+    pub fn next_timestamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
         let elapsed = clocks.monotonic().saturating_sub(self.base_at);
         let by_elapsed = plus(plus(self.base, elapsed), CLOCK_AHEAD_MAX);
-        let by_quorum = clocks.quorum(voters).map_or(by_elapsed, |q| plus(q, CLOCK_AHEAD_MAX));
-        let moment = clocks.own().min(by_elapsed).min(by_quorum).max(self.last);
+        let by_quorum = clocks.quorum_time(voters).map_or(by_elapsed, |q| plus(q, CLOCK_AHEAD_MAX));
+        let moment = clocks.local().min(by_elapsed).min(by_quorum).max(self.last);
         assert!(moment >= self.last, "timestamps never go backwards");
         self.last = moment;
         moment
@@ -47,13 +47,13 @@ mod tests {
 
     const VOTERS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
-    fn begin(last: u64, own: u64, others: u64) -> (Arc<ManualClock>, Clocks, Stamper) {
+    fn begin(last: u64, own: u64, others: u64) -> (Arc<ManualClock>, Clocks, Timestamper) {
         let clock = ManualClock::at(own);
         let clocks = Clocks::new(NodeId(1), clock.clone());
-        clocks.heard(NodeId(2), Moment::from_seconds(others));
-        clocks.heard(NodeId(3), Moment::from_seconds(others));
-        let stamper = Stamper::begin(Moment::from_seconds(last), &clocks, &VOTERS).unwrap();
-        (clock, clocks, stamper)
+        clocks.samples(NodeId(2), Moment::from_seconds(others));
+        clocks.samples(NodeId(3), Moment::from_seconds(others));
+        let timestamper = Timestamper::begin(Moment::from_seconds(last), &clocks, &VOTERS).unwrap();
+        (clock, clocks, timestamper)
     }
 
     #[test]
@@ -69,27 +69,27 @@ mod tests {
             (1_000, 1_000 + year, 1_000 + year, 1_000 + year),
         ];
         for (last, own, others, expected) in rows {
-            let (_, clocks, mut stamper) = begin(last, own, others);
-            let stamp = stamper.stamp(&clocks, &VOTERS);
-            assert_eq!(stamp, Moment::from_seconds(expected), "{last} {own} {others}");
+            let (_, clocks, mut timestamper) = begin(last, own, others);
+            let timestamp = timestamper.next_timestamp(&clocks, &VOTERS);
+            assert_eq!(timestamp, Moment::from_seconds(expected), "{last} {own} {others}");
         }
     }
 
     #[test]
     fn clock_jump_while_leading_is_limited() {
-        let (clock, clocks, mut stamper) = begin(0, 1_000, 1_000);
-        stamper.stamp(&clocks, &VOTERS);
+        let (clock, clocks, mut timestamper) = begin(0, 1_000, 1_000);
+        timestamper.next_timestamp(&clocks, &VOTERS);
         clock.set(9_000_000);
-        clock.pass(Duration::from_secs(2));
-        let stamp = stamper.stamp(&clocks, &VOTERS);
-        assert_eq!(stamp, plus(Moment::from_seconds(1_002), CLOCK_AHEAD_MAX));
+        clock.advance(Duration::from_secs(2));
+        let timestamp = timestamper.next_timestamp(&clocks, &VOTERS);
+        assert_eq!(timestamp, plus(Moment::from_seconds(1_002), CLOCK_AHEAD_MAX));
         clock.set(1_001);
-        assert_eq!(stamper.stamp(&clocks, &VOTERS), stamp);
+        assert_eq!(timestamper.next_timestamp(&clocks, &VOTERS), timestamp);
     }
 
     #[test]
     fn timestamping_waits_for_a_quorum_of_clocks() {
         let clocks = Clocks::new(NodeId(1), ManualClock::at(1_000));
-        assert!(Stamper::begin(Moment::ZERO, &clocks, &VOTERS).is_none());
+        assert!(Timestamper::begin(Moment::ZERO, &clocks, &VOTERS).is_none());
     }
 }

@@ -11,9 +11,9 @@ use std::sync::Arc;
 
 /// This crate's openraft type configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Types;
+pub(crate) struct RaftTypes;
 
-impl openraft::RaftTypeConfig for Types {
+impl openraft::RaftTypeConfig for RaftTypes {
     type D = Proposal;
     type R = ();
     type NodeId = u64;
@@ -24,8 +24,8 @@ impl openraft::RaftTypeConfig for Types {
     type Responder = openraft::impls::OneshotResponder<Self>;
 }
 
-pub(crate) type Raft = openraft::Raft<Types>;
-pub(crate) type Entry = openraft::Entry<Types>;
+pub(crate) type Raft = openraft::Raft<RaftTypes>;
+pub(crate) type Entry = openraft::Entry<RaftTypes>;
 pub(crate) type LogId = openraft::LogId<u64>;
 pub(crate) type Vote = openraft::Vote<u64>;
 pub(crate) type StoredMembership = openraft::StoredMembership<u64, Node>;
@@ -69,7 +69,7 @@ pub(crate) fn config(settings: &Settings) -> Result<Arc<openraft::Config>, Strin
     let election = settings.election;
     let millis = |time: std::time::Duration| u64::try_from(time.as_millis()).unwrap_or(u64::MAX);
     let config = openraft::Config {
-        cluster_name: format!("{:032x}", settings.pact.cluster),
+        cluster_name: format!("{:032x}", settings.cluster_identity.cluster),
         heartbeat_interval: millis(election.heartbeat),
         election_timeout_min: millis(election.wait_min),
         election_timeout_max: millis(election.wait_max),

@@ -5,7 +5,7 @@
 //! Theory and Practice", 10.2.1). A leader that loses power before it has synced them must not lead
 //! again in the same term, or it would write other entries at their indices (guard G1).
 
-use crate::raft::appends::Appends;
+use crate::raft::appends::AppendStream;
 use crate::raft::config::{Entry, LogId};
 use std::sync::{Arc, PoisonError, RwLock, Weak};
 use tokio::sync::Mutex;
@@ -13,23 +13,23 @@ use tokio::sync::Mutex;
 /// The append streams on which entries may be sent early: those of this node's recent terms as
 /// leader.
 #[derive(Default)]
-pub(crate) struct EarlySend(RwLock<Vec<Weak<Mutex<Appends>>>>);
+pub(crate) struct EarlySend(RwLock<Vec<Weak<Mutex<AppendStream>>>>);
 
 impl EarlySend {
     /// Registers a stream to a peer.
-    pub fn join(&self, way: &Arc<Mutex<Appends>>) {
-        let mut ways = self.0.write().unwrap_or_else(PoisonError::into_inner);
-        ways.retain(|way| way.strong_count() > 0);
-        ways.push(Arc::downgrade(way));
+    pub fn register(&self, stream: &Arc<Mutex<AppendStream>>) {
+        let mut streams = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        streams.retain(|stream| stream.strong_count() > 0);
+        streams.push(Arc::downgrade(stream));
     }
 
     /// Sends the leader's entries to every peer that needs exactly these next. Never blocks:
     /// openraft requests all of them later, and sends what is missing then.
     pub fn send(&self, entries: &[Entry], committed: Option<LogId>) {
-        let ways = self.0.read().unwrap_or_else(PoisonError::into_inner);
-        for way in ways.iter().filter_map(Weak::upgrade) {
-            if let Ok(mut way) = way.try_lock() {
-                way.send_early(entries, committed);
+        let streams = self.0.read().unwrap_or_else(PoisonError::into_inner);
+        for stream in streams.iter().filter_map(Weak::upgrade) {
+            if let Ok(mut stream) = stream.try_lock() {
+                stream.send_early(entries, committed);
             }
         }
     }

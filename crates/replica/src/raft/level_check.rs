@@ -4,27 +4,30 @@ use ledger::Command;
 use ledger::model::FeatureLevel;
 
 /// Returns the first feature level that a command needs and the cluster has not reached.
-pub(crate) fn waited_for(commands: &[Command], in_force: FeatureLevel) -> Option<FeatureLevel> {
-    commands.iter().find_map(|command| command.waits_for(in_force))
+pub(crate) fn missing_level(
+    commands: &[Command],
+    current_level: FeatureLevel,
+) -> Option<FeatureLevel> {
+    commands.iter().find_map(|command| command.missing_level(current_level))
 }
 
-/// Checks that a binary that supports up to level `known` can apply the commands.
+/// Checks that a binary that supports up to level `supported` can apply the commands.
 ///
 /// # Errors
 /// Names the unsupported level.
-pub(crate) fn check(commands: &[Command], known: FeatureLevel) -> Result<(), String> {
-    commands.iter().map(Command::level).try_for_each(|level| check_one(level, known))
+pub(crate) fn check(commands: &[Command], supported: FeatureLevel) -> Result<(), String> {
+    commands.iter().map(Command::level).try_for_each(|level| check_one(level, supported))
 }
 
 /// Like [`check`], for a single level.
 ///
 /// # Errors
 /// Same as [`check`].
-pub(crate) fn check_one(level: FeatureLevel, known: FeatureLevel) -> Result<(), String> {
-    if level <= known {
+pub(crate) fn check_one(level: FeatureLevel, supported: FeatureLevel) -> Result<(), String> {
+    if level <= supported {
         return Ok(());
     }
     Err(format!(
-        "it needs feature level {level}, but this version supports {known}: upgrade this node"
+        "it needs feature level {level}, but this version supports {supported}: upgrade this node"
     ))
 }

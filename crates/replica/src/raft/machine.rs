@@ -5,13 +5,15 @@ use crate::codec;
 use crate::journal::{self, Page};
 use crate::peers::digests::Digests;
 use crate::raft::checkpoint_worker;
-use crate::raft::config::{Entry, LogId, RaftStorageError, StoredMembership, Types, machine_error};
-use crate::raft::snapshot::{AboutWord, Builder, Meta, SnapshotHandle};
+use crate::raft::config::{
+    Entry, LogId, RaftStorageError, RaftTypes, StoredMembership, machine_error,
+};
+use crate::raft::snapshot::{CheckpointBuilder, CheckpointMetaMessage, Meta, SnapshotHandle};
 use crate::raft::submission::Submission;
-use crate::raft::waiting::Waiting;
+use crate::raft::waiting::PendingProposals;
 use crate::runtime::fatal::Fatal;
-use crate::views::published::{Last, Published};
-use crate::views::ring::Happenings;
+use crate::views::published::{LastApplied, PublishedState};
+use crate::views::ring::EventBatch;
 use ledger::model::{FeatureLevel, Revision};
 use ledger::{Applied, Event, Ledger};
 use openraft::EntryPayload;
@@ -23,47 +25,47 @@ use tokio::sync::{Notify, mpsc, oneshot, watch};
 
 /// The components that the state machine uses.
 #[derive(Clone)]
-pub(crate) struct Surroundings {
+pub(crate) struct StateMachineContext {
     /// The highest feature level that this node supports.
     pub level: FeatureLevel,
-    pub published: Arc<Published>,
+    pub published: Arc<PublishedState>,
     pub digests: Arc<Digests>,
-    pub waiting: Arc<Waiting>,
-    pub journal: mpsc::Sender<journal::Order>,
-    pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Order>,
+    pub pending: Arc<PendingProposals>,
+    pub journal: mpsc::Sender<journal::Request>,
+    pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
     pub checkpoints: CheckpointReader,
     /// The last entry that a durable checkpoint covers.
     pub covered: Arc<watch::Sender<u64>>,
-    pub growth: Arc<Growth>,
+    pub growth: Arc<LogGrowth>,
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 /// The amount of log applied since the last checkpoint, with a notifier for changes.
 #[derive(Default)]
-pub(crate) struct Growth {
+pub(crate) struct LogGrowth {
     pub bytes: std::sync::atomic::AtomicU64,
     pub entries: std::sync::atomic::AtomicU64,
     pub changed: Notify,
 }
 
 /// Applies committed entries to the published state.
-pub(crate) struct Machine {
-    around: Surroundings,
+pub(crate) struct StateMachine {
+    context: StateMachineContext,
     last_applied: Option<LogId>,
     membership: StoredMembership,
 }
 
 /// The number of commands applied before yielding to other tasks.
-const COMMANDS_PER_TURN: usize = 1_024;
+const COMMANDS_PER_YIELD: usize = 1_024;
 
 /// A group's submissions and their results, sent once the new position is published.
-type Told = (Vec<Submission>, Vec<Applied>);
+type Responses = (Vec<Submission>, Vec<Applied>);
 
-impl Machine {
+impl StateMachine {
     /// Creates the state machine for the published state at the given log position.
-    pub fn new(around: Surroundings, meta: &Meta) -> Self {
+    pub fn new(context: StateMachineContext, meta: &Meta) -> Self {
         let membership = meta.last_membership.clone();
-        Self { around, last_applied: meta.last_log_id, membership }
+        Self { context, last_applied: meta.last_log_id, membership }
     }
 
     /// Applies one entry. Returns its number of commands, and the responses for any waiting
@@ -71,8 +73,8 @@ impl Machine {
     async fn apply_entry(
         &mut self,
         entry: Entry,
-    ) -> Result<(usize, Option<Told>), RaftStorageError> {
-        let told = match entry.payload {
+    ) -> Result<(usize, Option<Responses>), RaftStorageError> {
+        let responses = match entry.payload {
             EntryPayload::Blank => (0, None),
             EntryPayload::Membership(membership) => {
                 self.membership = StoredMembership::new(Some(entry.log_id), membership);
@@ -80,76 +82,78 @@ impl Machine {
             }
             EntryPayload::Normal(proposal) => {
                 let (moment, commands) = codec::decode_entry(&proposal.entry)
-                    .map_err(|error| self.stop(&entry.log_id, &error.to_string()))?;
-                crate::raft::level_check::check(&commands, self.around.level)
-                    .map_err(|reason| self.stop(&entry.log_id, &reason))?;
-                let carried_out = self.around.published.change(|ledger| {
+                    .map_err(|error| self.fatal_error(&entry.log_id, &error.to_string()))?;
+                crate::raft::level_check::check(&commands, self.context.level)
+                    .map_err(|reason| self.fatal_error(&entry.log_id, &reason))?;
+                let result = self.context.published.modify(|ledger| {
                     let mut events = Vec::with_capacity(commands.len());
                     let apply = || ledger.apply(moment, &commands, &mut events);
                     let applied = catch_unwind(AssertUnwindSafe(apply))
                         // Report inside the lock, so that the node stops before a reader sees
                         // partly applied state.
-                        .inspect_err(|panic| self.end(&entry.log_id, &said(&**panic)))
+                        .inspect_err(|panic| {
+                            self.report_fatal(&entry.log_id, &panic_message(&**panic))
+                        })
                         .ok()?;
                     Some((applied, self.record(ledger, commands.len(), events)))
                 });
                 let (applied, pages) =
-                    carried_out.ok_or_else(|| machine_error("failed to apply an entry"))?;
+                    result.ok_or_else(|| machine_error("failed to apply an entry"))?;
                 for page in pages {
-                    let append = journal::Order::Append(page);
-                    self.around.journal.send(append).await.map_err(machine_error)?;
+                    let append = journal::Request::Append(page);
+                    self.context.journal.send(append).await.map_err(machine_error)?;
                 }
-                self.around.growth.grow(proposal.entry.len() as u64);
-                let group = self.around.waiting.applied(&entry.log_id);
+                self.context.growth.grow(proposal.entry.len() as u64);
+                let group = self.context.pending.take_applied(&entry.log_id);
                 (commands.len(), group.map(|group| (group, applied)))
             }
         };
         self.last_applied = Some(entry.log_id);
-        Ok(told)
+        Ok(responses)
     }
 
     /// Adds an entry's events to the journal's chain and to the watch buffer, and returns their
     /// pages. A reader that sees a revision can then watch from it.
     fn record(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
         let (last, moment) = (ledger.revision(), ledger.moment());
-        let chained = journal::chained(ledger, commands, events);
+        let chained = journal::chain_events(ledger, commands, events);
         let pages = chained.into_iter().map(|(page, events)| {
             let through = Revision(page.last);
-            let happenings = Happenings { through, moment, events: events.into() };
-            self.around.published.ring.push(happenings, page.payload.len());
+            let batch = EventBatch { through, moment, events: events.into() };
+            self.context.published.ring.push(batch, page.payload.len());
             page
         });
         let pages = pages.collect();
-        self.around.digests.ended(last, || ledger.digest());
+        self.context.digests.record_entry_end(last, || ledger.digest());
         pages
     }
 
     /// Publishes the new position, then sends the results to the waiting callers.
-    fn tell(&self, told: Vec<Told>) {
-        self.around.published.moved(last(self.last_applied));
+    fn respond(&self, responses: Vec<Responses>) {
+        self.context.published.notify_applied(last(self.last_applied));
         // Respond only now, so that a caller can read its own write on this node.
-        for (group, mut applied) in told {
+        for (group, mut applied) in responses {
             // Go from the end, so that splitting off each part moves no other results.
             for submission in group.into_iter().rev() {
                 let own = applied.split_off(applied.len() - submission.commands.len());
-                submission.tell(Ok(own));
+                submission.respond(Ok(own));
             }
         }
     }
 
-    fn stop(&self, at: &LogId, reason: &str) -> RaftStorageError {
-        self.end(at, reason);
+    fn fatal_error(&self, at: &LogId, reason: &str) -> RaftStorageError {
+        self.report_fatal(at, reason);
         machine_error(reason)
     }
 
     /// Stops this node because it cannot apply an entry.
-    fn end(&self, at: &LogId, reason: &str) {
+    fn report_fatal(&self, at: &LogId, reason: &str) {
         tracing::error!(index = at.index, reason, "state machine: failed to apply an entry");
-        (self.around.fatal)(Fatal::Apply { index: at.index, reason: reason.to_owned() });
+        (self.context.fatal)(Fatal::Apply { index: at.index, reason: reason.to_owned() });
     }
 }
 
-impl Growth {
+impl LogGrowth {
     fn grow(&self, bytes: u64) {
         let relaxed = std::sync::atomic::Ordering::Relaxed;
         self.bytes.fetch_add(bytes, relaxed);
@@ -166,19 +170,22 @@ impl Growth {
 }
 
 /// Converts the last applied log ID to a type that does not depend on openraft.
-pub(crate) fn last(applied: Option<LogId>) -> Last {
-    applied.map_or_else(Last::default, |id| Last { index: id.index, term: id.leader_id.term })
+pub(crate) fn last(applied: Option<LogId>) -> LastApplied {
+    applied.map_or_else(LastApplied::default, |id| LastApplied {
+        index: id.index,
+        term: id.leader_id.term,
+    })
 }
 
 /// Returns a panic's message.
-fn said(panic: &(dyn std::any::Any + Send)) -> String {
+fn panic_message(panic: &(dyn std::any::Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
     text.or_else(|| panic.downcast_ref::<String>().cloned())
         .unwrap_or_else(|| String::from("an assertion failed"))
 }
 
-impl RaftStateMachine<Types> for Machine {
-    type SnapshotBuilder = Builder;
+impl RaftStateMachine<RaftTypes> for StateMachine {
+    type SnapshotBuilder = CheckpointBuilder;
 
     async fn applied_state(
         &mut self,
@@ -191,37 +198,37 @@ impl RaftStateMachine<Types> for Machine {
         I: IntoIterator<Item = Entry> + Send,
         I::IntoIter: Send,
     {
-        if self.around.waiting.is_empty() {
+        if self.context.pending.is_empty() {
             // Let the response to the leader go first. Its callers wait for that, while none waits
             // for this.
             tokio::task::yield_now().await;
         }
-        let mut told = Vec::new();
-        let (mut count, mut turn) = (0, 0);
+        let mut responses = Vec::new();
+        let (mut count, mut since_yield) = (0, 0);
         for entry in entries {
             let (commands, waiting) = self.apply_entry(entry).await?;
-            told.extend(waiting);
+            responses.extend(waiting);
             count += 1;
-            turn += commands;
-            if turn > COMMANDS_PER_TURN {
-                turn = 0;
-                self.tell(std::mem::take(&mut told));
+            since_yield += commands;
+            if since_yield > COMMANDS_PER_YIELD {
+                since_yield = 0;
+                self.respond(std::mem::take(&mut responses));
                 tokio::task::yield_now().await;
             }
         }
-        self.tell(told);
+        self.respond(responses);
         Ok(vec![(); count])
     }
 
-    async fn get_snapshot_builder(&mut self) -> Builder {
-        self.around.growth.reset();
-        Builder {
-            view: self.around.published.view(),
+    async fn get_snapshot_builder(&mut self) -> CheckpointBuilder {
+        self.context.growth.reset();
+        CheckpointBuilder {
+            view: self.context.published.view(),
             last_applied: self.last_applied,
             membership: self.membership.clone(),
-            journal: self.around.journal.clone(),
-            checkpoint_worker: self.around.checkpoint_worker.clone(),
-            covered: self.around.covered.clone(),
+            journal: self.context.journal.clone(),
+            checkpoint_worker: self.context.checkpoint_worker.clone(),
+            covered: self.context.covered.clone(),
         }
     }
 
@@ -237,37 +244,39 @@ impl RaftStateMachine<Types> for Machine {
         let SnapshotHandle::Received(manifest, ledger) = *snapshot else {
             return Err(machine_error("cannot install a checkpoint that was not received"));
         };
-        let (done, answer) = oneshot::channel();
-        self.around
+        let (done, response) = oneshot::channel();
+        self.context
             .checkpoint_worker
-            .send(checkpoint_worker::Order::Finish(manifest, done))
+            .send(checkpoint_worker::Request::Finish(manifest, done))
             .await
             .map_err(machine_error)?;
-        answer.await.map_err(machine_error)?.map_err(machine_error)?;
+        response.await.map_err(machine_error)?.map_err(machine_error)?;
         let revision = ledger.revision();
-        let former = self.around.published.change(|own| {
-            self.around.published.ring.reset(revision);
+        let old_ledger = self.context.published.modify(|own| {
+            self.context.published.ring.reset(revision);
             std::mem::replace(own, *ledger)
         });
         // Dropping the old ledger is slow, so do it outside the lock.
-        drop(former);
+        drop(old_ledger);
         self.last_applied = meta.last_log_id;
         self.membership = meta.last_membership.clone();
-        self.around.growth.reset();
-        self.around.digests.reset(revision);
-        self.tell(Vec::new());
+        self.context.growth.reset();
+        self.context.digests.reset(revision);
+        self.respond(Vec::new());
         let index = last(meta.last_log_id).index;
-        self.around.waiting.jumped(index);
+        self.context.pending.on_checkpoint_install(index);
         // Guard G2: the checkpoint is now durable, so the log may be purged up to it.
-        self.around.covered.send_replace(index);
+        self.context.covered.send_replace(index);
         Ok(())
     }
 
-    async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<Types>>, RaftStorageError> {
-        let Some(checkpoint) = self.around.checkpoints.latest() else {
+    async fn get_current_snapshot(
+        &mut self,
+    ) -> Result<Option<Snapshot<RaftTypes>>, RaftStorageError> {
+        let Some(checkpoint) = self.context.checkpoints.latest() else {
             return Ok(None);
         };
-        let meta = AboutWord::of(&checkpoint).map_err(machine_error)?.meta();
+        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
         let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
         Ok(Some(Snapshot { meta, snapshot }))
     }

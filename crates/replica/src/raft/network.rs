@@ -3,12 +3,15 @@
 use crate::member::{Member, NodeId};
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
-use crate::raft::appends::Appends;
-use crate::raft::config::{Metrics, Node, Types, Vote};
+use crate::raft::appends::AppendStream;
+use crate::raft::config::{Metrics, Node, RaftTypes, Vote};
 use crate::raft::early_send::EarlySend;
 use crate::raft::members;
 use crate::raft::snapshot::{Meta, SnapshotHandle};
-use crate::raft::words::{AppendWord, AppendedWord, AskVoteWord, PlaceWord, VoteWord, VotedWord};
+use crate::raft::words::{
+    AppendMessage, AppendResponseMessage, LogPositionMessage, VoteMessage, VoteRequestMessage,
+    VoteResponseMessage,
+};
 use crate::runtime::fatal::Fatal;
 use crate::runtime::parts::{PeerCall, Unreachable};
 use bytes::Bytes;
@@ -35,7 +38,7 @@ pub(crate) struct NetworkFactory {
     pub checkpoints: CheckpointReader,
     pub heartbeat: Duration,
     /// The registry in which new append streams are listed for early sending.
-    pub early: Arc<EarlySend>,
+    pub early_send: Arc<EarlySend>,
     /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
@@ -43,7 +46,7 @@ pub(crate) struct NetworkFactory {
 
 /// openraft's client for one peer.
 pub(crate) struct RaftClient {
-    appends: Arc<Mutex<Appends>>,
+    appends: Arc<Mutex<AppendStream>>,
     peers: Peers,
     checkpoints: CheckpointReader,
     heartbeat: Duration,
@@ -54,13 +57,13 @@ pub(crate) struct RaftClient {
 
 /// A request that offers a checkpoint, or asks for it to be installed.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct OfferWord {
+pub(crate) struct OfferMessage {
     /// The leader's vote.
     #[prost(message, optional, tag = "1")]
-    pub vote: Option<VoteWord>,
+    pub vote: Option<VoteMessage>,
     /// The checkpoint's log position.
     #[prost(message, optional, tag = "2")]
-    pub place: Option<PlaceWord>,
+    pub position: Option<LogPositionMessage>,
     /// The checkpoint's manifest.
     #[prost(bytes = "bytes", tag = "3")]
     pub manifest: Bytes,
@@ -71,7 +74,7 @@ pub(crate) struct OfferWord {
 
 /// The chunks that the receiver still needs.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct MissingWord {
+pub(crate) struct MissingChunksMessage {
     /// The hashes of some of the missing chunks.
     #[prost(bytes = "bytes", repeated, tag = "1")]
     pub hashes: Vec<Bytes>,
@@ -79,7 +82,7 @@ pub(crate) struct MissingWord {
 
 /// One chunk.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct ChunkWord {
+pub(crate) struct ChunkMessage {
     #[prost(bytes = "bytes", tag = "1")]
     pub hash: Bytes,
     #[prost(bytes = "bytes", tag = "2")]
@@ -88,32 +91,33 @@ pub(crate) struct ChunkWord {
 
 /// The status of a checkpoint install.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct InstalledWord {
+pub(crate) struct InstallResponseMessage {
     /// The receiver's vote, set once the install is complete.
     #[prost(message, optional, tag = "1")]
-    pub vote: Option<VoteWord>,
+    pub vote: Option<VoteMessage>,
 }
 
 /// An empty response.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct DoneWord {}
+pub(crate) struct EmptyMessage {}
 
 /// The timeout of each call while sending a checkpoint.
-const STEP: Duration = Duration::from_secs(5);
+const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 /// The interval for polling whether an install is complete.
-const INSTALL_PAUSE: Duration = Duration::from_millis(50);
+const INSTALL_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 type CallError = RPCError<u64, Node, RaftError<u64>>;
 
-impl RaftNetworkFactory<Types> for NetworkFactory {
+impl RaftNetworkFactory<RaftTypes> for NetworkFactory {
     type Network = RaftClient;
 
     async fn new_client(&mut self, target: u64, node: &Node) -> RaftClient {
         let peers = self.peers.to_store(node.store);
         let to = Member { id: NodeId(target), address: node.address.clone() };
-        let appends = Appends::new(peers.clone(), self.clocks.clone(), self.heartbeat, to.clone());
+        let appends =
+            AppendStream::new(peers.clone(), self.clocks.clone(), self.heartbeat, to.clone());
         let appends = Arc::new(Mutex::new(appends));
-        self.early.join(&appends);
+        self.early_send.register(&appends);
         RaftClient {
             appends,
             peers,
@@ -134,15 +138,15 @@ fn unreachable(error: &Unreachable) -> CallError {
     }
 }
 
-fn senseless() -> CallError {
+fn invalid_response() -> CallError {
     let error = AnyError::error("the peer's response is invalid");
     RPCError::Network(NetworkError::new(&error))
 }
 
-impl RaftNetwork<Types> for RaftClient {
+impl RaftNetwork<RaftTypes> for RaftClient {
     async fn append_entries(
         &mut self,
-        request: AppendEntriesRequest<Types>,
+        request: AppendEntriesRequest<RaftTypes>,
         _option: RPCOption,
     ) -> Result<AppendEntriesResponse<u64>, CallError> {
         self.appends.lock().await.send(request).await.map_err(|error| unreachable(&error))
@@ -153,19 +157,19 @@ impl RaftNetwork<Types> for RaftClient {
         request: VoteRequest<u64>,
         option: RPCOption,
     ) -> Result<VoteResponse<u64>, CallError> {
-        let word = AskVoteWord::from(request);
-        let answer = self.peers.call(&self.to, PeerCall::Vote, &word, option.hard_ttl()).await;
-        let answer: VotedWord = answer.map_err(|error| unreachable(&error))?;
-        answer.response().ok_or_else(senseless)
+        let message = VoteRequestMessage::from(request);
+        let response = self.peers.call(&self.to, PeerCall::Vote, &message, option.hard_ttl()).await;
+        let response: VoteResponseMessage = response.map_err(|error| unreachable(&error))?;
+        response.response().ok_or_else(invalid_response)
     }
 
     async fn full_snapshot(
         &mut self,
         vote: Vote,
-        snapshot: Snapshot<Types>,
+        snapshot: Snapshot<RaftTypes>,
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         _option: RPCOption,
-    ) -> Result<SnapshotResponse<u64>, StreamingError<Types, RaftFatal<u64>>> {
+    ) -> Result<SnapshotResponse<u64>, StreamingError<RaftTypes, RaftFatal<u64>>> {
         let SnapshotHandle::Stored(checkpoint) = *snapshot.snapshot else {
             let error = AnyError::error("the checkpoint to send is not stored");
             return Err(StreamingError::Unreachable(RaftUnreachable::new(&error)));
@@ -173,7 +177,7 @@ impl RaftNetwork<Types> for RaftClient {
         let unsent = |error| StreamingError::Unreachable(RaftUnreachable::new(&error));
         tokio::select! {
             sent = self.send(vote, &snapshot.meta, &checkpoint) => sent.map_err(unsent),
-            error = self.keep_leading(vote) => Err(unsent(error)),
+            error = self.send_heartbeats(vote) => Err(unsent(error)),
             closed = cancel => Err(StreamingError::Closed(closed)),
         }
     }
@@ -189,14 +193,15 @@ impl RaftClient {
     /// and a voter without heartbeats would start an election and unseat its leader. Returns when
     /// the peer knows a newer leader: openraft lets a former leader keep sending, and a node that
     /// is offered two different checkpoints would never install either.
-    async fn keep_leading(&self, vote: Vote) -> Unreachable {
-        let word = AppendWord { vote: Some(vote.into()), ..AppendWord::default() };
+    async fn send_heartbeats(&self, vote: Vote) -> Unreachable {
+        let message = AppendMessage { vote: Some(vote.into()), ..AppendMessage::default() };
         loop {
             tokio::time::sleep(self.heartbeat).await;
-            let answer = self.peers.call(&self.to, PeerCall::Append, &word, STEP).await;
-            let Ok(answer) = answer else { continue };
-            let answer: AppendedWord = answer;
-            if let Some(AppendEntriesResponse::HigherVote(_)) = answer.response() {
+            let response =
+                self.peers.call(&self.to, PeerCall::Append, &message, CALL_TIMEOUT).await;
+            let Ok(response) = response else { continue };
+            let response: AppendResponseMessage = response;
+            if let Some(AppendEntriesResponse::HigherVote(_)) = response.response() {
                 let reason = String::from("the peer knows a newer leader");
                 return Unreachable::NotSent { reason };
             }
@@ -216,15 +221,15 @@ impl RaftClient {
         meta: &Meta,
         checkpoint: &Checkpoint,
     ) -> Result<SnapshotResponse<u64>, Unreachable> {
-        let offer = OfferWord {
+        let offer = OfferMessage {
             vote: Some(vote.into()),
-            place: Some(meta.into()),
+            position: Some(meta.into()),
             manifest: Bytes::from_owner(checkpoint.manifest.clone()),
             leader_address: self.own_address().unwrap_or_default(),
         };
         loop {
-            let missing: MissingWord =
-                self.peers.call(&self.to, PeerCall::Offer, &offer, STEP).await?;
+            let missing: MissingChunksMessage =
+                self.peers.call(&self.to, PeerCall::Offer, &offer, CALL_TIMEOUT).await?;
             if missing.hashes.is_empty() {
                 break;
             }
@@ -233,12 +238,12 @@ impl RaftClient {
             }
         }
         loop {
-            let installed: InstalledWord =
-                self.peers.call(&self.to, PeerCall::Install, &offer, STEP).await?;
+            let installed: InstallResponseMessage =
+                self.peers.call(&self.to, PeerCall::Install, &offer, CALL_TIMEOUT).await?;
             if let Some(vote) = installed.vote {
                 return Ok(SnapshotResponse::new(vote.into()));
             }
-            tokio::time::sleep(INSTALL_PAUSE).await;
+            tokio::time::sleep(INSTALL_POLL_INTERVAL).await;
         }
     }
 
@@ -248,13 +253,14 @@ impl RaftClient {
             hash[..].try_into().map_err(|_| not_sent(String::from("a hash must have 32 bytes")))?;
         let bytes = self.checkpoints.chunk(&key).map_err(|error| {
             // A corrupt checkpoint would be offered forever and never be installed.
-            if let Some(fatal) = Fatal::of_reading(&error) {
+            if let Some(fatal) = Fatal::from_read_error(&error) {
                 (self.fatal)(fatal);
             }
             not_sent(error.to_string())
         })?;
-        let chunk = ChunkWord { hash, bytes: bytes.into() };
-        let _: DoneWord = self.peers.call(&self.to, PeerCall::Chunk, &chunk, STEP).await?;
+        let chunk = ChunkMessage { hash, bytes: bytes.into() };
+        let _: EmptyMessage =
+            self.peers.call(&self.to, PeerCall::Chunk, &chunk, CALL_TIMEOUT).await?;
         Ok(())
     }
 }

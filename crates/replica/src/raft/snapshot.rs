@@ -4,8 +4,8 @@
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::journal;
 use crate::raft::checkpoint_worker;
-use crate::raft::config::{Node, RaftStorageError, StoredMembership, Types, machine_error};
-use crate::raft::words::PlaceWord;
+use crate::raft::config::{Node, RaftStorageError, RaftTypes, StoredMembership, machine_error};
+use crate::raft::words::LogPositionMessage;
 use bytes::Bytes;
 use ledger::{Ledger, View};
 use openraft::{RaftSnapshotBuilder, Snapshot, SnapshotMeta};
@@ -31,10 +31,10 @@ pub(crate) enum SnapshotHandle {
 
 /// A checkpoint's metadata.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AboutWord {
+pub(crate) struct CheckpointMetaMessage {
     /// The checkpoint's log position.
     #[prost(message, optional, tag = "1")]
-    pub place: Option<PlaceWord>,
+    pub position: Option<LogPositionMessage>,
     /// The ledger's encoded counters, which belong to no record.
     #[prost(bytes = "bytes", tag = "2")]
     pub ledger: Bytes,
@@ -49,7 +49,7 @@ pub(crate) struct AboutWord {
     pub identity_keys: Fingerprints,
 }
 
-impl AboutWord {
+impl CheckpointMetaMessage {
     /// Decodes a checkpoint's metadata.
     pub fn of(checkpoint: &Checkpoint) -> Result<Self, String> {
         Self::decode(&checkpoint.meta[..]).map_err(|error| error.to_string())
@@ -57,25 +57,25 @@ impl AboutWord {
 
     /// Returns the checkpoint's log position as openraft metadata.
     pub fn meta(&self) -> Meta {
-        self.place.clone().unwrap_or_default().into()
+        self.position.clone().unwrap_or_default().into()
     }
 }
 
 /// Builds one checkpoint from an immutable view of the ledger.
-pub(crate) struct Builder {
+pub(crate) struct CheckpointBuilder {
     pub view: Arc<View>,
     pub last_applied: Option<crate::raft::config::LogId>,
     pub membership: StoredMembership,
-    pub journal: mpsc::Sender<journal::Order>,
-    pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Order>,
+    pub journal: mpsc::Sender<journal::Request>,
+    pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
     pub covered: Arc<watch::Sender<u64>>,
 }
 
 /// The delay before a checkpoint is retried when the disk is full.
-const FULL_PAUSE: Duration = Duration::from_secs(2);
+const DISK_FULL_RETRY_DELAY: Duration = Duration::from_secs(2);
 
-impl RaftSnapshotBuilder<Types> for Builder {
-    async fn build_snapshot(&mut self) -> Result<Snapshot<Types>, RaftStorageError> {
+impl RaftSnapshotBuilder<RaftTypes> for CheckpointBuilder {
+    async fn build_snapshot(&mut self) -> Result<Snapshot<RaftTypes>, RaftStorageError> {
         self.sync_journal().await?;
         let meta = Meta {
             last_log_id: self.last_applied,
@@ -83,37 +83,40 @@ impl RaftSnapshotBuilder<Types> for Builder {
             snapshot_id: format!("{}-{:016x}", self.view.revision(), self.view.digest().0),
         };
         let checkpoint = loop {
-            let (done, answer) = oneshot::channel();
-            let order = checkpoint_worker::Order::Write(self.view.clone(), (&meta).into(), done);
-            self.checkpoint_worker.send(order).await.map_err(machine_error)?;
-            match answer.await.map_err(machine_error)? {
+            let (done, response) = oneshot::channel();
+            let request =
+                checkpoint_worker::Request::Write(self.view.clone(), (&meta).into(), done);
+            self.checkpoint_worker.send(request).await.map_err(machine_error)?;
+            match response.await.map_err(machine_error)? {
                 Ok(checkpoint) => break checkpoint,
-                Err(checkpoint_worker::Failure::Full) => tokio::time::sleep(FULL_PAUSE).await,
-                Err(checkpoint_worker::Failure::Other(reason)) => {
+                Err(checkpoint_worker::WorkerError::Full) => {
+                    tokio::time::sleep(DISK_FULL_RETRY_DELAY).await
+                }
+                Err(checkpoint_worker::WorkerError::Other(reason)) => {
                     return Err(machine_error(reason));
                 }
             }
         };
-        let meta = AboutWord::of(&checkpoint).map_err(machine_error)?.meta();
+        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
         // Guard G2: only now may the log be purged up to this entry.
         let index = meta.last_log_id.map_or(0, |id| id.index);
         self.covered.send_if_modified(|covered| {
-            let more = index > *covered;
+            let advanced = index > *covered;
             *covered = (*covered).max(index);
-            more
+            advanced
         });
         let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
         Ok(Snapshot { meta, snapshot })
     }
 }
 
-impl Builder {
+impl CheckpointBuilder {
     /// Makes the journal durable up to the checkpoint before the checkpoint is written. Afterwards
     /// the log may be purged, and the journal could no longer be rebuilt.
     async fn sync_journal(&self) -> Result<(), RaftStorageError> {
-        let (done, answer) = oneshot::channel();
-        self.journal.send(journal::Order::Sync(done)).await.map_err(machine_error)?;
-        let (revision, head) = answer.await.map_err(machine_error)?.map_err(machine_error)?;
+        let (done, response) = oneshot::channel();
+        self.journal.send(journal::Request::Sync(done)).await.map_err(machine_error)?;
+        let (revision, head) = response.await.map_err(machine_error)?.map_err(machine_error)?;
         let expected = self.view.revision().0;
         assert!(revision >= expected, "the journal holds every entry that was applied");
         if revision == expected {

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU8, AtomicUsize, Ordering};
 use tokio::sync::oneshot;
 
 /// The result of a call.
-pub(crate) type Answer = Result<Vec<Applied>, ProposeError>;
+pub(crate) type SubmissionResult = Result<Vec<Applied>, ProposeError>;
 
 /// The commands of one call. They stay together and get one response.
 pub(crate) struct Submission {
@@ -19,16 +19,16 @@ pub(crate) struct Submission {
     /// Their total size in bytes.
     pub bytes: usize,
     /// Whether every command has a request id for deduplication, so that resending is safe.
-    pub identified: bool,
+    pub idempotent: bool,
     /// Whether another node forwarded the call. That node retains it and retries if necessary.
     pub forwarded: bool,
     /// The caller's deadline.
-    pub until: Instant,
+    pub deadline: Instant,
     /// Whether an earlier attempt may have been applied.
     uncertain: bool,
     stage: Stage,
-    answer: oneshot::Sender<Answer>,
-    _room: Room,
+    response: oneshot::Sender<SubmissionResult>,
+    _permit: QueuePermit,
 }
 
 /// A call's progress, shared between the waiting caller and the task that sends it.
@@ -36,9 +36,9 @@ pub(crate) struct Submission {
 pub(crate) struct Stage(Arc<AtomicU8>);
 
 /// Queued; nothing has left this node.
-const WAITING: u8 = 0;
+const QUEUED: u8 = 0;
 /// Sent; it may already have been applied.
-const UNDER_WAY: u8 = 1;
+const IN_FLIGHT: u8 = 1;
 /// The caller gave up before it was sent, so it will never be sent.
 const ABANDONED: u8 = 2;
 
@@ -46,7 +46,7 @@ impl Stage {
     /// Abandons the call. Returns true if nothing was applied and nothing will be.
     pub fn abandon(&self) -> bool {
         let change =
-            self.0.compare_exchange(WAITING, ABANDONED, Ordering::AcqRel, Ordering::Acquire);
+            self.0.compare_exchange(QUEUED, ABANDONED, Ordering::AcqRel, Ordering::Acquire);
         change.is_ok()
     }
 }
@@ -54,87 +54,91 @@ impl Stage {
 impl Submission {
     /// Creates a submission, its progress handle and the receiver for its response.
     pub fn new(
-        room: Room,
+        permit: QueuePermit,
         commands: Vec<Bytes>,
-        identified: bool,
+        idempotent: bool,
         forwarded: bool,
-        until: Instant,
-    ) -> (Self, Stage, oneshot::Receiver<Answer>) {
-        let (answer, receiver) = oneshot::channel();
-        let stage = Stage(Arc::new(AtomicU8::new(WAITING)));
+        deadline: Instant,
+    ) -> (Self, Stage, oneshot::Receiver<SubmissionResult>) {
+        let (response, receiver) = oneshot::channel();
+        let stage = Stage(Arc::new(AtomicU8::new(QUEUED)));
         let bytes = commands.iter().map(Bytes::len).sum();
         let submission = Self {
             commands,
             bytes,
-            identified,
+            idempotent,
             forwarded,
-            until,
+            deadline,
             uncertain: false,
             stage: stage.clone(),
-            answer,
-            _room: room,
+            response,
+            _permit: permit,
         };
         (submission, stage, receiver)
     }
 
     /// Marks the call as in flight. Returns false if the caller has abandoned it.
-    pub fn set_out(&self) -> bool {
-        self.stage.0.fetch_max(UNDER_WAY, Ordering::AcqRel) != ABANDONED
+    pub fn mark_in_flight(&self) -> bool {
+        self.stage.0.fetch_max(IN_FLIGHT, Ordering::AcqRel) != ABANDONED
     }
 
     /// Marks the call as queued again after an attempt that applied nothing, unless an earlier
     /// attempt has an unknown outcome.
-    pub fn came_back(&self) {
+    pub fn mark_queued(&self) {
         if !self.uncertain {
-            self.stage.0.store(WAITING, Ordering::Release);
+            self.stage.0.store(QUEUED, Ordering::Release);
         }
     }
 
     /// Records that the outcome of this attempt is unknown.
-    pub fn doubt(&mut self) {
+    pub fn mark_uncertain(&mut self) {
         self.uncertain = true;
     }
 
     /// Sends the response to the caller.
-    pub fn tell(self, answer: Answer) {
+    pub fn respond(self, response: SubmissionResult) {
         // Every other error guarantees that nothing was applied.
-        let unknown = answer.is_err() && self.uncertain;
-        let answer = if unknown { Err(ProposeError::OutcomeUnknown) } else { answer };
+        let unknown = response.is_err() && self.uncertain;
+        let response = if unknown { Err(ProposeError::OutcomeUnknown) } else { response };
         // A caller that has disconnected can retry with the same request id.
-        drop(self.answer.send(answer));
+        drop(self.response.send(response));
     }
 }
 
 /// Capacity accounting for the commands queued on this node.
 #[derive(Debug, Default)]
-pub(crate) struct Waitroom {
+pub(crate) struct ProposalQueue {
     commands: AtomicUsize,
     bytes: AtomicUsize,
 }
 
 /// Reserved queue capacity, released on drop.
 #[derive(Debug)]
-pub(crate) struct Room {
-    waitroom: Arc<Waitroom>,
+pub(crate) struct QueuePermit {
+    queue: Arc<ProposalQueue>,
     commands: usize,
     bytes: usize,
 }
 
-impl Waitroom {
+impl ProposalQueue {
     /// Reserves queue capacity.
     ///
     /// # Errors
     /// [`ProposeError::Overloaded`] if the queue is full.
-    pub fn enter(self: &Arc<Self>, commands: usize, bytes: usize) -> Result<Room, ProposeError> {
+    pub fn reserve(
+        self: &Arc<Self>,
+        commands: usize,
+        bytes: usize,
+    ) -> Result<QueuePermit, ProposeError> {
         let relaxed = Ordering::Relaxed;
         let commands_before = self.commands.fetch_add(commands, relaxed);
         let bytes_before = self.bytes.fetch_add(bytes, relaxed);
-        let room = Room { waitroom: self.clone(), commands, bytes };
+        let permit = QueuePermit { queue: self.clone(), commands, bytes };
         if commands_before + commands > QUEUE_COMMANDS_MAX || bytes_before + bytes > QUEUE_BYTES_MAX
         {
             return Err(ProposeError::Overloaded { retry_after: OVERLOADED_RETRY });
         }
-        Ok(room)
+        Ok(permit)
     }
 
     /// Returns the number of queued commands.
@@ -143,10 +147,10 @@ impl Waitroom {
     }
 }
 
-impl Drop for Room {
+impl Drop for QueuePermit {
     fn drop(&mut self) {
-        self.waitroom.commands.fetch_sub(self.commands, Ordering::Relaxed);
-        self.waitroom.bytes.fetch_sub(self.bytes, Ordering::Relaxed);
+        self.queue.commands.fetch_sub(self.commands, Ordering::Relaxed);
+        self.queue.bytes.fetch_sub(self.bytes, Ordering::Relaxed);
     }
 }
 
@@ -156,34 +160,34 @@ mod tests {
 
     #[test]
     fn full_queue_rejects_until_capacity_is_released() {
-        let waitroom = Arc::new(Waitroom::default());
-        let most = waitroom.enter(QUEUE_COMMANDS_MAX, 1).unwrap();
-        assert!(waitroom.enter(1, 1).is_err());
-        drop(most);
-        assert!(waitroom.enter(1, QUEUE_BYTES_MAX + 1).is_err());
-        assert!(waitroom.enter(1, 1).is_ok());
-        assert_eq!(waitroom.commands(), 0);
+        let queue = Arc::new(ProposalQueue::default());
+        let all_commands = queue.reserve(QUEUE_COMMANDS_MAX, 1).unwrap();
+        assert!(queue.reserve(1, 1).is_err());
+        drop(all_commands);
+        assert!(queue.reserve(1, QUEUE_BYTES_MAX + 1).is_err());
+        assert!(queue.reserve(1, 1).is_ok());
+        assert_eq!(queue.commands(), 0);
     }
 
     #[tokio::test]
     async fn abandon_succeeds_only_if_nothing_was_sent() {
-        let waitroom = Arc::new(Waitroom::default());
+        let queue = Arc::new(ProposalQueue::default());
         let make = || {
-            let room = waitroom.enter(1, 1).unwrap();
-            Submission::new(room, vec![Bytes::from_static(b"x")], true, false, Instant::now())
+            let permit = queue.reserve(1, 1).unwrap();
+            Submission::new(permit, vec![Bytes::from_static(b"x")], true, false, Instant::now())
         };
-        let (submission, stage, _answer) = make();
-        assert!(stage.abandon() && !submission.set_out());
-        let (submission, stage, _answer) = make();
-        assert!(submission.set_out() && !stage.abandon());
-        submission.came_back();
+        let (submission, stage, _response) = make();
+        assert!(stage.abandon() && !submission.mark_in_flight());
+        let (submission, stage, _response) = make();
+        assert!(submission.mark_in_flight() && !stage.abandon());
+        submission.mark_queued();
         assert!(stage.abandon());
-        let (mut submission, stage, answer) = make();
-        assert!(submission.set_out());
-        submission.doubt();
-        submission.came_back();
+        let (mut submission, stage, response) = make();
+        assert!(submission.mark_in_flight());
+        submission.mark_uncertain();
+        submission.mark_queued();
         assert!(!stage.abandon(), "an earlier attempt may have been applied");
-        submission.tell(Err(ProposeError::Full));
-        assert_eq!(answer.await, Ok(Err(ProposeError::OutcomeUnknown)));
+        submission.respond(Err(ProposeError::Full));
+        assert_eq!(response.await, Ok(Err(ProposeError::OutcomeUnknown)));
     }
 }

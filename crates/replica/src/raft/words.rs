@@ -1,7 +1,7 @@
 //! Protobuf messages for openraft's types, used in the log, in checkpoints and between peers.
 //! Unknown fields are skipped, and field numbers are never reused.
 
-use crate::raft::config::{Entry, LogId, Node, Proposal, StoredMembership, Types, Vote};
+use crate::raft::config::{Entry, LogId, Node, Proposal, RaftTypes, StoredMembership, Vote};
 use bytes::Bytes;
 use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, VoteRequest, VoteResponse};
 use openraft::{CommittedLeaderId, EntryPayload, Membership, SnapshotMeta};
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A log ID: an entry's index, and the leader that created it.
 #[derive(Clone, Copy, PartialEq, Message)]
-pub(crate) struct LogIdWord {
+pub(crate) struct LogIdMessage {
     #[prost(uint64, tag = "1")]
     pub term: u64,
     #[prost(uint64, tag = "2")]
@@ -21,7 +21,7 @@ pub(crate) struct LogIdWord {
 
 /// A vote.
 #[derive(Clone, Copy, PartialEq, Message)]
-pub(crate) struct VoteWord {
+pub(crate) struct VoteMessage {
     #[prost(uint64, tag = "1")]
     pub term: u64,
     #[prost(uint64, tag = "2")]
@@ -32,7 +32,7 @@ pub(crate) struct VoteWord {
 
 /// A node.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct MemberWord {
+pub(crate) struct MemberMessage {
     #[prost(uint64, tag = "1")]
     pub id: u64,
     #[prost(string, tag = "2")]
@@ -41,7 +41,7 @@ pub(crate) struct MemberWord {
 
 /// A member and the store ID that it joined with.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct RecordWord {
+pub(crate) struct MemberRecordMessage {
     #[prost(uint64, tag = "1")]
     pub id: u64,
     #[prost(string, tag = "2")]
@@ -53,61 +53,61 @@ pub(crate) struct RecordWord {
 
 /// One set of voters.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct VotersWord {
+pub(crate) struct VotersMessage {
     #[prost(uint64, repeated, tag = "1")]
     pub ids: Vec<u64>,
 }
 
 /// The membership: one set of voters, or two during a change.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct MembershipWord {
+pub(crate) struct MembershipMessage {
     #[prost(message, repeated, tag = "1")]
-    pub voters: Vec<VotersWord>,
+    pub voters: Vec<VotersMessage>,
     #[prost(message, repeated, tag = "2")]
-    pub members: Vec<RecordWord>,
+    pub members: Vec<MemberRecordMessage>,
 }
 
 /// A log entry.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct EntryWord {
+pub(crate) struct EntryMessage {
     #[prost(message, optional, tag = "1")]
-    pub log_id: Option<LogIdWord>,
-    #[prost(oneof = "ContentWord", tags = "2, 3")]
-    pub content: Option<ContentWord>,
+    pub log_id: Option<LogIdMessage>,
+    #[prost(oneof = "ContentMessage", tags = "2, 3")]
+    pub content: Option<ContentMessage>,
 }
 
 /// An entry's payload. Absent in the blank entry that starts a leader's term.
 #[derive(Clone, PartialEq, Oneof)]
-pub(crate) enum ContentWord {
+pub(crate) enum ContentMessage {
     #[prost(bytes = "bytes", tag = "2")]
     Commands(Bytes),
     #[prost(message, tag = "3")]
-    Membership(MembershipWord),
+    Membership(MembershipMessage),
 }
 
 /// An append request, with entries or as a heartbeat.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AppendWord {
+pub(crate) struct AppendMessage {
     #[prost(message, optional, tag = "1")]
-    pub vote: Option<VoteWord>,
+    pub vote: Option<VoteMessage>,
     #[prost(message, optional, tag = "2")]
-    pub previous: Option<LogIdWord>,
+    pub previous: Option<LogIdMessage>,
     #[prost(message, optional, tag = "3")]
-    pub committed: Option<LogIdWord>,
+    pub committed: Option<LogIdMessage>,
     #[prost(message, repeated, tag = "4")]
-    pub entries: Vec<EntryWord>,
+    pub entries: Vec<EntryMessage>,
 }
 
 /// A follower's response to an append request.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AppendedWord {
+pub(crate) struct AppendResponseMessage {
     /// The result: 1 success, 2 partial success, 3 conflict, 4 higher vote.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
     #[prost(message, optional, tag = "2")]
-    pub matching: Option<LogIdWord>,
+    pub matching: Option<LogIdMessage>,
     #[prost(message, optional, tag = "3")]
-    pub vote: Option<VoteWord>,
+    pub vote: Option<VoteMessage>,
     /// The follower's clock, in microseconds since 1970.
     #[prost(uint64, tag = "4")]
     pub clock: u64,
@@ -115,133 +115,135 @@ pub(crate) struct AppendedWord {
 
 /// A candidate's vote request.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct AskVoteWord {
+pub(crate) struct VoteRequestMessage {
     #[prost(message, optional, tag = "1")]
-    pub vote: Option<VoteWord>,
+    pub vote: Option<VoteMessage>,
     #[prost(message, optional, tag = "2")]
-    pub last: Option<LogIdWord>,
+    pub last: Option<LogIdMessage>,
 }
 
 /// The response to a vote request.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct VotedWord {
+pub(crate) struct VoteResponseMessage {
     #[prost(message, optional, tag = "1")]
-    pub vote: Option<VoteWord>,
+    pub vote: Option<VoteMessage>,
     #[prost(message, optional, tag = "2")]
-    pub last: Option<LogIdWord>,
+    pub last: Option<LogIdMessage>,
     #[prost(bool, tag = "3")]
     pub granted: bool,
 }
 
 /// A checkpoint's log position, and the membership at that position.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct PlaceWord {
+pub(crate) struct LogPositionMessage {
     #[prost(message, optional, tag = "1")]
-    pub last: Option<LogIdWord>,
+    pub last: Option<LogIdMessage>,
     #[prost(message, optional, tag = "2")]
-    pub membership_at: Option<LogIdWord>,
+    pub membership_at: Option<LogIdMessage>,
     #[prost(message, optional, tag = "3")]
-    pub membership: Option<MembershipWord>,
+    pub membership: Option<MembershipMessage>,
     #[prost(string, tag = "4")]
     pub id: String,
 }
 
-impl From<LogId> for LogIdWord {
+impl From<LogId> for LogIdMessage {
     fn from(id: LogId) -> Self {
         Self { term: id.leader_id.term, node: id.leader_id.node_id, index: id.index }
     }
 }
 
-impl From<LogIdWord> for LogId {
-    fn from(word: LogIdWord) -> Self {
-        Self::new(CommittedLeaderId::new(word.term, word.node), word.index)
+impl From<LogIdMessage> for LogId {
+    fn from(message: LogIdMessage) -> Self {
+        Self::new(CommittedLeaderId::new(message.term, message.node), message.index)
     }
 }
 
-impl From<Vote> for VoteWord {
+impl From<Vote> for VoteMessage {
     fn from(vote: Vote) -> Self {
         let leader = vote.leader_id();
         Self { term: leader.term, node: leader.node_id, committed: vote.is_committed() }
     }
 }
 
-impl From<VoteWord> for Vote {
-    fn from(word: VoteWord) -> Self {
-        if word.committed {
-            Self::new_committed(word.term, word.node)
+impl From<VoteMessage> for Vote {
+    fn from(message: VoteMessage) -> Self {
+        if message.committed {
+            Self::new_committed(message.term, message.node)
         } else {
-            Self::new(word.term, word.node)
+            Self::new(message.term, message.node)
         }
     }
 }
 
-impl From<&Membership<u64, Node>> for MembershipWord {
+impl From<&Membership<u64, Node>> for MembershipMessage {
     fn from(membership: &Membership<u64, Node>) -> Self {
         let voters = membership.get_joint_config().iter();
-        let voters = voters.map(|ids| VotersWord { ids: ids.iter().copied().collect() });
+        let voters = voters.map(|ids| VotersMessage { ids: ids.iter().copied().collect() });
         let members = membership.nodes();
-        let members = members.map(|(id, node)| RecordWord {
+        let members = members.map(|(id, node)| MemberRecordMessage {
             id: *id,
             address: node.address.clone(),
-            store: store_bytes(node.store),
+            store: encode_store_id(node.store),
         });
         Self { voters: voters.collect(), members: members.collect() }
     }
 }
 
-impl From<RecordWord> for Node {
-    fn from(word: RecordWord) -> Self {
-        Self { address: word.address, store: store_number(&word.store) }
+impl From<MemberRecordMessage> for Node {
+    fn from(message: MemberRecordMessage) -> Self {
+        Self { address: message.address, store: decode_store_id(&message.store) }
     }
 }
 
 /// Encodes a store ID.
-pub(crate) fn store_bytes(store: u128) -> Bytes {
+pub(crate) fn encode_store_id(store: u128) -> Bytes {
     Bytes::copy_from_slice(&store.to_be_bytes())
 }
 
 /// Decodes a store ID. Invalid bytes give 0, which no store has.
-pub(crate) fn store_number(bytes: &[u8]) -> u128 {
+pub(crate) fn decode_store_id(bytes: &[u8]) -> u128 {
     bytes.try_into().map_or(0, u128::from_be_bytes)
 }
 
-impl From<MembershipWord> for Membership<u64, Node> {
-    fn from(word: MembershipWord) -> Self {
+impl From<MembershipMessage> for Membership<u64, Node> {
+    fn from(message: MembershipMessage) -> Self {
         let voters: Vec<BTreeSet<u64>> =
-            word.voters.into_iter().map(|set| set.ids.into_iter().collect()).collect();
+            message.voters.into_iter().map(|set| set.ids.into_iter().collect()).collect();
         let nodes: BTreeMap<u64, Node> =
-            word.members.into_iter().map(|m| (m.id, m.into())).collect();
+            message.members.into_iter().map(|m| (m.id, m.into())).collect();
         Self::new(voters, nodes)
     }
 }
 
-impl From<&Entry> for EntryWord {
+impl From<&Entry> for EntryMessage {
     fn from(entry: &Entry) -> Self {
         let content = match &entry.payload {
             EntryPayload::Blank => None,
-            EntryPayload::Normal(proposal) => Some(ContentWord::Commands(proposal.entry.clone())),
-            EntryPayload::Membership(members) => Some(ContentWord::Membership(members.into())),
+            EntryPayload::Normal(proposal) => {
+                Some(ContentMessage::Commands(proposal.entry.clone()))
+            }
+            EntryPayload::Membership(members) => Some(ContentMessage::Membership(members.into())),
         };
         Self { log_id: Some(entry.log_id.into()), content }
     }
 }
 
-impl EntryWord {
+impl EntryMessage {
     /// Converts to an entry. Returns `None` if the log ID is missing.
     pub fn entry(self) -> Option<Entry> {
         let payload = match self.content {
             None => EntryPayload::Blank,
-            Some(ContentWord::Commands(entry)) => {
+            Some(ContentMessage::Commands(entry)) => {
                 EntryPayload::Normal(Proposal { entry, ticket: 0, term: 0 })
             }
-            Some(ContentWord::Membership(members)) => EntryPayload::Membership(members.into()),
+            Some(ContentMessage::Membership(members)) => EntryPayload::Membership(members.into()),
         };
         Some(Entry { log_id: self.log_id?.into(), payload })
     }
 }
 
-impl From<AppendEntriesRequest<Types>> for AppendWord {
-    fn from(request: AppendEntriesRequest<Types>) -> Self {
+impl From<AppendEntriesRequest<RaftTypes>> for AppendMessage {
+    fn from(request: AppendEntriesRequest<RaftTypes>) -> Self {
         Self {
             vote: Some(request.vote.into()),
             previous: request.prev_log_id.map(Into::into),
@@ -251,19 +253,19 @@ impl From<AppendEntriesRequest<Types>> for AppendWord {
     }
 }
 
-impl AppendWord {
+impl AppendMessage {
     /// Converts to a request. Returns `None` if a required field is missing.
-    pub fn request(self) -> Option<AppendEntriesRequest<Types>> {
+    pub fn request(self) -> Option<AppendEntriesRequest<RaftTypes>> {
         Some(AppendEntriesRequest {
             vote: self.vote?.into(),
             prev_log_id: self.previous.map(Into::into),
             leader_commit: self.committed.map(Into::into),
-            entries: self.entries.into_iter().map(EntryWord::entry).collect::<Option<_>>()?,
+            entries: self.entries.into_iter().map(EntryMessage::entry).collect::<Option<_>>()?,
         })
     }
 }
 
-impl AppendedWord {
+impl AppendResponseMessage {
     /// Builds the message from a response and the responding node's clock.
     pub fn new(response: &AppendEntriesResponse<u64>, clock: u64) -> Self {
         let (kind, matching, vote) = match response {
@@ -287,20 +289,20 @@ impl AppendedWord {
     }
 }
 
-impl From<VoteRequest<u64>> for AskVoteWord {
+impl From<VoteRequest<u64>> for VoteRequestMessage {
     fn from(request: VoteRequest<u64>) -> Self {
         Self { vote: Some(request.vote.into()), last: request.last_log_id.map(Into::into) }
     }
 }
 
-impl AskVoteWord {
+impl VoteRequestMessage {
     /// Converts to a request. Returns `None` if the vote is missing.
     pub fn request(self) -> Option<VoteRequest<u64>> {
         Some(VoteRequest::new(self.vote?.into(), self.last.map(Into::into)))
     }
 }
 
-impl From<VoteResponse<u64>> for VotedWord {
+impl From<VoteResponse<u64>> for VoteResponseMessage {
     fn from(response: VoteResponse<u64>) -> Self {
         Self {
             vote: Some(response.vote.into()),
@@ -310,7 +312,7 @@ impl From<VoteResponse<u64>> for VotedWord {
     }
 }
 
-impl VotedWord {
+impl VoteResponseMessage {
     /// Converts to a response. Returns `None` if the vote is missing.
     pub fn response(self) -> Option<VoteResponse<u64>> {
         let vote: Vote = self.vote?.into();
@@ -318,7 +320,7 @@ impl VotedWord {
     }
 }
 
-impl From<&SnapshotMeta<u64, Node>> for PlaceWord {
+impl From<&SnapshotMeta<u64, Node>> for LogPositionMessage {
     fn from(meta: &SnapshotMeta<u64, Node>) -> Self {
         Self {
             last: meta.last_log_id.map(Into::into),
@@ -329,14 +331,14 @@ impl From<&SnapshotMeta<u64, Node>> for PlaceWord {
     }
 }
 
-impl From<PlaceWord> for SnapshotMeta<u64, Node> {
-    fn from(word: PlaceWord) -> Self {
-        let membership = word.membership.unwrap_or_default().into();
-        let at = word.membership_at.map(Into::into);
+impl From<LogPositionMessage> for SnapshotMeta<u64, Node> {
+    fn from(message: LogPositionMessage) -> Self {
+        let membership = message.membership.unwrap_or_default().into();
+        let at = message.membership_at.map(Into::into);
         Self {
-            last_log_id: word.last.map(Into::into),
+            last_log_id: message.last.map(Into::into),
             last_membership: StoredMembership::new(at, membership),
-            snapshot_id: word.id,
+            snapshot_id: message.id,
         }
     }
 }

@@ -2,8 +2,8 @@
 //! then completes them in order. Votes take the same path. No request is completed before the sync
 //! that covers it has returned.
 
-use crate::raft::config::Types;
-use crate::runtime::background::{Announcements, Worker};
+use crate::raft::config::RaftTypes;
+use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use openraft::storage::LogFlushed;
 use std::io;
@@ -13,7 +13,7 @@ use store::log::{Log, Payload};
 use tokio::sync::oneshot;
 
 /// A request to the log writer.
-pub(crate) enum Order {
+pub(crate) enum Request {
     /// Append entries.
     Append {
         /// The first entry's index.
@@ -23,7 +23,7 @@ pub(crate) enum Order {
         /// The committed mark, if it has changed.
         committed: Option<Payload>,
         /// The callback to run once the entries are durable.
-        flushed: LogFlushed<Types>,
+        flushed: LogFlushed<RaftTypes>,
     },
     /// Replace the vote.
     Vote(Payload, Done),
@@ -38,7 +38,7 @@ pub(crate) enum Order {
 /// The channel for a request's result.
 pub(crate) type Done = oneshot::Sender<Result<(), String>>;
 
-pub(crate) struct Writer {
+pub(crate) struct LogWriter {
     log: Log,
     fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     /// The first failure. Every later request fails too, because the disk's content is unknown.
@@ -47,61 +47,61 @@ pub(crate) struct Writer {
 
 /// The work to do once a batch of requests is written.
 #[derive(Default)]
-struct After {
-    waiting: Vec<Waiting>,
+struct BatchState {
+    callbacks: Vec<Callback>,
     reclaim: bool,
 }
 
-enum Waiting {
-    Flushed(LogFlushed<Types>),
+enum Callback {
+    Flushed(LogFlushed<RaftTypes>),
     Done(Done),
 }
 
-impl Writer {
+impl LogWriter {
     pub fn new(log: Log, fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
         Self { log, fatal, failed: None }
     }
 
-    fn carry_out(&mut self, order: Order, after: &mut After) -> Result<(), StoreError> {
-        match order {
-            Order::Append { first, entries, committed, flushed } => {
-                after.waiting.push(Waiting::Flushed(flushed));
+    fn handle(&mut self, request: Request, batch: &mut BatchState) -> Result<(), StoreError> {
+        match request {
+            Request::Append { first, entries, committed, flushed } => {
+                batch.callbacks.push(Callback::Flushed(flushed));
                 if let Some(committed) = committed {
                     self.log.save_committed(&committed)?;
                 }
                 self.log.append(first, &entries)?;
             }
-            Order::Vote(vote, done) => {
-                after.waiting.push(Waiting::Done(done));
+            Request::Vote(vote, done) => {
+                batch.callbacks.push(Callback::Done(done));
                 self.log.save_vote(&vote)?;
             }
-            Order::Truncate(index, done) => {
-                after.waiting.push(Waiting::Done(done));
+            Request::Truncate(index, done) => {
+                batch.callbacks.push(Callback::Done(done));
                 self.log.truncate_from(index)?;
             }
-            Order::Purge(index, mark, done) => {
-                after.waiting.push(Waiting::Done(done));
+            Request::Purge(index, mark, done) => {
+                batch.callbacks.push(Callback::Done(done));
                 self.log.purge_to(index, &mark)?;
-                after.reclaim = true;
+                batch.reclaim = true;
             }
-            Order::Finish(done) => after.waiting.push(Waiting::Done(done)),
+            Request::Finish(done) => batch.callbacks.push(Callback::Done(done)),
         }
         Ok(())
     }
 
-    fn write(&mut self, orders: Vec<Order>, after: &mut After) -> Result<(), StoreError> {
+    fn write(&mut self, requests: Vec<Request>, batch: &mut BatchState) -> Result<(), StoreError> {
         let mut result = Ok(());
-        for order in orders {
+        for request in requests {
             // After a failure, only collect the remaining callbacks, so that every caller gets the
             // error.
             match &result {
-                Ok(()) => result = self.carry_out(order, after),
-                Err(_) => after.waiting.push(order.waiting()),
+                Ok(()) => result = self.handle(request, batch),
+                Err(_) => batch.callbacks.push(request.into_callback()),
             }
         }
         result?;
         self.log.sync()?;
-        if after.reclaim {
+        if batch.reclaim {
             // The purge mark is now durable, so the purged bytes may be deleted.
             self.log.reclaim()?;
         }
@@ -109,26 +109,26 @@ impl Writer {
     }
 }
 
-impl Order {
-    fn waiting(self) -> Waiting {
+impl Request {
+    fn into_callback(self) -> Callback {
         match self {
-            Self::Append { flushed, .. } => Waiting::Flushed(flushed),
+            Self::Append { flushed, .. } => Callback::Flushed(flushed),
             Self::Vote(_, done)
             | Self::Truncate(_, done)
             | Self::Purge(_, _, done)
-            | Self::Finish(done) => Waiting::Done(done),
+            | Self::Finish(done) => Callback::Done(done),
         }
     }
 }
 
-impl Worker for Writer {
-    type Order = Order;
+impl Worker for LogWriter {
+    type Request = Request;
 
-    fn work(&mut self, orders: Vec<Order>, announcements: &mut Announcements) {
-        let mut after = After::default();
+    fn work(&mut self, requests: Vec<Request>, completions: &mut Completions) {
+        let mut batch = BatchState::default();
         if self.failed.is_some() {
-            after.waiting.extend(orders.into_iter().map(Order::waiting));
-        } else if let Err(error) = self.write(orders, &mut after) {
+            batch.callbacks.extend(requests.into_iter().map(Request::into_callback));
+        } else if let Err(error) = self.write(requests, &mut batch) {
             let reason = error.to_string();
             tracing::error!(%reason, "raft log: write failed");
             self.failed = Some(reason.clone());
@@ -138,15 +138,15 @@ impl Worker for Writer {
             Some(reason) => Err(reason.clone()),
             None => Ok(()),
         };
-        for one in after.waiting {
+        for callback in batch.callbacks {
             let result = result.clone();
-            announcements.push(move || one.tell(result));
+            completions.push(move || callback.complete(result));
         }
     }
 }
 
-impl Waiting {
-    fn tell(self, result: Result<(), String>) {
+impl Callback {
+    fn complete(self, result: Result<(), String>) {
         match self {
             Self::Flushed(flushed) => flushed.log_io_completed(result.map_err(io::Error::other)),
             // The caller may be gone. The request has been performed regardless.

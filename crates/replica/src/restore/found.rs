@@ -3,11 +3,12 @@
 use super::{Recovery, numbers};
 use crate::checkpoint;
 use crate::codec;
-use crate::history::note_of_nothing;
+use crate::history::note_without_tree;
 use crate::member::NodeId;
-use crate::raft::snapshot::AboutWord;
+use crate::raft::snapshot::CheckpointMetaMessage;
 use crate::raft::words::{
-    LogIdWord, MembershipWord, PlaceWord, RecordWord, VotersWord, store_bytes,
+    LogIdMessage, LogPositionMessage, MemberRecordMessage, MembershipMessage, VotersMessage,
+    encode_store_id,
 };
 use ledger::model::{Moment, Restoration};
 use prost::Message;
@@ -15,11 +16,11 @@ use std::sync::Arc;
 use store::StoreError;
 use store::checkpoint::Checkpoints;
 use store::disk::Disk;
-use store::journal::{Beginning, Journal, JournalOptions, JournalReader};
+use store::journal::{Journal, JournalOptions, JournalReader, JournalStart};
 
 /// The parameters of a new incarnation's first node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Founding {
+pub struct Bootstrap {
     /// The node's ID.
     pub node: NodeId,
     /// The address at which peers reach the node.
@@ -47,10 +48,10 @@ impl Recovery {
     ///
     /// # Panics
     /// Panics unless the incarnation is greater than that of every source.
-    pub fn found(
+    pub fn bootstrap(
         mut self,
         disk: &Arc<dyn Disk>,
-        founding: &Founding,
+        bootstrap: &Bootstrap,
     ) -> Result<Restoration, StoreError> {
         let mut journal = Journal::open(disk.clone(), "journal", &JournalOptions::default())?;
         self.write_history(&mut journal)?;
@@ -58,14 +59,15 @@ impl Recovery {
             journal.append(page.first, page.last, &page.payload)?;
         }
         let last = self.ledger.revision().0;
-        let first = numbers::begin(&mut self.ledger, founding.incarnation, founding.now);
+        let first = numbers::begin(&mut self.ledger, bootstrap.incarnation, bootstrap.now);
         self.ledger.adopt_newest_level();
         // One empty batch covers the lost revisions, so the chain continues and no revision is used
         // twice.
         let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
-        self.ledger.seal(ledger::Journal { events: self.ledger.journal().events, head });
+        self.ledger
+            .set_journal_head(ledger::Journal { events: self.ledger.journal().events, head });
         journal.sync()?;
-        self.write_checkpoint(disk, founding)?;
+        self.write_checkpoint(disk, bootstrap)?;
         let restoration = self.ledger.restorations().last().copied();
         Ok(restoration.unwrap_or_else(|| unreachable!("a restoration was just recorded")))
     }
@@ -73,8 +75,8 @@ impl Recovery {
     /// Copies the journal up to the initial checkpoint, or starts a new one there.
     fn write_history(&self, journal: &mut Journal) -> Result<(), StoreError> {
         if let Some(history) = &self.history {
-            match copy(history, self.base.revision, journal) {
-                Err(error @ StoreError::Damaged { .. }) => {
+            match copy_journal(history, self.base.revision, journal) {
+                Err(error @ StoreError::Corrupt { .. }) => {
                     tracing::warn!(%error, "restore: the earlier journal is corrupt and is left out");
                 }
                 copied => return copied,
@@ -84,19 +86,19 @@ impl Recovery {
             return Ok(());
         }
         let (base, note) = (self.base, self.note.clone());
-        journal.begin_anew(Beginning { segment: 1, base, former_digest: [0; 32], note })
+        journal.reset_to(JournalStart { segment: 1, base, previous_digest: [0; 32], note })
     }
 
-    fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Founding) -> Result<(), StoreError> {
+    fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Bootstrap) -> Result<(), StoreError> {
         let index = self.last.map_or(1, |last| last.index.max(1));
         // Term 0 precedes all others, so every future leader is elected in this incarnation.
-        let last = Some(LogIdWord { term: 0, node: 0, index });
-        let (id, store) = (to.node.0, store_bytes(to.store));
-        let membership = MembershipWord {
-            voters: vec![VotersWord { ids: vec![id] }],
-            members: vec![RecordWord { id, address: to.address.clone(), store }],
+        let last = Some(LogIdMessage { term: 0, node: 0, index });
+        let (id, store) = (to.node.0, encode_store_id(to.store));
+        let membership = MembershipMessage {
+            voters: vec![VotersMessage { ids: vec![id] }],
+            members: vec![MemberRecordMessage { id, address: to.address.clone(), store }],
         };
-        let place = PlaceWord {
+        let position = LogPositionMessage {
             last,
             membership_at: last,
             membership: Some(membership),
@@ -105,22 +107,25 @@ impl Recovery {
         let mut checkpoints = Checkpoints::open(disk.clone(), "checkpoints")?;
         let mut writer = checkpoints.write()?;
         let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
-        let numbers = checkpoint::write(&self.ledger, add)?;
-        let about =
-            AboutWord { place: Some(place), ledger: numbers.into(), ..AboutWord::default() };
-        writer.finish(&about.encode_to_vec())?;
+        let ledger_meta = checkpoint::write(&self.ledger, add)?;
+        let metadata = CheckpointMetaMessage {
+            position: Some(position),
+            ledger: ledger_meta.into(),
+            ..CheckpointMetaMessage::default()
+        };
+        writer.finish(&metadata.encode_to_vec())?;
         Ok(())
     }
 }
 
 /// Copies a journal up to a revision, verifying its chain.
-fn copy(from: &JournalReader, through: u64, to: &mut Journal) -> Result<(), StoreError> {
+fn copy_journal(from: &JournalReader, through: u64, to: &mut Journal) -> Result<(), StoreError> {
     let mut beginning = (*from.beginning()).clone();
     if beginning.base.revision > 0 {
         if beginning.note.is_empty() {
-            beginning.note = note_of_nothing(beginning.base, 0, Moment::ZERO);
+            beginning.note = note_without_tree(beginning.base, 0, Moment::ZERO);
         }
-        to.begin_anew(beginning)?;
+        to.reset_to(beginning)?;
     }
     let next = to.end().revision + 1;
     for batch in from.read_from(next) {
@@ -132,7 +137,7 @@ fn copy(from: &JournalReader, through: u64, to: &mut Journal) -> Result<(), Stor
         if head != batch.head {
             let (file, offset) = (String::from("journal"), 0);
             let reason = "a batch's hash does not continue the chain";
-            return Err(StoreError::Damaged { file, offset, reason });
+            return Err(StoreError::Corrupt { file, offset, reason });
         }
     }
     Ok(())

@@ -1,12 +1,12 @@
 //! Recovers from surviving journals: the events after the recovered state, and the history before
 //! it.
 
-use super::{Opened, Recovery, RecoveryError, logs::attempt, unread};
+use super::{OpenedSource, Recovery, RecoveryError, decode_error, logs::catch_panic};
 use crate::codec;
 use crate::journal::Page;
 use bytes::Bytes;
 use ledger::model::Revision;
-use ledger::{Happening, Journal, Ledger};
+use ledger::{EventKind, Journal, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, chain};
 
 /// Returns the end of a ledger's journal.
@@ -15,69 +15,74 @@ pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
 }
 
 /// Returns whether a journal's chain includes this revision and head.
-fn passes(journal: &JournalReader, here: JournalEnd) -> bool {
-    if journal.beginning().base == here {
+fn contains(journal: &JournalReader, position: JournalEnd) -> bool {
+    if journal.beginning().base == position {
         return true;
     }
-    let batch = journal.read_from(here.revision).next();
-    here.revision > 0
+    let batch = journal.read_from(position.revision).next();
+    position.revision > 0
         && batch.is_some_and(|batch| {
-            batch.is_ok_and(|batch| (batch.last, batch.head) == (here.revision, here.head))
+            batch.is_ok_and(|batch| (batch.last, batch.head) == (position.revision, position.head))
         })
 }
 
 impl Recovery {
     /// Replays the most advanced journal that continues the recovered state. Also selects the
     /// journal with the longest history before the checkpoint.
-    pub(super) fn redo(&mut self, opened: &[Opened]) -> Result<(), RecoveryError> {
-        let journals = || opened.iter().filter_map(|one| Some((&one.name, one.journal.as_ref()?)));
-        let histories = journals().filter(|(_, journal)| passes(journal, self.base));
+    pub(super) fn replay_journal(&mut self, opened: &[OpenedSource]) -> Result<(), RecoveryError> {
+        let journals =
+            || opened.iter().filter_map(|source| Some((&source.name, source.journal.as_ref()?)));
+        let histories = journals().filter(|(_, journal)| contains(journal, self.base));
         let longest = histories.min_by_key(|(_, journal)| journal.beginning().base.revision);
         self.history = longest.map(|(_, journal)| journal.clone());
-        self.found.has_history = self.history.is_some() || self.base.revision == 0;
+        self.report.has_history = self.history.is_some() || self.base.revision == 0;
 
-        let here = end_of(&self.ledger);
-        let further = journals().filter(|(_, journal)| journal.end().revision > here.revision);
-        let further = further.filter(|(_, journal)| passes(journal, here));
+        let position = end_of(&self.ledger);
+        let further = journals().filter(|(_, journal)| journal.end().revision > position.revision);
+        let further = further.filter(|(_, journal)| contains(journal, position));
         let Some((name, journal)) = further.max_by_key(|(_, journal)| journal.end().revision)
         else {
             return Ok(());
         };
-        for batch in journal.read_from(here.revision + 1) {
-            let taken = match batch {
-                Ok(batch) => self.take(name, batch)?,
-                Err(error) => Err(error.finding()),
+        for batch in journal.read_from(position.revision + 1) {
+            let replayed = match batch {
+                Ok(batch) => self.replay_batch(name, batch)?,
+                Err(error) => Err(error.describe()),
             };
-            if let Err(problem) = taken {
-                self.found.problems.push(format!("{name}/journal: {problem}"));
+            if let Err(problem) = replayed {
+                self.report.problems.push(format!("{name}/journal: {problem}"));
                 break;
             }
         }
-        self.found.journal_revisions = self.ledger.revision().0 - here.revision;
+        self.report.journal_revisions = self.ledger.revision().0 - position.revision;
         Ok(())
     }
 
     /// Replays one batch if it is the next in the chain. The inner error gives the reason why not.
-    fn take(&mut self, name: &str, batch: Batch) -> Result<Result<(), String>, RecoveryError> {
+    fn replay_batch(
+        &mut self,
+        name: &str,
+        batch: Batch,
+    ) -> Result<Result<(), String>, RecoveryError> {
         let (revision, journal) = (self.ledger.revision().0, self.ledger.journal());
         let Batch { first, last, head, payload } = batch;
         if first != revision + 1 || chain(&journal.head, first, last, &payload) != head {
             return Ok(Err(format!("revision {first} does not follow {revision}")));
         }
-        let events = codec::decode_events(&payload).map_err(|error| unread(name, &error))?;
+        let events = codec::decode_events(&payload).map_err(|error| decode_error(name, &error))?;
         let mut ledger = self.ledger.clone();
-        let Some(left) = attempt(|| ledger.redo(&events, Revision(last))) else {
+        let Some(unreplayed) = catch_panic(|| ledger.replay(&events, Revision(last))) else {
             return Ok(Err(format!("revision {first} cannot be replayed")));
         };
-        for event in left {
-            match event.happening {
-                Happening::Granted { commitment, .. } => {
-                    self.found.lost_commitments.push(commitment);
+        for event in unreplayed {
+            match event.kind {
+                EventKind::Granted { commitment, .. } => {
+                    self.report.lost_commitments.push(commitment);
                 }
-                _ => self.found.lost_events += 1,
+                _ => self.report.lost_events += 1,
             }
         }
-        ledger.seal(Journal { events: journal.events + events.len() as u64, head });
+        ledger.set_journal_head(Journal { events: journal.events + events.len() as u64, head });
         self.ledger = ledger;
         self.pages.push(Page { first, last, payload: Bytes::from_owner(payload) });
         Ok(Ok(()))

@@ -1,8 +1,8 @@
 //! Applies the entries of a surviving log after the checkpoint.
 
-use super::{Opened, Recovery, RecoveryError, unread};
+use super::{OpenedSource, Recovery, RecoveryError, decode_error};
 use crate::codec;
-use crate::journal::chained;
+use crate::journal::chain_events;
 use crate::raft::config::LogId;
 use crate::raft::log::{EntryReader, read_mark};
 use ledger::Ledger;
@@ -16,20 +16,20 @@ use store::log::LogReader;
 const READ_BYTES: u64 = 4 << 20;
 
 /// Returns whether a log starts at the first entry and was never purged.
-pub(super) fn is_whole(log: &LogReader) -> bool {
+pub(super) fn is_complete(log: &LogReader) -> bool {
     let state = log.state();
     state.first == Some(0) && state.purge.is_none()
 }
 
 /// Returns the last ID of a log that continues from `from`, or `None` if it does not.
-fn leads_on(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
+fn end_if_continues(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
     let state = log.state();
     let id_at = |index| {
         let entries = EntryReader::new(log.clone()).read(index, index + 1, u64::MAX).ok()?;
         entries.first().map(|entry| entry.log_id)
     };
     let connects = match from {
-        None => is_whole(log),
+        None => is_complete(log),
         Some(from) => {
             let purged = state.purge.as_ref().and_then(|(_, mark)| read_mark(mark).ok());
             purged == Some(from) || id_at(from.index) == Some(from)
@@ -42,13 +42,14 @@ impl Recovery {
     /// Applies the most advanced log that continues the recovered state: the one with which a node
     /// would win an election. Entries not known to be committed are applied too, because with the
     /// other nodes lost they may have been acknowledged.
-    pub(super) fn replay(&mut self, opened: &[Opened]) -> Result<(), RecoveryError> {
-        let same = opened.iter().filter(|one| one.incarnation == self.ledger.incarnation());
-        let logs = same.filter_map(|one| {
-            let log = one.log.as_ref()?;
-            Some((leads_on(log, self.last)?, one, log))
+    pub(super) fn replay_log(&mut self, opened: &[OpenedSource]) -> Result<(), RecoveryError> {
+        let same_incarnation =
+            opened.iter().filter(|source| source.incarnation == self.ledger.incarnation());
+        let logs = same_incarnation.filter_map(|source| {
+            let log = source.log.as_ref()?;
+            Some((end_if_continues(log, self.last)?, source, log))
         });
-        let Some((end, one, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(()) };
+        let Some((end, source, log)) = logs.max_by_key(|(end, ..)| *end) else { return Ok(()) };
         let committed = log.state().committed.and_then(|mark| read_mark(&mark).ok());
         let reader = EntryReader::new(log.clone());
         let mut next = self.last.map_or(0, |last| last.index + 1);
@@ -57,23 +58,26 @@ impl Recovery {
                 Ok(entries) if !entries.is_empty() => entries,
                 unreadable => {
                     let reason = unreadable.err().unwrap_or_default();
-                    self.found.problems.push(format!("{}/log: entry {next}: {reason}", one.name));
+                    self.report
+                        .problems
+                        .push(format!("{}/log: entry {next}: {reason}", source.name));
                     return Ok(());
                 }
             };
             for entry in entries {
                 if let EntryPayload::Normal(proposal) = &entry.payload {
                     let decoded = codec::decode_entry(&proposal.entry);
-                    let (moment, commands) = decoded.map_err(|error| unread(&one.name, &error))?;
+                    let (moment, commands) =
+                        decoded.map_err(|error| decode_error(&source.name, &error))?;
                     if !self.apply(moment, &commands) {
                         let index = entry.log_id.index;
                         let problem =
-                            format!("{}/log: entry {index} could not be applied", one.name);
-                        self.found.problems.push(problem);
+                            format!("{}/log: entry {index} could not be applied", source.name);
+                        self.report.problems.push(problem);
                         return Ok(());
                     }
-                    self.found.log_entries += 1;
-                    self.found.unconfirmed_entries += u64::from(Some(entry.log_id) > committed);
+                    self.report.log_entries += 1;
+                    self.report.unconfirmed_entries += u64::from(Some(entry.log_id) > committed);
                 }
                 next = entry.log_id.index + 1;
                 self.last = Some(entry.log_id);
@@ -85,15 +89,17 @@ impl Recovery {
     /// Applies an entry. Returns false, leaving the state unchanged, if that fails.
     fn apply(&mut self, moment: Moment, commands: &[Command]) -> bool {
         let mut ledger = self.ledger.clone();
-        let Some(events) = attempt(|| applied(&mut ledger, moment, commands)) else { return false };
-        let pages = chained(&mut ledger, commands.len(), events);
+        let Some(events) = catch_panic(|| apply_commands(&mut ledger, moment, commands)) else {
+            return false;
+        };
+        let pages = chain_events(&mut ledger, commands.len(), events);
         self.pages.extend(pages.into_iter().map(|(page, _)| page));
         self.ledger = ledger;
         true
     }
 }
 
-fn applied(ledger: &mut Ledger, moment: Moment, commands: &[Command]) -> Vec<Event> {
+fn apply_commands(ledger: &mut Ledger, moment: Moment, commands: &[Command]) -> Vec<Event> {
     let mut events = Vec::with_capacity(commands.len());
     ledger.apply(moment, commands, &mut events);
     events
@@ -101,6 +107,6 @@ fn applied(ledger: &mut Ledger, moment: Moment, commands: &[Command]) -> Vec<Eve
 
 /// Runs a change to a ledger. Returns `None` if one of the ledger's assertions fails, in which case
 /// the caller must discard that ledger.
-pub(super) fn attempt<T>(change: impl FnOnce() -> T) -> Option<T> {
+pub(super) fn catch_panic<T>(change: impl FnOnce() -> T) -> Option<T> {
     catch_unwind(AssertUnwindSafe(change)).ok()
 }

@@ -3,7 +3,7 @@
 //!
 //! Start at [`recover`], then [`Recovery::found`]. Recovery starts from the newest checkpoint, in a
 //! backup or on a surviving disk. It then applies the most advanced log that continues from there,
-//! as an election would choose. Beyond any log, it replays a journal (`ledger::redo`).
+//! as an election would choose. Beyond any log, it replays a journal (`ledger::replay_journal`).
 //!
 //! Invariants: the sources are never written to. Only data that provably continues the state is
 //! added: a log by its previous entry, a journal by its hash chain. Everything that is left out is
@@ -16,16 +16,16 @@ mod journals;
 mod logs;
 mod numbers;
 
-pub use found::Founding;
+pub use found::Bootstrap;
 
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::checkpoint::{self, RestorationError};
 use crate::codec::DecodeError;
-use crate::history::note_of_nothing;
+use crate::history::note_without_tree;
 use crate::journal::Page;
-use crate::raft::checkpoint_worker::{Unrestored, restore};
+use crate::raft::checkpoint_worker::{LoadError, restore};
 use crate::raft::config::LogId;
-use crate::raft::snapshot::AboutWord;
+use crate::raft::snapshot::CheckpointMetaMessage;
 use ledger::Ledger;
 use ledger::model::{CommitmentId, Moment, Revision};
 use std::sync::Arc;
@@ -36,20 +36,20 @@ use store::journal::{Journal, JournalOptions, JournalReader};
 use store::log::{Log, LogOptions, LogReader};
 
 /// A surviving source of a lost cluster's data.
-pub struct Remains {
+pub struct RecoverySource {
     /// The source's name in messages.
     pub name: String,
     /// The disk that holds it, which is never written to.
     pub disk: Arc<dyn Disk>,
     /// The kind of source.
-    pub kind: RemainsKind,
+    pub kind: SourceKind,
 }
 
 /// The kind of a recovery source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RemainsKind {
+pub enum SourceKind {
     /// A backup, in this directory of the disk.
-    Copy(&'static str),
+    Backup(&'static str),
     /// A node's data directory, from this incarnation of the cluster.
     Node(u64),
 }
@@ -59,7 +59,7 @@ pub enum RemainsKind {
 pub enum RecoveryError {
     /// A backup is corrupt.
     #[error("{name} is corrupt: {reason}")]
-    Damaged {
+    Corrupt {
         /// The source's name.
         name: String,
         /// A description of the corruption.
@@ -81,7 +81,7 @@ pub enum RecoveryError {
     },
     /// No source contains a usable state.
     #[error("there is no state to restore from: {}", problems.join("; "))]
-    Nothing {
+    NoState {
         /// The problems found in the sources.
         problems: Vec<String>,
     },
@@ -100,12 +100,12 @@ pub struct Recovery {
     /// The note for a journal that starts at the checkpoint, used if no surviving journal leads up
     /// to it.
     note: Vec<u8>,
-    found: Found,
+    report: RecoveryReport,
 }
 
 /// A report on what a state was recovered from, and what is known to be missing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Found {
+pub struct RecoveryReport {
     /// The name of the source of the initial checkpoint. Empty if there was none.
     pub source: String,
     /// The revision of the initial checkpoint.
@@ -138,7 +138,7 @@ pub struct Found {
 }
 
 /// An opened recovery source.
-struct Opened {
+struct OpenedSource {
     name: String,
     incarnation: u64,
     identity_keys: Fingerprints,
@@ -153,48 +153,48 @@ struct Opened {
 /// # Errors
 /// Fails if a backup is invalid, a newer version wrote a source, or there is no state.
 pub fn recover(
-    remains: Vec<Remains>,
+    sources: Vec<RecoverySource>,
     cluster_of: &dyn Fn(u64) -> u128,
 ) -> Result<Recovery, RecoveryError> {
     let mut problems = Vec::new();
     let mut opened = Vec::new();
-    for one in remains {
-        opened.push(open(one, cluster_of, &mut problems)?);
+    for source in sources {
+        opened.push(open(source, cluster_of, &mut problems)?);
     }
     let mut recovery = newest(&opened, problems)?;
-    recovery.replay(&opened)?;
-    recovery.redo(&opened)?;
-    let Recovery { ledger, found, .. } = &mut recovery;
-    (found.revision, found.moment) = (ledger.revision(), ledger.moment());
-    let incarnations = opened.iter().map(|one| one.incarnation);
-    found.incarnation = incarnations.chain([ledger.incarnation()]).max().unwrap_or_default();
+    recovery.replay_log(&opened)?;
+    recovery.replay_journal(&opened)?;
+    let Recovery { ledger, report, .. } = &mut recovery;
+    (report.revision, report.moment) = (ledger.revision(), ledger.moment());
+    let incarnations = opened.iter().map(|source| source.incarnation);
+    report.incarnation = incarnations.chain([ledger.incarnation()]).max().unwrap_or_default();
     // If backups disagree, keys were replaced between them, and the later incarnation's apply.
-    opened.sort_by_key(|one| one.incarnation);
-    found.identity_keys = opened.into_iter().flat_map(|one| one.identity_keys).collect();
+    opened.sort_by_key(|source| source.incarnation);
+    report.identity_keys = opened.into_iter().flat_map(|source| source.identity_keys).collect();
     Ok(recovery)
 }
 
 fn open(
-    remains: Remains,
+    source: RecoverySource,
     cluster_of: &dyn Fn(u64) -> u128,
     problems: &mut Vec<String>,
-) -> Result<Opened, RecoveryError> {
-    let Remains { name, disk, kind } = remains;
+) -> Result<OpenedSource, RecoveryError> {
+    let RecoverySource { name, disk, kind } = source;
     let disk: Arc<dyn Disk> = Arc::new(OverlayDisk::new(disk));
     let incarnation = match kind {
-        RemainsKind::Copy(folder) => return open_copy(name, disk, folder, cluster_of),
-        RemainsKind::Node(incarnation) => incarnation,
+        SourceKind::Backup(folder) => return open_backup(name, disk, folder, cluster_of),
+        SourceKind::Node(incarnation) => incarnation,
     };
-    let mut told = |part: &str, error: &StoreError| {
-        problems.push(format!("{name}/{part}: {}", error.finding()));
+    let mut report_problem = |part: &str, error: &StoreError| {
+        problems.push(format!("{name}/{part}: {}", error.describe()));
     };
     let checkpoints = Checkpoints::open(disk.clone(), "checkpoints");
-    let checkpoints = checkpoints.inspect_err(|error| told("checkpoints", error)).ok();
+    let checkpoints = checkpoints.inspect_err(|error| report_problem("checkpoints", error)).ok();
     let log = Log::open(disk.clone(), "log", &LogOptions::default());
-    let log = log.inspect_err(|error| told("log", error)).ok();
-    let journal = Journal::open_remains(&disk, "journal", &JournalOptions::default());
-    let journal = journal.inspect_err(|error| told("journal", error)).ok().flatten();
-    Ok(Opened {
+    let log = log.inspect_err(|error| report_problem("log", error)).ok();
+    let journal = Journal::open_salvaged(&disk, "journal", &JournalOptions::default());
+    let journal = journal.inspect_err(|error| report_problem("journal", error)).ok().flatten();
+    Ok(OpenedSource {
         name,
         incarnation,
         identity_keys: Fingerprints::new(),
@@ -205,25 +205,26 @@ fn open(
 }
 
 /// Opens a backup. It must be fully intact, because the operator relies on it.
-fn open_copy(
+fn open_backup(
     name: String,
     disk: Arc<dyn Disk>,
     folder: &str,
     cluster_of: &dyn Fn(u64) -> u128,
-) -> Result<Opened, RecoveryError> {
-    let damaged = |reason| RecoveryError::Damaged { name: name.clone(), reason };
-    let checkpoints = Checkpoints::open(disk, folder).map_err(|error| damaged(error.finding()))?;
+) -> Result<OpenedSource, RecoveryError> {
+    let corrupt = |reason| RecoveryError::Corrupt { name: name.clone(), reason };
+    let checkpoints = Checkpoints::open(disk, folder).map_err(|error| corrupt(error.describe()))?;
     let reader = checkpoints.reader();
-    reader.verify().map_err(|error| damaged(error.finding()))?;
-    let newest = reader.latest().ok_or_else(|| damaged(String::from("it contains no backup")))?;
-    let about = AboutWord::of(&newest).map_err(damaged)?;
-    let numbers = checkpoint::meta(&about.ledger).map_err(|error| unread(&name, &error))?;
-    let expected = cluster_of(numbers.incarnation).to_be_bytes();
-    if !about.cluster.is_empty() && about.cluster[..] != expected {
+    reader.verify().map_err(|error| corrupt(error.describe()))?;
+    let newest = reader.latest().ok_or_else(|| corrupt(String::from("it contains no backup")))?;
+    let metadata = CheckpointMetaMessage::of(&newest).map_err(corrupt)?;
+    let ledger_meta =
+        checkpoint::meta(&metadata.ledger).map_err(|error| decode_error(&name, &error))?;
+    let expected = cluster_of(ledger_meta.incarnation).to_be_bytes();
+    if !metadata.cluster.is_empty() && metadata.cluster[..] != expected {
         return Err(RecoveryError::OtherCluster { name });
     }
-    let (incarnation, identity_keys) = (numbers.incarnation, about.identity_keys);
-    Ok(Opened {
+    let (incarnation, identity_keys) = (ledger_meta.incarnation, metadata.identity_keys);
+    Ok(OpenedSource {
         name,
         incarnation,
         identity_keys,
@@ -234,50 +235,51 @@ fn open_copy(
 }
 
 /// Converts a decoding error to a recovery error.
-fn unread(name: &str, error: &DecodeError) -> RecoveryError {
+fn decode_error(name: &str, error: &DecodeError) -> RecoveryError {
     let (name, reason) = (name.to_owned(), error.to_string());
     match error {
         DecodeError::Newer { .. } => RecoveryError::Newer { name, reason },
-        _ => RecoveryError::Damaged { name, reason },
+        _ => RecoveryError::Corrupt { name, reason },
     }
 }
 
 /// Restores the most advanced checkpoint, falling back to the next if it cannot be read.
-fn newest(opened: &[Opened], mut problems: Vec<String>) -> Result<Recovery, RecoveryError> {
+fn newest(opened: &[OpenedSource], mut problems: Vec<String>) -> Result<Recovery, RecoveryError> {
     let mut candidates = Vec::new();
-    for one in opened {
-        let Some(reader) = &one.checkpoints else { continue };
+    for source in opened {
+        let Some(reader) = &source.checkpoints else { continue };
         let Some(checkpoint) = reader.latest() else { continue };
-        let about = AboutWord::of(&checkpoint);
-        let about =
-            about.map_err(|reason| RecoveryError::Damaged { name: one.name.clone(), reason })?;
-        let numbers = checkpoint::meta(&about.ledger).map_err(|error| unread(&one.name, &error))?;
-        candidates.push((numbers.revision, &one.name, reader, checkpoint, about));
+        let metadata = CheckpointMetaMessage::of(&checkpoint);
+        let metadata = metadata
+            .map_err(|reason| RecoveryError::Corrupt { name: source.name.clone(), reason })?;
+        let ledger_meta = checkpoint::meta(&metadata.ledger)
+            .map_err(|error| decode_error(&source.name, &error))?;
+        candidates.push((ledger_meta.revision, &source.name, reader, checkpoint, metadata));
     }
     candidates.sort_by_key(|(revision, ..)| std::cmp::Reverse(*revision));
-    for (_, name, reader, checkpoint, about) in candidates {
-        match restore(reader, &about, &checkpoint.chunks) {
+    for (_, name, reader, checkpoint, metadata) in candidates {
+        match restore(reader, &metadata, &checkpoint.chunks) {
             Ok(ledger) => {
-                let last = about.meta().last_log_id;
-                let note = about.note.to_vec();
+                let last = metadata.meta().last_log_id;
+                let note = metadata.note.to_vec();
                 return Ok(Recovery::of(ledger, last, note, name, problems));
             }
-            Err(Unrestored::Unfit(RestorationError::Unreadable(
+            Err(LoadError::Invalid(RestorationError::Unreadable(
                 error @ DecodeError::Newer { .. },
             ))) => {
-                return Err(unread(name, &error));
+                return Err(decode_error(name, &error));
             }
             Err(error) => problems.push(format!("{name}: {error}")),
         }
     }
     // A young cluster may have a complete log and no checkpoint yet.
-    let young = opened.iter().find(|one| one.log.as_ref().is_some_and(logs::is_whole));
+    let young = opened.iter().find(|source| source.log.as_ref().is_some_and(logs::is_complete));
     match young {
-        Some(one) => {
-            let ledger = Ledger::new(one.incarnation);
+        Some(source) => {
+            let ledger = Ledger::new(source.incarnation);
             Ok(Recovery::of(ledger, None, Vec::new(), "", problems))
         }
-        None => Err(RecoveryError::Nothing { problems }),
+        None => Err(RecoveryError::NoState { problems }),
     }
 }
 
@@ -292,18 +294,19 @@ impl Recovery {
         let (source, source_revision) = (source.to_owned(), ledger.revision());
         let base = journals::end_of(&ledger);
         let note = if note.is_empty() {
-            note_of_nothing(base, ledger.journal().events, ledger.moment())
+            note_without_tree(base, ledger.journal().events, ledger.moment())
         } else {
             note
         };
-        let found = Found { source, source_revision, problems, ..Found::default() };
-        Self { ledger, last, pages: Vec::new(), history: None, base, note, found }
+        let report =
+            RecoveryReport { source, source_revision, problems, ..RecoveryReport::default() };
+        Self { ledger, last, pages: Vec::new(), history: None, base, note, report }
     }
 
     /// Returns the report on what was recovered and what is known to be missing.
     #[must_use]
-    pub const fn found_in(&self) -> &Found {
-        &self.found
+    pub const fn report(&self) -> &RecoveryReport {
+        &self.report
     }
 
     /// Returns the recovered state.

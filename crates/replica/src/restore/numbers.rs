@@ -20,7 +20,7 @@ pub(super) fn begin(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
     let first = first_number(ledger, incarnation, now);
     let agendas = extra_agendas(incarnation.saturating_sub(ledger.incarnation()), now);
     ledger.begin_incarnation(incarnation, first, now);
-    ledger.skip_agenda_numbers(agendas);
+    ledger.skip_agenda_ids(agendas);
     first
 }
 
@@ -35,7 +35,7 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
     // This one is greater only if a clock was far off, now or during an earlier restore.
     let by_backup =
         numbers_since(ledger.moment(), incarnation.saturating_sub(ledger.incarnation()));
-    by_clock.max(ledger.greatest_number().saturating_add(by_backup))
+    by_clock.max(ledger.highest_id().saturating_add(by_backup))
 }
 
 /// Returns how many agenda numbers to skip, beyond those that the lost cluster may have used. They
@@ -52,7 +52,7 @@ fn extra_agendas(incarnations: u64, now: Moment) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fixture::Nation;
+    use crate::fixture::SyntheticCountry;
     use proptest::prelude::*;
 
     /// Restores a copy of a ledger, and returns its first number and first agenda number.
@@ -65,11 +65,11 @@ mod tests {
 
     /// Returns two backups of one cluster, a day apart.
     fn backups() -> [Ledger; 2] {
-        let mut nation = Nation::new(1);
-        let older = nation.ledger.clone();
-        nation.seconds += 86_400;
-        nation.book(3);
-        [older, nation.ledger]
+        let mut country = SyntheticCountry::new(1);
+        let older = country.ledger.clone();
+        country.seconds += 86_400;
+        country.book(3);
+        [older, country.ledger]
     }
 
     proptest! {

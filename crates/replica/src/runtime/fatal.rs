@@ -15,7 +15,7 @@ pub enum Fatal {
     },
     /// Data on disk is corrupt. Other nodes serve in this one's place.
     #[error("data on disk is corrupt: {reason}")]
-    Damaged {
+    Corrupt {
         /// A description of the corruption and its location.
         reason: String,
     },
@@ -34,7 +34,7 @@ pub enum Fatal {
         "node {node} lost its disk: the cluster has a different store on record for it; \
          rejoin under a new id with `cupo cluster replace`"
     )]
-    Lost {
+    DiskLost {
         /// This node's ID.
         node: NodeId,
     },
@@ -45,7 +45,7 @@ pub enum Fatal {
          disk was rolled back to an older copy; rejoin under a new id with `cupo cluster \
          replace`"
     )]
-    WentBack {
+    DiskRolledBack {
         /// This node's ID.
         node: NodeId,
         /// The last entry that a peer knows this node had.
@@ -75,7 +75,7 @@ pub enum Fatal {
     },
     /// Raft stopped unexpectedly.
     #[error("raft stopped: {reason}; the process must be restarted")]
-    Agreement {
+    Raft {
         /// The error that raft reported.
         reason: String,
     },
@@ -98,8 +98,8 @@ impl Fatal {
     }
 
     /// Returns the fatal error for a failed disk read, if the failure is corruption.
-    pub(crate) fn of_reading(error: &StoreError) -> Option<Self> {
-        let damaged = matches!(error, StoreError::Damaged { .. });
-        damaged.then(|| Self::Damaged { reason: error.to_string() })
+    pub(crate) fn from_read_error(error: &StoreError) -> Option<Self> {
+        let is_corrupt = matches!(error, StoreError::Corrupt { .. });
+        is_corrupt.then(|| Self::Corrupt { reason: error.to_string() })
     }
 }

@@ -32,16 +32,16 @@ pub(crate) fn spawn(task: impl Future<Output = ()> + Send + 'static) {
 }
 
 tokio::task_local! {
-    static HOUSE: House;
+    static TASK_GROUP: TaskGroup;
 }
 
 /// The tasks of one simulated node. Clones share the same group.
 #[derive(Clone)]
-pub struct House(Arc<Mutex<Rooms>>);
+pub struct TaskGroup(Arc<Mutex<TaskGroupState>>);
 
-struct Rooms {
+struct TaskGroupState {
     tasks: Vec<AbortHandle>,
-    chance: StdRng,
+    rng: StdRng,
     /// The number of tasks at which finished ones are next removed.
     sweep_at: usize,
 }
@@ -49,12 +49,12 @@ struct Rooms {
 /// The minimum number of tasks before finished ones are removed.
 const SWEEP_MIN: usize = 256;
 
-impl House {
+impl TaskGroup {
     /// Creates an empty group whose RNG is seeded with `seed`.
     #[must_use]
     pub fn new(seed: u64) -> Self {
-        let chance = StdRng::seed_from_u64(seed);
-        Self(Arc::new(Mutex::new(Rooms { tasks: Vec::new(), chance, sweep_at: SWEEP_MIN })))
+        let rng = StdRng::seed_from_u64(seed);
+        Self(Arc::new(Mutex::new(TaskGroupState { tasks: Vec::new(), rng, sweep_at: SWEEP_MIN })))
     }
 
     /// Spawns a task in this group. The tasks that it spawns belong to the group too.
@@ -62,31 +62,31 @@ impl House {
         &self,
         task: impl Future<Output = T> + Send + 'static,
     ) -> JoinHandle<T> {
-        let handle = tokio::spawn(HOUSE.scope(self.clone(), task));
-        let mut rooms = self.rooms();
-        if rooms.tasks.len() >= rooms.sweep_at {
-            rooms.tasks.retain(|task| !task.is_finished());
-            rooms.sweep_at = SWEEP_MIN.max(2 * rooms.tasks.len());
+        let handle = tokio::spawn(TASK_GROUP.scope(self.clone(), task));
+        let mut state = self.state();
+        if state.tasks.len() >= state.sweep_at {
+            state.tasks.retain(|task| !task.is_finished());
+            state.sweep_at = SWEEP_MIN.max(2 * state.tasks.len());
         }
-        rooms.tasks.push(handle.abort_handle());
+        state.tasks.push(handle.abort_handle());
         handle
     }
 
     /// Aborts every task of the group immediately, as a power cut would.
-    pub fn raze(&self) {
-        for task in std::mem::take(&mut self.rooms().tasks) {
+    pub fn abort_all(&self) {
+        for task in std::mem::take(&mut self.state().tasks) {
             task.abort();
         }
     }
 
-    fn rooms(&self) -> MutexGuard<'_, Rooms> {
+    fn state(&self) -> MutexGuard<'_, TaskGroupState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl fmt::Debug for House {
+impl fmt::Debug for TaskGroup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a group of {} tasks", self.rooms().tasks.len())
+        write!(f, "a group of {} tasks", self.state().tasks.len())
     }
 }
 
@@ -95,13 +95,13 @@ impl fmt::Debug for House {
 pub(crate) struct Runtime;
 
 /// The RNG of the current task group, or else of the thread.
-pub(crate) enum Chance {
-    House(House),
+pub(crate) enum RuntimeRng {
+    TaskGroup(TaskGroup),
     Thread(ThreadRng),
 }
 
 /// A oneshot sender that implements `Debug`, as openraft requires.
-pub(crate) struct Teller<T>(oneshot::Sender<T>);
+pub(crate) struct OneshotSender<T>(oneshot::Sender<T>);
 
 impl AsyncRuntime for Runtime {
     type JoinError = JoinError;
@@ -110,8 +110,8 @@ impl AsyncRuntime for Runtime {
     type Instant = TokioInstant;
     type TimeoutError = Elapsed;
     type Timeout<R, T: Future<Output = R> + Send> = Timeout<T>;
-    type ThreadLocalRng = Chance;
-    type OneshotSender<T: Send> = Teller<T>;
+    type ThreadLocalRng = RuntimeRng;
+    type OneshotSender<T: Send> = OneshotSender<T>;
     type OneshotReceiver<T: Send> = oneshot::Receiver<T>;
     type OneshotReceiverError = oneshot::error::RecvError;
 
@@ -120,8 +120,8 @@ impl AsyncRuntime for Runtime {
         T: Future + Send + 'static,
         T::Output: Send + 'static,
     {
-        match HOUSE.try_with(House::clone) {
-            Ok(house) => house.spawn(future),
+        match TASK_GROUP.try_with(TaskGroup::clone) {
+            Ok(group) => group.spawn(future),
             Err(_) => tokio::spawn(future),
         }
     }
@@ -149,49 +149,49 @@ impl AsyncRuntime for Runtime {
         join_error.is_panic()
     }
 
-    fn thread_rng() -> Chance {
-        match HOUSE.try_with(House::clone) {
-            Ok(house) => Chance::House(house),
-            Err(_) => Chance::Thread(thread_rng()),
+    fn thread_rng() -> RuntimeRng {
+        match TASK_GROUP.try_with(TaskGroup::clone) {
+            Ok(group) => RuntimeRng::TaskGroup(group),
+            Err(_) => RuntimeRng::Thread(thread_rng()),
         }
     }
 
-    fn oneshot<T: Send>() -> (Teller<T>, oneshot::Receiver<T>) {
+    fn oneshot<T: Send>() -> (OneshotSender<T>, oneshot::Receiver<T>) {
         let (sender, receiver) = oneshot::channel();
-        (Teller(sender), receiver)
+        (OneshotSender(sender), receiver)
     }
 }
 
-impl<T: Send> AsyncOneshotSendExt<T> for Teller<T> {
-    fn send(self, told: T) -> Result<(), T> {
-        self.0.send(told)
+impl<T: Send> AsyncOneshotSendExt<T> for OneshotSender<T> {
+    fn send(self, value: T) -> Result<(), T> {
+        self.0.send(value)
     }
 }
 
-impl<T> fmt::Debug for Teller<T> {
+impl<T> fmt::Debug for OneshotSender<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Teller")
     }
 }
 
-impl RngCore for Chance {
+impl RngCore for RuntimeRng {
     fn next_u32(&mut self) -> u32 {
         match self {
-            Self::House(house) => house.rooms().chance.next_u32(),
+            Self::TaskGroup(group) => group.state().rng.next_u32(),
             Self::Thread(thread) => thread.next_u32(),
         }
     }
 
     fn next_u64(&mut self) -> u64 {
         match self {
-            Self::House(house) => house.rooms().chance.next_u64(),
+            Self::TaskGroup(group) => group.state().rng.next_u64(),
             Self::Thread(thread) => thread.next_u64(),
         }
     }
 
     fn fill_bytes(&mut self, bytes: &mut [u8]) {
         match self {
-            Self::House(house) => house.rooms().chance.fill_bytes(bytes),
+            Self::TaskGroup(group) => group.state().rng.fill_bytes(bytes),
             Self::Thread(thread) => thread.fill_bytes(bytes),
         }
     }
@@ -210,10 +210,10 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn aborting_a_task_group_aborts_nested_tasks() {
-        let house = House::new(1);
+        let group = TaskGroup::new(1);
         let steps = Arc::new(AtomicU64::new(0));
         let counted = steps.clone();
-        house.spawn(async move {
+        group.spawn(async move {
             spawn(async move {
                 loop {
                     counted.fetch_add(1, Ordering::Relaxed);
@@ -224,18 +224,18 @@ mod tests {
         tokio::time::sleep(Duration::from_millis(10)).await;
         let before = steps.load(Ordering::Relaxed);
         assert!(before >= 5);
-        house.raze();
+        group.abort_all();
         tokio::time::sleep(Duration::from_millis(10)).await;
         assert_eq!(steps.load(Ordering::Relaxed), before);
     }
 
     #[tokio::test]
     async fn same_seed_gives_the_same_random_numbers() {
-        let draw = |seed| async move {
-            let drawn = House::new(seed).spawn(async { Runtime::thread_rng().r#gen::<u64>() });
-            drawn.await.unwrap_or_default()
+        let generate = |seed| async move {
+            let task = TaskGroup::new(seed).spawn(async { Runtime::thread_rng().r#gen::<u64>() });
+            task.await.unwrap_or_default()
         };
-        assert_eq!(draw(7).await, draw(7).await);
-        assert_ne!(draw(7).await, draw(8).await);
+        assert_eq!(generate(7).await, generate(7).await);
+        assert_ne!(generate(7).await, generate(8).await);
     }
 }

@@ -1,6 +1,6 @@
 //! A replica's external dependencies: clock, disk, network, threads, and the fatal-error handler.
 
-use crate::history::IndexRoom;
+use crate::history::IndexStorage;
 use crate::member::Member;
 use crate::runtime::Instant;
 use crate::runtime::background::{Background, Threads};
@@ -11,11 +11,11 @@ use bytes::Bytes;
 use std::sync::Arc;
 
 /// A replica's injected dependencies. The simulator provides different ones from the binary.
-pub struct Parts {
+pub struct Dependencies {
     /// The disk for the log, the journal and checkpoints.
     pub disk: Arc<dyn store::disk::Disk>,
     /// The storage of the history index, which can be rebuilt from the journal.
-    pub index: Box<dyn IndexRoom>,
+    pub index: Box<dyn IndexStorage>,
     /// The transport to peers.
     pub network: Arc<dyn Network>,
     /// The clock.
@@ -27,12 +27,12 @@ pub struct Parts {
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
-impl Parts {
+impl Dependencies {
     /// Creates dependencies with the system clock and real threads.
     #[must_use]
     pub fn new(
         disk: Arc<dyn store::disk::Disk>,
-        index: Box<dyn IndexRoom>,
+        index: Box<dyn IndexStorage>,
         network: Arc<dyn Network>,
         fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
     ) -> Self {
@@ -46,7 +46,7 @@ impl Parts {
 #[repr(u32)]
 pub enum PeerCall {
     /// A handshake, which identifies a node before it joins.
-    Hello = 1,
+    Handshake = 1,
     /// A candidate requests a vote.
     Vote = 2,
     /// A leader sends entries or a heartbeat.
@@ -64,7 +64,7 @@ pub enum PeerCall {
     /// A follower requests the index that it must have applied for a linearizable read.
     ReadIndex = 9,
     /// Status gossip: clocks, digests and revisions.
-    Pulse = 10,
+    Gossip = 10,
     /// An outgoing leader asks another node to start an election.
     Elect = 11,
     /// A node asks the leader to change the membership.
@@ -74,7 +74,7 @@ pub enum PeerCall {
 impl PeerCall {
     /// All calls, in the order of their numbers.
     pub const ALL: [Self; 12] = [
-        Self::Hello,
+        Self::Handshake,
         Self::Vote,
         Self::Append,
         Self::Offer,
@@ -83,7 +83,7 @@ impl PeerCall {
         Self::Journal,
         Self::Forward,
         Self::ReadIndex,
-        Self::Pulse,
+        Self::Gossip,
         Self::Elect,
         Self::Membership,
     ];
@@ -91,7 +91,7 @@ impl PeerCall {
     /// Returns whether this is a consensus call, which only the store that a member joined with may
     /// handle.
     #[must_use]
-    pub const fn is_of_agreement(self) -> bool {
+    pub const fn is_consensus(self) -> bool {
         matches!(self, Self::Vote | Self::Append | Self::Offer | Self::Chunk | Self::Install)
     }
 
@@ -120,7 +120,7 @@ pub trait Network: Send + Sync {
         to: &Member,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Bytes, Unreachable>;
 }
 

@@ -2,7 +2,7 @@
 //! recent events.
 
 use crate::runtime::Instant;
-use crate::settings::RingBounds;
+use crate::settings::RingLimits;
 use crate::views::ring::Ring;
 use ledger::model::{FeatureLevel, Moment, Revision};
 use ledger::{Ledger, View};
@@ -12,7 +12,7 @@ use tokio::sync::watch;
 
 /// The position of the last applied entry. Zero before the first.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Last {
+pub(crate) struct LastApplied {
     /// The entry's index.
     pub index: u64,
     /// The term of the leader that created the entry.
@@ -37,7 +37,7 @@ pub(crate) struct Position {
 }
 
 impl Position {
-    fn of(ledger: &Ledger, Last { index, term }: Last) -> Self {
+    fn of(ledger: &Ledger, LastApplied { index, term }: LastApplied) -> Self {
         Self {
             index,
             term,
@@ -50,12 +50,12 @@ impl Position {
 }
 
 /// The state that readers see.
-pub(crate) struct Published {
+pub(crate) struct PublishedState {
     state: Mutex<State>,
     position: watch::Sender<Position>,
     /// The buffer of recent events.
     pub ring: Ring,
-    contact: Mutex<Contact>,
+    freshness: Mutex<Freshness>,
 }
 
 /// The replicated state, and a cached view if one was requested since the last change.
@@ -69,22 +69,22 @@ struct State {
 
 /// Tracks the view's freshness: when a leader was last confirmed, and what was committed by then.
 #[derive(Clone, Copy, Debug, Default)]
-struct Contact {
+struct Freshness {
     /// The latest time at which this state is known to have included everything committed.
-    fresh: Option<Instant>,
+    fresh_at: Option<Instant>,
     /// A later confirmation, with the index that must be applied before it counts.
     pending: Option<(Instant, u64)>,
 }
 
-impl Published {
+impl PublishedState {
     /// Publishes a node's initial state.
-    pub fn new(ledger: Ledger, last: Last, bounds: RingBounds) -> Self {
+    pub fn new(ledger: Ledger, last: LastApplied, bounds: RingLimits) -> Self {
         let ring = Ring::new(bounds, ledger.revision());
         Self {
             position: watch::Sender::new(Position::of(&ledger, last)),
             state: Mutex::new(State { ledger, view: None }),
             ring,
-            contact: Mutex::default(),
+            freshness: Mutex::default(),
         }
     }
 
@@ -95,12 +95,12 @@ impl Published {
     }
 
     /// Reads the state under its lock. Cheaper than a view, which forces later writes to copy.
-    pub fn tell<T>(&self, of: impl FnOnce(&Ledger) -> T) -> T {
-        of(&self.lock().ledger)
+    pub fn with_ledger<T>(&self, read: impl FnOnce(&Ledger) -> T) -> T {
+        read(&self.lock().ledger)
     }
 
     /// Modifies the state atomically. Only the state machine calls this.
-    pub fn change<T>(&self, change: impl FnOnce(&mut Ledger) -> T) -> T {
+    pub fn modify<T>(&self, change: impl FnOnce(&mut Ledger) -> T) -> T {
         let State { ledger, view } = &mut *self.lock();
         *view = None;
         change(ledger)
@@ -116,45 +116,45 @@ impl Published {
     }
 
     /// Subscribes to changes of the position.
-    pub fn positions(&self) -> watch::Receiver<Position> {
+    pub fn subscribe(&self) -> watch::Receiver<Position> {
         self.position.subscribe()
     }
 
     /// Notifies waiters that all entries up to `last` have been applied.
-    pub fn moved(&self, last: Last) {
+    pub fn notify_applied(&self, last: LastApplied) {
         let position = Position::of(&self.lock().ledger, last);
         self.position.send_replace(position);
-        let mut contact = self.contact.lock().unwrap_or_else(PoisonError::into_inner);
-        contact.settle(position.index);
+        let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
+        freshness.resolve_pending(position.index);
     }
 
     /// Records that a quorum confirmed, after `began`, that `committed` was the last committed
     /// entry.
-    pub fn confirmed(&self, began: Instant, committed: u64) {
+    pub fn record_confirmation(&self, began: Instant, committed: u64) {
         let applied = self.position().index;
-        let mut contact = self.contact.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
         // Keep an earlier pending confirmation. If it were always replaced, a lagging node would
         // never complete one.
-        contact.pending.get_or_insert((began, committed));
-        contact.settle(applied);
+        freshness.pending.get_or_insert((began, committed));
+        freshness.resolve_pending(applied);
         if applied >= committed {
-            contact.fresh = contact.fresh.max(Some(began));
+            freshness.fresh_at = freshness.fresh_at.max(Some(began));
         }
     }
 
     /// Returns the view's maximum staleness, or `None` if no leader was ever confirmed.
     pub fn age(&self, now: Instant) -> Option<Duration> {
-        let contact = self.contact.lock().unwrap_or_else(PoisonError::into_inner);
-        contact.fresh.map(|fresh| now.saturating_duration_since(fresh))
+        let freshness = self.freshness.lock().unwrap_or_else(PoisonError::into_inner);
+        freshness.fresh_at.map(|fresh_at| now.saturating_duration_since(fresh_at))
     }
 }
 
-impl Contact {
-    fn settle(&mut self, applied: u64) {
+impl Freshness {
+    fn resolve_pending(&mut self, applied: u64) {
         if let Some((at, committed)) = self.pending
             && applied >= committed
         {
-            self.fresh = self.fresh.max(Some(at));
+            self.fresh_at = self.fresh_at.max(Some(at));
             self.pending = None;
         }
     }
@@ -166,20 +166,20 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn view_age_is_that_of_the_last_applied_confirmation() {
-        let bounds = RingBounds::default();
-        let published = Published::new(Ledger::new(1), Last::default(), bounds);
+        let bounds = RingLimits::default();
+        let published = PublishedState::new(Ledger::new(1), LastApplied::default(), bounds);
         let start = Instant::now();
         let at = |seconds| start + Duration::from_secs(seconds);
         assert_eq!(published.age(at(0)), None);
-        published.confirmed(at(1), 0);
+        published.record_confirmation(at(1), 0);
         assert_eq!(published.age(at(2)), Some(Duration::from_secs(1)));
         // The node lags: 5 entries are committed, and none is applied.
-        published.confirmed(at(3), 5);
-        published.confirmed(at(4), 9);
+        published.record_confirmation(at(3), 5);
+        published.record_confirmation(at(4), 9);
         assert_eq!(published.age(at(4)), Some(Duration::from_secs(3)));
-        published.moved(Last { index: 5, term: 1 });
+        published.notify_applied(LastApplied { index: 5, term: 1 });
         assert_eq!(published.age(at(4)), Some(Duration::from_secs(1)));
-        published.confirmed(at(5), 5);
+        published.record_confirmation(at(5), 5);
         assert_eq!(published.age(at(5)), Some(Duration::ZERO));
     }
 }

@@ -1,6 +1,6 @@
 //! An in-memory buffer of recent events, for watchers.
 
-use crate::settings::RingBounds;
+use crate::settings::RingLimits;
 use ledger::Event;
 use ledger::model::{Moment, Revision};
 use std::collections::VecDeque;
@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The events of one log entry.
 #[derive(Clone, Debug)]
-pub struct Happenings {
+pub struct EventBatch {
     /// The last revision that this batch covers, even if that revision has no events.
     pub through: Revision,
     /// The entry's timestamp.
@@ -19,12 +19,12 @@ pub struct Happenings {
 
 /// A ring buffer of recent events, limited by count and by bytes.
 pub(crate) struct Ring {
-    bounds: RingBounds,
+    limits: RingLimits,
     state: Mutex<State>,
 }
 
 struct State {
-    batches: VecDeque<(Happenings, usize)>,
+    batches: VecDeque<(EventBatch, usize)>,
     events: usize,
     bytes: usize,
     /// The revision just before the first buffered one.
@@ -33,18 +33,18 @@ struct State {
 }
 
 /// The result of a lookup in the ring.
-pub(crate) enum Found {
+pub(crate) enum Lookup {
     /// The next entry's events.
-    Next(Happenings),
+    Next(EventBatch),
     /// There are no later entries.
-    Nothing,
+    UpToDate,
     /// The next entry was evicted. The buffer starts after this revision.
-    Gone(Revision),
+    Evicted(Revision),
 }
 
 impl Ring {
     /// Creates an empty ring for a state at `revision`.
-    pub fn new(bounds: RingBounds, revision: Revision) -> Self {
+    pub fn new(limits: RingLimits, revision: Revision) -> Self {
         let state = State {
             batches: VecDeque::new(),
             events: 0,
@@ -52,21 +52,21 @@ impl Ring {
             before: revision,
             newest: revision,
         };
-        Self { bounds, state: Mutex::new(state) }
+        Self { limits, state: Mutex::new(state) }
     }
 
     /// Adds the next entry's events. `bytes` is their encoded size.
-    pub fn push(&self, happenings: Happenings, bytes: usize) {
+    pub fn push(&self, batch: EventBatch, bytes: usize) {
         let mut state = self.lock();
-        assert!(happenings.through > state.newest, "revisions increase");
-        state.newest = happenings.through;
-        state.events += happenings.events.len();
+        assert!(batch.through > state.newest, "revisions increase");
+        state.newest = batch.through;
+        state.events += batch.events.len();
         state.bytes += bytes;
-        state.batches.push_back((happenings, bytes));
+        state.batches.push_back((batch, bytes));
         // Entries without events use memory too, so each counts as one.
-        while state.events > self.bounds.events
-            || state.bytes > self.bounds.bytes
-            || state.batches.len() > self.bounds.events
+        while state.events > self.limits.events
+            || state.bytes > self.limits.bytes
+            || state.batches.len() > self.limits.events
         {
             let Some((oldest, bytes)) = state.batches.pop_front() else {
                 break;
@@ -86,18 +86,18 @@ impl Ring {
     }
 
     /// Returns the first entry after a revision.
-    pub fn after(&self, revision: Revision) -> Found {
+    pub fn after(&self, revision: Revision) -> Lookup {
         let state = self.lock();
         if revision >= state.newest {
-            return Found::Nothing;
+            return Lookup::UpToDate;
         }
         if revision < state.before {
-            return Found::Gone(state.before);
+            return Lookup::Evicted(state.before);
         }
         let next = state.batches.partition_point(|(batch, _)| batch.through <= revision);
         match state.batches.get(next) {
-            Some((batch, _)) => Found::Next(batch.clone()),
-            None => Found::Nothing,
+            Some((batch, _)) => Lookup::Next(batch.clone()),
+            None => Lookup::UpToDate,
         }
     }
 
@@ -115,32 +115,32 @@ impl Ring {
 mod tests {
     use super::*;
 
-    fn happenings(through: u64) -> Happenings {
+    fn empty_batch(through: u64) -> EventBatch {
         let moment = Moment::from_seconds(through);
-        Happenings { through: Revision(through), moment, events: Arc::new([]) }
+        EventBatch { through: Revision(through), moment, events: Arc::new([]) }
     }
 
     #[test]
     fn lookup_returns_next_entry_or_reports_eviction() {
-        let ring = Ring::new(RingBounds { events: 2, bytes: 100 }, Revision(10));
+        let ring = Ring::new(RingLimits { events: 2, bytes: 100 }, Revision(10));
         let text = |revision| match ring.after(Revision(revision)) {
-            Found::Next(next) => format!("next {}", next.through),
-            Found::Nothing => String::from("nothing"),
-            Found::Gone(before) => format!("gone {before}"),
+            Lookup::Next(next) => format!("next {}", next.through),
+            Lookup::UpToDate => String::from("nothing"),
+            Lookup::Evicted(before) => format!("gone {before}"),
         };
         assert_eq!((text(10), text(9)), ("nothing".into(), "gone 10".into()));
-        ring.push(happenings(12), 10);
-        ring.push(happenings(15), 10);
+        ring.push(empty_batch(12), 10);
+        ring.push(empty_batch(15), 10);
         assert_eq!(
             (text(10), text(11), text(12)),
             ("next 12".into(), "next 12".into(), "next 15".into())
         );
-        ring.push(happenings(16), 10);
+        ring.push(empty_batch(16), 10);
         assert_eq!(
             (text(10), text(12), text(16)),
             ("gone 12".into(), "next 15".into(), "nothing".into())
         );
-        ring.push(happenings(17), 95);
+        ring.push(empty_batch(17), 95);
         assert_eq!((text(15), text(16)), ("gone 16".into(), "next 17".into()));
         ring.reset(Revision(40));
         assert_eq!((text(17), ring.newest()), ("gone 40".into(), Revision(40)));

@@ -3,9 +3,9 @@
 
 use crate::error::WatchError;
 use crate::limits::WATCHERS_MAX;
-use crate::views::published::Published;
-use crate::views::recall::{Recalled, Wanted};
-use crate::views::ring::{Found, Happenings};
+use crate::views::published::PublishedState;
+use crate::views::recall::{CatchUpPage, CatchUpRequest};
+use crate::views::ring::{EventBatch, Lookup};
 use ledger::model::Revision;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -15,54 +15,54 @@ use tokio::sync::{mpsc, oneshot, watch};
 
 /// Creates watches and limits their number.
 #[derive(Clone)]
-pub(crate) struct Watchtower {
-    published: Arc<Published>,
+pub(crate) struct WatchRegistry {
+    published: Arc<PublishedState>,
     journal: JournalReader,
-    recall: mpsc::Sender<Wanted>,
-    seats: Arc<AtomicUsize>,
+    catch_up_requests: mpsc::Sender<CatchUpRequest>,
+    watch_count: Arc<AtomicUsize>,
     stopping: watch::Receiver<bool>,
 }
 
 /// A gap-free stream of the events after a revision, entry by entry.
 pub struct Watch {
-    tower: Watchtower,
+    registry: WatchRegistry,
     positions: watch::Receiver<crate::views::published::Position>,
     after: Revision,
     /// Catch-up from the journal, used while the ring buffer does not reach back far enough.
-    past: Past,
+    catch_up: CatchUp,
     /// Whether the watch has reached the ring buffer. Falling behind it after that means the
     /// consumer is too slow.
-    present: bool,
-    _seat: Seat,
+    caught_up: bool,
+    _permit: WatchPermit,
 }
 
 /// The state of one watch's catch-up from the journal.
 #[derive(Default)]
-struct Past {
+struct CatchUp {
     /// Entries not yet delivered.
-    entries: VecDeque<Happenings>,
+    entries: VecDeque<EventBatch>,
     /// The position to continue reading from.
     rest: Option<Batches>,
     /// A read in progress. Stored here so that it survives cancellation of the caller's future.
-    coming: Option<oneshot::Receiver<Option<Recalled>>>,
+    pending_read: Option<oneshot::Receiver<Option<CatchUpPage>>>,
 }
 
-struct Seat(Arc<AtomicUsize>);
+struct WatchPermit(Arc<AtomicUsize>);
 
-impl Drop for Seat {
+impl Drop for WatchPermit {
     fn drop(&mut self) {
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
 }
 
-impl Watchtower {
+impl WatchRegistry {
     pub fn new(
-        published: Arc<Published>,
+        published: Arc<PublishedState>,
         journal: JournalReader,
-        recall: mpsc::Sender<Wanted>,
+        catch_up_requests: mpsc::Sender<CatchUpRequest>,
         stopping: watch::Receiver<bool>,
     ) -> Self {
-        Self { published, journal, recall, seats: Arc::default(), stopping }
+        Self { published, journal, catch_up_requests, watch_count: Arc::default(), stopping }
     }
 
     /// Starts watching the events after a revision.
@@ -70,37 +70,43 @@ impl Watchtower {
     /// # Errors
     /// If the revision is compacted or not yet reached, or there are too many watches.
     pub fn watch(&self, after: Revision) -> Result<Watch, WatchError> {
-        let seats = self.seats.fetch_add(1, Ordering::Relaxed);
-        let seat = Seat(self.seats.clone());
-        if seats >= WATCHERS_MAX {
+        let watch_count = self.watch_count.fetch_add(1, Ordering::Relaxed);
+        let permit = WatchPermit(self.watch_count.clone());
+        if watch_count >= WATCHERS_MAX {
             return Err(WatchError::TooMany);
         }
-        let positions = self.published.positions();
+        let positions = self.published.subscribe();
         let newest = self.published.ring.newest();
         if after > newest {
             return Err(WatchError::Ahead { newest });
         }
         // A client of an earlier incarnation may have seen events that were lost in the restore.
-        let restored = self.published.tell(|view| view.restorations().last().copied());
+        let restored = self.published.with_ledger(|view| view.restorations().last().copied());
         if let Some(restored) = restored.filter(|restored| after.0 + 1 < restored.first) {
             return Err(WatchError::Compacted { first: Revision(restored.first) });
         }
-        let present = match self.published.ring.after(after) {
-            Found::Gone(before) => self.leads_here(after, before).map(|()| false)?,
-            Found::Next(_) | Found::Nothing => true,
+        let caught_up = match self.published.ring.after(after) {
+            Lookup::Evicted(ring_start) => {
+                self.check_journal_covers(after, ring_start).map(|()| false)?
+            }
+            Lookup::Next(_) | Lookup::UpToDate => true,
         };
-        let past = Past::default();
-        Ok(Watch { tower: self.clone(), positions, after, past, present, _seat: seat })
+        let catch_up = CatchUp::default();
+        Ok(Watch { registry: self.clone(), positions, after, catch_up, caught_up, _permit: permit })
     }
 
     /// Checks that the journal covers the gap between a revision and the start of the ring buffer.
-    fn leads_here(&self, after: Revision, before: Revision) -> Result<(), WatchError> {
-        let kept = Revision(self.journal.beginning().base.revision);
-        if kept > after {
-            return Err(WatchError::Compacted { first: kept.next() });
+    fn check_journal_covers(
+        &self,
+        after: Revision,
+        ring_start: Revision,
+    ) -> Result<(), WatchError> {
+        let journal_base = Revision(self.journal.beginning().base.revision);
+        if journal_base > after {
+            return Err(WatchError::Compacted { first: journal_base.next() });
         }
-        let leads = self.journal.end().revision > after.0;
-        leads.then_some(()).ok_or(WatchError::Compacted { first: before.next() })
+        let covers = self.journal.end().revision > after.0;
+        covers.then_some(()).ok_or(WatchError::Compacted { first: ring_start.next() })
     }
 }
 
@@ -109,14 +115,14 @@ impl Watch {
     ///
     /// # Errors
     /// If the consumer was too slow, or this node is stopping.
-    pub async fn next(&mut self) -> Result<Happenings, WatchError> {
+    pub async fn next(&mut self) -> Result<EventBatch, WatchError> {
         loop {
-            if *self.tower.stopping.borrow() {
+            if *self.registry.stopping.borrow() {
                 return Err(WatchError::Stopping);
             }
             // Mark as seen before polling, so that a concurrent update is not missed.
             self.positions.borrow_and_update();
-            if let Some(next) = self.look().await? {
+            if let Some(next) = self.poll_next().await? {
                 self.after = next.through;
                 return Ok(next);
             }
@@ -126,7 +132,7 @@ impl Watch {
                         return Err(WatchError::Stopping);
                     }
                 }
-                changed = self.tower.stopping.changed() => {
+                changed = self.registry.stopping.changed() => {
                     if changed.is_err() {
                         return Err(WatchError::Stopping);
                     }
@@ -135,47 +141,56 @@ impl Watch {
         }
     }
 
-    async fn look(&mut self) -> Result<Option<Happenings>, WatchError> {
-        match self.tower.published.ring.after(self.after) {
-            Found::Nothing => Ok(None),
-            Found::Next(next) => {
-                self.past = Past::default();
-                self.present = true;
-                Ok(Some(from(next, self.after)))
+    async fn poll_next(&mut self) -> Result<Option<EventBatch>, WatchError> {
+        match self.registry.published.ring.after(self.after) {
+            Lookup::UpToDate => Ok(None),
+            Lookup::Next(next) => {
+                self.catch_up = CatchUp::default();
+                self.caught_up = true;
+                Ok(Some(events_after(next, self.after)))
             }
-            Found::Gone(_) if self.present => Err(WatchError::Slow { resume: self.after }),
-            Found::Gone(before) => self.recall(before).await.map(Some),
+            Lookup::Evicted(_) if self.caught_up => Err(WatchError::Slow { resume: self.after }),
+            Lookup::Evicted(ring_start) => self.next_from_journal(ring_start).await.map(Some),
         }
     }
 
     /// Returns the next entry from the journal.
-    async fn recall(&mut self, before: Revision) -> Result<Happenings, WatchError> {
-        let past = &mut self.past;
+    async fn next_from_journal(&mut self, ring_start: Revision) -> Result<EventBatch, WatchError> {
+        let catch_up = &mut self.catch_up;
         loop {
-            if let Some(next) = past.entries.pop_front() {
-                return Ok(from(next, self.after));
+            if let Some(next) = catch_up.entries.pop_front() {
+                return Ok(events_after(next, self.after));
             }
-            let Some(coming) = &mut past.coming else {
-                let line = self.tower.recall.reserve().await.map_err(|_| WatchError::Stopping)?;
-                let (told, coming) = oneshot::channel();
-                line.send(Wanted { after: self.after, rest: past.rest.take(), told });
-                past.coming = Some(coming);
+            let Some(pending_read) = &mut catch_up.pending_read else {
+                let slot = self
+                    .registry
+                    .catch_up_requests
+                    .reserve()
+                    .await
+                    .map_err(|_| WatchError::Stopping)?;
+                let (reply, pending_read) = oneshot::channel();
+                slot.send(CatchUpRequest {
+                    after: self.after,
+                    batches: catch_up.rest.take(),
+                    reply,
+                });
+                catch_up.pending_read = Some(pending_read);
                 continue;
             };
-            let recalled = coming.await.map_err(|_| WatchError::Stopping)?;
-            past.coming = None;
-            let Recalled { entries, rest } =
-                recalled.ok_or(WatchError::Compacted { first: before.next() })?;
-            (past.entries, past.rest) = (entries, Some(rest));
+            let batch = pending_read.await.map_err(|_| WatchError::Stopping)?;
+            catch_up.pending_read = None;
+            let CatchUpPage { entries, batches } =
+                batch.ok_or(WatchError::Compacted { first: ring_start.next() })?;
+            (catch_up.entries, catch_up.rest) = (entries, Some(batches));
         }
     }
 }
 
 /// Returns the entry without its events up to and including revision `after`.
-fn from(mut happenings: Happenings, after: Revision) -> Happenings {
-    let told = happenings.events.partition_point(|event| event.revision <= after);
-    if told > 0 {
-        happenings.events = happenings.events[told..].into();
+fn events_after(mut batch: EventBatch, after: Revision) -> EventBatch {
+    let delivered = batch.events.partition_point(|event| event.revision <= after);
+    if delivered > 0 {
+        batch.events = batch.events[delivered..].into();
     }
-    happenings
+    batch
 }

@@ -43,8 +43,8 @@ async fn concurrent_calls_keep_their_order_and_outcomes() {
         }));
     }
     for call in calls {
-        let (asked, applied) = call.await.unwrap();
-        assert_eq!(applied.len(), asked);
+        let (command_count, applied) = call.await.unwrap();
+        assert_eq!(applied.len(), command_count);
         let revisions: Vec<u64> = applied.iter().map(|applied| applied.revision.0).collect();
         assert!(revisions.windows(2).all(|pair| pair[1] == pair[0] + 1), "{revisions:?}");
     }
@@ -55,13 +55,13 @@ async fn concurrent_calls_keep_their_order_and_outcomes() {
 async fn empty_or_oversized_call_is_rejected() {
     let mut world = World::new(1).await;
     let node = world.node(1);
-    let many = (0..8_193).map(|number| command(RequestId::Natural, number)).collect();
-    for commands in [vec![], many] {
+    let oversized = (0..8_193).map(|number| command(RequestId::Natural, number)).collect();
+    for commands in [vec![], oversized] {
         let error = propose(&node, commands).await.unwrap_err();
         assert!(matches!(error, ProposeError::Size { .. }), "{error}");
     }
-    let most = (0..8_192).map(|_| world.command()).collect();
-    assert_eq!(propose(&node, most).await.unwrap().len(), 8_192);
+    let largest_batch = (0..8_192).map(|_| world.command()).collect();
+    assert_eq!(propose(&node, largest_batch).await.unwrap().len(), 8_192);
 }
 
 #[tokio::test(start_paused = true)]
@@ -71,7 +71,7 @@ async fn writes_fail_without_quorum_and_resume_with_it() {
     let leader = world.leader().await;
     for id in world.nodes() {
         if id != leader {
-            world.mesh.set_cut(id, true);
+            world.mesh.set_isolated(id, true);
         }
     }
     pause(3_000).await;
@@ -83,7 +83,7 @@ async fn writes_fail_without_quorum_and_resume_with_it() {
         assert!(expected, "node {id}: {error}");
     }
     for id in world.nodes() {
-        world.mesh.set_cut(id, false);
+        world.mesh.set_isolated(id, false);
     }
     for id in world.nodes() {
         world.put(id).await;
@@ -99,9 +99,9 @@ async fn proposal_waits_through_an_election() {
     let leader = world.leader().await;
     world.put(follower).await;
     world.crash(leader).await;
-    let begun = tokio::time::Instant::now();
+    let started = tokio::time::Instant::now();
     world.put(follower).await;
-    assert!(begun.elapsed() < Duration::from_millis(1_500), "{:?}", begun.elapsed());
+    assert!(started.elapsed() < Duration::from_millis(1_500), "{:?}", started.elapsed());
     world.start(leader).await;
     world.converge().await;
 }
@@ -116,17 +116,17 @@ async fn graceful_leader_stop_fails_no_proposal() {
     let load = tokio::spawn(async move {
         let mut slowest = Duration::ZERO;
         for command in commands {
-            let begun = tokio::time::Instant::now();
+            let started = tokio::time::Instant::now();
             propose(&node, vec![command]).await.unwrap();
-            slowest = slowest.max(begun.elapsed());
+            slowest = slowest.max(started.elapsed());
             pause(5).await;
         }
         slowest
     });
     pause(300).await;
-    let begun = tokio::time::Instant::now();
+    let started = tokio::time::Instant::now();
     world.stop(leader).await;
-    let stopping = begun.elapsed();
+    let stopping = started.elapsed();
     let slowest = load.await.unwrap();
     assert!(stopping < Duration::from_secs(2), "stopping took {stopping:?}");
     assert!(slowest < Duration::from_millis(1_200), "a proposal waited {slowest:?}");
@@ -153,15 +153,18 @@ async fn node_with_skewed_clock_steps_down_without_moving_time() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
-    let wrong = 365 * 86_400 * 1_000;
+    let skew_millis = 365 * 86_400 * 1_000;
     let clock = world.clocks[&leader].clone();
-    clock.wrong_millis.store(wrong, std::sync::atomic::Ordering::Relaxed);
+    clock.skew_millis.store(skew_millis, std::sync::atomic::Ordering::Relaxed);
     pause(3_000).await;
     assert_ne!(world.leader().await, leader);
     world.put(leader).await;
     world.converge().await;
     let other = world.leader().await;
-    let right = replica::Clock::now(&*world.clocks[&other]);
+    let correct_time = replica::Clock::now(&*world.clocks[&other]);
     let moment = world.node(other).view().moment();
-    assert!(moment.micros() < right.micros() + 2_000_000, "{moment} is far from {right}");
+    assert!(
+        moment.micros() < correct_time.micros() + 2_000_000,
+        "{moment} is far from {correct_time}"
+    );
 }

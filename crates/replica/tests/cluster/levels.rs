@@ -12,11 +12,11 @@ const OPERATOR: Option<Author> = Some(Author { principal: 1, role: Role::Operato
 
 /// A cluster of the first release.
 async fn old_cluster() -> World {
-    World::tuned(3, |settings| settings.level = OLD).await
+    World::with_settings(3, |settings| settings.level = OLD).await
 }
 
 /// Restarts a node as a binary that supports up to `level`.
-async fn become_program(world: &mut World, id: u64, level: FeatureLevel) {
+async fn restart_at_level(world: &mut World, id: u64, level: FeatureLevel) {
     world.stop(id).await;
     let mut settings = world.settings(id);
     settings.level = level;
@@ -47,17 +47,17 @@ fn content(disk: &MemoryDisk) -> BTreeMap<String, Vec<u8>> {
 async fn rolling_upgrade_is_reversible_until_level_is_raised() {
     let mut world = old_cluster().await;
     world.put(1).await;
-    become_program(&mut world, 1, NEW).await;
-    become_program(&mut world, 2, NEW).await;
-    become_program(&mut world, 1, OLD).await;
-    become_program(&mut world, 1, NEW).await;
-    let refused = raise(&world.node(1)).await.unwrap_err().to_string();
-    let needs = format!("level {NEW} needs every member, and node 3 knows 1");
-    assert!(refused.contains(&needs), "{refused}");
+    restart_at_level(&mut world, 1, NEW).await;
+    restart_at_level(&mut world, 2, NEW).await;
+    restart_at_level(&mut world, 1, OLD).await;
+    restart_at_level(&mut world, 1, NEW).await;
+    let rejection = raise(&world.node(1)).await.unwrap_err().to_string();
+    let expected = format!("level {NEW} needs every member, and node 3 knows 1");
+    assert!(rejection.contains(&expected), "{rejection}");
     world.converge().await;
     world.stop(3).await;
-    let refused = raise(&world.node(2)).await.unwrap_err().to_string();
-    assert!(refused.contains("node 3 does not answer"), "{refused}");
+    let rejection = raise(&world.node(2)).await.unwrap_err().to_string();
+    assert!(rejection.contains("node 3 does not answer"), "{rejection}");
     let mut settings = world.settings(3);
     settings.level = NEW;
     world.start_with(3, settings).await;
@@ -86,8 +86,8 @@ async fn older_binary_rejects_newer_data_without_changing_it() {
     assert_eq!(raise(&world.node(1)).await, Ok(NEW));
     world.put(1).await;
     world.converge().await;
-    for place in ["of the log", "checkpoint"] {
-        if place == "checkpoint" {
+    for location in ["of the log", "checkpoint"] {
+        if location == "checkpoint" {
             world.node(2).checkpoint_now().await.unwrap();
         }
         world.stop(2).await;
@@ -98,7 +98,10 @@ async fn older_binary_rejects_newer_data_without_changing_it() {
             world.try_start_with(2, old).await.err().expect("the binary is too old to start");
         assert!(matches!(error, StartError::Newer { .. }), "{error:?}");
         let text = error.to_string();
-        assert!(text.contains(place) && text.contains(&format!("feature level {NEW}")), "{text}");
+        assert!(
+            text.contains(location) && text.contains(&format!("feature level {NEW}")),
+            "{text}"
+        );
         assert!(content(&world.disks[&2]) == before, "the data changed: {text}");
         world.start(2).await;
         pause(1_000).await;

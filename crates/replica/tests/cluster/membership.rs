@@ -1,8 +1,10 @@
 //! Membership: joining, replacing, and rejected nodes.
 
-use crate::world::{PACT, World, in_seconds, member, pause, propose};
+use crate::world::{CLUSTER_IDENTITY, World, in_seconds, member, pause, propose};
 use ledger::model::Revision;
-use replica::{Fatal, Member, MembershipError, NodeId, Pact, ProposeError, Role, Settings};
+use replica::{
+    ClusterIdentity, Fatal, Member, MembershipError, NodeId, ProposeError, Role, Settings,
+};
 
 #[tokio::test(start_paused = true)]
 async fn node_joins_after_the_log_was_purged() {
@@ -18,7 +20,7 @@ async fn node_joins_after_the_log_was_purged() {
     world.node(follower).join(member(4)).await.unwrap();
     let status = world.node(leader).status();
     let joined = status.members.iter().find(|m| m.member.id == NodeId(4)).unwrap();
-    assert!(joined.votes);
+    assert!(joined.is_voter);
     world.converge().await;
     pause(1_000).await;
     let mut watch = world.node(4).watch(Revision(0)).unwrap();
@@ -49,13 +51,16 @@ async fn incompatible_nodes_cannot_join() {
     let mut world = World::new(3).await;
     world.put(1).await;
     let leader = world.leader().await;
-    let strange = [(4, Pact { cluster: 8, ..PACT }), (5, Pact { fingerprint: [9; 32], ..PACT })];
-    for (id, pact) in strange {
-        world.start_with(id, Settings::new(NodeId(id), pact, 1, 0)).await;
+    let foreign = [
+        (4, ClusterIdentity { cluster: 8, ..CLUSTER_IDENTITY }),
+        (5, ClusterIdentity { fingerprint: [9; 32], ..CLUSTER_IDENTITY }),
+    ];
+    for (id, identity) in foreign {
+        world.start_with(id, Settings::new(NodeId(id), identity, 1, 0)).await;
     }
     world.start(6).await;
-    let mut abroad = Settings::new(NodeId(8), PACT, 1, 0);
-    abroad.residence.here = "US".parse().unwrap();
+    let mut abroad = Settings::new(NodeId(8), CLUSTER_IDENTITY, 1, 0);
+    abroad.residency.local = "US".parse().unwrap();
     world.start_with(8, abroad).await;
     let node = world.node(leader);
     let rows = [
@@ -65,9 +70,9 @@ async fn incompatible_nodes_cannot_join() {
         (member(8), "is in US, and this cluster's data may only be in MX"),
         (member(9), "does not answer"),
     ];
-    for (stranger, expected) in rows {
-        let error = node.join(stranger.clone()).await.unwrap_err().to_string();
-        assert!(error.contains(expected), "{stranger:?}: {error}");
+    for (candidate, expected) in rows {
+        let error = node.join(candidate.clone()).await.unwrap_err().to_string();
+        assert!(error.contains(expected), "{candidate:?}: {error}");
     }
     let again = node.initialize((1..=3).map(member).collect()).await.unwrap_err();
     assert_eq!(again, MembershipError::Initialized);
@@ -80,19 +85,22 @@ async fn voter_that_lost_its_disk_needs_a_new_id() {
     let lost = world.follower().await;
     world.crash(lost).await;
     world.disks.remove(&lost);
-    world.mesh.set_cut(lost, true);
+    world.mesh.set_isolated(lost, true);
     world.start(lost).await;
     let leader = world.leader().await;
     // Try to join before the old cluster contacts the node.
-    world.mesh.set_cut(lost, false);
+    world.mesh.set_isolated(lost, false);
     let error = world.node(leader).join(member(lost)).await.unwrap_err();
     assert!(matches!(error, MembershipError::Duplicate { .. }), "{error}");
     pause(2_000).await;
     // The peers have called it, and it detected that its data is lost.
     let fatal = world.fatal.lock().unwrap().clone();
-    let told = Fatal::Lost { node: NodeId(lost) };
-    assert!(!fatal.is_empty() && fatal.iter().all(|end| *end == (lost, told.clone())), "{fatal:?}");
-    assert!(told.to_string().contains("rejoin under a new id with `cupo cluster replace`"));
+    let is_expected = Fatal::DiskLost { node: NodeId(lost) };
+    assert!(
+        !fatal.is_empty() && fatal.iter().all(|failure| *failure == (lost, is_expected.clone())),
+        "{fatal:?}"
+    );
+    assert!(is_expected.to_string().contains("rejoin under a new id with `cupo cluster replace`"));
     let status = world.node(lost).status();
     assert_eq!((status.term, status.log.last, status.members.len()), (0, 0, 0), "{status:?}");
     // Its process has exited; the same machine returns as a new node.
@@ -119,7 +127,7 @@ async fn voter_that_lost_its_disk_does_not_vote() {
     assert_ne!(world.node(third).status().role, Role::Leader);
     let status = world.node(lost).status();
     assert_eq!((status.term, status.log.last), (0, 0), "{status:?}");
-    assert!(world.fatal.lock().unwrap().contains(&(lost, Fatal::Lost { node: NodeId(lost) })));
+    assert!(world.fatal.lock().unwrap().contains(&(lost, Fatal::DiskLost { node: NodeId(lost) })));
     // The old leader's disk restores the quorum, and nothing is lost.
     world.start(leader).await;
     world.leader().await;
@@ -142,7 +150,7 @@ async fn member_with_its_data_can_change_address() {
     world.stop(4).await;
     world.converge().await;
     let status = world.node(2).status();
-    let addresses = status.members.iter().map(|known| known.member.address.as_str());
+    let addresses = status.members.iter().map(|status| status.member.address.as_str());
     assert_eq!(addresses.collect::<Vec<_>>(), ["moved-1", "moved-2", "moved-3"]);
     world.assert_nothing_fatal();
 }
@@ -154,8 +162,8 @@ async fn disk_rolled_back_to_a_backup_is_detected() {
     world.put(1).await;
     world.converge().await;
     let old = world.follower().await;
-    let copy = world.disks[&old].fork(9);
-    copy.power_cut();
+    let backup = world.disks[&old].fork(9);
+    backup.power_cut();
     for _ in 0..5 {
         world.put(1).await;
     }
@@ -163,13 +171,15 @@ async fn disk_rolled_back_to_a_backup_is_detected() {
     let leader = world.leader().await;
     let term = world.node(leader).status().term;
     world.crash(old).await;
-    world.disks.insert(old, copy);
+    world.disks.insert(old, backup);
     world.start(old).await;
     pause(2_000).await;
     let fatal = world.fatal.lock().unwrap().clone();
     // A real process would have exited at the first fatal error.
-    let told = |end: &(u64, Fatal)| end.0 == old && matches!(end.1, Fatal::WentBack { .. });
-    assert!(!fatal.is_empty() && fatal.iter().all(told), "{fatal:?}");
+    let is_expected = |failure: &(u64, Fatal)| {
+        failure.0 == old && matches!(failure.1, Fatal::DiskRolledBack { .. })
+    };
+    assert!(!fatal.is_empty() && fatal.iter().all(is_expected), "{fatal:?}");
     // It has neither voted nor accepted entries.
     let status = world.node(old).status();
     assert!(status.log.last < world.node(leader).status().log.last, "{status:?}");
@@ -182,18 +192,20 @@ async fn disk_rolled_back_to_a_backup_is_detected() {
 async fn disk_rolled_back_to_before_joining_is_detected() {
     let mut world = World::new(3).await;
     world.start(4).await;
-    let copy = world.disks[&4].fork(9);
-    copy.power_cut();
+    let backup = world.disks[&4].fork(9);
+    backup.power_cut();
     world.node(1).join(member(4)).await.unwrap();
     world.put(4).await;
     pause(1_000).await;
     world.crash(4).await;
-    world.disks.insert(4, copy);
+    world.disks.insert(4, backup);
     world.start(4).await;
     pause(2_000).await;
     let fatal = world.fatal.lock().unwrap().clone();
-    let told = |end: &(u64, Fatal)| end.0 == 4 && matches!(end.1, Fatal::WentBack { .. });
-    assert!(!fatal.is_empty() && fatal.iter().all(told), "{fatal:?}");
+    let is_expected = |failure: &(u64, Fatal)| {
+        failure.0 == 4 && matches!(failure.1, Fatal::DiskRolledBack { .. })
+    };
+    assert!(!fatal.is_empty() && fatal.iter().all(is_expected), "{fatal:?}");
     world.put(1).await;
 }
 
@@ -216,7 +228,8 @@ async fn restart_is_not_mistaken_for_a_rollback() {
 /// With different keys, one CURP would map to two people.
 #[tokio::test(start_paused = true)]
 async fn node_with_other_identity_keys_cannot_join_or_rejoin() {
-    let mut world = World::tuned(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
+    let mut world =
+        World::with_settings(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
     world.put(1).await;
     let mut other = world.settings(4);
     other.identity_keys = [(1, 8)].into();
@@ -232,15 +245,16 @@ async fn node_with_other_identity_keys_cannot_join_or_rejoin() {
     world.start_with(follower, other).await;
     pause(2_000).await;
     let fatal = world.fatal.lock().unwrap().clone();
-    let told = |end: &(u64, Fatal)| {
-        end.0 == follower && matches!(end.1, Fatal::OtherIdentityKeys { version: 1, .. })
+    let is_expected = |failure: &(u64, Fatal)| {
+        failure.0 == follower && matches!(failure.1, Fatal::OtherIdentityKeys { version: 1, .. })
     };
-    assert!(!fatal.is_empty() && fatal.iter().all(told), "{fatal:?}");
+    assert!(!fatal.is_empty() && fatal.iter().all(is_expected), "{fatal:?}");
 }
 
 #[tokio::test(start_paused = true)]
 async fn node_with_other_identity_keys_stops_even_if_started_first() {
-    let mut world = World::tuned(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
+    let mut world =
+        World::with_settings(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
     world.put(1).await;
     for node in 1..=3 {
         world.stop(node).await;
@@ -253,8 +267,8 @@ async fn node_with_other_identity_keys_stops_even_if_started_first() {
         pause(3_000).await;
         if node == 1 {
             let command = world.command();
-            let refused = propose(&world.node(3), vec![command]).await;
-            assert_eq!(refused, Err(ProposeError::Diverged), "no majority for either key");
+            let result = propose(&world.node(3), vec![command]).await;
+            assert_eq!(result, Err(ProposeError::Diverged), "no majority for either key");
         }
     }
     let fatal = world.fatal.lock().unwrap().clone();

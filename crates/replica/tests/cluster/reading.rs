@@ -2,7 +2,7 @@
 
 use crate::world::{World, in_seconds, pause, propose};
 use ledger::model::Revision;
-use replica::limits::RECALLED_ENTRIES;
+use replica::limits::CATCH_UP_ENTRIES_MAX;
 use replica::{Consistency, ReadError, WatchError};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -24,12 +24,12 @@ async fn read_your_writes_holds_on_any_node() {
     let mut world = World::new(3).await;
     let written = world.put(1).await.revision;
     for id in 1..=3 {
-        let want = Consistency::AtLeast(written);
-        let view = world.node(id).read(want, in_seconds(5)).await.unwrap();
+        let consistency = Consistency::AtLeast(written);
+        let view = world.node(id).read(consistency, in_seconds(5)).await.unwrap();
         assert!(view.revision() >= written);
     }
-    let want = Consistency::AtLeast(Revision(written.0 + 1));
-    let error = world.node(2).read(want, in_seconds(1)).await.unwrap_err();
+    let consistency = Consistency::AtLeast(Revision(written.0 + 1));
+    let error = world.node(2).read(consistency, in_seconds(1)).await.unwrap_err();
     assert!(matches!(error, ReadError::NotYet { .. }), "{error}");
 }
 
@@ -43,7 +43,7 @@ async fn partitioned_node_serves_only_stale_reads_within_max_age() {
     for id in 1..=3 {
         world.node(id).read(stale(1), in_seconds(1)).await.unwrap();
     }
-    world.mesh.set_cut(leader, true);
+    world.mesh.set_isolated(leader, true);
     pause(5_000).await;
     let node = world.node(leader);
     let error = node.read(Consistency::Linearizable, in_seconds(1)).await.unwrap_err();
@@ -60,7 +60,7 @@ async fn isolated_leader_soon_reports_no_leader() {
     world.put(1).await;
     let leader = world.leader().await;
     assert!(world.node(leader).status().leader.is_some());
-    world.mesh.set_cut(leader, true);
+    world.mesh.set_isolated(leader, true);
     pause(1_500).await;
     assert!(world.node(leader).status().leader.is_none());
 }
@@ -73,42 +73,42 @@ async fn watch_delivers_each_event_once_and_resumes() {
     for _ in 0..10 {
         world.put(1).await;
     }
-    let mut told = Vec::new();
-    while told.len() < 6 {
-        told.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
+    let mut received = Vec::new();
+    while received.len() < 6 {
+        received.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
     drop(watch);
     let mut watch = node.watch(Revision(6)).unwrap();
-    told.truncate(6);
-    while told.len() < 10 {
-        told.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
+    received.truncate(6);
+    while received.len() < 10 {
+        received.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
-    assert_eq!(told, (1..=10).collect::<Vec<_>>());
+    assert_eq!(received, (1..=10).collect::<Vec<_>>());
     let error = node.watch(Revision(99)).err();
     assert_eq!(error, Some(WatchError::Ahead { newest: Revision(10) }));
 }
 
 #[tokio::test(start_paused = true)]
 async fn events_evicted_from_the_ring_come_from_the_journal() {
-    let mut world = World::tuned(1, |settings| settings.ring.events = 4).await;
+    let mut world = World::with_settings(1, |settings| settings.ring.events = 4).await;
     // More entries than one journal read returns.
-    let last = RECALLED_ENTRIES as u64 + 40;
+    let last = CATCH_UP_ENTRIES_MAX as u64 + 40;
     for _ in 0..last {
         world.put(1).await;
     }
     // The journal exposes only durable entries.
     pause(1_000).await;
     let mut watch = world.node(1).watch(Revision(3)).unwrap();
-    let mut told = Vec::new();
-    while told.last() != Some(&last) {
-        told.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
+    let mut received = Vec::new();
+    while received.last() != Some(&last) {
+        received.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
-    assert_eq!(told, (4..=last).collect::<Vec<_>>());
+    assert_eq!(received, (4..=last).collect::<Vec<_>>());
 }
 
 #[tokio::test(start_paused = true)]
 async fn slow_watcher_is_disconnected_with_a_resume_revision() {
-    let mut world = World::tuned(1, |settings| settings.ring.events = 4).await;
+    let mut world = World::with_settings(1, |settings| settings.ring.events = 4).await;
     let mut watch = world.node(1).watch(Revision(0)).unwrap();
     world.put(1).await;
     assert_eq!(watch.next().await.unwrap().through, Revision(1));
@@ -118,8 +118,8 @@ async fn slow_watcher_is_disconnected_with_a_resume_revision() {
     let error = watch.next().await.err();
     assert_eq!(error, Some(WatchError::Slow { resume: Revision(1) }));
     pause(1_000).await;
-    let mut again = world.node(1).watch(Revision(1)).unwrap();
-    assert_eq!(again.next().await.unwrap().through, Revision(2));
+    let mut resumed = world.node(1).watch(Revision(1)).unwrap();
+    assert_eq!(resumed.next().await.unwrap().through, Revision(2));
 }
 
 #[tokio::test(start_paused = true)]
@@ -129,8 +129,8 @@ async fn watch_starting_inside_an_entry_gets_the_rest_of_it() {
     propose(&world.node(1), commands).await.unwrap();
     let mut watch = world.node(1).watch(Revision(2)).unwrap();
     let next = watch.next().await.unwrap();
-    let told: Vec<u64> = next.events.iter().map(|event| event.revision.0).collect();
-    assert_eq!((told, next.through), (vec![3, 4, 5], Revision(5)));
+    let received: Vec<u64> = next.events.iter().map(|event| event.revision.0).collect();
+    assert_eq!((received, next.through), (vec![3, 4, 5], Revision(5)));
 }
 
 #[tokio::test(start_paused = true)]
@@ -138,7 +138,7 @@ async fn skewed_clock_is_corrected_by_peers() {
     let mut world = World::new(3).await;
     world.put(1).await;
     for hours in [6, -6] {
-        world.clocks[&1].wrong_millis.store(hours * 3_600_000, Ordering::Relaxed);
+        world.clocks[&1].skew_millis.store(hours * 3_600_000, Ordering::Relaxed);
         // Peers' clock readings count immediately; the node's own earlier ones count until they
         // expire.
         pause(20_000).await;

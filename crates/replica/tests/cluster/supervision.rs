@@ -1,9 +1,10 @@
 //! Panics injected into a running replica's own tasks.
 
 use crate::world::{World, pause};
-use replica::history::{IndexRoom, MemoryRoom};
+use replica::history::{IndexStorage, MemoryStorage};
 use replica::{
-    Fatal, Instant, Member, Network, Parts, PeerCall, Replica, SystemClock, Tasks, Unreachable,
+    Dependencies, Fatal, Instant, Member, Network, PeerCall, Replica, SystemClock, Tasks,
+    Unreachable,
 };
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -30,14 +31,14 @@ impl Network for FaultyNetwork {
 #[derive(Default)]
 struct FaultyIndex(AtomicBool);
 
-impl IndexRoom for FaultyIndex {
+impl IndexStorage for FaultyIndex {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         assert!(self.0.swap(true, Ordering::Relaxed), "injected");
-        MemoryRoom.open()
+        MemoryStorage.open()
     }
 
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
-        MemoryRoom.renew()
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError> {
+        MemoryStorage.recreate()
     }
 }
 
@@ -45,11 +46,11 @@ impl IndexRoom for FaultyIndex {
 async fn start(
     world: &World,
     disk: MemoryDisk,
-    index: Box<dyn IndexRoom>,
+    index: Box<dyn IndexStorage>,
 ) -> (Replica, Arc<Mutex<Vec<Fatal>>>) {
     let fatal = Arc::new(Mutex::new(Vec::new()));
     let errors = fatal.clone();
-    let parts = Parts {
+    let parts = Dependencies {
         disk: Arc::new(disk),
         index,
         network: Arc::new(FaultyNetwork),
@@ -65,7 +66,7 @@ async fn panic_in_the_gossip_task_stops_the_node() {
     let mut world = World::new(3).await;
     world.put(1).await;
     world.stop(1).await;
-    let (_replica, fatal) = start(&world, world.disks[&1].fork(1), Box::new(MemoryRoom)).await;
+    let (_replica, fatal) = start(&world, world.disks[&1].fork(1), Box::new(MemoryStorage)).await;
     pause(1_000).await;
     let fatal = fatal.lock().unwrap();
     assert!(fatal.contains(&Fatal::panic_in("pulse")), "{fatal:?}");
@@ -77,7 +78,8 @@ async fn panic_in_the_history_job_is_listed_and_retried() {
     let (replica, fatal) = start(&world, MemoryDisk::new(9), Box::<FaultyIndex>::default()).await;
     pause(1_000).await;
     let failures = replica.failures().recent();
-    let listed: Vec<_> = failures.iter().map(|one| (one.task.as_str(), one.count)).collect();
+    let listed: Vec<_> =
+        failures.iter().map(|failure| (failure.task.as_str(), failure.count)).collect();
     assert_eq!(listed, [("history", 1)]);
     assert_eq!(replica.history_revision(), None);
     pause(10_000).await;

@@ -40,7 +40,7 @@ async fn restart_loads_the_checkpoint_and_continues_the_journal() {
         world.put(1).await;
     }
     let before = world.node(1).status();
-    assert!(before.log.covered > 0 && before.log.purged > 0, "{before:?}");
+    assert!(before.log.checkpointed > 0 && before.log.purged > 0, "{before:?}");
     world.crash(1).await;
     world.start(1).await;
     world.leader().await;
@@ -50,19 +50,19 @@ async fn restart_loads_the_checkpoint_and_continues_the_journal() {
     // The journal covers all revisions without a gap.
     pause(1_000).await;
     let mut watch = world.node(1).watch(Revision(0)).unwrap();
-    let mut told = Vec::new();
-    while told.len() < 60 {
-        told.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
+    let mut received = Vec::new();
+    while received.len() < 60 {
+        received.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
-    assert_eq!(told, (1..=60).collect::<Vec<_>>());
+    assert_eq!(received, (1..=60).collect::<Vec<_>>());
 }
 
 #[tokio::test(start_paused = true)]
 async fn lagging_node_receives_a_checkpoint_and_the_journal() {
     let mut world = World::new(3).await;
-    let behind = world.follower().await;
+    let lagging = world.follower().await;
     world.put(1).await;
-    world.mesh.set_cut(behind, true);
+    world.mesh.set_isolated(lagging, true);
     let leader = world.leader().await;
     for _ in 0..50 {
         world.put(leader).await;
@@ -73,36 +73,36 @@ async fn lagging_node_receives_a_checkpoint_and_the_journal() {
     }
     let purged = world.node(leader).status().log.purged;
     assert!(
-        purged > world.node(behind).status().log.last,
+        purged > world.node(lagging).status().log.last,
         "the log still holds the missing entries"
     );
-    world.mesh.set_cut(behind, false);
+    world.mesh.set_isolated(lagging, false);
     world.converge().await;
     assert!(world.mesh.count(PeerCall::Install) > 0);
     pause(1_000).await;
-    let mut watch = world.node(behind).watch(Revision(0)).unwrap();
-    let mut told = Vec::new();
-    while told.len() < 56 {
-        told.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
+    let mut watch = world.node(lagging).watch(Revision(0)).unwrap();
+    let mut received = Vec::new();
+    while received.len() < 56 {
+        received.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
-    assert_eq!(told, (1..=56).collect::<Vec<_>>());
+    assert_eq!(received, (1..=56).collect::<Vec<_>>());
     // It is a full member again, even after an immediate power cut.
-    world.crash(behind).await;
-    world.start(behind).await;
+    world.crash(lagging).await;
+    world.start(lagging).await;
     world.converge().await;
     world.assert_nothing_fatal();
 }
 
 #[tokio::test(start_paused = true)]
 async fn automatic_checkpoints_purge_the_log() {
-    let mut world = World::tuned(1, |settings| settings.checkpoint.log_entries = 20).await;
+    let mut world = World::with_settings(1, |settings| settings.checkpoint.log_entries = 20).await;
     for _ in 0..200 {
         world.put(1).await;
         pause(10).await;
     }
     pause(1_000).await;
     let log = world.node(1).status().log;
-    assert!(log.covered + 60 > log.last, "{log:?}");
+    assert!(log.checkpointed + 60 > log.last, "{log:?}");
     assert!(log.purged + 80 > log.last, "{log:?}");
     world.assert_nothing_fatal();
 }
@@ -121,7 +121,7 @@ async fn failed_sync_is_fatal() {
 
 #[tokio::test(start_paused = true)]
 async fn full_disk_rejects_proposals_until_space_is_freed() {
-    let mut world = World::tuned(1, |settings| settings.free_bytes_min = 1 << 20).await;
+    let mut world = World::with_settings(1, |settings| settings.free_bytes_min = 1 << 20).await;
     world.put(1).await;
     let used = world.disks[&1].used_bytes();
     world.disks[&1].set_capacity(Some(used + 1_000));
@@ -137,7 +137,7 @@ async fn full_disk_rejects_proposals_until_space_is_freed() {
 
 #[tokio::test(start_paused = true)]
 async fn leader_with_a_full_disk_transfers_leadership() {
-    let mut world = World::tuned(3, |settings| settings.free_bytes_min = 1 << 20).await;
+    let mut world = World::with_settings(3, |settings| settings.free_bytes_min = 1 << 20).await;
     let first = world.leader().await;
     world.put(first).await;
     let fill = |world: &World, id: u64| {
@@ -172,10 +172,10 @@ async fn leader_with_a_full_disk_transfers_leadership() {
 #[tokio::test(start_paused = true)]
 async fn node_that_diverges_from_the_majority_stops() {
     // A different incarnation simulates any cause of divergence.
-    let differ = |settings: &mut replica::Settings| {
+    let make_divergent = |settings: &mut replica::Settings| {
         settings.incarnation = if settings.node.0 == 3 { 2 } else { 1 };
     };
-    let mut world = World::tuned(3, differ).await;
+    let mut world = World::with_settings(3, make_divergent).await;
     for _ in 0..20 {
         let commands = (0..20).map(|_| world.command()).collect();
         propose(&world.node(1), commands).await.unwrap();
@@ -191,8 +191,8 @@ async fn node_that_diverges_from_the_majority_stops() {
 
 #[tokio::test(start_paused = true)]
 async fn divergence_without_a_majority_rejects_proposals() {
-    let differ = |settings: &mut replica::Settings| settings.incarnation = settings.node.0;
-    let mut world = World::tuned(3, differ).await;
+    let make_divergent = |settings: &mut replica::Settings| settings.incarnation = settings.node.0;
+    let mut world = World::with_settings(3, make_divergent).await;
     for _ in 0..20 {
         let commands = (0..20).map(|_| world.command()).collect();
         propose(&world.node(1), commands).await.unwrap();

@@ -3,11 +3,12 @@
 use bytes::Bytes;
 use ledger::model::{Institution, InstitutionCode, Moment, RequestId, Text};
 use ledger::operations::PutInstitution;
-use ledger::{Act, Applied, Command};
-use replica::history::MemoryRoom;
+use ledger::{Applied, Command, Operation};
+use replica::history::MemoryStorage;
 use replica::{
-    CheckpointPolicy, Clock, Election, Fatal, Instant, Member, Network, NodeId, Pact, Parts,
-    PeerCall, ProposeError, Replica, Role, Settings, StartError, Tasks, Unreachable,
+    CheckpointPolicy, Clock, ClusterIdentity, Dependencies, ElectionTiming, Fatal, Instant, Member,
+    Network, NodeId, PeerCall, ProposeError, Replica, Role, Settings, StartError, Tasks,
+    Unreachable,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
@@ -16,7 +17,7 @@ use std::time::Duration;
 use store::disk::MemoryDisk;
 use store::identity::{Identity, claim_identity};
 
-pub const PACT: Pact = Pact { cluster: 7, fingerprint: [3; 32] };
+pub const CLUSTER_IDENTITY: ClusterIdentity = ClusterIdentity { cluster: 7, fingerprint: [3; 32] };
 
 /// A date in 2027.
 const START_SECONDS: u64 = 1_800_000_000;
@@ -26,7 +27,7 @@ const START_SECONDS: u64 = 1_800_000_000;
 pub struct Mesh {
     nodes: Mutex<BTreeMap<u64, (u64, Replica)>>,
     epochs: AtomicU64,
-    cut: Mutex<BTreeSet<u64>>,
+    isolated: Mutex<BTreeSet<u64>>,
     /// Calls seen, by kind.
     pub calls: Mutex<BTreeMap<PeerCall, u64>>,
 }
@@ -39,8 +40,8 @@ struct Link {
 
 impl Mesh {
     /// Isolates a node from all others, or reconnects it.
-    pub fn set_cut(&self, node: u64, cut: bool) {
-        let mut cuts = self.cut.lock().unwrap();
+    pub fn set_isolated(&self, node: u64, cut: bool) {
+        let mut cuts = self.isolated.lock().unwrap();
         if cut {
             cuts.insert(node)
         } else {
@@ -52,8 +53,8 @@ impl Mesh {
         self.calls.lock().unwrap().get(&call).copied().unwrap_or(0)
     }
 
-    fn is_cut(&self, node: u64) -> bool {
-        self.cut.lock().unwrap().contains(&node)
+    fn is_isolated(&self, node: u64) -> bool {
+        self.isolated.lock().unwrap().contains(&node)
     }
 }
 
@@ -64,27 +65,28 @@ impl Network for Link {
         to: &Member,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
         let not_sent = |reason: &str| Unreachable::NotSent { reason: reason.to_owned() };
         tokio::time::sleep(Duration::from_micros(200)).await;
         let peer = self.mesh.nodes.lock().unwrap().get(&to.id.0).cloned();
-        let own = self.mesh.nodes.lock().unwrap().get(&self.from).map(|(epoch, _)| *epoch);
+        let current_epoch =
+            self.mesh.nodes.lock().unwrap().get(&self.from).map(|(epoch, _)| *epoch);
         let Some((_, peer)) = peer else {
             return Err(not_sent("the peer is down"));
         };
-        let dead = own.is_some_and(|epoch| epoch != self.epoch);
-        if dead || self.mesh.is_cut(self.from) || self.mesh.is_cut(to.id.0) {
+        let dead = current_epoch.is_some_and(|epoch| epoch != self.epoch);
+        if dead || self.mesh.is_isolated(self.from) || self.mesh.is_isolated(to.id.0) {
             return Err(not_sent("the link is cut"));
         }
         *self.mesh.calls.lock().unwrap().entry(call).or_default() += 1;
-        let answer = tokio::time::timeout_at(until, peer.answer(call, body)).await;
+        let response = tokio::time::timeout_at(deadline, peer.handle_peer_call(call, body)).await;
         tokio::time::sleep(Duration::from_micros(200)).await;
-        if self.mesh.is_cut(self.from) || self.mesh.is_cut(to.id.0) {
+        if self.mesh.is_isolated(self.from) || self.mesh.is_isolated(to.id.0) {
             return Err(Unreachable::Unknown { reason: String::from("the link was cut") });
         }
-        match answer {
-            Ok(Ok(answer)) => Ok(answer),
+        match response {
+            Ok(Ok(response)) => Ok(response),
             Ok(Err(error)) => Err(not_sent(&error.to_string())),
             Err(_) => Err(Unreachable::Unknown { reason: String::from("timed out") }),
         }
@@ -94,14 +96,14 @@ impl Network for Link {
 /// A node's clock: simulated time plus a configurable skew.
 pub struct SimulatedClock {
     start: Instant,
-    pub wrong_millis: AtomicI64,
+    pub skew_millis: AtomicI64,
 }
 
 impl Clock for SimulatedClock {
     fn now(&self) -> Moment {
-        let right = START_SECONDS * 1_000_000 + self.start.elapsed().as_micros() as u64;
-        let wrong = self.wrong_millis.load(Ordering::Relaxed) * 1_000;
-        Moment::from_micros(right.saturating_add_signed(wrong))
+        let true_micros = START_SECONDS * 1_000_000 + self.start.elapsed().as_micros() as u64;
+        let skew_micros = self.skew_millis.load(Ordering::Relaxed) * 1_000;
+        Moment::from_micros(true_micros.saturating_add_signed(skew_micros))
     }
 
     fn monotonic(&self) -> Duration {
@@ -124,11 +126,11 @@ pub struct World {
 impl World {
     /// Starts and bootstraps a cluster of `nodes` nodes.
     pub async fn new(nodes: u64) -> Self {
-        Self::tuned(nodes, |_| {}).await
+        Self::with_settings(nodes, |_| {}).await
     }
 
     /// Like `new`, with `tune` applied to each node's settings.
-    pub async fn tuned(nodes: u64, tune: fn(&mut Settings)) -> Self {
+    pub async fn with_settings(nodes: u64, tune: fn(&mut Settings)) -> Self {
         let mut world = Self {
             mesh: Arc::default(),
             disks: BTreeMap::new(),
@@ -150,8 +152,8 @@ impl World {
 
     /// Returns the settings for a node.
     pub fn settings(&self, id: u64) -> Settings {
-        let mut settings = Settings::new(NodeId(id), PACT, 1, 0);
-        settings.election = Election {
+        let mut settings = Settings::new(NodeId(id), CLUSTER_IDENTITY, 1, 0);
+        settings.election = ElectionTiming {
             heartbeat: Duration::from_millis(100),
             wait_min: Duration::from_millis(300),
             wait_max: Duration::from_millis(500),
@@ -188,20 +190,20 @@ impl World {
         self.seeds += 1;
         let disk = self.disks.entry(id).or_insert_with(|| MemoryDisk::new(id)).clone();
         let identity = Identity {
-            cluster: settings.pact.cluster,
+            cluster: settings.cluster_identity.cluster,
             node: id,
             incarnation: u128::from(self.seeds),
-            fingerprint: settings.pact.fingerprint,
+            fingerprint: settings.cluster_identity.fingerprint,
         };
         settings.store = claim_identity(&disk, "node", &identity).unwrap().incarnation;
-        let clock = SimulatedClock { start: self.start, wrong_millis: AtomicI64::new(0) };
+        let clock = SimulatedClock { start: self.start, skew_millis: AtomicI64::new(0) };
         let clock = self.clocks.entry(id).or_insert_with(|| Arc::new(clock)).clone();
         let epoch = self.mesh.epochs.fetch_add(1, Ordering::Relaxed);
         let link = Link { mesh: self.mesh.clone(), from: id, epoch };
         let fatal = self.fatal.clone();
-        let parts = Parts {
+        let parts = Dependencies {
             disk: Arc::new(disk),
-            index: Box::new(MemoryRoom),
+            index: Box::new(MemoryStorage),
             network: Arc::new(link),
             clock,
             background: Arc::new(Tasks),
@@ -243,7 +245,7 @@ impl World {
         for _ in 0..2_000 {
             for id in self.nodes() {
                 let status = self.node(id).status();
-                if status.role == Role::Leader && !self.mesh.is_cut(id) {
+                if status.role == Role::Leader && !self.mesh.is_isolated(id) {
                     return id;
                 }
             }
@@ -255,7 +257,7 @@ impl World {
     /// Returns a follower that is not cut off.
     pub async fn follower(&self) -> u64 {
         let leader = self.leader().await;
-        self.nodes().into_iter().find(|id| *id != leader && !self.mesh.is_cut(*id)).unwrap()
+        self.nodes().into_iter().find(|id| *id != leader && !self.mesh.is_isolated(*id)).unwrap()
     }
 
     /// A new request id.
@@ -280,9 +282,9 @@ impl World {
     /// Waits until all nodes have applied as much as the leader, and compares their states.
     pub async fn converge(&self) {
         let leader = self.leader().await;
-        let want = self.node(leader).status();
+        let expected = self.node(leader).status();
         for id in self.nodes() {
-            let read = replica::Consistency::AtLeast(want.revision);
+            let read = replica::Consistency::AtLeast(expected.revision);
             self.node(id).read(read, in_seconds(20)).await.unwrap();
         }
         let statuses: Vec<_> = self.nodes().iter().map(|id| self.node(*id).status()).collect();
@@ -304,8 +306,9 @@ pub fn member(id: u64) -> Member {
 pub fn command(request: RequestId, number: u64) -> Command {
     let code = InstitutionCode::parse("IMS").unwrap();
     let name = Text::new(&format!("number {number}")).unwrap();
-    let act = Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
-    Command { request, ..Command::natural(act) }
+    let operation =
+        Operation::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
+    Command { request, ..Command::unkeyed(operation) }
 }
 
 pub async fn propose(

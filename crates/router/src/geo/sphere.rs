@@ -66,8 +66,8 @@ mod tests {
         for step in -50..50_i32 {
             let half = NEAR + f64::from(step) * 1e-9;
             let exact = 2.0 * libm::asin(half) * EARTH_METRES;
-            let found = f64::from(metres(4.0 * half * half));
-            assert!((found - exact).abs() <= 0.500_001, "{found} {exact}");
+            let actual = f64::from(metres(4.0 * half * half));
+            assert!((actual - exact).abs() <= 0.500_001, "{actual} {exact}");
         }
         // Antipodal points.
         check((0, 0), (0, 180_000_000), 20_015_115, 100);

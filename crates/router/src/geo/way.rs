@@ -13,16 +13,16 @@ const COUNTRY_METRES: u64 = 50_000;
 
 /// Returns how many seconds a bed stays reserved for a patient with this travel time: the default,
 /// or the travel time plus half the default if that is longer, up to the maximum.
-pub(crate) fn arrival_seconds(way_seconds: u32) -> u32 {
+pub(crate) fn arrival_seconds(travel_seconds: u32) -> u32 {
     let half = ARRIVAL_SECONDS_DEFAULT / 2;
-    way_seconds.max(half).saturating_add(half).min(ARRIVAL_SECONDS_MAX)
+    travel_seconds.max(half).saturating_add(half).min(ARRIVAL_SECONDS_MAX)
 }
 
 /// Measured travel times between municipalities, used instead of estimates where they are known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct MeasuredWays(BTreeMap<(u16, u16), u32>);
+pub struct MeasuredTravelTimes(BTreeMap<(u16, u16), u32>);
 
-impl MeasuredWays {
+impl MeasuredTravelTimes {
     /// Returns the number of measured travel times.
     #[must_use]
     pub fn len(&self) -> usize {
@@ -36,63 +36,63 @@ impl MeasuredWays {
     }
 }
 
-impl FromIterator<((u16, u16), u32)> for MeasuredWays {
+impl FromIterator<((u16, u16), u32)> for MeasuredTravelTimes {
     /// Collects pairs of municipalities (INEGI codes, origin and destination) with their daytime
     /// travel time in seconds.
-    fn from_iter<I: IntoIterator<Item = ((u16, u16), u32)>>(ways: I) -> Self {
-        Self(ways.into_iter().collect())
+    fn from_iter<I: IntoIterator<Item = ((u16, u16), u32)>>(times: I) -> Self {
+        Self(times.into_iter().collect())
     }
 }
 
 /// Estimates travel times from one position at one time.
-pub(crate) struct Roads<'a> {
+pub(crate) struct TravelEstimator<'a> {
     routing: &'a Routing,
-    measured: Option<(&'a MeasuredWays, u16)>,
+    measured: Option<(&'a MeasuredTravelTimes, u16)>,
     night: bool,
     /// The minimum ratio of road distance to straight-line distance, in thousandths.
-    least_permille: u16,
+    min_detour_permille: u16,
 }
 
-impl<'a> Roads<'a> {
+impl<'a> TravelEstimator<'a> {
     /// Creates an estimator from the routing weights and, if given, the measured times from the
     /// origin's municipality.
     pub fn new(
         routing: &'a Routing,
-        measured: Option<(&'a MeasuredWays, u16)>,
+        measured: Option<(&'a MeasuredTravelTimes, u16)>,
         near: Option<Position>,
         now: Moment,
     ) -> Self {
         let detours = routing.detours.iter().map(|detour| detour.permille);
-        let least_permille = detours.fold(routing.detour_permille, u16::min);
+        let min_detour_permille = detours.fold(routing.detour_permille, u16::min);
         let night = near.is_some_and(|near| is_night(near, now));
-        Self { routing, measured, night, least_permille }
+        Self { routing, measured, night, min_detour_permille }
     }
 
     /// Returns the travel time to a facility at this distance in this municipality.
     pub fn seconds(&self, metres: u32, municipality: u16) -> u32 {
         let detour = self.routing.detour(u8::try_from(municipality / 1_000).unwrap_or_default());
-        let measured = self.measured.and_then(|(ways, from)| ways.0.get(&(from, municipality)));
+        let measured = self.measured.and_then(|(times, from)| times.0.get(&(from, municipality)));
         let by_day = match measured {
             // A facility may be at the far end of its municipality, so the straight line at highway
             // speed is a lower bound.
-            Some(seconds) => u64::from(*seconds).max(self.flight(metres)),
-            None => self.drive(metres, detour),
+            Some(seconds) => u64::from(*seconds).max(self.straight_line_seconds(metres)),
+            None => self.drive_seconds(metres, detour),
         };
-        narrow(self.by_night(by_day))
+        saturating_u32(self.adjust_for_night(by_day))
     }
 
     /// Returns a lower bound on the travel time for this distance, in any direction. It is
     /// monotonic in the distance, so that a search can stop early.
-    pub fn least_seconds(&self, metres: u32) -> u32 {
+    pub fn min_seconds(&self, metres: u32) -> u32 {
         let by_day = if self.measured.is_some() {
-            self.flight(metres)
+            self.straight_line_seconds(metres)
         } else {
-            self.drive(metres, self.least_permille)
+            self.drive_seconds(metres, self.min_detour_permille)
         };
-        narrow(self.by_night(by_day))
+        saturating_u32(self.adjust_for_night(by_day))
     }
 
-    fn drive(&self, metres: u32, detour_permille: u16) -> u64 {
+    fn drive_seconds(&self, metres: u32, detour_permille: u16) -> u64 {
         let road = u64::from(metres) * u64::from(detour_permille) / 1_000;
         let town = road.min(TOWN_METRES);
         let country = (road - town).min(COUNTRY_METRES);
@@ -103,11 +103,11 @@ impl<'a> Roads<'a> {
     }
 
     /// Returns the travel time in a straight line at highway speed.
-    fn flight(&self, metres: u32) -> u64 {
+    fn straight_line_seconds(&self, metres: u32) -> u64 {
         seconds_at(metres.into(), self.routing.highway_kmh)
     }
 
-    fn by_night(&self, seconds: u64) -> u64 {
+    fn adjust_for_night(&self, seconds: u64) -> u64 {
         if self.night { seconds * u64::from(self.routing.night_permille) / 1_000 } else { seconds }
     }
 }
@@ -116,7 +116,7 @@ fn seconds_at(metres: u64, kmh: u16) -> u64 {
     metres * 18 / (5 * u64::from(kmh.max(1)))
 }
 
-fn narrow(seconds: u64) -> u32 {
+fn saturating_u32(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 
@@ -124,9 +124,9 @@ fn narrow(seconds: u64) -> u32 {
 /// time zone.
 fn is_night(near: Position, now: Moment) -> bool {
     const DAY: i64 = 86_400;
-    let sun = i64::from(near.longitude_e6) * DAY / 360_000_000;
+    let solar_offset = i64::from(near.longitude_e6) * DAY / 360_000_000;
     let seconds = i64::try_from(now.micros() / 1_000_000).unwrap_or(i64::MAX - DAY);
-    !(6 * 3_600..20 * 3_600).contains(&(seconds + sun).rem_euclid(DAY))
+    !(6 * 3_600..20 * 3_600).contains(&(seconds + solar_offset).rem_euclid(DAY))
 }
 
 #[cfg(test)]
@@ -144,8 +144,8 @@ mod tests {
     fn estimate_uses_three_speeds() {
         #[track_caller]
         fn check(metres: u32, municipality: u16, hour: u64, expected: u32) {
-            let routing = Routing::usual();
-            let roads = Roads::new(&routing, None, Some(MEXICO_CITY), at(hour));
+            let routing = Routing::standard();
+            let roads = TravelEstimator::new(&routing, None, Some(MEXICO_CITY), at(hour));
             assert_eq!(roads.seconds(metres, municipality), expected);
         }
         // 18:00 UTC is noon in Mexico City, and 08:00 UTC is 02:00.
@@ -159,15 +159,15 @@ mod tests {
 
     #[test]
     fn measured_time_replaces_estimate_above_lower_bound() {
-        let routing = Routing::usual();
-        let ways: MeasuredWays = [((9_001, 15_058), 2_000)].into_iter().collect();
-        let from = |town| Roads::new(&routing, Some((&ways, town)), None, at(18));
+        let routing = Routing::standard();
+        let times: MeasuredTravelTimes = [((9_001, 15_058), 2_000)].into_iter().collect();
+        let from = |town| TravelEstimator::new(&routing, Some((&times, town)), None, at(18));
         assert_eq!(from(9_001).seconds(20_000, 15_058), 2_000);
         assert_eq!(from(9_001).seconds(80_000, 15_058), 3_600);
         assert_eq!(from(9_002).seconds(20_000, 15_058), 1_200 + 1_020);
-        let reckoned = Roads::new(&routing, None, None, at(18));
-        assert_eq!(reckoned.seconds(20_000, 15_058), 1_200 + 1_020);
-        assert_eq!((ways.len(), ways.is_empty()), (1, false));
+        let estimated = TravelEstimator::new(&routing, None, None, at(18));
+        assert_eq!(estimated.seconds(20_000, 15_058), 1_200 + 1_020);
+        assert_eq!((times.len(), times.is_empty()), (1, false));
     }
 
     #[test]
@@ -185,13 +185,13 @@ mod tests {
             measured in 0_u32..100_000,
             hour in 0_u64..24,
         ) {
-            let routing = Routing::usual();
-            let ways: MeasuredWays = [((9_001, municipality), measured)].into_iter().collect();
-            for measured in [None, Some((&ways, 9_001))] {
-                let roads = Roads::new(&routing, measured, Some(MEXICO_CITY), at(hour));
-                let least = roads.least_seconds(metres);
+            let routing = Routing::standard();
+            let times: MeasuredTravelTimes = [((9_001, municipality), measured)].into_iter().collect();
+            for measured in [None, Some((&times, 9_001))] {
+                let roads = TravelEstimator::new(&routing, measured, Some(MEXICO_CITY), at(hour));
+                let least = roads.min_seconds(metres);
                 prop_assert!(least <= roads.seconds(metres, municipality));
-                prop_assert!(least <= roads.least_seconds(metres + more));
+                prop_assert!(least <= roads.min_seconds(metres + more));
             }
         }
     }

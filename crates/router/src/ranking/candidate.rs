@@ -1,6 +1,6 @@
 //! A place that a search found.
 
-use crate::ranking::cost::{Cost, Facts};
+use crate::ranking::cost::{Cost, CostInputs};
 use ledger::model::{BasisKind, FacilityId, Moment, Place, ServiceId};
 
 /// A place with free capacity.
@@ -15,7 +15,7 @@ pub struct Candidate {
     /// Distance from the query's position, in metres. `None` if the query has no position.
     pub distance_metres: Option<u32>,
     /// The inputs of its cost.
-    pub facts: Facts,
+    pub facts: CostInputs,
     /// Its cost, by component.
     pub cost: Cost,
     /// The legal basis, if the place belongs to an institution other than the patient's.
@@ -23,9 +23,9 @@ pub struct Candidate {
     /// The number of free places at the service, counted up to [`FREE_COUNTED_MAX`].
     pub free: u32,
     /// The time of the ward's last report. `None` for a slot.
-    pub heard: Option<Moment>,
+    pub last_report: Option<Moment>,
     /// Whether that report is stale.
-    pub aged: bool,
+    pub stale: bool,
 }
 
 impl Candidate {

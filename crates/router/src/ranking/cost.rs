@@ -5,20 +5,20 @@ use ledger::model::Routing;
 
 /// The inputs to a candidate's cost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Facts {
+pub struct CostInputs {
     /// Distance in a straight line, in metres.
     pub metres: u32,
     /// Travel time, in seconds.
-    pub way_seconds: u32,
+    pub travel_seconds: u32,
     /// How long until a slot begins, in seconds; 0 for a bed.
     pub wait_seconds: u32,
     /// The ward's occupancy in thousandths. A ward with unneeded isolation counts as full; 0 for a
     /// slot.
     pub load_permille: u16,
     /// Seconds since the ward's last report; 0 for a slot.
-    pub heard_seconds: u32,
+    pub report_age_seconds: u32,
     /// Offers that it recently declined or ignored despite reporting free beds.
-    pub broken: u16,
+    pub unreliability: u16,
     /// Beds reported or committed beyond those registered, and arrivals that its last report
     /// contradicts.
     pub divergence: u32,
@@ -32,7 +32,7 @@ pub struct Facts {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cost {
     /// Travel time.
-    pub way: u32,
+    pub travel: u32,
     /// The penalty for waiting until the slot.
     pub wait: u32,
     /// The penalty for the ward's occupancy.
@@ -40,7 +40,7 @@ pub struct Cost {
     /// The penalty for the age of its last report.
     pub age: u32,
     /// The penalty for offers declined or ignored despite reported free beds.
-    pub broken: u32,
+    pub unreliability: u32,
     /// The penalty for beds beyond those registered, and miscounted patients.
     pub divergence: u32,
     /// The penalty for an institution other than the patient's.
@@ -53,36 +53,36 @@ impl Cost {
     /// Computes the cost. In an emergency only travel time counts, so the nearest hospital that can
     /// treat the patient wins regardless of institution or load (LGS art. 55).
     #[must_use]
-    pub fn of(facts: &Facts, routing: &Routing, emergency: bool) -> Self {
-        let way = facts.way_seconds;
+    pub fn of(inputs: &CostInputs, routing: &Routing, emergency: bool) -> Self {
+        let travel = inputs.travel_seconds;
         if emergency {
-            return Self { way, ..Self::default() };
+            return Self { travel, ..Self::default() };
         }
         let permille =
-            |number: u32, permille: u16| narrow(u64::from(number) * u64::from(permille) / 1_000);
-        let times = |number: u32, seconds: u32| narrow(u64::from(number) * u64::from(seconds));
+            |number: u32, permille: u16| saturate(u64::from(number) * u64::from(permille) / 1_000);
+        let times = |number: u32, seconds: u32| saturate(u64::from(number) * u64::from(seconds));
         Self {
-            way,
-            wait: permille(facts.wait_seconds, routing.wait_permille),
-            load: permille(routing.load_seconds, facts.load_permille),
-            age: permille(facts.heard_seconds, routing.age_permille),
-            broken: times(facts.broken.into(), routing.refusal_seconds),
-            divergence: times(facts.divergence, routing.divergence_seconds),
-            crossing: times(facts.crossing.into(), routing.crossing_seconds),
-            newcomer: times(facts.newcomer.into(), routing.newcomer_seconds),
+            travel,
+            wait: permille(inputs.wait_seconds, routing.wait_permille),
+            load: permille(routing.load_seconds, inputs.load_permille),
+            age: permille(inputs.report_age_seconds, routing.age_permille),
+            unreliability: times(inputs.unreliability.into(), routing.decline_seconds),
+            divergence: times(inputs.divergence, routing.divergence_seconds),
+            crossing: times(inputs.crossing.into(), routing.crossing_seconds),
+            newcomer: times(inputs.newcomer.into(), routing.newcomer_seconds),
         }
     }
 
     /// The sum, which orders candidates.
     #[must_use]
     pub fn total(&self) -> u32 {
-        let Self { way, wait, load, age, broken, divergence, crossing, newcomer } = *self;
-        let parts = [way, wait, load, age, broken, divergence, crossing, newcomer];
+        let Self { travel, wait, load, age, unreliability, divergence, crossing, newcomer } = *self;
+        let parts = [travel, wait, load, age, unreliability, divergence, crossing, newcomer];
         parts.into_iter().fold(0, u32::saturating_add)
     }
 }
 
-fn narrow(seconds: u64) -> u32 {
+fn saturate(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 
@@ -90,13 +90,13 @@ fn narrow(seconds: u64) -> u32 {
 mod tests {
     use super::*;
 
-    const FACTS: Facts = Facts {
+    const INPUTS: CostInputs = CostInputs {
         metres: 10_000,
-        way_seconds: 1_410,
+        travel_seconds: 1_410,
         wait_seconds: 86_400,
         load_permille: 500,
-        heard_seconds: 1_200,
-        broken: 2,
+        report_age_seconds: 1_200,
+        unreliability: 2,
         divergence: 3,
         crossing: true,
         newcomer: true,
@@ -104,13 +104,13 @@ mod tests {
 
     #[test]
     fn each_component_follows_its_weight() {
-        let cost = Cost::of(&FACTS, &Routing::usual(), false);
+        let cost = Cost::of(&INPUTS, &Routing::standard(), false);
         let expected = Cost {
-            way: 1_410,
+            travel: 1_410,
             wait: 1_728,
             load: 300,
             age: 300,
-            broken: 600,
+            unreliability: 600,
             divergence: 360,
             crossing: 300,
             newcomer: 300,
@@ -121,20 +121,20 @@ mod tests {
 
     #[test]
     fn emergency_cost_is_only_travel_time() {
-        let cost = Cost::of(&FACTS, &Routing::usual(), true);
-        assert_eq!(cost, Cost { way: 1_410, ..Cost::default() });
+        let cost = Cost::of(&INPUTS, &Routing::standard(), true);
+        assert_eq!(cost, Cost { travel: 1_410, ..Cost::default() });
     }
 
     #[test]
     fn extreme_inputs_saturate() {
-        let facts = Facts {
-            way_seconds: u32::MAX,
+        let inputs = CostInputs {
+            travel_seconds: u32::MAX,
             wait_seconds: u32::MAX,
-            heard_seconds: u32::MAX,
-            broken: u16::MAX,
+            report_age_seconds: u32::MAX,
+            unreliability: u16::MAX,
             divergence: u32::MAX,
-            ..FACTS
+            ..INPUTS
         };
-        assert_eq!(Cost::of(&facts, &Routing::usual(), false).total(), u32::MAX);
+        assert_eq!(Cost::of(&inputs, &Routing::standard(), false).total(), u32::MAX);
     }
 }

@@ -1,6 +1,6 @@
 //! The reasons for excluding services from a ranking, and their counts.
 
-use ledger::Refusal;
+use ledger::Rejection;
 
 /// The reason why a service was excluded. The numbers are stored in journalled decisions and match
 /// the public `ExclusionReason`.
@@ -60,14 +60,14 @@ impl Exclusion {
     ];
 
     /// Returns the reason that corresponds to a ledger rejection.
-    pub(crate) const fn of(refusal: &Refusal) -> Self {
-        match refusal {
-            Refusal::NeedsPermission { .. } => Self::NeedsPermission,
-            refusal if refusal.denial().is_some() => Self::NotPermitted,
-            Refusal::CapacityUnconfirmed => Self::Unconfirmed,
-            Refusal::NeverReported => Self::NeverReported,
-            Refusal::StaleFacility => Self::Silent,
-            Refusal::Taken | Refusal::Blocked => Self::Full,
+    pub(crate) const fn of(rejection: &Rejection) -> Self {
+        match rejection {
+            Rejection::NeedsPermission { .. } => Self::NeedsPermission,
+            rejection if rejection.denial().is_some() => Self::NotPermitted,
+            Rejection::CapacityUnconfirmed => Self::Unconfirmed,
+            Rejection::NeverReported => Self::NeverReported,
+            Rejection::StaleFacility => Self::Silent,
+            Rejection::Taken | Rejection::Blocked => Self::Full,
             _ => Self::Closed,
         }
     }
@@ -75,22 +75,25 @@ impl Exclusion {
 
 /// The number of excluded services per reason.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Excluded([u32; Exclusion::ALL.len() + 1]);
+pub struct ExclusionCounts([u32; Exclusion::ALL.len() + 1]);
 
-impl Excluded {
-    pub(crate) const fn add(&mut self, why: Exclusion, services: u32) {
-        let count = &mut self.0[why as usize];
+impl ExclusionCounts {
+    pub(crate) const fn add(&mut self, reason: Exclusion, services: u32) {
+        let count = &mut self.0[reason as usize];
         *count = count.saturating_add(services);
     }
 
     /// Returns the number of services excluded for this reason.
     #[must_use]
-    pub const fn count(&self, why: Exclusion) -> u32 {
-        self.0[why as usize]
+    pub const fn count(&self, reason: Exclusion) -> u32 {
+        self.0[reason as usize]
     }
 
     /// Returns each reason that occurred, with its count.
     pub fn iter(&self) -> impl Iterator<Item = (Exclusion, u32)> + '_ {
-        Exclusion::ALL.into_iter().map(|why| (why, self.count(why))).filter(|(_, count)| *count > 0)
+        Exclusion::ALL
+            .into_iter()
+            .map(|reason| (reason, self.count(reason)))
+            .filter(|(_, count)| *count > 0)
     }
 }

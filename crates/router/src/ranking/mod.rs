@@ -8,30 +8,30 @@ pub(crate) mod query;
 pub(crate) mod remedy;
 pub(crate) mod same_day;
 
-use crate::geo::atlas::{Atlas, Spot};
+use crate::geo::atlas::{IndexedService, ServiceIndex};
 use crate::geo::sphere;
-use crate::geo::way::Roads;
-use crate::limits::{CANDIDATES_MAX, FREE_COUNTED_MAX, SLOTS_LOOKED_AT_MAX, SURVEYED_MAX};
+use crate::geo::way::TravelEstimator;
+use crate::limits::{CANDIDATES_MAX, FREE_COUNTED_MAX, SLOTS_SCANNED_MAX, SURVEYED_MAX};
 use crate::ranking::candidate::Candidate;
-use crate::ranking::exclusion::{Excluded, Exclusion};
-use crate::ranking::judge::{Glance, Judge, agendas, met};
+use crate::ranking::exclusion::{Exclusion, ExclusionCounts};
+use crate::ranking::judge::{Evaluator, Prefilter, agendas, intervals_with_slots};
 use crate::ranking::query::Query;
 use ledger::View;
 use ledger::model::{Moment, Need, NeedKind, Position, Routing, ServiceId};
 use std::cell::Cell;
 
 /// Initial capacity of the list of skipped services, sized for a typical search.
-const PASSED: usize = 256;
+const SKIPPED_CAPACITY: usize = 256;
 
 /// The ranked places for a need, and the exclusion counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ranking {
     /// The candidates, best first.
     pub candidates: Vec<Candidate>,
-    /// For each candidate, the places for [`Query::also`]. Empty if the query has none.
-    pub also: Vec<Vec<Candidate>>,
+    /// For each candidate, the places for [`Query::extra_visits`]. Empty if the query has none.
+    pub extra_visits: Vec<Vec<Candidate>>,
     /// Counts of excluded services by reason, within the area searched.
-    pub excluded: Excluded,
+    pub excluded: ExclusionCounts,
 }
 
 /// Ranks places for a query at time `now`, lowest cost first.
@@ -41,328 +41,338 @@ pub struct Ranking {
 /// have free capacity. Because the search stops early, the exclusion counts cover only the services
 /// that it visited.
 #[must_use]
-pub fn rank(atlas: &Atlas, view: &View, query: &Query, now: Moment) -> Ranking {
+pub fn rank(atlas: &ServiceIndex, view: &View, query: &Query, now: Moment) -> Ranking {
     search(atlas, view, query, now, false)
 }
 
 /// Like [`rank`], but skips the legal basis check if `lawless` is set.
 pub(crate) fn search(
-    atlas: &Atlas,
+    atlas: &ServiceIndex,
     view: &View,
     query: &Query,
     now: Moment,
-    lawless: bool,
+    ignore_basis: bool,
 ) -> Ranking {
-    let usual;
+    let default_routing;
     let routing = match view.policy() {
         Some((_, policy)) => &policy.routing,
         None => {
-            usual = Routing::usual();
-            &usual
+            default_routing = Routing::standard();
+            &default_routing
         }
     };
     let near = query.need.near;
-    let roads = Roads::new(routing, atlas.ways_from(near), near, now);
-    let mut judge = Judge::new(view, query, now, routing, roads);
-    judge.lawless = lawless;
+    let roads = TravelEstimator::new(routing, atlas.travel_times_from(near), near, now);
+    let mut evaluator = Evaluator::new(view, query, now, routing, roads);
+    evaluator.ignore_legal_basis = ignore_basis;
     let mut search = Search {
-        judge,
+        evaluator,
         best: Vec::with_capacity(query.limit.min(CANDIDATES_MAX)),
         limit: query.limit.min(CANDIDATES_MAX),
-        excluded: Excluded::default(),
+        excluded: ExclusionCounts::default(),
         soonest: Moment::ZERO,
     };
-    search.excluded.add(Exclusion::Closed, atlas.closed(query.need.kind.class()));
+    search.excluded.add(Exclusion::Closed, atlas.closed_count(query.need.kind.class()));
     search.run(atlas);
     let mut candidates = search.best;
-    for candidate in candidates.iter_mut().filter(|_| query.counts) {
+    for candidate in candidates.iter_mut().filter(|_| query.count_free_slots) {
         candidate.free = free(view, query, candidate, now);
     }
-    let with_others = candidates.iter().filter(|_| !query.also.is_empty());
-    let also = with_others.map(|found| search.judge.others(found)).collect();
-    Ranking { candidates, also, excluded: search.excluded }
+    let with_others = candidates.iter().filter(|_| !query.extra_visits.is_empty());
+    let extra_visits = with_others.map(|result| search.evaluator.extra_visits(result)).collect();
+    Ranking { candidates, extra_visits, excluded: search.excluded }
 }
 
 /// Returns whether a service is suitable for the query at time `now`.
-pub(crate) fn suits(
-    atlas: &Atlas,
+pub(crate) fn is_suitable(
+    atlas: &ServiceIndex,
     view: &View,
     query: &Query,
     service: ServiceId,
     now: Moment,
 ) -> bool {
-    let usual = Routing::usual();
-    let routing = view.policy().map_or(&usual, |(_, policy)| &policy.routing);
+    let default_routing = Routing::standard();
+    let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
     let near = query.need.near;
-    let roads = Roads::new(routing, atlas.ways_from(near), near, now);
-    atlas.spot(service).is_some_and(|spot| {
-        let metres = near.map(|near| spot.metres_from(&sphere::point(near)));
-        Glance { view, query }.at(spot).is_ok()
-            && Judge::new(view, query, now, routing, roads).judge(spot, metres).is_ok()
+    let roads = TravelEstimator::new(routing, atlas.travel_times_from(near), near, now);
+    atlas.service(service).is_some_and(|entry| {
+        let metres = near.map(|near| entry.metres_from(&sphere::point(near)));
+        Prefilter { view, query }.check(entry).is_ok()
+            && Evaluator::new(view, query, now, routing, roads).evaluate(entry, metres).is_ok()
     })
 }
 
 /// Returns the travel time to a service in seconds, or `None` if the need has no position or the
 /// service is not indexed.
-pub(crate) fn way_seconds(
-    atlas: &Atlas,
+pub(crate) fn travel_seconds(
+    atlas: &ServiceIndex,
     view: &View,
     need: &Need,
     service: ServiceId,
     now: Moment,
 ) -> Option<u32> {
-    let usual = Routing::usual();
-    let routing = view.policy().map_or(&usual, |(_, policy)| &policy.routing);
-    let (near, spot) = (need.near?, atlas.spot(service)?);
-    let roads = Roads::new(routing, atlas.ways_from(Some(near)), Some(near), now);
-    Some(roads.seconds(spot.metres_from(&sphere::point(near)), spot.municipality))
+    let default_routing = Routing::standard();
+    let routing = view.policy().map_or(&default_routing, |(_, policy)| &policy.routing);
+    let (near, entry) = (need.near?, atlas.service(service)?);
+    let roads = TravelEstimator::new(routing, atlas.travel_times_from(Some(near)), Some(near), now);
+    Some(roads.seconds(entry.metres_from(&sphere::point(near)), entry.municipality))
 }
 
 struct Search<'a> {
-    judge: Judge<'a>,
+    evaluator: Evaluator<'a>,
     /// The best candidates so far, sorted.
     best: Vec<Candidate>,
     limit: usize,
-    excluded: Excluded,
+    excluded: ExclusionCounts,
     /// A lower bound on the first free slot of any unvisited service that could still rank among
     /// the best.
     soonest: Moment,
 }
 
 impl<'a> Search<'a> {
-    fn run(&mut self, atlas: &Atlas) {
-        let query = self.judge.query;
+    fn run(&mut self, atlas: &ServiceIndex) {
+        let query = self.evaluator.query;
         let class = query.need.kind.class();
         let Some(near) = query.need.near.filter(|_| !query.is_remote()) else {
             // Distance is irrelevant, so scan every service that may have free capacity.
-            self.look_at_roomy(atlas);
+            self.scan_available(atlas);
             return;
         };
         // Estimate how many services an outward search visits before it finds enough with free
         // capacity. If fewer services than that have free capacity, scan those directly.
-        let roomy = self.judge.view.roomy_count(class);
-        let outward = atlas.open(class).saturating_mul(self.limit) / roomy.max(1);
-        if roomy < outward && !query.full {
-            self.look_at_roomy(atlas);
-            self.survey(atlas, near);
+        let available_count = self.evaluator.view.available_service_count(class);
+        let estimated_visits =
+            atlas.open_count(class).saturating_mul(self.limit) / available_count.max(1);
+        if available_count < estimated_visits && !query.include_full {
+            self.scan_available(atlas);
+            self.count_unavailable(atlas, near);
             return;
         }
-        self.go_outward(atlas, near);
+        self.search_outward(atlas, near);
     }
 
     /// Visits services outward from the position until no farther one could rank among the best.
-    fn go_outward(&mut self, atlas: &Atlas, near: Position) {
-        let (class, glance) = (self.judge.query.need.kind.class(), self.glance());
-        let mut passed = Vec::with_capacity(PASSED);
-        let ahead = atlas.nearest(class, near, |spot, squared| match glance.at(spot) {
-            Ok(load) => Some((spot, load)),
-            Err(why) => {
-                passed.push((squared, why));
+    fn search_outward(&mut self, atlas: &ServiceIndex, near: Position) {
+        let (class, prefilter) = (self.evaluator.query.need.kind.class(), self.prefilter());
+        let mut skipped = Vec::with_capacity(SKIPPED_CAPACITY);
+        let remaining = atlas.nearest(class, near, |entry, squared| match prefilter.check(entry) {
+            Ok(load) => Some((entry, load)),
+            Err(reason) => {
+                skipped.push((squared, reason));
                 None
             }
         });
-        let (first, ahead) = self.first(ahead);
-        let (mut by_time, from) = (glance.view.soonest(class).peekable(), sphere::point(near));
+        let (first, remaining) = self.prefetch_first(remaining);
+        let (mut by_time, from) =
+            (prefilter.view.services_by_opening(class).peekable(), sphere::point(near));
         // Tickets reserved for the requester's own counter are not in the list by earliest slot, so
         // that list is used only beyond that facility.
-        let counter = glance.query.booker.counter.and_then(|id| glance.view.facility(id));
+        let counter = prefilter.query.booker.counter.and_then(|id| prefilter.view.facility(id));
         let counter =
             counter.map(|own| sphere::chord_squared(&sphere::point(own.profile.position), &from));
-        for (squared, found) in first.into_iter().chain(ahead) {
-            if found.is_none() && !self.may_end() {
+        for (squared, found) in first.into_iter().chain(remaining) {
+            if found.is_none() && !self.can_stop_early() {
                 continue;
             }
             let metres = sphere::metres(squared);
             // If all nearby services have waits of weeks, a place hours away could still be better.
             // So each step outward also advances through the national list by earliest slot, past
             // the services that cannot rank among the best.
-            if let NeedKind::Slot { earliest, .. } = glance.query.need.kind
+            if let NeedKind::Slot { earliest, .. } = prefilter.query.need.kind
                 && counter.is_none_or(|own| sphere::metres(own) < metres)
             {
-                let is_out = |&(opens, id): &(Moment, ServiceId)| {
-                    atlas.spot(id).map(|spot| spot.metres_from(&from)).is_none_or(|theirs| {
-                        theirs < metres
-                            || self.is_behind(|it| it.least_cost(Some(theirs), 0, opens))
+                let is_out = |&(first_slot, id): &(Moment, ServiceId)| {
+                    atlas.service(id).map(|entry| entry.metres_from(&from)).is_none_or(|distance| {
+                        distance < metres
+                            || self.is_outranked(|evaluator| {
+                                evaluator.min_cost(Some(distance), 0, first_slot)
+                            })
                     })
                 };
                 by_time.next_if(is_out);
-                let next = by_time.peek().map_or(self.soonest, |(opens, _)| *opens);
+                let next = by_time.peek().map_or(self.soonest, |(first_slot, _)| *first_slot);
                 self.soonest = next.max(earliest);
             }
             if self.is_beyond(metres) {
                 break;
             }
-            if let Some((spot, load)) = found {
-                self.look_at(spot, Some(metres), load);
+            if let Some((entry, load)) = found {
+                self.consider(entry, Some(metres), load);
             }
         }
-        self.count(&passed, |search, metres| search.is_beyond(metres));
+        self.count_skipped(&skipped, |search, metres| search.is_beyond(metres));
     }
 
     /// Splits off the first `limit` services that may have free capacity, and returns them with the
     /// rest. Without a distance limit all of them will be read, so they are prefetched together.
-    fn first<'b, I>(&self, mut ahead: I) -> (Vec<I::Item>, I)
+    fn prefetch_first<'b, I>(&self, mut remaining: I) -> (Vec<I::Item>, I)
     where
-        I: Iterator<Item = (f64, Option<(&'b Spot, u16)>)>,
+        I: Iterator<Item = (f64, Option<(&'b IndexedService, u16)>)>,
     {
         let mut first = Vec::with_capacity(self.limit);
-        if !self.judge.query.is_bounded() {
-            let found = ahead.by_ref().filter(|(_, found)| found.is_some());
+        if !self.evaluator.query.is_bounded() {
+            let found = remaining.by_ref().filter(|(_, found)| found.is_some());
             first.extend(found.take(self.limit));
         }
         let spots = first.iter().filter_map(|(_, found)| *found);
-        self.judge.view.prefetch(spots.map(|(spot, _)| (spot.service, spot.facility)));
-        (first, ahead)
+        self.evaluator.view.prefetch(spots.map(|(entry, _)| (entry.service, entry.facility)));
+        (first, remaining)
     }
 
     /// Adds the skipped services within range to the exclusion counts.
-    fn count(&mut self, passed: &[(f64, Exclusion)], is_beyond: impl Fn(&Self, u32) -> bool) {
+    fn count_skipped(
+        &mut self,
+        skipped: &[(f64, Exclusion)],
+        is_beyond: impl Fn(&Self, u32) -> bool,
+    ) {
         // Anything nearer than a service in range is also in range, so few distances need to be
         // computed.
         let (mut within, mut beyond) = (f64::NEG_INFINITY, f64::INFINITY);
-        for (squared, why) in passed.iter().copied() {
+        for (squared, reason) in skipped.iter().copied() {
             if within < squared && squared < beyond {
                 let outside = is_beyond(self, sphere::metres(squared));
                 let edge = if outside { &mut beyond } else { &mut within };
                 *edge = squared;
             }
             if squared <= within {
-                self.excluded.add(why, 1);
+                self.excluded.add(reason, 1);
             }
         }
     }
 
-    const fn glance(&self) -> Glance<'a> {
-        Glance { view: self.judge.view, query: self.judge.query }
+    const fn prefilter(&self) -> Prefilter<'a> {
+        Prefilter { view: self.evaluator.view, query: self.evaluator.query }
     }
 
     /// Compares a service with the best candidates so far. Does not read its record if its travel
     /// time and minimum load already rule it out.
-    fn look_at(&mut self, spot: &Spot, metres: Option<u32>, load_permille: u16) {
-        let opens = match self.judge.query.need.kind {
+    fn consider(&mut self, entry: &IndexedService, metres: Option<u32>, load_permille: u16) {
+        let first_slot = match self.evaluator.query.need.kind {
             NeedKind::Bed { .. } => Moment::ZERO,
             NeedKind::Slot { earliest, .. } => {
-                self.judge.opens(spot.service, spot.facility).max(earliest)
+                self.evaluator.earliest_opening(entry.service, entry.facility).max(earliest)
             }
         };
-        if self.is_behind(|judge| judge.least_cost(metres, load_permille, opens)) {
+        if self.is_outranked(|evaluator| evaluator.min_cost(metres, load_permille, first_slot)) {
             return;
         }
-        match self.judge.judge(spot, metres) {
-            Err(why) => self.excluded.add(why, 1),
-            Ok(found) => {
-                let key = found.key();
+        match self.evaluator.evaluate(entry, metres) {
+            Err(reason) => self.excluded.add(reason, 1),
+            Ok(candidate) => {
+                let key = candidate.key();
                 let at = self.best.partition_point(|better| better.key() < key);
                 if at < self.limit {
                     self.best.truncate(self.limit - 1);
-                    self.best.insert(at, found);
+                    self.best.insert(at, candidate);
                 }
             }
         }
     }
 
     /// Returns whether there are already enough candidates with a lower cost.
-    fn is_behind(&self, cost: impl FnOnce(&Judge<'_>) -> u32) -> bool {
+    fn is_outranked(&self, cost: impl FnOnce(&Evaluator<'_>) -> u32) -> bool {
         self.best.len() >= self.limit
-            && self.best.last().is_none_or(|worst| cost(&self.judge) > worst.cost.total())
+            && self.best.last().is_none_or(|worst| cost(&self.evaluator) > worst.cost.total())
     }
 
     /// Returns whether the search can stop early: it has a distance limit, or has found enough
     /// candidates.
-    fn may_end(&self) -> bool {
-        self.judge.query.is_bounded() || self.best.len() >= self.limit
+    fn can_stop_early(&self) -> bool {
+        self.evaluator.query.is_bounded() || self.best.len() >= self.limit
     }
 
     /// Returns whether the search can stop at this distance.
     fn is_beyond(&self, metres: u32) -> bool {
-        self.may_end() && (self.too_far(metres) || self.could_not_be_better(metres))
+        self.can_stop_early() && (self.is_too_far(metres) || self.cannot_improve(metres))
     }
 
     /// Returns whether every service at this distance exceeds the query's limits, by any road.
-    fn too_far(&self, metres: u32) -> bool {
-        let query = self.judge.query;
-        let Query { radius_metres, way_seconds, .. } = *query;
+    fn is_too_far(&self, metres: u32) -> bool {
+        let query = self.evaluator.query;
+        let Query { radius_metres, max_travel_seconds, .. } = *query;
         // A teleconsultation involves no travel.
-        let travels = way_seconds > 0 && !query.is_remote();
+        let travels = max_travel_seconds > 0 && !query.is_remote();
         (radius_metres > 0 && metres > radius_metres)
-            || (travels && self.judge.roads.least_seconds(metres) > way_seconds)
+            || (travels && self.evaluator.roads.min_seconds(metres) > max_travel_seconds)
     }
 
     /// Returns whether no service at this distance could still rank among the best.
-    fn could_not_be_better(&self, metres: u32) -> bool {
-        self.is_behind(|judge| judge.least_cost(Some(metres), 0, self.soonest))
+    fn cannot_improve(&self, metres: u32) -> bool {
+        self.is_outranked(|evaluator| evaluator.min_cost(Some(metres), 0, self.soonest))
     }
 
-    fn look_at_roomy(&mut self, atlas: &Atlas) {
-        let (view, query, glance) = (self.judge.view, self.judge.query, self.glance());
+    fn scan_available(&mut self, atlas: &ServiceIndex) {
+        let (view, query, prefilter) =
+            (self.evaluator.view, self.evaluator.query, self.prefilter());
         let from = query.need.near.map(sphere::point);
-        for id in view.roomy(query.need.kind.class()) {
+        for id in view.available_services(query.need.kind.class()) {
             // A service added after the index was built is found after the next rebuild.
-            let Some(spot) = atlas.spot(id) else { continue };
-            let metres = from.map(|from| spot.metres_from(&from));
-            if metres.is_some_and(|metres| self.too_far(metres)) {
+            let Some(entry) = atlas.service(id) else { continue };
+            let metres = from.map(|from| entry.metres_from(&from));
+            if metres.is_some_and(|metres| self.is_too_far(metres)) {
                 self.excluded.add(Exclusion::TooFar, 1);
                 continue;
             }
-            match glance.at(spot) {
-                Ok(load) => self.look_at(spot, metres, load),
-                Err(why) => self.excluded.add(why, 1),
+            match prefilter.check(entry) {
+                Ok(load) => self.consider(entry, metres, load),
+                Err(reason) => self.excluded.add(reason, 1),
             }
         }
     }
 
     /// Counts exclusion reasons for the services, up to the last candidate, that the search skipped
     /// because they have no free capacity.
-    fn survey(&mut self, atlas: &Atlas, near: Position) {
-        if !self.judge.query.survey {
+    fn count_unavailable(&mut self, atlas: &ServiceIndex, near: Position) {
+        if !self.evaluator.query.count_exclusions {
             return;
         }
-        let class = self.judge.query.need.kind.class();
-        let farthest = self.best.iter().filter_map(|found| found.distance_metres).max();
+        let class = self.evaluator.query.need.kind.class();
+        let farthest = self.best.iter().filter_map(|candidate| candidate.distance_metres).max();
         let farthest = farthest.filter(|_| self.best.len() >= self.limit);
         let is_beyond = |search: &Self, metres: u32| {
-            search.too_far(metres) || farthest.is_some_and(|last| metres > last)
+            search.is_too_far(metres) || farthest.is_some_and(|last| metres > last)
         };
-        let (glance, looked_at) = (self.glance(), Cell::new(0_usize));
-        let mut passed = Vec::new();
-        let ahead = atlas.nearest(class, near, |spot, squared| {
-            looked_at.set(looked_at.get() + 1);
-            let counted = glance.view.vacancy(spot.service).has_room();
-            let why = glance.at(spot).err().filter(|_| !counted);
-            passed.extend(why.map(|why| (squared, why)));
+        let (prefilter, visited) = (self.prefilter(), Cell::new(0_usize));
+        let mut skipped = Vec::new();
+        let remaining = atlas.nearest(class, near, |entry, squared| {
+            visited.set(visited.get() + 1);
+            let counted = prefilter.view.availability(entry.service).is_available();
+            let reason = prefilter.check(entry).err().filter(|_| !counted);
+            skipped.extend(reason.map(|reason| (squared, reason)));
             None::<()>
         });
         // Every service nearer than `end` has been visited.
-        let mut ahead = ahead.map(|(squared, _)| sphere::metres(squared));
-        let end = ahead.find(|metres| looked_at.get() >= SURVEYED_MAX || is_beyond(self, *metres));
-        drop(ahead);
-        self.count(&passed, |search, metres| {
+        let mut remaining = remaining.map(|(squared, _)| sphere::metres(squared));
+        let end =
+            remaining.find(|metres| visited.get() >= SURVEYED_MAX || is_beyond(self, *metres));
+        drop(remaining);
+        self.count_skipped(&skipped, |search, metres| {
             is_beyond(search, metres) || end.is_some_and(|end| metres >= end)
         });
     }
 }
 
 /// Returns the number of free places at a candidate's service.
-fn free(view: &View, query: &Query, found: &Candidate, now: Moment) -> u32 {
+fn free(view: &View, query: &Query, candidate: &Candidate, now: Moment) -> u32 {
     let NeedKind::Slot { earliest, latest, .. } = query.need.kind else {
-        return found.free;
+        return candidate.free;
     };
-    let Some(service) = view.service(found.service) else {
-        return found.free;
+    let Some(service) = view.service(candidate.service) else {
+        return candidate.free;
     };
     let from = earliest.max(Moment::from_micros(now.micros().saturating_add(1)));
-    let stretches = query.stretches(view, service, [from, latest]);
+    let intervals = query.intervals(view, service, [from, latest]);
     let all = agendas(view, service).flat_map(|(_, agenda)| {
-        met(agenda, &stretches).map(move |(from, until)| (agenda, from, until))
+        intervals_with_slots(agenda, &intervals).map(move |(from, until)| (agenda, from, until))
     });
-    let mut looked_at = 0;
+    let mut visited = 0;
     let near = all.take_while(|(agenda, from, until)| {
-        looked_at += agenda.shape.between(*from, *until);
-        looked_at <= SLOTS_LOOKED_AT_MAX
+        visited += agenda.shape.count_between(*from, *until);
+        visited <= SLOTS_SCANNED_MAX
     });
-    let slots = near.flat_map(|(agenda, from, until)| agenda.open(from, until));
-    let (most, mut free) = (usize::try_from(FREE_COUNTED_MAX).unwrap_or(usize::MAX), 0_u32);
-    for (_, _, places) in slots.take(most) {
+    let slots = near.flat_map(|(agenda, from, until)| agenda.available_slots(from, until));
+    let (max_count, mut free) = (usize::try_from(FREE_COUNTED_MAX).unwrap_or(usize::MAX), 0_u32);
+    for (_, _, places) in slots.take(max_count) {
         free = free.saturating_add(places.into());
     }
     free.min(FREE_COUNTED_MAX)

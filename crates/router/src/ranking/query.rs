@@ -1,18 +1,18 @@
 //! Search queries: the need and the requester.
 
 use ledger::model::{
-    Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId,
-    ServiceKind, Turn,
+    Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, QueuePriority, Service,
+    ServiceId, ServiceKind,
 };
-use ledger::{Seeker, View};
+use ledger::{Requester, View};
 use std::fmt::Debug;
 use std::sync::Arc;
 
 /// The times at which a patient can attend, in the facility's local time.
-pub trait Suits: Debug + Send + Sync {
+pub trait TimePreference: Debug + Send + Sync {
     /// Returns the intervals of a window in which slots in time zone `zone` may start: one per day,
     /// in order.
-    fn stretches(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]>;
+    fn intervals(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]>;
 }
 
 /// A search query: the need and the requester.
@@ -21,7 +21,7 @@ pub struct Query {
     /// The bed or appointment that is needed.
     pub need: Need,
     /// The requester's details that determine the legal basis.
-    pub seeker: Seeker,
+    pub requester: Requester,
     /// Whether the search only shows availability. Such a search needs no person, even if the
     /// policy requires one for a booking.
     pub browsing: bool,
@@ -29,30 +29,30 @@ pub struct Query {
     pub booker: Booker,
     /// The requester's queue priority, if the place would be taken immediately. A place counts as
     /// full if a higher-priority patient is invited to it.
-    pub turn: Option<Turn>,
+    pub priority: Option<QueuePriority>,
     /// The acceptable times for slots. `None` accepts any time.
-    pub suits: Option<Arc<dyn Suits>>,
+    pub time_preference: Option<Arc<dyn TimePreference>>,
     /// Additional visits needed at the same facility, within the same acceptable interval.
-    pub also: Vec<ServiceKind>,
+    pub extra_visits: Vec<ServiceKind>,
     /// Maximum distance in a straight line, in metres; 0 for any.
     pub radius_metres: u32,
     /// Maximum travel time, in seconds; 0 for any.
-    pub way_seconds: u32,
+    pub max_travel_seconds: u32,
     /// Only facilities of these institutions; empty for all.
     pub institutions: Vec<InstitutionCode>,
     /// The facility where the patient is already known.
     pub known_at: Option<FacilityId>,
     /// Services that have already declined, sorted.
-    pub passed: Vec<ServiceId>,
+    pub skipped_services: Vec<ServiceId>,
     /// Institutions for which the patient has already denied consent. Consent is not requested for
     /// them again.
-    pub declined: Vec<InstitutionCode>,
+    pub denied_institutions: Vec<InstitutionCode>,
     /// Whether full wards are included, as far as the policy allows.
-    pub full: bool,
+    pub include_full: bool,
     /// Whether to count exclusion reasons for the services that the search skipped.
-    pub survey: bool,
+    pub count_exclusions: bool,
     /// Whether to count each candidate's free slots. If not, the count is 1.
-    pub counts: bool,
+    pub count_free_slots: bool,
     /// The number of candidates to return, capped at
     /// [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX).
     pub limit: usize,
@@ -61,24 +61,24 @@ pub struct Query {
 impl Query {
     /// Returns a query for `need` with no distance limit and no specific patient.
     #[must_use]
-    pub fn of(need: Need, limit: usize) -> Self {
+    pub fn new(need: Need, limit: usize) -> Self {
         Self {
             need,
-            seeker: Seeker::default(),
+            requester: Requester::default(),
             browsing: false,
             booker: Booker::default(),
-            turn: None,
-            suits: None,
-            also: Vec::new(),
+            priority: None,
+            time_preference: None,
+            extra_visits: Vec::new(),
             radius_metres: 0,
-            way_seconds: 0,
+            max_travel_seconds: 0,
             institutions: Vec::new(),
             known_at: None,
-            passed: Vec::new(),
-            declined: Vec::new(),
-            full: false,
-            survey: true,
-            counts: true,
+            skipped_services: Vec::new(),
+            denied_institutions: Vec::new(),
+            include_full: false,
+            count_exclusions: true,
+            count_free_slots: true,
             limit,
         }
     }
@@ -87,20 +87,22 @@ impl Query {
 impl Query {
     /// Returns whether the query limits distance or travel time.
     pub(crate) const fn is_bounded(&self) -> bool {
-        self.radius_metres > 0 || self.way_seconds > 0
+        self.radius_metres > 0 || self.max_travel_seconds > 0
     }
 
     /// Returns the intervals between two times in which a service's slots may start, in order.
-    pub(crate) fn stretches(
+    pub(crate) fn intervals(
         &self,
         view: &View,
         service: &Service,
         [earliest, latest]: [Moment; 2],
     ) -> Arc<[(Moment, Moment)]> {
-        let Some(suits) = &self.suits else { return Arc::new([(earliest, latest)]) };
+        let Some(time_preference) = &self.time_preference else {
+            return Arc::new([(earliest, latest)]);
+        };
         let facility = view.facility(service.facility);
-        facility.map_or_else(Arc::default, |found| {
-            suits.stretches(&found.profile.zone, earliest, latest)
+        facility.map_or_else(Arc::default, |facility| {
+            time_preference.intervals(&facility.profile.zone, earliest, latest)
         })
     }
 
@@ -111,6 +113,6 @@ impl Query {
 }
 
 /// Returns whether a facility's level of care is sufficient.
-pub(crate) const fn level_fits(need: &Need, level: Level) -> bool {
+pub(crate) const fn is_level_sufficient(need: &Need, level: Level) -> bool {
     level as u8 >= need.level as u8
 }

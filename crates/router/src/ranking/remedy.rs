@@ -1,13 +1,13 @@
 //! Finds search relaxations: changes to a query that would yield a better place.
 
-use crate::geo::atlas::{Atlas, Spot};
+use crate::geo::atlas::{IndexedService, ServiceIndex};
 use crate::limits::SURVEYED_MAX;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::exclusion::Exclusion;
 use crate::ranking::query::Query;
 use crate::ranking::{Ranking, search};
 use ledger::View;
-use ledger::model::{Moment, Need, NeedKind, ServiceId, Vacancy};
+use ledger::model::{AvailabilitySummary, Moment, Need, NeedKind, ServiceId};
 use std::mem::take;
 
 /// The extension of the time window when searching for later slots: 60 days, in seconds.
@@ -17,7 +17,7 @@ const LATER_SECONDS: u64 = 60 * 86_400;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Remedies {
     /// The best place if the patient gave consent.
-    pub permitted: Option<Candidate>,
+    pub with_consent: Option<Candidate>,
     /// The best place beyond the requested radius.
     pub farther: Option<Candidate>,
     /// The best slot after the requested window.
@@ -29,7 +29,7 @@ pub struct Remedies {
     /// The best bed with neither isolation nor a ventilator, if dropping only one is not enough.
     pub without_both: Option<Candidate>,
     /// Whether no facility has such a place at all, free or occupied.
-    pub nowhere: bool,
+    pub not_offered_anywhere: bool,
     /// The nearest service whose waiting list the patient can join, if no appointment was found.
     pub waiting_list: Option<ServiceId>,
 }
@@ -38,38 +38,39 @@ pub struct Remedies {
 /// was found.
 #[must_use]
 pub fn remedies(
-    atlas: &Atlas,
+    atlas: &ServiceIndex,
     view: &View,
     query: &Query,
     now: Moment,
-    found: &Ranking,
+    ranking: &Ranking,
 ) -> Remedies {
-    let best = found.candidates.first();
-    let one = Query { limit: 1, survey: false, ..query.clone() };
-    let better = |query: &Query, lawless: bool| {
-        let other = search(atlas, view, query, now, lawless).candidates.first().copied()?;
+    let best = ranking.candidates.first();
+    let best_only = Query { limit: 1, count_exclusions: false, ..query.clone() };
+    let better = |query: &Query, ignore_basis: bool| {
+        let other = search(atlas, view, query, now, ignore_basis).candidates.first().copied()?;
         let improves = best.is_none_or(|best| other.cost.total() < best.cost.total());
         (improves && best.is_none_or(|best| best.service != other.service)).then_some(other)
     };
-    let anywhere = (one.radius_metres > 0).then(|| Query { radius_metres: 0, ..one.clone() });
-    let any_time = match one.need.kind {
+    let anywhere =
+        (best_only.radius_metres > 0).then(|| Query { radius_metres: 0, ..best_only.clone() });
+    let any_time = match best_only.need.kind {
         NeedKind::Slot { specialty, remote, earliest, latest } => {
             let latest = latest.plus_seconds(LATER_SECONDS);
             let kind = NeedKind::Slot { specialty, remote, earliest, latest };
-            Some(Query { need: Need { kind, ..one.need }, ..one.clone() })
+            Some(Query { need: Need { kind, ..best_only.need }, ..best_only.clone() })
         }
         NeedKind::Bed { .. } => None,
     };
     // The search visited every service that could beat the best. If none was excluded for lack of a
     // legal basis, consent changes nothing.
     let denied = [Exclusion::NeedsPermission, Exclusion::NotPermitted];
-    let denied = denied.into_iter().any(|why| found.excluded.count(why) > 0);
+    let denied = denied.into_iter().any(|reason| ranking.excluded.count(reason) > 0);
     // These are only suggestions for the requester to decide on. A place that does not meet the
     // need is never booked.
     let without = |drop: fn(&mut NeedKind) -> bool| {
-        let mut kind = one.need.kind;
+        let mut kind = best_only.need.kind;
         let drops = best.is_none() && drop(&mut kind);
-        let query = Query { need: Need { kind, ..one.need }, ..one.clone() };
+        let query = Query { need: Need { kind, ..best_only.need }, ..best_only.clone() };
         drops.then(|| better(&query, false)).flatten()
     };
     let without_isolation = without(|kind| match kind {
@@ -88,28 +89,36 @@ pub fn remedies(
         })
     });
     Remedies {
-        permitted: denied.then(|| better(&one, true)).flatten(),
+        with_consent: denied.then(|| better(&best_only, true)).flatten(),
         farther: anywhere.and_then(|query| better(&query, false)),
         later: any_time.filter(|_| best.is_none()).and_then(|query| better(&query, false)),
         without_isolation,
         without_ventilator,
         without_both: without_both.flatten(),
-        nowhere: best.is_none() && !atlas.has(&one.need),
-        waiting_list: best.is_none().then(|| to_wait_for(atlas, view, query, now)).flatten(),
+        not_offered_anywhere: best.is_none() && !atlas.has_suitable(&best_only.need),
+        waiting_list: best
+            .is_none()
+            .then(|| waiting_list_service(atlas, view, query, now))
+            .flatten(),
     }
 }
 
 /// Returns the nearest service that offers this kind of appointment, has a schedule, and that the
 /// patient may use.
-fn to_wait_for(atlas: &Atlas, view: &View, query: &Query, now: Moment) -> Option<ServiceId> {
+fn waiting_list_service(
+    atlas: &ServiceIndex,
+    view: &View,
+    query: &Query,
+    now: Moment,
+) -> Option<ServiceId> {
     let NeedKind::Slot { .. } = query.need.kind else { return None };
-    let asked = |spot: &Spot| {
-        (query.institutions.is_empty() || query.institutions.contains(&spot.institution))
-            && view.vacancy(spot.service) != Vacancy::Nothing
+    let is_eligible = |entry: &IndexedService| {
+        (query.institutions.is_empty() || query.institutions.contains(&entry.institution))
+            && view.availability(entry.service) != AvailabilitySummary::Unavailable
     };
-    let all = atlas.nearest(query.need.kind.class(), query.need.near?, |spot, _| {
-        asked(spot).then_some(spot.service)
+    let all = atlas.nearest(query.need.kind.class(), query.need.near?, |entry, _| {
+        is_eligible(entry).then_some(entry.service)
     });
     let mut near = all.take(SURVEYED_MAX).filter_map(|(_, service)| service);
-    near.find(|id| query.seeker.person.is_none_or(|person| view.may_wait(*id, person, now)))
+    near.find(|id| query.requester.person.is_none_or(|person| view.may_wait(*id, person, now)))
 }

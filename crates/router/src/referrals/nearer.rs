@@ -1,75 +1,79 @@
 //! Finds a nearer bed for a patient who has become an emergency and already has one.
 
-use crate::geo::atlas::Atlas;
-use crate::ranking::way_seconds;
-use crate::referrals::rivals::is_waited_for;
-use crate::referrals::search::{search, times};
+use crate::geo::atlas::ServiceIndex;
+use crate::ranking::travel_seconds;
+use crate::referrals::rivals::has_competing_referral;
+use crate::referrals::search::{referral_times, search};
 use ledger::View;
 use ledger::model::{
     Author, CommitmentId, Moment, NeedKind, OfferKind, Referral, ReferralId, Stage,
 };
-use ledger::operations::{Advice, Offering, TriageReferral};
+use ledger::operations::{InitialOffering, Offering, TriageReferral};
 
 /// Returns the bed to book immediately if the patient is now an emergency: one nearer than the bed
 /// held for them. The advice is empty if there is no nearer bed, or if no bed is held, in which
 /// case the normal search applies.
 #[must_use]
 pub fn nearer(
-    atlas: &Atlas,
+    atlas: &ServiceIndex,
     view: &View,
-    asked: &TriageReferral,
+    request: &TriageReferral,
     author: Author,
     now: Moment,
-) -> Advice {
-    Advice(view.referral(asked.referral).and_then(|known| {
-        kept(known)?;
-        let changed = asked.upon(known, author, |triage| view.is_emergency(triage));
+) -> InitialOffering {
+    InitialOffering(view.referral(request.referral).and_then(|current| {
+        open_hold(current)?;
+        let changed = request.applied_to(current, author, |triage| view.is_emergency(triage));
         changed.urgency().filter(|triage| view.is_emergency(*triage))?;
         let referral = Referral { stage: Stage::Searching, ..changed };
-        let found = search(atlas, view, &referral, now)?;
-        let found = only_nearer(atlas, view, asked.referral, &referral, found, now)?;
-        let first = found.decision.rows.first().filter(|_| !found.candidates.is_empty())?;
-        let theirs = !is_waited_for(atlas, view, &referral, first.service, now);
-        theirs.then_some(found)
+        let offering = search(atlas, view, &referral, now)?;
+        let offering = retain_nearer(atlas, view, request.referral, &referral, offering, now)?;
+        let first = offering.decision.rows.first().filter(|_| !offering.candidates.is_empty())?;
+        let has_priority = !has_competing_referral(atlas, view, &referral, first.service, now);
+        has_priority.then_some(offering)
     }))
 }
 
 /// For an emergency that needs a bed, drops the candidates that are no nearer than a bed the
 /// patient already has. Returns `None` if that drops all of them.
-pub(crate) fn only_nearer(
-    atlas: &Atlas,
+pub(crate) fn retain_nearer(
+    atlas: &ServiceIndex,
     view: &View,
     id: ReferralId,
     referral: &Referral,
-    mut found: Offering,
+    mut offering: Offering,
     now: Moment,
 ) -> Option<Offering> {
     let urgent = referral.urgency().is_some_and(|triage| view.is_emergency(triage));
     if !urgent || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
-        return Some(found);
+        return Some(offering);
     }
     let elsewhere = view.placed_elsewhere(id, referral);
-    let theirs = elsewhere.filter_map(|(_, other)| other.commitment).chain(kept(referral));
-    let way = |bed: CommitmentId| {
+    let existing_beds =
+        elsewhere.filter_map(|(_, other)| other.commitment).chain(open_hold(referral));
+    let travel_time = |bed: CommitmentId| {
         let (service, _) = view.service_of(view.commitment(bed)?.place)?;
-        way_seconds(atlas, view, &referral.need, service, now)
+        travel_seconds(atlas, view, &referral.need, service, now)
     };
-    let Some(has) = theirs.filter_map(way).min().filter(|_| !found.candidates.is_empty()) else {
-        return Some(found);
+    let Some(current_seconds) =
+        existing_beds.filter_map(travel_time).min().filter(|_| !offering.candidates.is_empty())
+    else {
+        return Some(offering);
     };
     // A full ward must be nearer by the same margin that applies to any patient who could have a
     // free bed.
-    let policy = times(view).and_then(|times| times.overcapacity.0.as_ref());
-    let beyond = policy.filter(|_| found.overcapacity.is_some());
-    let gained = beyond.map_or(0, |policy| policy.way_seconds);
-    let rows = found.decision.rows.iter();
-    let nearer = rows.take_while(|row| row.way_seconds.saturating_add(gained) < has).count();
-    found.candidates.truncate(nearer);
-    (nearer > 0).then_some(found)
+    let policy = referral_times(view).and_then(|times| times.overcapacity.0.as_ref());
+    let applicable_policy = policy.filter(|_| offering.overcapacity.is_some());
+    let margin = applicable_policy.map_or(0, |policy| policy.extra_travel_seconds);
+    let rows = offering.decision.rows.iter();
+    let nearer_count =
+        rows.take_while(|row| row.travel_seconds.saturating_add(margin) < current_seconds).count();
+    offering.candidates.truncate(nearer_count);
+    (nearer_count > 0).then_some(offering)
 }
 
 /// Returns the hold that reserves a place for the referral while its offer is open.
-fn kept(referral: &Referral) -> Option<CommitmentId> {
+fn open_hold(referral: &Referral) -> Option<CommitmentId> {
     referral.open_offers().find_map(|offer| match offer.kind {
         OfferKind::Held(hold) => Some(hold),
         OfferKind::Invited | OfferKind::Notified(_) => None,

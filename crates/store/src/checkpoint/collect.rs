@@ -53,14 +53,14 @@ impl Checkpoints {
         self.retired.retain(|retired| retired.strong_count() > 0);
         // A pack may be deleted only after the manifests that refer to it are durably removed.
         let synced = self.disk.sync_directory(&self.directory);
-        self.noting_failure(synced)
+        self.record_sync_failure(synced)
     }
 
     /// Returns the hashes of the chunks that must be retained.
     fn live_chunks(&self) -> BTreeSet<Hash> {
         let retired = self.retired.iter().filter_map(|retired| retired.upgrade());
-        let kept = self.shared.read().checkpoints.clone();
-        let held = kept.into_iter().chain(retired);
+        let retained = self.shared.read().checkpoints.clone();
+        let held = retained.into_iter().chain(retired);
         let mut live: BTreeSet<Hash> = BTreeSet::new();
         for checkpoint in held {
             live.extend(checkpoint.chunks.iter().map(|chunk| chunk.hash));
@@ -74,9 +74,9 @@ impl Checkpoints {
     fn live_bytes(&self) -> BTreeMap<u64, u64> {
         let live = self.live_chunks();
         let mut bytes: BTreeMap<u64, u64> = BTreeMap::new();
-        for (hash, place) in &self.shared.read().places {
+        for (hash, location) in &self.shared.read().locations {
             if live.contains(hash) {
-                *bytes.entry(place.pack).or_default() += u64::from(place.frame.length);
+                *bytes.entry(location.pack).or_default() += u64::from(location.frame.length);
             }
         }
         bytes
@@ -85,8 +85,8 @@ impl Checkpoints {
     fn referenced_packs(&self) -> BTreeSet<u64> {
         let live = self.live_chunks();
         let state = self.shared.read();
-        let places = state.places.iter().filter(|(hash, _)| live.contains(*hash));
-        places.map(|(_, place)| place.pack).collect()
+        let locations = state.locations.iter().filter(|(hash, _)| live.contains(*hash));
+        locations.map(|(_, location)| location.pack).collect()
     }
 
     /// Durably copies the live chunks of these packs into a new pack.
@@ -94,7 +94,8 @@ impl Checkpoints {
         let live = self.live_chunks();
         let moving: Vec<Hash> = {
             let state = self.shared.read();
-            let inside = state.places.iter().filter(|(_, place)| packs.contains(&place.pack));
+            let inside =
+                state.locations.iter().filter(|(_, location)| packs.contains(&location.pack));
             inside.map(|(hash, _)| *hash).filter(|hash| live.contains(hash)).collect()
         };
         if moving.is_empty() {
@@ -112,11 +113,11 @@ impl Checkpoints {
         for pack in packs {
             let mut state = self.shared.write();
             state.packs.remove(pack);
-            state.places.retain(|_, place| place.pack != *pack);
+            state.locations.retain(|_, location| location.pack != *pack);
             drop(state);
             self.disk.remove(&pack_file(&self.directory, *pack))?;
         }
         let synced = self.disk.sync_directory(&self.directory);
-        self.noting_failure(synced)
+        self.record_sync_failure(synced)
     }
 }

@@ -28,14 +28,14 @@ impl Checkpoints {
         let decoded = Manifest::decode(manifest).map_err(|reason| {
             InstallError::ContentMismatch { what: format!("a manifest ({reason})") }
         })?;
-        if let Some(mut former) = self.install.take()
-            && let Some(pack) = &mut former.pack
+        if let Some(mut previous) = self.install.take()
+            && let Some(pack) = &mut previous.pack
         {
             self.seal(pack)?;
         }
         let missing = {
             let state = self.shared.read();
-            let absent = decoded.chunks.iter().filter(|chunk| !state.holds(chunk));
+            let absent = decoded.chunks.iter().filter(|chunk| !state.contains(chunk));
             absent.map(|chunk| (chunk.hash, chunk.length)).collect()
         };
         self.install = Some(Install { manifest: decoded, missing, pack: None });
@@ -81,7 +81,7 @@ impl Checkpoints {
         if added.is_ok() {
             install.missing.remove(hash);
         }
-        Ok(self.noting_failure(added)?)
+        Ok(self.record_sync_failure(added)?)
     }
 
     /// Makes the received checkpoint durable and the newest.

@@ -3,7 +3,7 @@
 use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX, META_BYTES_MAX};
 use crate::log::Payload;
-use crate::segments::array;
+use crate::segments::array_at;
 use sha2::{Digest, Sha256};
 
 /// A SHA-256 hash.
@@ -51,10 +51,10 @@ pub(super) struct Manifest {
 }
 
 impl Manifest {
-    pub(super) fn check_bounds(&self) -> Result<(), StoreError> {
-        StoreError::check_bound("a checkpoint's metadata", self.meta.len() as u64, META_BYTES_MAX)?;
+    pub(super) fn check_limits(&self) -> Result<(), StoreError> {
+        StoreError::check_limit("a checkpoint's metadata", self.meta.len() as u64, META_BYTES_MAX)?;
         let count = self.chunks.len() as u64;
-        StoreError::check_bound("the number of chunks", count, CHUNKS_MAX)
+        StoreError::check_limit("the number of chunks", count, CHUNKS_MAX)
     }
 
     pub(super) fn encode(&self) -> Vec<u8> {
@@ -71,34 +71,34 @@ impl Manifest {
             bytes.extend_from_slice(&chunk.hash);
             bytes.extend_from_slice(&chunk.length.to_le_bytes());
         }
-        let seal = Sha256::digest(&bytes);
-        bytes.extend_from_slice(&seal);
+        let checksum = Sha256::digest(&bytes);
+        bytes.extend_from_slice(&checksum);
         bytes
     }
 
     /// Decodes a manifest. The error describes what is invalid.
     pub(super) fn decode(bytes: &[u8]) -> Result<Self, &'static str> {
-        let (body, seal) = bytes.split_last_chunk::<32>().ok_or("the manifest is truncated")?;
-        if Sha256::digest(body)[..] != seal[..] {
+        let (body, checksum) = bytes.split_last_chunk::<32>().ok_or("the manifest is truncated")?;
+        if Sha256::digest(body)[..] != checksum[..] {
             return Err("the manifest does not match its hash");
         }
         let mut cursor = Cursor { rest: body };
         if cursor.take(8)? != MAGIC {
             return Err("the manifest has an invalid magic number");
         }
-        if cursor.number()? != FORMAT {
+        if cursor.read_u32()? != FORMAT {
             return Err("the manifest's format is not supported by this version");
         }
-        let meta_length = cursor.bounded(META_BYTES_MAX)?;
+        let meta_length = cursor.read_limited(META_BYTES_MAX)?;
         let meta = cursor.take(meta_length)?.to_vec();
-        let count = cursor.bounded(CHUNKS_MAX)?;
+        let count = cursor.read_limited(CHUNKS_MAX)?;
         let mut chunks = Vec::with_capacity(count.min(cursor.rest.len() / 40));
         for _ in 0..count {
-            let name_length = cursor.bounded(CHUNK_NAME_BYTES_MAX)?;
+            let name_length = cursor.read_limited(CHUNK_NAME_BYTES_MAX)?;
             let name = String::from_utf8(cursor.take(name_length)?.to_vec());
             let name = name.map_err(|_| "a chunk's name is not valid UTF-8")?;
-            let hash = array(cursor.take(32)?, 0);
-            let length = cursor.bounded(CHUNK_BYTES_MAX)? as u32;
+            let hash = array_at(cursor.take(32)?, 0);
+            let length = cursor.read_limited(CHUNK_BYTES_MAX)? as u32;
             chunks.push(Chunk { name, hash, length });
         }
         if !cursor.rest.is_empty() {
@@ -111,9 +111,9 @@ impl Manifest {
 /// Returns a manifest's format version, even an unsupported one, or `None` if it fails
 /// verification. Every future format must keep the trailing hash and the position of this number.
 pub(crate) fn manifest_format(bytes: &[u8]) -> Option<u32> {
-    let (body, seal) = bytes.split_last_chunk::<32>()?;
-    let sound = body.len() >= 12 && body[..8] == MAGIC && Sha256::digest(body)[..] == seal[..];
-    sound.then(|| u32::from_le_bytes(array(body, 8)))
+    let (body, checksum) = bytes.split_last_chunk::<32>()?;
+    let valid = body.len() >= 12 && body[..8] == MAGIC && Sha256::digest(body)[..] == checksum[..];
+    valid.then(|| u32::from_le_bytes(array_at(body, 8)))
 }
 
 struct Cursor<'a> {
@@ -127,13 +127,13 @@ impl<'a> Cursor<'a> {
         Ok(taken)
     }
 
-    fn number(&mut self) -> Result<u32, &'static str> {
-        Ok(u32::from_le_bytes(array(self.take(4)?, 0)))
+    fn read_u32(&mut self) -> Result<u32, &'static str> {
+        Ok(u32::from_le_bytes(array_at(self.take(4)?, 0)))
     }
 
-    fn bounded(&mut self, bound: u64) -> Result<usize, &'static str> {
-        let number = self.number()?;
-        if u64::from(number) > bound {
+    fn read_limited(&mut self, limit: u64) -> Result<usize, &'static str> {
+        let number = self.read_u32()?;
+        if u64::from(number) > limit {
             return Err("a length or count in the manifest exceeds its limit");
         }
         Ok(number as usize)
@@ -172,8 +172,8 @@ mod tests {
             let valid = manifest().encode();
             bytes.splice(0..0, valid[..keep.min(valid.len())].iter().copied());
             prop_assert!(Manifest::decode(&bytes).is_err());
-            let seal = Sha256::digest(&bytes);
-            bytes.extend_from_slice(&seal);
+            let checksum = Sha256::digest(&bytes);
+            bytes.extend_from_slice(&checksum);
             if let Ok(read) = Manifest::decode(&bytes) {
                 prop_assert_eq!(read.encode(), bytes);
             }

@@ -46,7 +46,7 @@ impl Checkpoints {
     /// removes other unfinished files.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] if a manifest fails verification or refers to a missing chunk.
+    /// [`StoreError::Corrupt`] if a manifest fails verification or refers to a missing chunk.
     pub fn open(disk: Arc<dyn Disk>, directory: &str) -> Result<Self, StoreError> {
         disk.create_directory(directory)?;
         let mut state = State::default();
@@ -61,13 +61,13 @@ impl Checkpoints {
         }
         for name in names {
             let file = join(directory, &name);
-            if let Some(number) = number_of(&name, ".manifest") {
+            if let Some(number) = parse_file_number(&name, ".manifest") {
                 manifests.push((number, file));
                 next_checkpoint = next_checkpoint.max(number + 1);
-            } else if let Some(number) = number_of(&name, ".pack") {
+            } else if let Some(number) = parse_file_number(&name, ".pack") {
                 state.add_pack(number, scan_pack(&*disk, &file, number)?);
                 next_pack = next_pack.max(number + 1);
-            } else if let Some(number) = number_of(&name, ".part") {
+            } else if let Some(number) = parse_file_number(&name, ".part") {
                 if state.packs.contains_key(&number) {
                     // The pack was salvaged, but power was lost before this file was removed.
                     disk.remove(&file)?;
@@ -83,9 +83,9 @@ impl Checkpoints {
         manifests.sort_unstable();
         for (number, file) in manifests {
             let checkpoint = read_manifest(&*disk, directory, number)?;
-            if !checkpoint.chunks.iter().all(|chunk| state.holds(chunk)) {
+            if !checkpoint.chunks.iter().all(|chunk| state.contains(chunk)) {
                 let reason = "the manifest refers to a missing chunk";
-                return Err(StoreError::damaged(&file, 0, reason));
+                return Err(StoreError::corrupt(&file, 0, reason));
             }
             state.checkpoints.push(Arc::new(checkpoint));
         }
@@ -99,13 +99,13 @@ impl Checkpoints {
     /// of its chunks may be missing.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] if its manifest fails verification.
+    /// [`StoreError::Corrupt`] if its manifest fails verification.
     pub fn newest(disk: &dyn Disk, directory: &str) -> Result<Option<Checkpoint>, StoreError> {
         let names = match disk.list(directory) {
             Err(StoreError::Missing { .. }) => return Ok(None),
             names => names?,
         };
-        let number = names.iter().filter_map(|name| number_of(name, ".manifest")).max();
+        let number = names.iter().filter_map(|name| parse_file_number(name, ".manifest")).max();
         number.map(|number| read_manifest(disk, directory, number)).transpose()
     }
 
@@ -134,14 +134,14 @@ impl Checkpoints {
     /// Commits a manifest whose chunks are all durable.
     fn commit(&mut self, manifest: Manifest) -> Result<Arc<Checkpoint>, StoreError> {
         assert!(
-            manifest.chunks.iter().all(|chunk| self.shared.read().holds(chunk)),
+            manifest.chunks.iter().all(|chunk| self.shared.read().contains(chunk)),
             "every chunk is durable before the manifest"
         );
         let number = self.next_checkpoint;
         let bytes = manifest.encode();
         let name = manifest_name(number);
         let written = write_atomically(&*self.disk, &self.directory, &name, &bytes);
-        self.noting_failure(written)?;
+        self.record_sync_failure(written)?;
         self.next_checkpoint += 1;
         let checkpoint = Arc::new(Checkpoint::new(number, manifest, bytes));
         self.shared.write().checkpoints.push(checkpoint.clone());
@@ -157,12 +157,12 @@ impl Checkpoints {
     /// Makes a pack durable and indexes its chunks.
     fn seal(&mut self, pack: &mut PackWriter) -> Result<(), StoreError> {
         let sealed = pack.seal(&*self.disk, &self.directory);
-        let frames = self.noting_failure(sealed)?;
+        let frames = self.record_sync_failure(sealed)?;
         self.shared.write().add_pack(pack.number(), frames);
         Ok(())
     }
 
-    fn noting_failure<T>(&mut self, result: Result<T, StoreError>) -> Result<T, StoreError> {
+    fn record_sync_failure<T>(&mut self, result: Result<T, StoreError>) -> Result<T, StoreError> {
         if let Err(StoreError::SyncFailed { file }) = &result {
             self.failed = Some(file.clone());
         }
@@ -171,7 +171,7 @@ impl Checkpoints {
 }
 
 /// Parses the number in a name like `00000012.pack`. Returns `None` for other names.
-fn number_of(name: &str, suffix: &str) -> Option<u64> {
+fn parse_file_number(name: &str, suffix: &str) -> Option<u64> {
     let number: u64 = name.strip_suffix(suffix)?.parse().ok()?;
     (format!("{number:08}{suffix}") == name && number < u64::MAX).then_some(number)
 }
@@ -180,7 +180,7 @@ fn read_manifest(disk: &dyn Disk, directory: &str, number: u64) -> Result<Checkp
     let file = join(directory, &manifest_name(number));
     let bytes = read_whole(disk, &file, MANIFEST_BYTES_MAX)?;
     let manifest =
-        Manifest::decode(&bytes).map_err(|reason| StoreError::damaged(&file, 0, reason))?;
+        Manifest::decode(&bytes).map_err(|reason| StoreError::corrupt(&file, 0, reason))?;
     Ok(Checkpoint::new(number, manifest, bytes))
 }
 

@@ -8,7 +8,7 @@ use super::manifest::Hash;
 use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
 use crate::limits::{BUFFER_BYTES, CHUNK_BYTES_MAX};
-use crate::segments::{array, for_each_block};
+use crate::segments::{array_at, for_each_block};
 use sha2::{Digest, Sha256};
 
 const MAGIC: [u8; 8] = *b"CUPOPCK\n";
@@ -107,7 +107,7 @@ pub(super) fn scan_pack(
     let size = disk.size(file)?;
     let (frames, end) = scan(disk, file, number, size, false)?;
     if end != size {
-        return Err(StoreError::damaged(file, end, "a chunk's header is invalid"));
+        return Err(StoreError::corrupt(file, end, "a chunk's header is invalid"));
     }
     Ok(frames)
 }
@@ -130,7 +130,7 @@ pub(super) fn salvage(
         return Ok(frames);
     }
     let temporary = format!("{file}.tmp");
-    match write_anew(disk, &file, end, &temporary) {
+    match copy_prefix(disk, &file, end, &temporary) {
         Ok(()) => {}
         Err(StoreError::Full { .. }) => {
             tracing::info!(%file, "checkpoint: not enough disk space to salvage an interrupted install");
@@ -148,7 +148,7 @@ pub(super) fn salvage(
 }
 
 /// Durably copies the first `size` bytes of `file` to the file `to`.
-fn write_anew(disk: &dyn Disk, file: &str, size: u64, to: &str) -> Result<(), StoreError> {
+fn copy_prefix(disk: &dyn Disk, file: &str, size: u64, to: &str) -> Result<(), StoreError> {
     let mut handle = disk.create(to)?;
     for_each_block(disk, file, size, &mut |block| handle.append(block))?;
     handle.sync()
@@ -160,7 +160,7 @@ fn scan(
     file: &str,
     number: u64,
     size: u64,
-    contents: bool,
+    verify_contents: bool,
 ) -> Result<(Vec<Frame>, u64), StoreError> {
     let mut frames = Vec::new();
     let mut header = [0; HEADER_BYTES];
@@ -170,14 +170,14 @@ fn scan(
     let mut offset = HEADER_BYTES as u64;
     let mut bytes = [0; FRAME_BYTES];
     while disk.read_at(file, offset, &mut bytes)? == FRAME_BYTES {
-        let length = u32::from_le_bytes(array(&bytes, 0));
-        let hash: Hash = array(&bytes, 4);
+        let length = u32::from_le_bytes(array_at(&bytes, 0));
+        let hash: Hash = array_at(&bytes, 4);
         let end = offset + FRAME_BYTES as u64 + u64::from(length);
-        let whole = bytes == encode_frame(number, offset, length, &hash)
+        let intact = bytes == encode_frame(number, offset, length, &hash)
             && u64::from(length) <= CHUNK_BYTES_MAX
             && end <= size;
         let frame = Frame { hash, offset: offset + FRAME_BYTES as u64, length };
-        if !whole || (contents && read_chunk(disk, file, &frame)?.is_none()) {
+        if !intact || (verify_contents && read_chunk(disk, file, &frame)?.is_none()) {
             break;
         }
         frames.push(frame);
@@ -194,8 +194,8 @@ pub(super) fn read_chunk(
 ) -> Result<Option<Vec<u8>>, StoreError> {
     let mut bytes = vec![0; frame.length as usize];
     let read = disk.read_at(file, frame.offset, &mut bytes)?;
-    let whole = read == bytes.len() && Sha256::digest(&bytes)[..] == frame.hash[..];
-    Ok(whole.then_some(bytes))
+    let intact = read == bytes.len() && Sha256::digest(&bytes)[..] == frame.hash[..];
+    Ok(intact.then_some(bytes))
 }
 
 fn encode_header(number: u64) -> [u8; HEADER_BYTES] {

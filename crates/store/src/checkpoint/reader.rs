@@ -30,19 +30,19 @@ impl Shared {
     /// Reads and verifies the chunk with this hash.
     pub(super) fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
         loop {
-            let place = self.read().places.get(hash).copied();
-            let shown: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
-            let place = place.ok_or(StoreError::Missing { file: format!("chunk {shown}") })?;
-            let file = pack_file(&self.directory, place.pack);
-            match read_chunk(&*self.disk, &file, &place.frame) {
+            let location = self.read().locations.get(hash).copied();
+            let hex: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
+            let location = location.ok_or(StoreError::Missing { file: format!("chunk {hex}") })?;
+            let file = pack_file(&self.directory, location.pack);
+            match read_chunk(&*self.disk, &file, &location.frame) {
                 // Garbage collection moved the chunk. Retry with its new location.
-                Err(StoreError::Missing { .. }) if self.read().places.get(hash) != Some(&place) => {
-                }
+                Err(StoreError::Missing { .. })
+                    if self.read().locations.get(hash) != Some(&location) => {}
                 Err(error) => return Err(error),
                 Ok(Some(bytes)) => return Ok(bytes),
                 Ok(None) => {
                     let reason = "a chunk does not match its hash";
-                    return Err(StoreError::damaged(&file, place.frame.offset, reason));
+                    return Err(StoreError::corrupt(&file, location.frame.offset, reason));
                 }
             }
         }
@@ -52,7 +52,7 @@ impl Shared {
 /// The in-memory index of the chunks, packs and checkpoints on disk.
 #[derive(Debug, Default)]
 pub(super) struct State {
-    pub(super) places: BTreeMap<Hash, ChunkPlace>,
+    pub(super) locations: BTreeMap<Hash, ChunkLocation>,
     /// The total size of the chunks in each pack, referenced or not, in bytes.
     pub(super) packs: BTreeMap<u64, u64>,
     /// The retained checkpoints, oldest first.
@@ -61,7 +61,7 @@ pub(super) struct State {
 
 /// The location of a chunk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct ChunkPlace {
+pub(super) struct ChunkLocation {
     pub(super) pack: u64,
     pub(super) frame: Frame,
 }
@@ -72,13 +72,15 @@ impl State {
             return;
         }
         self.packs.insert(pack, frames.iter().map(|frame| u64::from(frame.length)).sum());
-        let places = frames.into_iter().map(|frame| (frame.hash, ChunkPlace { pack, frame }));
-        self.places.extend(places);
+        let locations = frames.into_iter().map(|frame| (frame.hash, ChunkLocation { pack, frame }));
+        self.locations.extend(locations);
     }
 
     /// Returns whether the chunk is durably stored.
-    pub(super) fn holds(&self, chunk: &Chunk) -> bool {
-        self.places.get(&chunk.hash).is_some_and(|place| place.frame.length == chunk.length)
+    pub(super) fn contains(&self, chunk: &Chunk) -> bool {
+        self.locations
+            .get(&chunk.hash)
+            .is_some_and(|location| location.frame.length == chunk.length)
     }
 }
 
@@ -102,7 +104,7 @@ impl CheckpointReader {
     /// Reads and verifies the chunk with this hash.
     ///
     /// # Errors
-    /// [`StoreError::Missing`] if no checkpoint refers to it any more, [`StoreError::Damaged`] if
+    /// [`StoreError::Missing`] if no checkpoint refers to it any more, [`StoreError::Corrupt`] if
     /// its bytes do not match its hash.
     pub fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
         self.shared.chunk(hash)

@@ -92,7 +92,7 @@ fn gc_keeps_two_checkpoints_and_rewrites_sparse_packs() {
     assert_eq!(checkpoints.packed_bytes(), total, "only needed chunks are left");
 }
 
-fn received(source: &Checkpoints, target: &mut Checkpoints, missing: &[Hash]) {
+fn transfer(source: &Checkpoints, target: &mut Checkpoints, missing: &[Hash]) {
     for hash in missing {
         let bytes = source.reader().chunk(hash).expect("sound");
         target.accept_chunk(hash, &bytes).expect("the chunk is expected");
@@ -102,22 +102,22 @@ fn received(source: &Checkpoints, target: &mut Checkpoints, missing: &[Hash]) {
 #[test]
 fn install_fetches_only_missing_chunks_and_resumes() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2, 3, 4]).expect("the disk has free space");
+    let original = write(&mut source, &[1, 2, 3, 4]).expect("the disk has free space");
     let disk = MemoryDisk::new(2);
     let mut target = open(&disk).expect("an empty disk opens");
     write(&mut target, &[2, 9]).expect("the disk has free space");
-    let missing = target.begin_install(&wanted.manifest).expect("sound");
+    let missing = target.begin_install(&original.manifest).expect("sound");
     assert_eq!(missing.len(), 3);
-    received(&source, &mut target, &missing[..1]);
+    transfer(&source, &mut target, &missing[..1]);
     let incomplete = target.finish_install().err();
     assert!(matches!(incomplete, Some(InstallError::Incomplete { missing: 2 })));
     // Restarting the install in the same process keeps the chunks already received.
-    let missing = target.begin_install(&wanted.manifest).expect("sound");
+    let missing = target.begin_install(&original.manifest).expect("sound");
     assert_eq!(missing.len(), 2);
     target.collect().expect("garbage collection succeeds");
-    received(&source, &mut target, &missing);
+    transfer(&source, &mut target, &missing);
     let installed = target.finish_install().expect("complete");
-    assert_eq!(installed.manifest, wanted.manifest);
+    assert_eq!(installed.manifest, original.manifest);
     disk.power_cut();
     expect_latest(&open(&disk).expect("sound"), &[1, 2, 3, 4]);
 }
@@ -126,23 +126,27 @@ fn install_fetches_only_missing_chunks_and_resumes() {
 fn install_resumes_after_a_crash() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let numbers: Vec<u64> = (0..200).collect();
-    let wanted = write(&mut source, &numbers).expect("the disk has free space");
-    for cut in [false, true] {
+    let original = write(&mut source, &numbers).expect("the disk has free space");
+    for power_cut in [false, true] {
         let disk = MemoryDisk::new(2);
         let mut target = open(&disk).expect("an empty disk opens");
-        let missing = target.begin_install(&wanted.manifest).expect("sound");
-        received(&source, &mut target, &missing[..150]);
-        target.begin_install(&wanted.manifest).expect("sound");
-        received(&source, &mut target, &missing[150..190]);
-        if cut {
+        let missing = target.begin_install(&original.manifest).expect("sound");
+        transfer(&source, &mut target, &missing[..150]);
+        target.begin_install(&original.manifest).expect("sound");
+        transfer(&source, &mut target, &missing[150..190]);
+        if power_cut {
             disk.power_cut();
         } else {
             disk.process_restart();
         }
         let mut target = open(&disk).expect("sound");
-        let left = target.begin_install(&wanted.manifest).expect("sound");
-        assert!(left.len() <= 50 && left.len() >= 10, "{} chunks are missing", left.len());
-        received(&source, &mut target, &left);
+        let still_missing = target.begin_install(&original.manifest).expect("sound");
+        assert!(
+            still_missing.len() <= 50 && still_missing.len() >= 10,
+            "{} chunks are missing",
+            still_missing.len()
+        );
+        transfer(&source, &mut target, &still_missing);
         target.finish_install().expect("complete");
         expect_latest(&target, &numbers);
     }
@@ -151,7 +155,7 @@ fn install_resumes_after_a_crash() {
 #[test]
 fn unfinished_pack_keeps_only_intact_chunks() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
+    let original = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
     // (offset to corrupt, chunks missing afterwards). The header has 24 bytes, and each chunk is
     // preceded by 40.
     let rows = [(None, 0), (Some(900), 1), (Some(500), 2), (Some(100), 3), (Some(30), 3)];
@@ -166,9 +170,9 @@ fn unfinished_pack_keeps_only_intact_chunks() {
             disk.corrupt("checkpoint/00000001.part", offset, 1).expect("the path exists");
         }
         let mut target = open(&disk).expect("an unfinished pack is not corruption");
-        let found = target.begin_install(&wanted.manifest).expect("sound");
+        let found = target.begin_install(&original.manifest).expect("sound");
         assert_eq!(found.len(), missing, "byte {offset:?}");
-        received(&source, &mut target, &found);
+        transfer(&source, &mut target, &found);
         target.finish_install().expect("complete");
         disk.power_cut();
         expect_latest(&open(&disk).expect("sound"), &[1, 2, 3]);
@@ -180,21 +184,21 @@ fn unfinished_pack_keeps_only_intact_chunks() {
 #[test]
 fn salvage_after_failed_sync_is_durable_or_refetched() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
+    let original = write(&mut source, &[1, 2, 3]).expect("the disk has free space");
     for (seed, full) in (0..50).map(|seed| (seed, seed % 2 == 1)) {
         let disk = MemoryDisk::new(seed);
         let mut target = open(&disk).expect("an empty disk opens");
-        let missing = target.begin_install(&wanted.manifest).expect("sound");
-        received(&source, &mut target, &missing);
+        let missing = target.begin_install(&original.manifest).expect("sound");
+        transfer(&source, &mut target, &missing);
         disk.fail_sync_after(0);
         assert!(target.finish_install().is_err(), "the sync failed");
         disk.process_restart();
         disk.set_capacity(full.then_some(disk.used_bytes()));
         let mut target = open(&disk).expect("an unfinished pack is not corruption");
         disk.set_capacity(None);
-        let missing = target.begin_install(&wanted.manifest).expect("sound");
+        let missing = target.begin_install(&original.manifest).expect("sound");
         assert_eq!(missing.len(), if full { 3 } else { 0 }, "seed {seed}");
-        received(&source, &mut target, &missing);
+        transfer(&source, &mut target, &missing);
         target.finish_install().expect("complete");
         disk.power_cut();
         expect_latest(&open(&disk).expect("sound"), &[1, 2, 3]);
@@ -204,23 +208,23 @@ fn salvage_after_failed_sync_is_durable_or_refetched() {
 #[test]
 fn data_from_a_peer_is_verified() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
-    let wanted = write(&mut source, &[1, 2]).expect("the disk has free space");
+    let original = write(&mut source, &[1, 2]).expect("the disk has free space");
     let mut target = open(&MemoryDisk::new(2)).expect("an empty disk opens");
-    let hash = wanted.chunks[0].hash;
-    let unasked = target.accept_chunk(&hash, &chunk(1)).err();
-    assert!(matches!(unasked, Some(InstallError::NotExpected { .. })));
+    let hash = original.chunks[0].hash;
+    let unexpected = target.accept_chunk(&hash, &chunk(1)).err();
+    assert!(matches!(unexpected, Some(InstallError::NotExpected { .. })));
     assert!(matches!(target.finish_install(), Err(InstallError::NotExpected { .. })));
-    let mut manifest = wanted.manifest.to_vec();
+    let mut manifest = original.manifest.to_vec();
     manifest[20] ^= 1;
-    let refused = target.begin_install(&manifest).err();
-    assert!(matches!(refused, Some(InstallError::ContentMismatch { .. })));
-    target.begin_install(&wanted.manifest).expect("sound");
+    let rejected = target.begin_install(&manifest).err();
+    assert!(matches!(rejected, Some(InstallError::ContentMismatch { .. })));
+    target.begin_install(&original.manifest).expect("sound");
     let rows: [(Hash, Vec<u8>, bool); 3] =
         [(hash, chunk(2), false), ([0; 32], chunk(1), false), (hash, chunk(1), true)];
-    for (hash, bytes, taken) in rows {
-        assert_eq!(target.accept_chunk(&hash, &bytes).is_ok(), taken);
+    for (hash, bytes, accepted) in rows {
+        assert_eq!(target.accept_chunk(&hash, &bytes).is_ok(), accepted);
     }
-    assert_eq!(target.missing_chunks(), [wanted.chunks[1].hash]);
+    assert_eq!(target.missing_chunks(), [original.chunks[1].hash]);
 }
 
 #[test]
@@ -241,12 +245,12 @@ fn corruption_is_detected() {
         let opened = open(&disk);
         assert_eq!(opened.is_err(), on_open, "{name}");
         let found = opened.and_then(|opened| opened.reader().verify());
-        assert!(matches!(found, Err(StoreError::Damaged { .. })), "{name}");
+        assert!(matches!(found, Err(StoreError::Corrupt { .. })), "{name}");
     }
     let disk = MemoryDisk::new(1);
     write(&mut open(&disk).expect("an empty disk opens"), &[1]).expect("the disk has free space");
     disk.remove("checkpoint/00000001.pack").expect("the path exists");
-    assert!(matches!(open(&disk).err(), Some(StoreError::Damaged { .. })), "a missing pack");
+    assert!(matches!(open(&disk).err(), Some(StoreError::Corrupt { .. })), "a missing pack");
 }
 
 #[test]
@@ -256,8 +260,8 @@ fn full_disk_rejects_checkpoint_and_keeps_previous() {
         let mut checkpoints = open(&disk).expect("an empty disk opens");
         write(&mut checkpoints, &[1]).expect("the disk has free space");
         disk.set_capacity(Some(disk.used_bytes() + spare));
-        let refused = write(&mut checkpoints, &[2, 3]);
-        assert!(matches!(refused, Err(StoreError::Full { .. })), "{spare}");
+        let rejected = write(&mut checkpoints, &[2, 3]);
+        assert!(matches!(rejected, Err(StoreError::Full { .. })), "{spare}");
         expect_latest(&checkpoints, &[1]);
         disk.set_capacity(None);
         write(&mut checkpoints, &[2, 4]).expect("the disk has free space again");
@@ -274,8 +278,8 @@ fn failed_sync_stops_all_writes() {
         disk.fail_sync_after(successes);
         let failed = write(&mut checkpoints, &[1]);
         assert!(matches!(failed, Err(StoreError::SyncFailed { .. })), "after {successes}");
-        let refused = write(&mut checkpoints, &[1]);
-        assert!(matches!(refused, Err(StoreError::SyncFailed { .. })), "after {successes}");
+        let rejected = write(&mut checkpoints, &[1]);
+        assert!(matches!(rejected, Err(StoreError::SyncFailed { .. })), "after {successes}");
         assert!(matches!(checkpoints.collect(), Err(StoreError::SyncFailed { .. })));
     }
 }

@@ -29,20 +29,21 @@ impl<'a> CheckpointWriter<'a> {
     /// # Errors
     /// [`StoreError::TooLarge`] if the name, the chunk or the number of chunks exceeds its limit.
     pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<Hash, StoreError> {
-        StoreError::check_bound("a chunk", bytes.len() as u64, CHUNK_BYTES_MAX)?;
-        StoreError::check_bound("a chunk's name", name.len() as u64, CHUNK_NAME_BYTES_MAX)?;
+        StoreError::check_limit("a chunk", bytes.len() as u64, CHUNK_BYTES_MAX)?;
+        StoreError::check_limit("a chunk's name", name.len() as u64, CHUNK_NAME_BYTES_MAX)?;
         let count = self.manifest.chunks.len() as u64 + 1;
-        StoreError::check_bound("the number of chunks", count, CHUNKS_MAX)?;
+        StoreError::check_limit("the number of chunks", count, CHUNKS_MAX)?;
         let hash: Hash = Sha256::digest(bytes).into();
         let chunk = Chunk { name: name.to_owned(), hash, length: bytes.len() as u32 };
-        let known = self.packed.contains(&hash) || self.checkpoints.shared.read().holds(&chunk);
-        if !known {
+        let already_stored =
+            self.packed.contains(&hash) || self.checkpoints.shared.read().contains(&chunk);
+        if !already_stored {
             if self.pack.is_none() {
                 self.pack = Some(self.checkpoints.new_pack()?);
             }
             if let Some(pack) = &mut self.pack {
                 let added = pack.add(hash, bytes);
-                self.checkpoints.noting_failure(added)?;
+                self.checkpoints.record_sync_failure(added)?;
             }
             self.packed.insert(hash);
         }
@@ -53,7 +54,7 @@ impl<'a> CheckpointWriter<'a> {
     /// Makes the checkpoint durable and the newest: chunks first, then the manifest.
     pub fn finish(mut self, meta: &[u8]) -> Result<Arc<Checkpoint>, StoreError> {
         self.manifest.meta = meta.to_vec();
-        self.manifest.check_bounds()?;
+        self.manifest.check_limits()?;
         if let Some(pack) = &mut self.pack {
             self.checkpoints.seal(pack)?;
         }

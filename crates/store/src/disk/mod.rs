@@ -11,7 +11,7 @@ mod overlay;
 mod real;
 mod recording;
 
-pub use memory::{MemoryDisk, Operation, OperationHook, Refusals};
+pub use memory::{FaultCounters, MemoryDisk, Operation, OperationHook};
 pub use overlay::OverlayDisk;
 pub use real::RealDisk;
 pub use recording::RecordingDisk;
@@ -80,7 +80,7 @@ pub(crate) fn read_whole(
     bytes_max: u64,
 ) -> Result<Vec<u8>, StoreError> {
     let size = disk.size(file)?;
-    StoreError::check_bound("a file loaded into memory", size, bytes_max)?;
+    StoreError::check_limit("a file loaded into memory", size, bytes_max)?;
     let mut bytes = vec![0; usize::try_from(size).expect("bounded by bytes_max")];
     let read = disk.read_at(file, 0, &mut bytes)?;
     bytes.truncate(read);

@@ -9,48 +9,48 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// Opens another disk's files without modifying them. Opening a store truncates torn tails and
 /// removes unfinished files, which must not happen to the data of a lost cluster.
 pub struct OverlayDisk {
-    below: Arc<dyn Disk>,
-    above: MemoryDisk,
+    lower: Arc<dyn Disk>,
+    upper: MemoryDisk,
     /// Files of the lower disk that were replaced, renamed or removed.
     hidden: Mutex<BTreeSet<String>>,
 }
 
 impl OverlayDisk {
-    /// Creates an overlay on `below`, which is never written to.
-    pub fn new(below: Arc<dyn Disk>) -> Self {
-        Self { below, above: MemoryDisk::new(0), hidden: Mutex::default() }
+    /// Creates an overlay on `lower`, which is never written to.
+    pub fn new(lower: Arc<dyn Disk>) -> Self {
+        Self { lower, upper: MemoryDisk::new(0), hidden: Mutex::default() }
     }
 
     fn hidden(&self) -> MutexGuard<'_, BTreeSet<String>> {
         self.hidden.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn is_above(&self, file: &str) -> bool {
-        self.above.size(file).is_ok()
+    fn is_in_upper(&self, file: &str) -> bool {
+        self.upper.size(file).is_ok()
     }
 
     /// Returns the layer that holds a file.
-    fn holder(&self, file: &str) -> Result<&dyn Disk, StoreError> {
-        if self.is_above(file) {
-            Ok(&self.above)
+    fn layer_of(&self, file: &str) -> Result<&dyn Disk, StoreError> {
+        if self.is_in_upper(file) {
+            Ok(&self.upper)
         } else if self.hidden().contains(file) {
             Err(StoreError::Missing { file: file.to_owned() })
         } else {
-            Ok(&*self.below)
+            Ok(&*self.lower)
         }
     }
 
     /// Copies a file into the in-memory layer, where it can be modified.
-    fn lift(&self, file: &str) -> Result<(), StoreError> {
-        if self.is_above(file) {
+    fn copy_up(&self, file: &str) -> Result<(), StoreError> {
+        if self.is_in_upper(file) {
             return Ok(());
         }
-        let below = self.holder(file)?;
-        let size = below.size(file)?;
-        let mut copy = self.create_above(file)?;
+        let lower = self.layer_of(file)?;
+        let size = lower.size(file)?;
+        let mut copy = self.create_in_upper(file)?;
         let (mut block, mut offset) = (vec![0; BLOCK_BYTES], 0);
         while offset < size {
-            let read = below.read_at(file, offset, &mut block)?;
+            let read = lower.read_at(file, offset, &mut block)?;
             if read == 0 {
                 break;
             }
@@ -61,60 +61,60 @@ impl OverlayDisk {
         Ok(())
     }
 
-    fn create_above(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
+    fn create_in_upper(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
         let directory = file.rsplit_once('/').map_or("", |(directory, _)| directory);
-        self.above.create_directory(directory)?;
-        self.above.create(file)
+        self.upper.create_directory(directory)?;
+        self.upper.create(file)
     }
 }
 
 impl Disk for OverlayDisk {
     fn create_directory(&self, directory: &str) -> Result<(), StoreError> {
-        self.above.create_directory(directory)
+        self.upper.create_directory(directory)
     }
 
     fn list(&self, directory: &str) -> Result<Vec<String>, StoreError> {
-        let (below, above) = (self.below.list(directory), self.above.list(directory));
-        let (below, above) = match (below, above) {
-            (Err(StoreError::Missing { .. }), above) => (Vec::new(), above?),
-            (below, above) => (below?, above.unwrap_or_default()),
+        let (lower, upper) = (self.lower.list(directory), self.upper.list(directory));
+        let (lower, upper) = match (lower, upper) {
+            (Err(StoreError::Missing { .. }), upper) => (Vec::new(), upper?),
+            (lower, upper) => (lower?, upper.unwrap_or_default()),
         };
         let hidden = self.hidden();
-        let shown = below.into_iter().filter(|name| !hidden.contains(&join(directory, name)));
-        let names: BTreeSet<String> = shown.chain(above).collect();
+        let visible = lower.into_iter().filter(|name| !hidden.contains(&join(directory, name)));
+        let names: BTreeSet<String> = visible.chain(upper).collect();
         Ok(names.into_iter().collect())
     }
 
     fn create(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
-        let created = self.create_above(file)?;
+        let created = self.create_in_upper(file)?;
         self.hidden().insert(file.to_owned());
         Ok(created)
     }
 
     fn open(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
-        self.lift(file)?;
-        self.above.open(file)
+        self.copy_up(file)?;
+        self.upper.open(file)
     }
 
     fn read_at(&self, file: &str, offset: u64, buffer: &mut [u8]) -> Result<usize, StoreError> {
-        self.holder(file)?.read_at(file, offset, buffer)
+        self.layer_of(file)?.read_at(file, offset, buffer)
     }
 
     fn size(&self, file: &str) -> Result<u64, StoreError> {
-        self.holder(file)?.size(file)
+        self.layer_of(file)?.size(file)
     }
 
     fn rename(&self, from: &str, to: &str) -> Result<(), StoreError> {
-        self.lift(from)?;
-        self.above.rename(from, to)?;
+        self.copy_up(from)?;
+        self.upper.rename(from, to)?;
         self.hidden().insert(to.to_owned());
         Ok(())
     }
 
     fn remove(&self, file: &str) -> Result<(), StoreError> {
         self.size(file)?;
-        if self.is_above(file) {
-            self.above.remove(file)?;
+        if self.is_in_upper(file) {
+            self.upper.remove(file)?;
         }
         self.hidden().insert(file.to_owned());
         Ok(())
@@ -125,7 +125,7 @@ impl Disk for OverlayDisk {
     }
 
     fn free_bytes(&self) -> Result<u64, StoreError> {
-        self.above.free_bytes()
+        self.upper.free_bytes()
     }
 }
 
@@ -133,18 +133,18 @@ impl Disk for OverlayDisk {
 mod tests {
     use super::*;
 
-    fn whole(disk: &dyn Disk, file: &str) -> Result<Vec<u8>, String> {
+    fn read_all(disk: &dyn Disk, file: &str) -> Result<Vec<u8>, String> {
         crate::disk::read_whole(disk, file, 1 << 20).map_err(|error| error.to_string())
     }
 
     #[test]
     fn lower_disk_is_never_modified() {
-        let below = MemoryDisk::new(1);
-        below.create_directory("a").unwrap();
+        let lower = MemoryDisk::new(1);
+        lower.create_directory("a").unwrap();
         for (name, content) in [("a/one", "first"), ("a/two", "second"), ("a/three", "third")] {
-            below.create(name).unwrap().append(content.as_bytes()).unwrap();
+            lower.create(name).unwrap().append(content.as_bytes()).unwrap();
         }
-        let disk = OverlayDisk::new(Arc::new(below.clone()));
+        let disk = OverlayDisk::new(Arc::new(lower.clone()));
         disk.open("a/one").unwrap().truncate(2).unwrap();
         disk.rename("a/two", "a/four").unwrap();
         disk.remove("a/three").unwrap();
@@ -153,16 +153,16 @@ mod tests {
         assert_eq!(disk.list("a").unwrap(), ["five", "four", "one"]);
         assert_eq!(disk.list("b").unwrap(), [""; 0]);
         assert!(disk.list("c").is_err());
-        assert_eq!(whole(&disk, "a/one").unwrap(), b"fi");
-        assert_eq!(whole(&disk, "a/four").unwrap(), b"second");
+        assert_eq!(read_all(&disk, "a/one").unwrap(), b"fi");
+        assert_eq!(read_all(&disk, "a/four").unwrap(), b"second");
         for gone in ["a/two", "a/three"] {
-            assert!(whole(&disk, gone).is_err() && disk.remove(gone).is_err(), "{gone}");
+            assert!(read_all(&disk, gone).is_err() && disk.remove(gone).is_err(), "{gone}");
         }
         // A removed name can be reused.
         disk.create("a/three").unwrap().append(b"again").unwrap();
-        assert_eq!(whole(&disk, "a/three").unwrap(), b"again");
-        assert_eq!(below.list("a").unwrap(), ["one", "three", "two"]);
-        assert_eq!(whole(&below, "a/one").unwrap(), b"first");
-        assert_eq!(whole(&below, "a/three").unwrap(), b"third");
+        assert_eq!(read_all(&disk, "a/three").unwrap(), b"again");
+        assert_eq!(lower.list("a").unwrap(), ["one", "three", "two"]);
+        assert_eq!(read_all(&lower, "a/one").unwrap(), b"first");
+        assert_eq!(read_all(&lower, "a/three").unwrap(), b"third");
     }
 }

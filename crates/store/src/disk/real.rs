@@ -18,7 +18,7 @@ impl RealDisk {
     pub fn open(root: &Path) -> Result<Self, StoreError> {
         let disk = Self { root: root.to_owned() };
         create_durably(root)
-            .map_err(|source| StoreError::from_io(&disk.shown(""), "create", source))?;
+            .map_err(|source| StoreError::from_io(&disk.display_path(""), "create", source))?;
         Ok(disk)
     }
 
@@ -27,33 +27,33 @@ impl RealDisk {
         self.root.join(name)
     }
 
-    fn shown(&self, name: &str) -> String {
+    fn display_path(&self, name: &str) -> String {
         self.root.join(name).display().to_string()
     }
 
     /// Opens a file for writing. Append mode is not used, because the OS would then ignore write
     /// offsets.
-    fn writing_handle(&self, file: &str, create: bool) -> Result<Box<dyn DiskFile>, StoreError> {
+    fn open_for_writing(&self, file: &str, create: bool) -> Result<Box<dyn DiskFile>, StoreError> {
         let mut options = OpenOptions::new();
         let opened = options.write(true).create(create).truncate(create).open(self.path(file));
-        let handle =
-            opened.map_err(|source| StoreError::from_io(&self.shown(file), "open", source))?;
-        Ok(Box::new(RealFile { handle, shown: self.shown(file) }))
+        let handle = opened
+            .map_err(|source| StoreError::from_io(&self.display_path(file), "open", source))?;
+        Ok(Box::new(RealFile { handle, display_path: self.display_path(file) }))
     }
 }
 
 impl Disk for RealDisk {
     fn create_directory(&self, directory: &str) -> Result<(), StoreError> {
         create_durably(&self.path(directory))
-            .map_err(|source| StoreError::from_io(&self.shown(directory), "create", source))
+            .map_err(|source| StoreError::from_io(&self.display_path(directory), "create", source))
     }
 
     fn list(&self, directory: &str) -> Result<Vec<String>, StoreError> {
-        let failed = |source| StoreError::from_io(&self.shown(directory), "list", source);
+        let to_error = |source| StoreError::from_io(&self.display_path(directory), "list", source);
         let mut names = Vec::new();
-        for entry in fs::read_dir(self.path(directory)).map_err(failed)? {
-            let entry = entry.map_err(failed)?;
-            if entry.file_type().map_err(failed)?.is_file() {
+        for entry in fs::read_dir(self.path(directory)).map_err(to_error)? {
+            let entry = entry.map_err(to_error)?;
+            if entry.file_type().map_err(to_error)?.is_file() {
                 names.push(entry.file_name().to_string_lossy().into_owned());
             }
         }
@@ -62,23 +62,23 @@ impl Disk for RealDisk {
     }
 
     fn create(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
-        self.writing_handle(file, true)
+        self.open_for_writing(file, true)
     }
 
     fn open(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
-        self.writing_handle(file, false)
+        self.open_for_writing(file, false)
     }
 
     fn read_at(&self, file: &str, offset: u64, buffer: &mut [u8]) -> Result<usize, StoreError> {
-        let failed = |source| StoreError::from_io(&self.shown(file), "read", source);
-        let handle = File::open(self.path(file)).map_err(failed)?;
+        let to_error = |source| StoreError::from_io(&self.display_path(file), "read", source);
+        let handle = File::open(self.path(file)).map_err(to_error)?;
         let mut read = 0;
         while read < buffer.len() {
             match handle.read_at(&mut buffer[read..], offset + read as u64) {
                 Ok(0) => break,
                 Ok(count) => read += count,
                 Err(error) if error.kind() == std::io::ErrorKind::Interrupted => {}
-                Err(error) => return Err(failed(error)),
+                Err(error) => return Err(to_error(error)),
             }
         }
         Ok(read)
@@ -86,61 +86,62 @@ impl Disk for RealDisk {
 
     fn size(&self, file: &str) -> Result<u64, StoreError> {
         let metadata = fs::metadata(self.path(file));
-        let metadata =
-            metadata.map_err(|source| StoreError::from_io(&self.shown(file), "size", source))?;
+        let metadata = metadata
+            .map_err(|source| StoreError::from_io(&self.display_path(file), "size", source))?;
         Ok(metadata.len())
     }
 
     fn rename(&self, from: &str, to: &str) -> Result<(), StoreError> {
         fs::rename(self.path(from), self.path(to))
-            .map_err(|source| StoreError::from_io(&self.shown(from), "rename", source))
+            .map_err(|source| StoreError::from_io(&self.display_path(from), "rename", source))
     }
 
     fn remove(&self, file: &str) -> Result<(), StoreError> {
         fs::remove_file(self.path(file))
-            .map_err(|source| StoreError::from_io(&self.shown(file), "remove", source))
+            .map_err(|source| StoreError::from_io(&self.display_path(file), "remove", source))
     }
 
     fn sync_directory(&self, directory: &str) -> Result<(), StoreError> {
-        sync_names(&self.path(directory))
-            .map_err(|_| StoreError::SyncFailed { file: self.shown(directory) })
+        sync_entries(&self.path(directory))
+            .map_err(|_| StoreError::SyncFailed { file: self.display_path(directory) })
     }
 
     fn free_bytes(&self) -> Result<u64, StoreError> {
-        let space = rustix::fs::statvfs(&self.root)
-            .map_err(|error| StoreError::from_io(&self.shown(""), "measure", error.into()))?;
+        let space = rustix::fs::statvfs(&self.root).map_err(|error| {
+            StoreError::from_io(&self.display_path(""), "measure", error.into())
+        })?;
         Ok(space.f_bavail.saturating_mul(space.f_frsize))
     }
 }
 
 struct RealFile {
     handle: File,
-    shown: String,
+    display_path: String,
 }
 
 impl DiskFile for RealFile {
     fn append(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
         let written = self.handle.seek(SeekFrom::End(0)).and_then(|_| self.handle.write_all(bytes));
-        written.map_err(|source| StoreError::from_io(&self.shown, "append", source))
+        written.map_err(|source| StoreError::from_io(&self.display_path, "append", source))
     }
 
     fn write_at(&mut self, offset: u64, bytes: &[u8]) -> Result<(), StoreError> {
         self.handle
             .write_all_at(bytes, offset)
-            .map_err(|source| StoreError::from_io(&self.shown, "write", source))
+            .map_err(|source| StoreError::from_io(&self.display_path, "write", source))
     }
 
     fn sync(&mut self) -> Result<(), StoreError> {
         self.handle.sync_data().map_err(|error| {
-            tracing::error!(file = %self.shown, %error, "store: fsync failed");
-            StoreError::SyncFailed { file: self.shown.clone() }
+            tracing::error!(file = %self.display_path, %error, "store: fsync failed");
+            StoreError::SyncFailed { file: self.display_path.clone() }
         })
     }
 
     fn truncate(&mut self, size: u64) -> Result<(), StoreError> {
         self.handle
             .set_len(size)
-            .map_err(|source| StoreError::from_io(&self.shown, "truncate", source))
+            .map_err(|source| StoreError::from_io(&self.display_path, "truncate", source))
     }
 }
 
@@ -156,9 +157,9 @@ fn create_durably(directory: &Path) -> std::io::Result<()> {
         Err(error) if error.kind() != std::io::ErrorKind::AlreadyExists => return Err(error),
         _ => {}
     }
-    sync_names(parent)
+    sync_entries(parent)
 }
 
-fn sync_names(directory: &Path) -> std::io::Result<()> {
+fn sync_entries(directory: &Path) -> std::io::Result<()> {
     File::open(directory)?.sync_all()
 }

@@ -12,17 +12,17 @@ pub struct RecordingDisk {
     inner: Arc<dyn Disk>,
     /// The disk's content when recording started.
     base: MemoryDisk,
-    record: Arc<Mutex<Record>>,
+    recording: Arc<Mutex<Recording>>,
 }
 
 #[derive(Default)]
-struct Record {
-    steps: Vec<Step>,
+struct Recording {
+    steps: Vec<RecordedStep>,
     handle_next: u64,
 }
 
 #[derive(Debug, Clone)]
-enum Step {
+enum RecordedStep {
     CreateDirectory { directory: String },
     Create { file: String, handle: u64 },
     Open { file: String, handle: u64 },
@@ -38,58 +38,58 @@ enum Step {
 impl RecordingDisk {
     /// Wraps `inner`, which must be empty.
     pub fn new(inner: Arc<dyn Disk>) -> Self {
-        Self { inner, base: MemoryDisk::new(0), record: Arc::default() }
+        Self { inner, base: MemoryDisk::new(0), recording: Arc::default() }
     }
 
     /// Wraps a memory disk that may already hold files, durable or not. Used on a crash image, to
     /// cut power again during recovery.
     pub fn over(memory: &MemoryDisk) -> Self {
         let inner = Arc::new(memory.clone());
-        Self { inner, base: memory.fork(0), record: Arc::default() }
+        Self { inner, base: memory.fork(0), recording: Arc::default() }
     }
 
     /// Returns the number of recorded changes, which is the maximum cut point.
     pub fn steps(&self) -> usize {
-        self.record().steps.len()
+        self.recording().steps.len()
     }
 
     /// Returns the disk as a power cut after the first `cut` changes would leave it. `seed`
     /// determines which unsynced data survives.
     pub fn image(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
-        let image = self.repeat(cut, seed)?;
+        let image = self.replay(cut, seed)?;
         image.power_cut();
         Ok(image)
     }
 
     /// Returns the disk as a process crash after the first `cut` changes would leave it: all data
     /// is visible, but not all of it is durable.
-    pub fn image_of_kill(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
-        let image = self.repeat(cut, seed)?;
+    pub fn image_after_kill(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
+        let image = self.replay(cut, seed)?;
         image.process_restart();
         Ok(image)
     }
 
-    fn repeat(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
+    fn replay(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
         let image = self.base.fork(seed);
         let mut handles: BTreeMap<u64, Box<dyn DiskFile>> = BTreeMap::new();
-        for step in self.record().steps.iter().take(cut) {
-            step.repeat(&image, &mut handles)?;
+        for step in self.recording().steps.iter().take(cut) {
+            step.replay(&image, &mut handles)?;
         }
         Ok(image)
     }
 
-    fn record(&self) -> MutexGuard<'_, Record> {
-        self.record.lock().unwrap_or_else(PoisonError::into_inner)
+    fn recording(&self) -> MutexGuard<'_, Recording> {
+        self.recording.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn note(&self, step: Step) {
-        self.record().steps.push(step);
+    fn push_step(&self, step: RecordedStep) {
+        self.recording().steps.push(step);
     }
 
     fn next_handle(&self) -> u64 {
-        let mut record = self.record();
-        record.handle_next += 1;
-        record.handle_next
+        let mut recording = self.recording();
+        recording.handle_next += 1;
+        recording.handle_next
     }
 
     fn wrap(&self, inner: Box<dyn DiskFile>, handle: u64) -> Box<dyn DiskFile> {
@@ -97,13 +97,13 @@ impl RecordingDisk {
     }
 }
 
-impl Step {
-    fn repeat(
+impl RecordedStep {
+    fn replay(
         &self,
         image: &MemoryDisk,
         handles: &mut BTreeMap<u64, Box<dyn DiskFile>>,
     ) -> Result<(), StoreError> {
-        let handle_of = "a handle is recorded before its use";
+        let handle_invariant = "a handle is recorded before its use";
         match self {
             Self::CreateDirectory { directory } => image.create_directory(directory),
             Self::Create { file, handle } => {
@@ -115,14 +115,14 @@ impl Step {
                 Ok(())
             }
             Self::Append { handle, bytes } => {
-                handles.get_mut(handle).expect(handle_of).append(bytes)
+                handles.get_mut(handle).expect(handle_invariant).append(bytes)
             }
             Self::WriteAt { handle, offset, bytes } => {
-                handles.get_mut(handle).expect(handle_of).write_at(*offset, bytes)
+                handles.get_mut(handle).expect(handle_invariant).write_at(*offset, bytes)
             }
-            Self::Sync { handle } => handles.get_mut(handle).expect(handle_of).sync(),
+            Self::Sync { handle } => handles.get_mut(handle).expect(handle_invariant).sync(),
             Self::Truncate { handle, size } => {
-                handles.get_mut(handle).expect(handle_of).truncate(*size)
+                handles.get_mut(handle).expect(handle_invariant).truncate(*size)
             }
             Self::Rename { from, to } => image.rename(from, to),
             Self::Remove { file } => image.remove(file),
@@ -134,7 +134,7 @@ impl Step {
 impl Disk for RecordingDisk {
     fn create_directory(&self, directory: &str) -> Result<(), StoreError> {
         self.inner.create_directory(directory)?;
-        self.note(Step::CreateDirectory { directory: directory.to_owned() });
+        self.push_step(RecordedStep::CreateDirectory { directory: directory.to_owned() });
         Ok(())
     }
 
@@ -145,14 +145,14 @@ impl Disk for RecordingDisk {
     fn create(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
         let inner = self.inner.create(file)?;
         let handle = self.next_handle();
-        self.note(Step::Create { file: file.to_owned(), handle });
+        self.push_step(RecordedStep::Create { file: file.to_owned(), handle });
         Ok(self.wrap(inner, handle))
     }
 
     fn open(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
         let inner = self.inner.open(file)?;
         let handle = self.next_handle();
-        self.note(Step::Open { file: file.to_owned(), handle });
+        self.push_step(RecordedStep::Open { file: file.to_owned(), handle });
         Ok(self.wrap(inner, handle))
     }
 
@@ -166,19 +166,19 @@ impl Disk for RecordingDisk {
 
     fn rename(&self, from: &str, to: &str) -> Result<(), StoreError> {
         self.inner.rename(from, to)?;
-        self.note(Step::Rename { from: from.to_owned(), to: to.to_owned() });
+        self.push_step(RecordedStep::Rename { from: from.to_owned(), to: to.to_owned() });
         Ok(())
     }
 
     fn remove(&self, file: &str) -> Result<(), StoreError> {
         self.inner.remove(file)?;
-        self.note(Step::Remove { file: file.to_owned() });
+        self.push_step(RecordedStep::Remove { file: file.to_owned() });
         Ok(())
     }
 
     fn sync_directory(&self, directory: &str) -> Result<(), StoreError> {
         self.inner.sync_directory(directory)?;
-        self.note(Step::SyncDirectory { directory: directory.to_owned() });
+        self.push_step(RecordedStep::SyncDirectory { directory: directory.to_owned() });
         Ok(())
     }
 
@@ -196,25 +196,29 @@ struct RecordingFile {
 impl DiskFile for RecordingFile {
     fn append(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
         self.inner.append(bytes)?;
-        self.disk.note(Step::Append { handle: self.handle, bytes: bytes.to_vec() });
+        self.disk.push_step(RecordedStep::Append { handle: self.handle, bytes: bytes.to_vec() });
         Ok(())
     }
 
     fn write_at(&mut self, offset: u64, bytes: &[u8]) -> Result<(), StoreError> {
         self.inner.write_at(offset, bytes)?;
-        self.disk.note(Step::WriteAt { handle: self.handle, offset, bytes: bytes.to_vec() });
+        self.disk.push_step(RecordedStep::WriteAt {
+            handle: self.handle,
+            offset,
+            bytes: bytes.to_vec(),
+        });
         Ok(())
     }
 
     fn sync(&mut self) -> Result<(), StoreError> {
         self.inner.sync()?;
-        self.disk.note(Step::Sync { handle: self.handle });
+        self.disk.push_step(RecordedStep::Sync { handle: self.handle });
         Ok(())
     }
 
     fn truncate(&mut self, size: u64) -> Result<(), StoreError> {
         self.inner.truncate(size)?;
-        self.disk.note(Step::Truncate { handle: self.handle, size });
+        self.disk.push_step(RecordedStep::Truncate { handle: self.handle, size });
         Ok(())
     }
 }

@@ -1,14 +1,15 @@
 //! Tests that every `Disk` implementation gives the same guarantees.
 
 use super::{
-    Disk, MemoryDisk, Operation, RealDisk, RecordingDisk, Refusals, read_whole, write_atomically,
+    Disk, FaultCounters, MemoryDisk, Operation, RealDisk, RecordingDisk, read_whole,
+    write_atomically,
 };
 use crate::error::StoreError;
 use proptest::prelude::*;
 use std::sync::{Arc, Mutex};
 
 /// Runs `check` against every implementation.
-fn every_house(check: impl Fn(&dyn Disk)) {
+fn for_each_disk(check: impl Fn(&dyn Disk)) {
     let directory = tempfile::tempdir().expect("a temporary directory");
     check(&RealDisk::open(&directory.path().join("root")).expect("the root directory is created"));
     check(&MemoryDisk::new(1));
@@ -22,7 +23,7 @@ fn write(disk: &dyn Disk, file: &str, bytes: &[u8]) {
 
 #[test]
 fn all_disks_handle_files_identically() {
-    every_house(|disk| {
+    for_each_disk(|disk| {
         disk.create_directory("a/b").expect("writable");
         disk.create_directory("a/b").expect("creating a directory is idempotent");
         write(disk, "a/b/two", b"0123456789");
@@ -67,9 +68,9 @@ fn all_disks_handle_files_identically() {
 
 #[test]
 fn all_disks_report_missing_files() {
-    every_house(|disk| {
+    for_each_disk(|disk| {
         let mut buffer = [0; 1];
-        let refusals = [
+        let results = [
             disk.open("none").map(drop),
             disk.create("none/file").map(drop),
             disk.list("none").map(drop),
@@ -78,8 +79,8 @@ fn all_disks_report_missing_files() {
             disk.rename("none", "other"),
             disk.remove("none"),
         ];
-        for (row, refusal) in refusals.into_iter().enumerate() {
-            assert!(matches!(refusal, Err(StoreError::Missing { .. })), "row {row}: {refusal:?}");
+        for (row, result) in results.into_iter().enumerate() {
+            assert!(matches!(result, Err(StoreError::Missing { .. })), "row {row}: {result:?}");
         }
     });
 }
@@ -93,7 +94,7 @@ fn oversized_file_is_not_read() {
 
 #[test]
 fn power_cut_keeps_synced_and_some_unsynced_data() {
-    let (mut shorter, mut whole, mut unnamed) = (0, 0, 0);
+    let (mut torn, mut whole, mut lost_entries) = (0, 0, 0);
     for seed in 0..100 {
         let disk = MemoryDisk::new(seed);
         let mut handle = disk.create("file").expect("the disk has free space");
@@ -107,12 +108,12 @@ fn power_cut_keeps_synced_and_some_unsynced_data() {
         let bytes = read_whole(&disk, "file", 100_000).expect("the directory entry was synced");
         assert!(bytes.len() >= 1_000 && bytes[..1_000].iter().all(|byte| *byte == 1));
         let all = bytes.len() == 10_000 && bytes[1_000..].iter().all(|byte| *byte == 2);
-        shorter += u64::from(!all);
+        torn += u64::from(!all);
         whole += u64::from(all);
-        unnamed += u64::from(disk.size("unsynced").is_err());
+        lost_entries += u64::from(disk.size("unsynced").is_err());
     }
-    assert!(shorter > 30 && whole > 10, "{shorter} torn, {whole} whole");
-    assert!((20..80).contains(&unnamed), "{unnamed} directory entries were lost");
+    assert!(torn > 30 && whole > 10, "{torn} torn, {whole} whole");
+    assert!((20..80).contains(&lost_entries), "{lost_entries} directory entries were lost");
 }
 
 #[test]
@@ -179,20 +180,20 @@ fn injected_faults_return_matching_errors() {
     disk.set_read_only(false);
     disk.fail_sync_after(0);
     assert!(matches!(handle.sync(), Err(StoreError::SyncFailed { .. })));
-    assert_eq!(disk.refusals(), Refusals { syncs: 1, full: 2, read_only: 3 });
+    assert_eq!(disk.fault_counters(), FaultCounters { syncs: 1, full: 2, read_only: 3 });
 }
 
 #[test]
 fn hook_is_called_for_every_write_and_sync() {
-    let heard = Arc::new(Mutex::new(Vec::new()));
+    let calls = Arc::new(Mutex::new(Vec::new()));
     let disk = MemoryDisk::new(1);
-    let ear = heard.clone();
+    let hook_calls = calls.clone();
     disk.set_hook(Some(Arc::new(move |operation, file: &str| {
-        ear.lock().expect("the lock is not poisoned").push((operation, file.to_owned()));
+        hook_calls.lock().expect("the lock is not poisoned").push((operation, file.to_owned()));
     })));
     write_atomically(&disk, "", "name", b"four").expect("the disk has free space");
-    let heard = heard.lock().expect("the lock is not poisoned").clone();
-    let operations: Vec<Operation> = heard.into_iter().map(|(operation, _)| operation).collect();
+    let calls = calls.lock().expect("the lock is not poisoned").clone();
+    let operations: Vec<Operation> = calls.into_iter().map(|(operation, _)| operation).collect();
     assert_eq!(operations, [Operation::Append(4), Operation::Sync, Operation::SyncDirectory]);
 }
 
@@ -201,8 +202,8 @@ fn failed_atomic_write_keeps_the_previous_file() {
     let disk = MemoryDisk::new(1);
     write_atomically(&disk, "", "name", b"former").expect("the disk has free space");
     disk.set_capacity(Some(disk.used_bytes() + 3));
-    let refused = write_atomically(&disk, "", "name", b"later");
-    assert!(matches!(refused, Err(StoreError::Full { .. })));
+    let result = write_atomically(&disk, "", "name", b"later");
+    assert!(matches!(result, Err(StoreError::Full { .. })));
     assert_eq!(disk.list("").expect("memory"), ["name"]);
     disk.power_cut();
     assert_eq!(read_whole(&disk, "name", 10).expect("the path exists"), b"former");
@@ -228,13 +229,13 @@ proptest! {
         }
         let cut = cut.min(disk.steps());
         let image = disk.image(cut, seed).expect("the recording replays");
-        let promised = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
+        let synced = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
         let whole = read_whole(&disk, "file", 100_000).expect("the path exists");
-        let found = read_whole(&image, "file", 100_000).unwrap_or_default();
-        prop_assert!(found.len() >= promised);
-        prop_assert_eq!(&found[..promised], &whole[..promised]);
+        let recovered = read_whole(&image, "file", 100_000).unwrap_or_default();
+        prop_assert!(recovered.len() >= synced);
+        prop_assert_eq!(&recovered[..synced], &whole[..synced]);
         let again = disk.image(cut, seed).expect("the recording replays");
-        let found_again = read_whole(&again, "file", 100_000).unwrap_or_default();
-        prop_assert_eq!(found, found_again, "the same seed gives the same image");
+        let recovered_again = read_whole(&again, "file", 100_000).unwrap_or_default();
+        prop_assert_eq!(recovered, recovered_again, "the same seed gives the same image");
     }
 }

@@ -97,22 +97,23 @@ pub fn read_identity(disk: &dyn Disk, directory: &str) -> Result<Option<Identity
 pub fn claim_identity(
     disk: &dyn Disk,
     directory: &str,
-    given: &Identity,
+    expected: &Identity,
 ) -> Result<Identity, IdentityError> {
     disk.create_directory(directory)?;
-    let Some(found) = read_identity(disk, directory)? else {
-        write(disk, directory, given)?;
-        return Ok(given.clone());
+    let Some(stored) = read_identity(disk, directory)? else {
+        write(disk, directory, expected)?;
+        return Ok(expected.clone());
     };
-    check_owner(&found, given)?;
-    if found.fingerprint != given.fingerprint {
-        let (found, given) = (hexadecimal(&found.fingerprint), hexadecimal(&given.fingerprint));
-        return Err(IdentityError::OtherFingerprint { found, given });
+    check_owner(&stored, expected)?;
+    if stored.fingerprint != expected.fingerprint {
+        let (stored, expected) =
+            (hexadecimal(&stored.fingerprint), hexadecimal(&expected.fingerprint));
+        return Err(IdentityError::OtherFingerprint { found: stored, given: expected });
     }
-    Ok(found)
+    Ok(stored)
 }
 
-/// Replaces the stored settings fingerprint with that of `given`, keeping the cluster and node.
+/// Replaces the stored settings fingerprint with that of `expected`, keeping the cluster and node.
 /// Returns the previous identity, or `None` if the directory has not been initialised.
 ///
 /// # Errors
@@ -120,23 +121,23 @@ pub fn claim_identity(
 pub fn adopt_fingerprint(
     disk: &dyn Disk,
     directory: &str,
-    given: &Identity,
+    expected: &Identity,
 ) -> Result<Option<Identity>, IdentityError> {
-    let Some(found) = read_identity(disk, directory)? else { return Ok(None) };
-    check_owner(&found, given)?;
-    if found.fingerprint != given.fingerprint {
-        write(disk, directory, &Identity { fingerprint: given.fingerprint, ..found.clone() })?;
+    let Some(stored) = read_identity(disk, directory)? else { return Ok(None) };
+    check_owner(&stored, expected)?;
+    if stored.fingerprint != expected.fingerprint {
+        write(disk, directory, &Identity { fingerprint: expected.fingerprint, ..stored.clone() })?;
     }
-    Ok(Some(found))
+    Ok(Some(stored))
 }
 
-fn check_owner(found: &Identity, given: &Identity) -> Result<(), IdentityError> {
-    if found.cluster != given.cluster {
-        let (found, given) = (found.cluster, given.cluster);
-        return Err(IdentityError::OtherCluster { found, given });
+fn check_owner(stored: &Identity, expected: &Identity) -> Result<(), IdentityError> {
+    if stored.cluster != expected.cluster {
+        let (stored, expected) = (stored.cluster, expected.cluster);
+        return Err(IdentityError::OtherCluster { found: stored, given: expected });
     }
-    if found.node != given.node {
-        return Err(IdentityError::OtherNode { found: found.node, given: given.node });
+    if stored.node != expected.node {
+        return Err(IdentityError::OtherNode { found: stored.node, given: expected.node });
     }
     Ok(())
 }
@@ -185,8 +186,8 @@ impl DirectoryLock {
                 Err(IdentityError::Locked { directory: directory.display().to_string() })
             }
             Err(TryLockError::Error(error)) => {
-                let shown = directory.join(LOCK).display().to_string();
-                Err(StoreError::from_io(&shown, "lock", error).into())
+                let display_path = directory.join(LOCK).display().to_string();
+                Err(StoreError::from_io(&display_path, "lock", error).into())
             }
         }
     }
@@ -205,25 +206,25 @@ fn encode(identity: &Identity) -> Vec<u8> {
 }
 
 fn decode(bytes: &[u8], file: &str) -> Result<Identity, IdentityError> {
-    let damaged = || StoreError::damaged(file, 0, "the identity file is invalid");
-    let text = std::str::from_utf8(bytes).map_err(|_| damaged())?;
+    let corrupt = || StoreError::corrupt(file, 0, "the identity file is invalid");
+    let text = std::str::from_utf8(bytes).map_err(|_| corrupt())?;
     let (body, checksum) =
-        text.split_at_checked(text.len().saturating_sub(18)).ok_or_else(damaged)?;
+        text.split_at_checked(text.len().saturating_sub(18)).ok_or_else(corrupt)?;
     if checksum != format!("checksum {:08x}\n", crc32fast::hash(body.as_bytes())) {
-        return Err(damaged().into());
+        return Err(corrupt().into());
     }
     let field = |name: &str| body.lines().find_map(|line| line.strip_prefix(name));
-    let format = field("format ").and_then(|text| text.parse().ok()).ok_or_else(damaged)?;
+    let format = field("format ").and_then(|text| text.parse().ok()).ok_or_else(corrupt)?;
     if format != FORMAT {
         return Err(IdentityError::OtherFormat { found: format });
     }
-    let random = |name| field(name).and_then(|text| u128::from_str_radix(text, 16).ok());
+    let hex_field = |name| field(name).and_then(|text| u128::from_str_radix(text, 16).ok());
     let node = field("node ").and_then(|text| text.parse().ok());
     Ok(Identity {
-        cluster: random("cluster ").ok_or_else(damaged)?,
-        node: node.ok_or_else(damaged)?,
-        incarnation: random("incarnation ").ok_or_else(damaged)?,
-        fingerprint: field("fingerprint ").and_then(bytes_of).ok_or_else(damaged)?,
+        cluster: hex_field("cluster ").ok_or_else(corrupt)?,
+        node: node.ok_or_else(corrupt)?,
+        incarnation: hex_field("incarnation ").ok_or_else(corrupt)?,
+        fingerprint: field("fingerprint ").and_then(parse_hex).ok_or_else(corrupt)?,
     })
 }
 
@@ -231,7 +232,7 @@ fn hexadecimal(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-fn bytes_of(text: &str) -> Option<[u8; 32]> {
+fn parse_hex(text: &str) -> Option<[u8; 32]> {
     let mut bytes = [0; 32];
     if text.len() != 64 || !text.is_ascii() {
         return None;

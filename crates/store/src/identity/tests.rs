@@ -25,9 +25,9 @@ fn identity_is_written_once_and_then_checked() {
         (Identity { node: 4, fingerprint: [0; 32], ..identity() }, "belong to node 3, not 4"),
         (Identity { fingerprint: [0; 32], ..identity() }, "shared settings"),
     ];
-    for (given, expected) in rows {
-        let refused = claim_identity(&disk, "data", &given);
-        let text = refused.err().map(|error| error.to_string()).unwrap_or_default();
+    for (claimed, expected) in rows {
+        let result = claim_identity(&disk, "data", &claimed);
+        let text = result.err().map(|error| error.to_string()).unwrap_or_default();
         assert!(text.contains(expected), "{text}");
     }
 }
@@ -39,10 +39,10 @@ fn adopting_a_fingerprint_keeps_cluster_and_node() {
     let changed = Identity { incarnation: 78, fingerprint: [1; 32], ..identity() };
     assert_eq!(adopt_fingerprint(&disk, "data", &changed).expect("sound"), None);
     claim_identity(&disk, "data", &identity()).expect("new");
-    for stranger in
+    for other_owner in
         [Identity { cluster: 1, ..changed.clone() }, Identity { node: 4, ..changed.clone() }]
     {
-        assert!(adopt_fingerprint(&disk, "data", &stranger).is_err(), "{stranger:?}");
+        assert!(adopt_fingerprint(&disk, "data", &other_owner).is_err(), "{other_owner:?}");
     }
     assert_eq!(adopt_fingerprint(&disk, "data", &changed).expect("sound"), Some(identity()));
     disk.power_cut();
@@ -73,8 +73,8 @@ fn unsupported_format_is_reported() {
     let text = format!("{body}checksum {:08x}\n", crc32fast::hash(body.as_bytes()));
     let mut file = disk.create("data/identity").expect("memory");
     file.append(text.as_bytes()).expect("memory");
-    let refused = claim_identity(&disk, "data", &identity());
-    assert!(matches!(refused, Err(IdentityError::OtherFormat { found: 2 })));
+    let result = claim_identity(&disk, "data", &identity());
+    assert!(matches!(result, Err(IdentityError::OtherFormat { found: 2 })));
 }
 
 #[test]

@@ -44,7 +44,7 @@ impl Index for MemoryIndex {
         Ok(())
     }
 
-    fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
         let content = self.content.read().unwrap_or_else(PoisonError::into_inner);
         Ok(content.pairs.get(key).cloned())
     }

@@ -36,8 +36,8 @@ impl Mark {
 
     pub(crate) fn decode(bytes: &[u8]) -> Option<Self> {
         let bytes: &[u8; 40] = bytes.try_into().ok()?;
-        let revision = u64::from_le_bytes(crate::segments::array(bytes, 0));
-        Some(Self { revision, head: crate::segments::array(bytes, 8) })
+        let revision = u64::from_le_bytes(crate::segments::array_at(bytes, 0));
+        Some(Self { revision, head: crate::segments::array_at(bytes, 8) })
     }
 }
 
@@ -93,7 +93,7 @@ pub trait Index: Send + Sync {
     fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError>;
 
     /// Returns the value of a key.
-    fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError>;
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError>;
 
     /// Returns up to `limit` pairs whose key starts with `prefix`, in order, from the first key
     /// greater than `after`. A `limit` above [`INDEX_RANGE_MAX`] is rejected.
@@ -119,17 +119,17 @@ fn check_batch(current: Mark, changes: &[Change], mark: Mark) -> Result<(), Inde
     }
     for change in changes {
         let (Change::Put { key, .. } | Change::Remove { key }) = change;
-        StoreError::check_bound("an index key", key.len() as u64, INDEX_KEY_BYTES_MAX)?;
+        StoreError::check_limit("an index key", key.len() as u64, INDEX_KEY_BYTES_MAX)?;
         if let Change::Put { value, .. } = change {
             let bytes = value.len() as u64;
-            StoreError::check_bound("an index value", bytes, INDEX_VALUE_BYTES_MAX)?;
+            StoreError::check_limit("an index value", bytes, INDEX_VALUE_BYTES_MAX)?;
         }
     }
     Ok(())
 }
 
 fn check_limit(limit: u64) -> Result<usize, IndexError> {
-    StoreError::check_bound("the number of pairs in one read", limit, INDEX_RANGE_MAX)?;
+    StoreError::check_limit("the number of pairs in one read", limit, INDEX_RANGE_MAX)?;
     Ok(usize::try_from(limit).expect("bounded by INDEX_RANGE_MAX"))
 }
 

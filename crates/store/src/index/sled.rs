@@ -20,24 +20,24 @@ pub struct SledIndex {
     database: sled::Db,
     path: PathBuf,
     /// Serialises batches, so that the mark is checked and updated atomically.
-    applying: Mutex<()>,
+    write_lock: Mutex<()>,
 }
 
 impl SledIndex {
-    /// Opens the index in the directory `path`, or creates it at revision 0. `agrees` must return
+    /// Opens the index in the directory `path`, or creates it at revision 0. `matches_journal` must return
     /// whether the mark matches the journal's head at that revision.
     ///
     /// # Errors
     /// [`IndexError::Unusable`] if the caller must call [`SledIndex::reset`] and rebuild the index.
-    pub fn open(path: &Path, agrees: &dyn Fn(&Mark) -> bool) -> Result<Self, IndexError> {
-        remove_if_there(&beside(path, "new"))?;
-        remove_if_there(&beside(path, "old"))?;
+    pub fn open(path: &Path, matches_journal: &dyn Fn(&Mark) -> bool) -> Result<Self, IndexError> {
+        remove_if_exists(&with_suffix(path, "new"))?;
+        remove_if_exists(&with_suffix(path, "old"))?;
         if !path.exists() {
             create(path)?;
         }
         let index = open_database(path)?;
         let mark = index.mark()?;
-        if !agrees(&mark) {
+        if !matches_journal(&mark) {
             let reason = format!("its mark at revision {} is not the journal's", mark.revision);
             return Err(IndexError::Unusable { reason });
         }
@@ -46,11 +46,11 @@ impl SledIndex {
 
     /// Renames and deletes the directory `path`, then creates an empty index in its place.
     pub fn reset(path: &Path) -> Result<Self, IndexError> {
-        let aside = beside(path, "old");
-        remove_if_there(&aside)?;
+        let old_path = with_suffix(path, "old");
+        remove_if_exists(&old_path)?;
         if path.exists() {
-            fs::rename(path, &aside).map_err(|error| failed(path, "rename", error))?;
-            remove_if_there(&aside)?;
+            fs::rename(path, &old_path).map_err(|error| io_error(path, "rename", error))?;
+            remove_if_exists(&old_path)?;
         }
         Self::open(path, &|mark| *mark == Mark::GENESIS)
     }
@@ -58,7 +58,7 @@ impl SledIndex {
 
 impl Index for SledIndex {
     fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
-        let _applying = self.applying.lock().unwrap_or_else(PoisonError::into_inner);
+        let _guard = self.write_lock.lock().unwrap_or_else(PoisonError::into_inner);
         check_batch(self.mark()?, changes, mark)?;
         let mut batch = sled::Batch::default();
         for change in changes {
@@ -71,9 +71,9 @@ impl Index for SledIndex {
         self.database.apply_batch(batch).map_err(unusable)
     }
 
-    fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
-        let found = self.database.get(stored_key(key)).map_err(unusable)?;
-        Ok(found.map(|value| value.to_vec()))
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
+        let entry = self.database.get(stored_key(key)).map_err(unusable)?;
+        Ok(entry.map(|value| value.to_vec()))
     }
 
     fn range(
@@ -89,8 +89,8 @@ impl Index for SledIndex {
             _ => Bound::Included(prefix_stored.clone()),
         };
         let mut pairs = Vec::new();
-        for found in self.database.range((start, Bound::Unbounded)).take(limit) {
-            let (key, value) = found.map_err(unusable)?;
+        for entry in self.database.range((start, Bound::Unbounded)).take(limit) {
+            let (key, value) = entry.map_err(unusable)?;
             if !key.starts_with(&prefix_stored) {
                 break;
             }
@@ -100,13 +100,13 @@ impl Index for SledIndex {
     }
 
     fn mark(&self) -> Result<Mark, IndexError> {
-        let found = self.database.get(MARK_KEY).map_err(unusable)?;
+        let entry = self.database.get(MARK_KEY).map_err(unusable)?;
         // The mark is written when the index is created, so an index without one has lost its data.
-        let bytes = found.ok_or_else(|| IndexError::Unusable {
+        let bytes = entry.ok_or_else(|| IndexError::Unusable {
             reason: "it is unexpectedly empty".to_owned(),
         })?;
-        let damaged = || IndexError::Unusable { reason: "its mark is corrupt".to_owned() };
-        Mark::decode(&bytes).ok_or_else(damaged)
+        let corrupt = || IndexError::Unusable { reason: "its mark is corrupt".to_owned() };
+        Mark::decode(&bytes).ok_or_else(corrupt)
     }
 
     /// Also syncs sled's file, because sled's own flush only reaches the operating system. Frequent
@@ -115,27 +115,27 @@ impl Index for SledIndex {
         self.database.flush().map_err(unusable)?;
         let file = self.path.join("db");
         let synced = File::open(&file).and_then(|file| file.sync_data());
-        Ok(synced.map_err(|error| failed(&file, "sync", error))?)
+        Ok(synced.map_err(|error| io_error(&file, "sync", error))?)
     }
 }
 
 /// Creates an index under a temporary name, and renames it once its first mark is durable.
 fn create(path: &Path) -> Result<(), IndexError> {
-    let building = beside(path, "new");
+    let building = with_suffix(path, "new");
     let index = open_database(&building)?;
     index.database.insert(MARK_KEY, Mark::GENESIS.encode().as_slice()).map_err(unusable)?;
     index.flush()?;
     drop(index);
-    fs::rename(&building, path).map_err(|error| failed(path, "rename", error))?;
+    fs::rename(&building, path).map_err(|error| io_error(path, "rename", error))?;
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty());
     let parent = parent.unwrap_or(Path::new("."));
     let synced = File::open(parent).and_then(|directory| directory.sync_all());
-    Ok(synced.map_err(|error| failed(parent, "sync", error))?)
+    Ok(synced.map_err(|error| io_error(parent, "sync", error))?)
 }
 
 /// How long to wait for the lock of a database that this process has just closed.
-const LOCK_LINGERS: Duration = Duration::from_secs(2);
-const LOCK_PAUSE: Duration = Duration::from_millis(10);
+const LOCK_TIMEOUT: Duration = Duration::from_secs(2);
+const LOCK_RETRY_DELAY: Duration = Duration::from_millis(10);
 
 /// Opens sled, turning any panic on a corrupt file into an error.
 ///
@@ -150,15 +150,15 @@ fn open_database(path: &Path) -> Result<SledIndex, IndexError> {
     let mut waited = Duration::ZERO;
     let database = loop {
         match catch_unwind(AssertUnwindSafe(|| config.open())).map_err(panicked)? {
-            Err(error) if is_locked(&error) && waited < LOCK_LINGERS => {
-                std::thread::sleep(LOCK_PAUSE);
-                waited += LOCK_PAUSE;
+            Err(error) if is_locked(&error) && waited < LOCK_TIMEOUT => {
+                std::thread::sleep(LOCK_RETRY_DELAY);
+                waited += LOCK_RETRY_DELAY;
             }
             opened => break opened.map_err(unusable)?,
         }
     };
     check_no_spilled_values(path)?;
-    Ok(SledIndex { database, path: path.to_owned(), applying: Mutex::new(()) })
+    Ok(SledIndex { database, path: path.to_owned(), write_lock: Mutex::new(()) })
 }
 
 /// Detects a lock error by its message, because sled reports it with the error kind `Other`.
@@ -172,7 +172,7 @@ fn check_no_spilled_values(path: &Path) -> Result<(), IndexError> {
     let mut entries = match fs::read_dir(&blobs) {
         Ok(entries) => entries,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
-        Err(error) => return Err(failed(&blobs, "list", error).into()),
+        Err(error) => return Err(io_error(&blobs, "list", error).into()),
     };
     match entries.next() {
         None => Ok(()),
@@ -191,23 +191,23 @@ fn stored_key(key: &[u8]) -> Vec<u8> {
 }
 
 /// Returns `path` with an extension appended.
-fn beside(path: &Path, ending: &str) -> PathBuf {
+fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".");
-    name.push(ending);
+    name.push(suffix);
     PathBuf::from(name)
 }
 
-fn remove_if_there(path: &Path) -> Result<(), StoreError> {
+fn remove_if_exists(path: &Path) -> Result<(), StoreError> {
     match fs::remove_dir_all(path) {
         Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
-            Err(failed(path, "remove", error))
+            Err(io_error(path, "remove", error))
         }
         _ => Ok(()),
     }
 }
 
-fn failed(path: &Path, operation: &'static str, error: std::io::Error) -> StoreError {
+fn io_error(path: &Path, operation: &'static str, error: std::io::Error) -> StoreError {
     StoreError::from_io(&path.display().to_string(), operation, error)
 }
 

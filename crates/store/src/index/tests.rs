@@ -14,16 +14,17 @@ fn mark(revision: u64) -> Mark {
     Mark { revision, head: [revision as u8; 32] }
 }
 
-fn always(_: &Mark) -> bool {
+fn accept_any_mark(_: &Mark) -> bool {
     true
 }
 
 /// Runs `check` against both implementations.
-fn both(check: impl Fn(&dyn Index)) {
+fn for_each_index(check: impl Fn(&dyn Index)) {
     check(&MemoryIndex::new());
     let directory = tempfile::tempdir().expect("a temporary directory");
     check(
-        &SledIndex::open(&directory.path().join("index"), &always).expect("the index is created"),
+        &SledIndex::open(&directory.path().join("index"), &accept_any_mark)
+            .expect("the index is created"),
     );
 }
 
@@ -34,7 +35,7 @@ fn keys(index: &dyn Index, prefix: &[u8], after: Option<&[u8]>, limit: u64) -> V
 
 #[test]
 fn ranges_are_ordered_prefixed_and_resumable() {
-    both(|index| {
+    for_each_index(|index| {
         let written = [&b"a"[..], b"b", b"b/1", b"b/2", b"b/2/x", b"b/3", b"c", b"", &[255, 255]];
         let changes: Vec<Change> = written.iter().map(|key| put(key, key)).collect();
         index.apply_batch(&changes, mark(1)).expect("the batch is in order");
@@ -51,14 +52,14 @@ fn ranges_are_ordered_prefixed_and_resumable() {
         for (prefix, after, limit, expected) in rows {
             assert_eq!(keys(index, prefix, after, limit), expected, "{prefix:?} {after:?}");
         }
-        assert_eq!(index.value(b"b/2").expect("usable").as_deref(), Some(&b"b/2"[..]));
-        assert_eq!(index.value(b"nothing").expect("usable"), None);
+        assert_eq!(index.get(b"b/2").expect("usable").as_deref(), Some(&b"b/2"[..]));
+        assert_eq!(index.get(b"nothing").expect("usable"), None);
     });
 }
 
 #[test]
 fn rejected_batch_changes_nothing() {
-    both(|index| {
+    for_each_index(|index| {
         index.apply_batch(&[put(b"a", b"1")], mark(5)).expect("the batch is in order");
         let rows = [
             (vec![put(b"a", b"2")], Mark { head: [9; 32], ..mark(5) }, "comes too late"),
@@ -66,29 +67,29 @@ fn rejected_batch_changes_nothing() {
             (vec![put(b"a", b"2"), put(&[7; 1025], b"")], mark(6), "an index key"),
             (vec![put(b"a", b"2"), put(b"b", &[7; 65_537])], mark(6), "an index value"),
         ];
-        for (changes, mark_given, expected) in rows {
-            let refused = index.apply_batch(&changes, mark_given);
-            let text = refused.err().map(|error| error.to_string()).unwrap_or_default();
+        for (changes, batch_mark, expected) in rows {
+            let result = index.apply_batch(&changes, batch_mark);
+            let text = result.err().map(|error| error.to_string()).unwrap_or_default();
             assert!(text.contains(expected), "{text}");
             assert_eq!(index.mark().expect("usable"), mark(5));
-            assert_eq!(index.value(b"a").expect("usable").as_deref(), Some(&b"1"[..]));
+            assert_eq!(index.get(b"a").expect("usable").as_deref(), Some(&b"1"[..]));
         }
         // Pruning leaves the mark unchanged.
         index
             .apply_batch(&[Change::Remove { key: b"a".to_vec() }], mark(5))
             .expect("an unchanged mark is allowed");
-        assert_eq!(index.value(b"a").expect("usable"), None);
+        assert_eq!(index.get(b"a").expect("usable"), None);
         let wide = index.range(b"", None, 10_001);
         assert!(matches!(wide, Err(IndexError::Store(StoreError::TooLarge { .. }))));
     });
 }
 
-fn reason(opened: Result<SledIndex, IndexError>) -> String {
+fn error_text(opened: Result<SledIndex, IndexError>) -> String {
     opened.err().map(|error| error.to_string()).unwrap_or_default()
 }
 
-fn filled(path: &Path) {
-    let index = SledIndex::open(path, &always).expect("the index is created");
+fn create_filled(path: &Path) {
+    let index = SledIndex::open(path, &accept_any_mark).expect("the index is created");
     index.apply_batch(&[put(b"a", &[9; 60_000])], mark(3)).expect("the batch is in order");
     index.flush().expect("the flush succeeds");
 }
@@ -97,12 +98,12 @@ fn filled(path: &Path) {
 fn index_reopens_only_if_its_mark_matches_the_journal() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
-    filled(&path);
-    let index = SledIndex::open(&path, &|found| *found == mark(3)).expect("the mark matches");
-    assert_eq!(index.value(b"a").expect("usable"), Some(vec![9; 60_000]));
+    create_filled(&path);
+    let index = SledIndex::open(&path, &|stored| *stored == mark(3)).expect("the mark matches");
+    assert_eq!(index.get(b"a").expect("usable"), Some(vec![9; 60_000]));
     drop(index);
-    let other = SledIndex::open(&path, &|found| *found == mark(2));
-    assert!(reason(other).contains("not the journal's"));
+    let other = SledIndex::open(&path, &|stored| *stored == mark(2));
+    assert!(error_text(other).contains("not the journal's"));
     let fresh = SledIndex::reset(&path).expect("the index is created");
     assert_eq!(fresh.mark().expect("usable"), Mark::GENESIS);
     assert!(keys(&fresh, b"", None, 10).is_empty());
@@ -113,20 +114,20 @@ fn index_reopens_only_if_its_mark_matches_the_journal() {
 fn open_waits_for_a_closing_database() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let path = directory.path().join("index");
-    filled(&path);
-    let closing = SledIndex::open(&path, &always).expect("the path exists");
+    create_filled(&path);
+    let closing = SledIndex::open(&path, &accept_any_mark).expect("the path exists");
     let closer = std::thread::spawn(move || {
         std::thread::sleep(std::time::Duration::from_millis(200));
         drop(closing);
     });
-    SledIndex::open(&path, &always).expect("the lock is released in time");
+    SledIndex::open(&path, &accept_any_mark).expect("the lock is released in time");
     closer.join().expect("the thread does not panic");
 }
 
 #[test]
 fn corrupt_index_is_unusable_and_can_be_reset() {
-    type Damage = fn(&Path);
-    let rows: [(&str, Damage); 4] = [
+    type Corruption = fn(&Path);
+    let rows: [(&str, Corruption); 4] = [
         ("emptied", |path| {
             for name in ["db", "conf"] {
                 fs::remove_file(path.join(name)).expect("the path exists");
@@ -152,13 +153,17 @@ fn corrupt_index_is_unusable_and_can_be_reset() {
             fs::write(path, b"a file").expect("the disk has free space");
         }),
     ];
-    for (name, damage) in rows {
+    for (name, corrupt) in rows {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let path = directory.path().join("index");
-        filled(&path);
-        damage(&path);
-        let opened = SledIndex::open(&path, &always);
-        assert!(matches!(opened, Err(IndexError::Unusable { .. })), "{name}: {}", reason(opened));
+        create_filled(&path);
+        corrupt(&path);
+        let opened = SledIndex::open(&path, &accept_any_mark);
+        assert!(
+            matches!(opened, Err(IndexError::Unusable { .. })),
+            "{name}: {}",
+            error_text(opened)
+        );
         if name != "no directory" {
             let fresh = SledIndex::reset(&path).expect("the index is created");
             fresh.apply_batch(&[put(b"a", b"1")], mark(1)).expect("the batch is in order");
@@ -182,7 +187,7 @@ proptest! {
         prefix in prop::collection::vec(0_u8..3, 0..3),
     ) {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let sled = SledIndex::open(&directory.path().join("index"), &always).expect("created");
+        let sled = SledIndex::open(&directory.path().join("index"), &accept_any_mark).expect("created");
         let memory = MemoryIndex::new();
         for (revision, batch) in (1..).zip(&batches) {
             let changes: Vec<Change> = batch

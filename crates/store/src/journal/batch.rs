@@ -1,7 +1,7 @@
 //! Journal batches and their hash chain.
 
 use crate::log::Payload;
-use crate::segments::array;
+use crate::segments::array_at;
 use sha2::{Digest, Sha256};
 
 /// The head of a hash chain: a SHA-256 hash.
@@ -76,12 +76,12 @@ pub(super) fn decode_batch(kind: u8, payload: &[u8]) -> Result<RawBatch<'_>, &'s
     if payload.len() < PREFIX_BYTES {
         return Err("a batch is too short for its prefix");
     }
-    let first = u64::from_le_bytes(array(payload, 0));
-    let last = u64::from_le_bytes(array(payload, 8));
+    let first = u64::from_le_bytes(array_at(payload, 0));
+    let last = u64::from_le_bytes(array_at(payload, 8));
     if first == 0 || last < first || last == u64::MAX {
         return Err("a batch with impossible revisions");
     }
-    let head = array(payload, 16);
+    let head = array_at(payload, 16);
     Ok(RawBatch { first, last, head, payload: &payload[PREFIX_BYTES..] })
 }
 
@@ -92,8 +92,8 @@ mod tests {
     #[test]
     fn chain_hash_matches_golden_and_covers_all_inputs() {
         let golden = chain(&GENESIS, 1, 2, b"payload");
-        let shown: String = golden.iter().map(|byte| format!("{byte:02x}")).collect();
-        assert_eq!(shown, "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5");
+        let hex: String = golden.iter().map(|byte| format!("{byte:02x}")).collect();
+        assert_eq!(hex, "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5");
         let others = [
             chain(&[1; 32], 1, 2, b"payload"),
             chain(&GENESIS, 2, 2, b"payload"),
@@ -114,9 +114,9 @@ mod tests {
             (BATCH, encode_prefix(3, u64::MAX, &GENESIS).to_vec(), Some("impossible revisions")),
         ];
         for (kind, bytes, expected) in rows {
-            let found = decode_batch(kind, &bytes).err();
-            assert_eq!(found.is_some(), expected.is_some());
-            assert!(found.unwrap_or_default().contains(expected.unwrap_or_default()));
+            let error = decode_batch(kind, &bytes).err();
+            assert_eq!(error.is_some(), expected.is_some());
+            assert!(error.unwrap_or_default().contains(expected.unwrap_or_default()));
         }
     }
 }

@@ -9,7 +9,7 @@ use super::{Journal, JournalEnd};
 use crate::disk::{Disk, join};
 use crate::error::StoreError;
 use crate::limits::NOTE_BYTES_MAX;
-use crate::segments::{Header, Segments, Stream, array, remove_segments_below};
+use crate::segments::{Header, Segments, Stream, array_at, remove_segments_below};
 use std::sync::Arc;
 
 /// The file's name in the journal's directory.
@@ -20,27 +20,27 @@ const FIXED_BYTES: usize = 8 + 8 + 8 + 32 + 32 + 4;
 
 /// The start of a journal.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Beginning {
+pub struct JournalStart {
     /// The number of the first segment, counting from 1.
     pub segment: u64,
     /// The revision and chain head before the first batch.
     pub base: JournalEnd,
     /// SHA-256 of the segment before the first one; zeros at genesis.
-    pub former_digest: [u8; 32],
+    pub previous_digest: [u8; 32],
     /// The caller's opaque summary of the pruned batches. Empty at genesis.
     pub note: Vec<u8>,
 }
 
-impl Beginning {
+impl JournalStart {
     /// Returns the start of a journal that has never been pruned.
     #[must_use]
     pub const fn genesis() -> Self {
         let base = JournalEnd { revision: 0, head: GENESIS };
-        Self { segment: 1, base, former_digest: [0; 32], note: Vec::new() }
+        Self { segment: 1, base, previous_digest: [0; 32], note: Vec::new() }
     }
 
     pub(super) fn header(&self) -> Header {
-        let tag = super::tag_of(&self.base.head, &self.former_digest);
+        let tag = super::tag_of(&self.base.head, &self.previous_digest);
         Header { number: self.segment, base: self.base.revision, tag }
     }
 
@@ -49,7 +49,7 @@ impl Beginning {
         bytes.extend(self.segment.to_le_bytes());
         bytes.extend(self.base.revision.to_le_bytes());
         bytes.extend(self.base.head);
-        bytes.extend(self.former_digest);
+        bytes.extend(self.previous_digest);
         let length = u32::try_from(self.note.len()).expect("the note's length was checked");
         bytes.extend(length.to_le_bytes());
         bytes.extend(&self.note);
@@ -60,13 +60,14 @@ impl Beginning {
     fn decode(bytes: &[u8]) -> Option<Self> {
         let (content, crc) = bytes.split_last_chunk::<4>()?;
         let (fixed, note) = content.split_first_chunk::<FIXED_BYTES>()?;
-        let sound = crc32fast::hash(content) == u32::from_le_bytes(*crc)
+        let valid = crc32fast::hash(content) == u32::from_le_bytes(*crc)
             && fixed[..8] == MAGIC
-            && u32::from_le_bytes(array(fixed, 88)) as usize == note.len();
-        let head: Head = array(fixed, 24);
-        let base = JournalEnd { revision: u64::from_le_bytes(array(fixed, 16)), head };
-        let (segment, former_digest) = (u64::from_le_bytes(array(fixed, 8)), array(fixed, 56));
-        (sound && segment > 0).then(|| Self { segment, base, former_digest, note: note.to_vec() })
+            && u32::from_le_bytes(array_at(fixed, 88)) as usize == note.len();
+        let head: Head = array_at(fixed, 24);
+        let base = JournalEnd { revision: u64::from_le_bytes(array_at(fixed, 16)), head };
+        let (segment, previous_digest) =
+            (u64::from_le_bytes(array_at(fixed, 8)), array_at(fixed, 56));
+        (valid && segment > 0).then(|| Self { segment, base, previous_digest, note: note.to_vec() })
     }
 
     /// Reads the start from the journal's directory. Returns genesis if the file does not exist.
@@ -76,12 +77,12 @@ impl Beginning {
             Err(StoreError::Missing { .. }) => return Ok(Self::genesis()),
             size => size?,
         };
-        let bound = (FIXED_BYTES + NOTE_BYTES_MAX + 4) as u64;
-        let mut bytes = vec![0; usize::try_from(size.min(bound)).unwrap_or_default()];
+        let max_bytes = (FIXED_BYTES + NOTE_BYTES_MAX + 4) as u64;
+        let mut bytes = vec![0; usize::try_from(size.min(max_bytes)).unwrap_or_default()];
         let count = disk.read_at(&file, 0, &mut bytes)?;
         let beginning = Self::decode(&bytes[..count]);
         let reason = "the record of the journal's start is invalid";
-        beginning.ok_or_else(|| StoreError::damaged(&file, 0, reason))
+        beginning.ok_or_else(|| StoreError::corrupt(&file, 0, reason))
     }
 
     /// Writes this start atomically and durably.
@@ -96,14 +97,18 @@ impl Beginning {
     }
 
     /// Deletes the segments before the start that an interrupted pruning left behind.
-    pub(super) fn finish(&self, disk: &dyn Disk, stream: &Stream) -> Result<(), StoreError> {
+    pub(super) fn finish_pruning(
+        &self,
+        disk: &dyn Disk,
+        stream: &Stream,
+    ) -> Result<(), StoreError> {
         remove_segments_below(disk, stream, self.segment)
     }
 }
 
 impl Journal {
     /// Returns the start of this journal.
-    pub fn beginning(&self) -> &Beginning {
+    pub fn beginning(&self) -> &JournalStart {
         &self.beginning
     }
 
@@ -116,7 +121,7 @@ impl Journal {
     /// if the note exceeds its limit.
     pub fn remove_through(&mut self, revision: u64, note: Vec<u8>) -> Result<(), StoreError> {
         self.segments.check_usable()?;
-        StoreError::check_bound("a journal's note", note.len() as u64, NOTE_BYTES_MAX as u64)?;
+        StoreError::check_limit("a journal's note", note.len() as u64, NOTE_BYTES_MAX as u64)?;
         let later = self.segments.sealed().skip(1);
         let mut later = later.chain(std::iter::once(self.segments.active()));
         let first = later.find(|header| header.base == revision).cloned();
@@ -127,18 +132,18 @@ impl Journal {
             let expected = self.segments.sealed().nth(1).unwrap_or(self.segments.active()).base;
             return Err(StoreError::OutOfOrder { what, expected, given: revision });
         };
-        let beginning = Beginning {
+        let beginning = JournalStart {
             segment: first.number,
             base: super::base_of(&first),
-            former_digest: super::former_digest_of(&first),
+            previous_digest: super::previous_digest_of(&first),
             note,
         };
         self.segments.sync()?;
-        self.noting(|journal| beginning.write(&*journal.disk, &journal.stream))?;
+        self.recording_failure(|journal| beginning.write(&*journal.disk, &journal.stream))?;
         self.beginning = Arc::new(beginning);
         // Hide the segments from readers before deleting them.
-        self.publish_places();
-        self.remove_before_beginning()
+        self.publish_segments();
+        self.remove_before_start()
     }
 
     /// Durably discards the whole journal and restarts it at `beginning`. A node does this when its
@@ -148,40 +153,45 @@ impl Journal {
     /// # Errors
     /// After most errors the journal is unusable. When reopened, it is in either the old or the new
     /// state.
-    pub fn begin_anew(&mut self, beginning: Beginning) -> Result<(), StoreError> {
+    pub fn reset_to(&mut self, beginning: JournalStart) -> Result<(), StoreError> {
         self.segments.check_usable()?;
         let length = beginning.note.len() as u64;
-        StoreError::check_bound("a journal's note", length, NOTE_BYTES_MAX as u64)?;
+        StoreError::check_limit("a journal's note", length, NOTE_BYTES_MAX as u64)?;
         let segment = beginning.segment.max(self.segments.active().number + 1);
-        let beginning = Beginning { segment, ..beginning };
-        self.noting(|journal| beginning.write(&*journal.disk, &journal.stream))?;
-        self.shared.forget_marks();
-        self.segments.begin_anew(beginning.header())?;
+        let beginning = JournalStart { segment, ..beginning };
+        self.recording_failure(|journal| beginning.write(&*journal.disk, &journal.stream))?;
+        self.shared.clear_read_positions();
+        self.segments.reset_to(beginning.header())?;
         self.end = beginning.base;
         self.beginning = Arc::new(beginning);
-        self.publish_places();
-        self.remove_before_beginning()
+        self.publish_segments();
+        self.remove_before_start()
     }
 
-    fn remove_before_beginning(&mut self) -> Result<(), StoreError> {
-        while self.segments.sealed().next().is_some_and(|one| one.number < self.beginning.segment) {
+    fn remove_before_start(&mut self) -> Result<(), StoreError> {
+        while self
+            .segments
+            .sealed()
+            .next()
+            .is_some_and(|header| header.number < self.beginning.segment)
+        {
             self.segments.remove_oldest()?;
         }
         Ok(())
     }
 
-    fn noting<T>(
+    fn recording_failure<T>(
         &mut self,
         work: impl FnOnce(&Self) -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
         let result = work(self);
-        self.segments.noting_failure(result)
+        self.segments.record_sync_failure(result)
     }
 }
 
 /// Checks that the first segment matches the recorded start.
 pub(super) fn check(
-    beginning: &Beginning,
+    beginning: &JournalStart,
     segments: &Segments,
     stream: &Stream,
 ) -> Result<(), StoreError> {
@@ -189,7 +199,7 @@ pub(super) fn check(
     if *first == beginning.header() {
         return Ok(());
     }
-    Err(StoreError::damaged(
+    Err(StoreError::corrupt(
         &stream.file(first.number),
         0,
         "the journal's first segment is missing",

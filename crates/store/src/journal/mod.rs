@@ -4,7 +4,7 @@
 //! holds the chain head before its first batch and the SHA-256 of the whole previous segment, so
 //! sealed segments are self-verifying. Nodes that append the same batches with the same segment
 //! size roll segments at the same revisions. The oldest sealed segments may be pruned. The journal
-//! then starts at its [`Beginning`] and is verified from there.
+//! then starts at its [`JournalStart`] and is verified from there.
 
 mod batch;
 mod beginning;
@@ -13,7 +13,7 @@ mod remains;
 mod verify;
 
 pub use batch::{Batch, GENESIS, Head, chain};
-pub use beginning::Beginning;
+pub use beginning::JournalStart;
 pub use reader::{Batches, JournalReader, SealedSegment};
 
 use crate::disk::Disk;
@@ -21,7 +21,7 @@ use crate::error::StoreError;
 use crate::limits::{RECORD_BYTES_MAX, SEGMENT_BYTES};
 use crate::segments::{HEADER_BYTES, Header, Replay, Scanned, Scanner, Segments, Stream, Tag};
 use batch::{BATCH, PREFIX_BYTES, decode_batch, encode_prefix};
-use reader::{Place, Shared, View};
+use reader::{SegmentInfo, Shared, View};
 use std::sync::Arc;
 
 /// The stream name stored in each segment.
@@ -55,9 +55,9 @@ pub struct Journal {
     disk: Arc<dyn Disk>,
     stream: Stream,
     segments: Segments,
-    beginning: Arc<Beginning>,
+    beginning: Arc<JournalStart>,
     end: JournalEnd,
-    places: Arc<[Place]>,
+    segment_infos: Arc<[SegmentInfo]>,
     shared: Arc<Shared>,
 }
 
@@ -72,10 +72,10 @@ impl Journal {
         let stream = Stream {
             name: STREAM,
             directory: directory.to_owned(),
-            beside: beginning::FILE,
+            extra_file: beginning::FILE,
             segment_bytes: options.segment_bytes,
             hashed: true,
-            zeros_bytes: 0,
+            preallocate_bytes: 0,
         };
         let mut before = None;
         let mut end: Option<JournalEnd> = None;
@@ -89,23 +89,23 @@ impl Journal {
             Ok(())
         };
         disk.create_directory(&stream.directory)?;
-        let beginning = Arc::new(Beginning::read(&*disk, &stream)?);
-        beginning.finish(&*disk, &stream)?;
+        let beginning = Arc::new(JournalStart::read(&*disk, &stream)?);
+        beginning.finish_pruning(&*disk, &stream)?;
         let (first, replay) = (beginning.header(), Replay::LastSegment);
         let segments = Segments::open(disk.clone(), stream.clone(), first, replay, &mut visit)?;
         let active = segments.active();
         if before.is_some_and(|before| before != active.base) {
             let file = stream.file(active.number);
             let reason = "the first batch does not continue the segment's base";
-            return Err(StoreError::damaged(&file, HEADER_BYTES as u64, reason));
+            return Err(StoreError::corrupt(&file, HEADER_BYTES as u64, reason));
         }
         beginning::check(&beginning, &segments, &stream)?;
         check_order(&segments, &stream)?;
         let end = end.unwrap_or(base_of(active));
         let shared = Arc::new(Shared::new(disk.clone(), stream.clone()));
-        let places = Arc::from([]);
-        let mut journal = Self { disk, stream, segments, beginning, end, places, shared };
-        journal.publish_places();
+        let segment_infos = Arc::from([]);
+        let mut journal = Self { disk, stream, segments, beginning, end, segment_infos, shared };
+        journal.publish_segments();
         Ok(journal)
     }
 
@@ -136,7 +136,7 @@ impl Journal {
             return Err(StoreError::OutOfOrder { what, expected: first, given: last });
         }
         let bytes = (payload.len() + PREFIX_BYTES) as u64;
-        StoreError::check_bound("a journal batch", bytes, RECORD_BYTES_MAX)?;
+        StoreError::check_limit("a journal batch", bytes, RECORD_BYTES_MAX)?;
         self.roll_if_due()?;
         self.segments.prepare(bytes)?;
         let head = chain(&self.end.head, first, last, payload);
@@ -165,20 +165,20 @@ impl Journal {
             return Ok(self.end);
         }
         self.segments.write()?;
-        let kept = |header: &&Header| header.number >= self.beginning.segment;
-        let all = self.segments.sealed().rev().filter(kept);
+        let is_retained = |header: &&Header| header.number >= self.beginning.segment;
+        let all = self.segments.sealed().rev().filter(is_retained);
         let mut headers = std::iter::once(self.segments.active()).chain(all);
-        let holding = headers.find(|header| header.base <= revision).cloned();
+        let containing = headers.find(|header| header.base <= revision).cloned();
         drop(headers);
-        let header = holding.ok_or_else(|| {
+        let header = containing.ok_or_else(|| {
             let expected = self.beginning.base.revision;
             StoreError::OutOfOrder { what: REWIND, expected, given: revision }
         })?;
         let (offset, end) = self.find_end(&header, revision)?;
-        self.shared.forget_marks();
-        self.segments.cut(header.number, offset)?;
+        self.shared.clear_read_positions();
+        self.segments.truncate(header.number, offset)?;
         self.end = end;
-        self.publish_places();
+        self.publish_segments();
         assert_eq!(self.end.revision, revision);
         Ok(self.end)
     }
@@ -195,16 +195,16 @@ impl Journal {
         while end.revision < revision {
             let record = match scanner.advance()? {
                 Scanned::Record(record) => record,
-                Scanned::Bad { offset, reason } => {
-                    return Err(StoreError::damaged(&file, offset, reason));
+                Scanned::Invalid { offset, reason } => {
+                    return Err(StoreError::corrupt(&file, offset, reason));
                 }
                 Scanned::End => {
                     let reason = "the segment ends before its successor begins";
-                    return Err(StoreError::damaged(&file, size, reason));
+                    return Err(StoreError::corrupt(&file, size, reason));
                 }
             };
             let batch = decode_batch(record.kind, record.payload)
-                .map_err(|reason| StoreError::damaged(&file, record.offset, reason))?;
+                .map_err(|reason| StoreError::corrupt(&file, record.offset, reason))?;
             if batch.last > revision {
                 let expected = end.revision;
                 return Err(StoreError::OutOfOrder { what: REWIND, expected, given: revision });
@@ -216,36 +216,37 @@ impl Journal {
     }
 
     fn roll_if_due(&mut self) -> Result<(), StoreError> {
-        if !self.segments.is_due() {
+        if !self.segments.should_roll() {
             return self.segments.check_usable();
         }
         // The digest of the sealed segment goes into the next segment's header.
         self.segments.sync()?;
         let digest = self.segments.digest().expect("the journal's stream is hashed");
         self.segments.roll(self.end.revision, tag_of(&self.end.head, &digest), &[])?;
-        self.publish_places();
+        self.publish_segments();
         Ok(())
     }
 
     /// Publishes the durable state to readers after segments were added or removed.
-    fn publish_places(&mut self) {
-        let place = |header: &Header| Place {
+    fn publish_segments(&mut self) {
+        let segment_info = |header: &Header| SegmentInfo {
             number: header.number,
             base: base_of(header),
-            former_digest: former_digest_of(header),
+            previous_digest: previous_digest_of(header),
         };
         let active = std::iter::once(self.segments.active());
-        let kept = |header: &&Header| header.number >= self.beginning.segment;
-        self.places = self.segments.sealed().chain(active).filter(kept).map(place).collect();
+        let is_retained = |header: &&Header| header.number >= self.beginning.segment;
+        self.segment_infos =
+            self.segments.sealed().chain(active).filter(is_retained).map(segment_info).collect();
         self.publish();
     }
 
     /// Publishes the durable state to readers when the list of segments is unchanged.
     fn publish(&self) {
         debug_assert!(!self.segments.is_dirty());
-        let (places, active_end) = (self.places.clone(), self.segments.written());
+        let (segments, active_end) = (self.segment_infos.clone(), self.segments.written());
         let (beginning, end) = (self.beginning.clone(), self.end);
-        self.shared.publish(View { beginning, places, active_end, end });
+        self.shared.publish(View { beginning, segments, active_end, end });
     }
 }
 
@@ -258,7 +259,7 @@ fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     for pair in headers.windows(2) {
         if pair[1].base <= pair[0].base {
             let file = stream.file(pair[1].number);
-            return Err(StoreError::damaged(
+            return Err(StoreError::corrupt(
                 &file,
                 0,
                 "a segment's base revision does not increase",
@@ -268,19 +269,19 @@ fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     Ok(())
 }
 
-fn tag_of(head: &Head, former_digest: &[u8; 32]) -> Tag {
+fn tag_of(head: &Head, previous_digest: &[u8; 32]) -> Tag {
     let mut tag = [0; 64];
     tag[..32].copy_from_slice(head);
-    tag[32..].copy_from_slice(former_digest);
+    tag[32..].copy_from_slice(previous_digest);
     tag
 }
 
 fn base_of(header: &Header) -> JournalEnd {
-    JournalEnd { revision: header.base, head: crate::segments::array(&header.tag, 0) }
+    JournalEnd { revision: header.base, head: crate::segments::array_at(&header.tag, 0) }
 }
 
-fn former_digest_of(header: &Header) -> [u8; 32] {
-    crate::segments::array(&header.tag, 32)
+fn previous_digest_of(header: &Header) -> [u8; 32] {
+    crate::segments::array_at(&header.tag, 32)
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //! node.
 
 use super::batch::{Batch, decode_batch};
-use super::{Beginning, Head, JournalEnd};
+use super::{Head, JournalEnd, JournalStart};
 use crate::disk::Disk;
 use crate::error::StoreError;
 use crate::segments::{HEADER_BYTES, Scanned, Scanner, Stream};
@@ -16,12 +16,12 @@ pub(super) struct Shared {
     view: RwLock<Arc<View>>,
     /// The positions where recent reads ended, so that a reader can continue without rescanning the
     /// segment.
-    marks: Mutex<VecDeque<ReadMark>>,
+    read_positions: Mutex<VecDeque<ReadPosition>>,
 }
 
 /// A position between two batches of a segment.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct ReadMark {
+struct ReadPosition {
     segment: u64,
     /// The last revision before this position.
     revision: u64,
@@ -29,14 +29,14 @@ struct ReadMark {
 }
 
 /// The number of cached read positions: about the number of concurrent readers.
-const MARKS_MAX: usize = 32;
+const READ_POSITIONS_MAX: usize = 32;
 
 /// A snapshot of the journal's durable state.
 pub(super) struct View {
     /// The start of the journal.
-    pub(super) beginning: Arc<Beginning>,
+    pub(super) beginning: Arc<JournalStart>,
     /// All segments, oldest first. The last is the active one.
-    pub(super) places: Arc<[Place]>,
+    pub(super) segments: Arc<[SegmentInfo]>,
     /// The durable length of the active segment, in bytes.
     pub(super) active_end: u64,
     /// The last durable batch.
@@ -44,50 +44,51 @@ pub(super) struct View {
 }
 
 /// Metadata of a journal segment.
-pub(super) struct Place {
+pub(super) struct SegmentInfo {
     pub(super) number: u64,
     /// The revision and chain head before the segment's first batch.
     pub(super) base: JournalEnd,
     /// SHA-256 of the whole preceding segment.
-    pub(super) former_digest: [u8; 32],
+    pub(super) previous_digest: [u8; 32],
 }
 
 impl Shared {
     pub(super) fn new(disk: Arc<dyn Disk>, stream: Stream) -> Self {
         let end = JournalEnd { revision: 0, head: super::GENESIS };
-        let beginning = Arc::new(Beginning::genesis());
-        let nothing = View { beginning, places: Arc::from([]), active_end: 0, end };
-        Self { disk, stream, view: RwLock::new(Arc::new(nothing)), marks: Mutex::default() }
+        let beginning = Arc::new(JournalStart::genesis());
+        let empty = View { beginning, segments: Arc::from([]), active_end: 0, end };
+        Self { disk, stream, view: RwLock::new(Arc::new(empty)), read_positions: Mutex::default() }
     }
 
     /// Clears the cached read positions, because the data they point to was discarded.
-    pub(super) fn forget_marks(&self) {
-        self.marks().clear();
+    pub(super) fn clear_read_positions(&self) {
+        self.read_positions().clear();
     }
 
-    fn remember(&self, mark: ReadMark) {
-        let mut marks = self.marks();
-        marks.retain(|known| *known != mark);
-        if marks.len() >= MARKS_MAX {
-            marks.pop_front();
+    fn cache_position(&self, position: ReadPosition) {
+        let mut read_positions = self.read_positions();
+        read_positions.retain(|cached| *cached != position);
+        if read_positions.len() >= READ_POSITIONS_MAX {
+            read_positions.pop_front();
         }
-        marks.push_back(mark);
+        read_positions.push_back(position);
     }
 
     /// Returns the offset in a segment from which to scan for the batch that contains `revision`.
-    fn begin(&self, segment: u64, revision: u64) -> u64 {
-        let marks = self.marks();
-        let before = marks.iter().filter(|m| m.segment == segment && m.revision < revision);
-        before.map(|mark| mark.offset).max().unwrap_or(HEADER_BYTES as u64)
+    fn scan_offset(&self, segment: u64, revision: u64) -> u64 {
+        let read_positions = self.read_positions();
+        let before =
+            read_positions.iter().filter(|m| m.segment == segment && m.revision < revision);
+        before.map(|position| position.offset).max().unwrap_or(HEADER_BYTES as u64)
     }
 
-    fn marks(&self) -> MutexGuard<'_, VecDeque<ReadMark>> {
-        self.marks.lock().unwrap_or_else(PoisonError::into_inner)
+    fn read_positions(&self) -> MutexGuard<'_, VecDeque<ReadPosition>> {
+        self.read_positions.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Turns a missing-file error into `Removed` if segments in `view` have since been pruned.
     /// Other errors are unchanged.
-    pub(super) fn if_removed(&self, error: StoreError, view: &View) -> StoreError {
+    pub(super) fn map_pruned(&self, error: StoreError, view: &View) -> StoreError {
         let now = self.view().beginning.clone();
         match error {
             StoreError::Missing { .. } if now.segment > view.beginning.segment => {
@@ -138,7 +139,7 @@ impl JournalReader {
     }
 
     /// Returns the start of the journal. Earlier batches have been pruned.
-    pub fn beginning(&self) -> Arc<Beginning> {
+    pub fn beginning(&self) -> Arc<JournalStart> {
         self.shared.view().beginning.clone()
     }
 
@@ -147,12 +148,12 @@ impl JournalReader {
     /// if that one was pruned. Holds one block of the file in memory at a time.
     pub fn read_from(&self, revision: u64) -> Batches {
         let view = self.shared.view();
-        let holding = view.places.partition_point(|place| place.base.revision < revision);
-        let next_place = holding.saturating_sub(1);
+        let containing = view.segments.partition_point(|segment| segment.base.revision < revision);
+        let next_segment = containing.saturating_sub(1);
         Batches {
             shared: self.shared.clone(),
             view,
-            next_place,
+            next_segment,
             scanner: None,
             from: revision,
             read_to: None,
@@ -162,13 +163,13 @@ impl JournalReader {
     /// Returns the sealed segments, oldest first.
     pub fn sealed(&self) -> Vec<SealedSegment> {
         let view = self.shared.view();
-        let pairs = view.places.windows(2);
-        let describe = |pair: &[Place]| SealedSegment {
+        let pairs = view.segments.windows(2);
+        let describe = |pair: &[SegmentInfo]| SealedSegment {
             number: pair[0].number,
             first: pair[0].base.revision + 1,
             last: pair[1].base.revision,
             head: pair[1].base.head,
-            sha256: pair[1].former_digest,
+            sha256: pair[1].previous_digest,
         };
         pairs.map(describe).collect()
     }
@@ -178,17 +179,17 @@ impl JournalReader {
 pub struct Batches {
     shared: Arc<Shared>,
     view: Arc<View>,
-    next_place: usize,
+    next_segment: usize,
     scanner: Option<(Scanner, String)>,
     from: u64,
     /// The position after the last batch returned.
-    read_to: Option<ReadMark>,
+    read_to: Option<ReadPosition>,
 }
 
 impl Drop for Batches {
     fn drop(&mut self) {
-        if let Some(mark) = self.read_to {
-            self.shared.remember(mark);
+        if let Some(position) = self.read_to {
+            self.shared.cache_position(position);
         }
     }
 }
@@ -198,32 +199,32 @@ impl Batches {
     fn advance(&mut self) -> Result<Option<Batch>, StoreError> {
         loop {
             let Some((scanner, file)) = &mut self.scanner else {
-                let Some(place) = self.view.places.get(self.next_place) else {
+                let Some(segment) = self.view.segments.get(self.next_segment) else {
                     return Ok(None);
                 };
-                self.next_place += 1;
-                let file = self.shared.stream.file(place.number);
-                let is_active = self.next_place == self.view.places.len();
+                self.next_segment += 1;
+                let file = self.shared.stream.file(segment.number);
+                let is_active = self.next_segment == self.view.segments.len();
                 let end =
                     if is_active { self.view.active_end } else { self.shared.disk.size(&file)? };
                 let disk = self.shared.disk.clone();
-                let start = self.shared.begin(place.number, self.from).min(end);
-                let scanner = Scanner::new(disk, file.clone(), place.number, start, end);
+                let start = self.shared.scan_offset(segment.number, self.from).min(end);
+                let scanner = Scanner::new(disk, file.clone(), segment.number, start, end);
                 self.scanner = Some((scanner, file));
                 continue;
             };
             match scanner.advance()? {
                 Scanned::End => self.scanner = None,
-                Scanned::Bad { offset, reason } => {
-                    return Err(StoreError::damaged(file, offset, reason));
+                Scanned::Invalid { offset, reason } => {
+                    return Err(StoreError::corrupt(file, offset, reason));
                 }
                 Scanned::Record(record) => {
                     let batch = decode_batch(record.kind, record.payload)
-                        .map_err(|reason| StoreError::damaged(file, record.offset, reason))?;
+                        .map_err(|reason| StoreError::corrupt(file, record.offset, reason))?;
                     if batch.last >= self.from {
                         let batch = batch.to_batch();
-                        self.read_to = Some(ReadMark {
-                            segment: self.view.places[self.next_place - 1].number,
+                        self.read_to = Some(ReadPosition {
+                            segment: self.view.segments[self.next_segment - 1].number,
                             revision: batch.last,
                             offset: scanner.offset(),
                         });
@@ -239,11 +240,11 @@ impl Iterator for Batches {
     type Item = Result<Batch, StoreError>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        let next = self.advance().map_err(|error| self.shared.if_removed(error, &self.view));
+        let next = self.advance().map_err(|error| self.shared.map_pruned(error, &self.view));
         if next.is_err() {
             // Data after an error is not trusted, so the iteration ends here.
             self.scanner = None;
-            self.next_place = self.view.places.len();
+            self.next_segment = self.view.segments.len();
         }
         next.transpose()
     }

@@ -1,9 +1,11 @@
 //! Salvages a journal that has missing or corrupt segments.
 
-use super::{Beginning, Journal, JournalOptions, STREAM, base_of, beginning, former_digest_of};
+use super::{
+    Journal, JournalOptions, JournalStart, STREAM, base_of, beginning, previous_digest_of,
+};
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::segments::{Stream, numbers_of, read_header, remove_segments_below};
+use crate::segments::{Stream, list_segments, read_header, remove_segments_below};
 use std::sync::Arc;
 
 impl Journal {
@@ -13,7 +15,7 @@ impl Journal {
     ///
     /// # Errors
     /// Fails on a disk error.
-    pub fn open_remains(
+    pub fn open_salvaged(
         disk: &Arc<dyn Disk>,
         directory: &str,
         options: &JournalOptions,
@@ -21,19 +23,19 @@ impl Journal {
         let stream = Stream {
             name: STREAM,
             directory: directory.to_owned(),
-            beside: beginning::FILE,
+            extra_file: beginning::FILE,
             segment_bytes: options.segment_bytes,
             hashed: true,
-            zeros_bytes: 0,
+            preallocate_bytes: 0,
         };
         loop {
-            let numbers = match numbers_of(&**disk, &stream) {
+            let numbers = match list_segments(&**disk, &stream) {
                 Err(StoreError::Missing { .. }) => return Ok(None),
                 numbers => numbers?,
             };
             let Some(last) = numbers.last() else { return Ok(None) };
             match Self::open(disk.clone(), directory, options) {
-                Err(StoreError::Damaged { .. }) => {}
+                Err(StoreError::Corrupt { .. }) => {}
                 opened => return opened.map(Some),
             }
             let gap = numbers.windows(2).rposition(|pair| pair[1] != pair[0] + 1);
@@ -49,20 +51,20 @@ impl Journal {
 /// Makes the journal start at segment `first`. Returns whether anything changed.
 fn begin_at(disk: &dyn Disk, stream: &Stream, first: u64) -> Result<bool, StoreError> {
     let header = match read_header(disk, stream, first) {
-        Err(StoreError::Damaged { .. }) => {
+        Err(StoreError::Corrupt { .. }) => {
             disk.remove(&stream.file(first))?;
             return Ok(true);
         }
         header => header?,
     };
-    let known = Beginning::read(disk, stream);
-    if known.as_ref().is_ok_and(|known| known.header() == header) {
+    let recorded = JournalStart::read(disk, stream);
+    if recorded.as_ref().is_ok_and(|recorded| recorded.header() == header) {
         return Ok(false);
     }
-    let beginning = Beginning {
+    let beginning = JournalStart {
         segment: first,
         base: base_of(&header),
-        former_digest: former_digest_of(&header),
+        previous_digest: previous_digest_of(&header),
         note: Vec::new(),
     };
     beginning.write(disk, stream)?;
@@ -104,16 +106,16 @@ mod tests {
             gone.iter().for_each(|number| disk.remove(&segment(*number)).unwrap());
             damaged.iter().for_each(|number| disk.corrupt(&segment(*number), 200, 4).unwrap());
             let shared: Arc<dyn Disk> = Arc::new(disk.clone());
-            let opened = Journal::open_remains(&shared, "journal", &options).unwrap();
-            let found = opened.map(|journal| {
+            let opened = Journal::open_salvaged(&shared, "journal", &options).unwrap();
+            let range = opened.map(|journal| {
                 let reader = journal.reader();
                 reader.verify().unwrap();
                 (reader.beginning().base.revision, reader.end().revision)
             });
-            assert_eq!(found, expected, "missing {gone:?}, corrupt {damaged:?}");
+            assert_eq!(range, expected, "missing {gone:?}, corrupt {damaged:?}");
         }
         let nothing: Arc<dyn Disk> = Arc::new(MemoryDisk::new(1));
         let options = JournalOptions::default();
-        assert!(Journal::open_remains(&nothing, "journal", &options).unwrap().is_none());
+        assert!(Journal::open_salvaged(&nothing, "journal", &options).unwrap().is_none());
     }
 }

@@ -1,6 +1,8 @@
 //! Tests the journal's hash chain, truncation, sealing and corruption detection.
 
-use super::{Batch, Beginning, GENESIS, Journal, JournalEnd, JournalOptions, SealedSegment, chain};
+use super::{
+    Batch, GENESIS, Journal, JournalEnd, JournalOptions, JournalStart, SealedSegment, chain,
+};
 use crate::disk::{Disk, MemoryDisk};
 use crate::error::StoreError;
 use crate::segments::{HEADER_BYTES, RECORD_HEADER_BYTES};
@@ -67,32 +69,34 @@ fn out_of_order_batches_are_rejected() {
     let mut journal = open(&disk).expect("sound");
     let end = journal.end();
     for (first, last) in [(6, 6), (8, 8), (7, 6), (0, 0), (7, u64::MAX)] {
-        let refused = journal.append(first, last, b"");
-        assert!(matches!(refused, Err(StoreError::OutOfOrder { .. })), "{first}..={last}");
+        let result = journal.append(first, last, b"");
+        assert!(matches!(result, Err(StoreError::OutOfOrder { .. })), "{first}..={last}");
         assert_eq!(journal.end(), end);
     }
 }
 
 #[test]
 fn truncating_and_reappending_gives_the_same_head() {
-    for kept in 0..20_u64 {
+    for retained in 0..20_u64 {
         let disk = filled(20);
         let mut journal = open(&disk).expect("sound");
-        let former = journal.end();
+        let original_end = journal.end();
         let sealed = journal.reader().sealed();
-        let end = journal.truncate_after(2 * kept).expect("the revision is a batch boundary");
-        assert_eq!(end.revision, 2 * kept);
+        let end = journal.truncate_after(2 * retained).expect("the revision is a batch boundary");
+        assert_eq!(end.revision, 2 * retained);
         disk.power_cut();
         let mut journal = open(&disk).expect("sound");
         assert_eq!(journal.end(), end, "the rewind is durable");
-        assert_eq!(read(&journal, 0).len() as u64, kept);
-        fill(&mut journal, kept..20);
-        assert_eq!(journal.end(), former);
+        assert_eq!(read(&journal, 0).len() as u64, retained);
+        fill(&mut journal, retained..20);
+        assert_eq!(journal.end(), original_end);
         let again = journal.reader().sealed();
-        let places = |all: &[SealedSegment]| {
-            all.iter().map(|one| (one.number, one.first, one.last, one.head)).collect::<Vec<_>>()
+        let boundaries = |all: &[SealedSegment]| {
+            all.iter()
+                .map(|segment| (segment.number, segment.first, segment.last, segment.head))
+                .collect::<Vec<_>>()
         };
-        assert_eq!(places(&again), places(&sealed), "segments roll at the same revisions");
+        assert_eq!(boundaries(&again), boundaries(&sealed), "segments roll at the same revisions");
         journal.reader().verify().expect("sound");
     }
 }
@@ -102,8 +106,8 @@ fn truncating_inside_a_batch_is_rejected() {
     let disk = filled(10);
     let mut journal = open(&disk).expect("sound");
     for revision in [1, 7, 19] {
-        let refused = journal.truncate_after(revision);
-        assert!(matches!(refused, Err(StoreError::OutOfOrder { .. })), "{revision}");
+        let result = journal.truncate_after(revision);
+        assert!(matches!(result, Err(StoreError::OutOfOrder { .. })), "{revision}");
     }
     assert_eq!(journal.truncate_after(20).expect("nothing to do"), journal.end());
 }
@@ -122,9 +126,9 @@ fn verify_detects_corruption_in_sealed_segments() {
         let journal = open(&disk).expect("sound");
         disk.corrupt(file, offset, 4).expect("the path exists");
         let reopened = open(&disk).map(|journal| journal.reader().verify());
-        let found = reopened.and_then(|verified| verified).err();
-        let named = matches!(&found, Some(StoreError::Damaged { file: bad, .. }) if bad == file);
-        assert!(named, "{name}: {found:?}");
+        let error = reopened.and_then(|verified| verified).err();
+        let named = matches!(&error, Some(StoreError::Corrupt { file: bad, .. }) if bad == file);
+        assert!(named, "{name}: {error:?}");
         assert!(file.ends_with("2.seg") || journal.reader().verify().is_err(), "{name}");
     }
 }
@@ -133,7 +137,7 @@ fn verify_detects_corruption_in_sealed_segments() {
 fn missing_first_segment_is_corruption() {
     let disk = filled(20);
     disk.remove("journal/00000001.seg").expect("the path exists");
-    assert!(matches!(open(&disk).err(), Some(StoreError::Damaged { .. })));
+    assert!(matches!(open(&disk).err(), Some(StoreError::Corrupt { .. })));
 }
 
 proptest! {
@@ -148,13 +152,13 @@ proptest! {
         let disk = filled(20);
         let file = format!("journal/{segment:08}.seg");
         if offset < disk.size(&file).expect("the path exists") {
-            let whole = read(&open(&disk).expect("sound"), 0);
+            let all_batches = read(&open(&disk).expect("sound"), 0);
             disk.corrupt(&file, offset, mask).expect("the path exists");
             if let Ok(journal) = open(&disk) {
                 let batches = journal.reader().read_from(0);
                 let read: Vec<Batch> = batches.map_while(Result::ok).collect();
-                prop_assert!(whole.starts_with(&read), "readers return only a valid prefix");
-                let lost = read.len() < whole.len();
+                prop_assert!(all_batches.starts_with(&read), "readers return only a valid prefix");
+                let lost = read.len() < all_batches.len();
                 prop_assert!(lost || journal.reader().verify().is_err());
             }
         }
@@ -196,16 +200,16 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
         let mut journal = open(&disk).expect("sound");
         let (end, sealed, batches) = (journal.end(), journal.reader().sealed(), read(&journal, 0));
         let reading = journal.reader();
-        let mut under_way = reading.read_from(0);
+        let mut in_progress = reading.read_from(0);
         let last = sealed[count - 1].last;
         remove(&mut journal, count).expect("the segments are sealed");
         for _ in 0..2 {
             assert_eq!(journal.end(), end);
             assert_eq!(journal.reader().sealed(), sealed[count..]);
-            let kept: Vec<Batch> =
+            let retained: Vec<Batch> =
                 batches.iter().filter(|batch| batch.first > last).cloned().collect();
-            assert_eq!(read(&journal, 0), kept, "reading starts at the first retained batch");
-            assert_eq!(read(&journal, last + 3)[..], kept[1..]);
+            assert_eq!(read(&journal, 0), retained, "reading starts at the first retained batch");
+            assert_eq!(read(&journal, last + 3)[..], retained[1..]);
             assert_eq!(journal.reader().verify().expect("sound"), end);
             let beginning = journal.reader().beginning();
             assert_eq!(beginning.base, JournalEnd { revision: last, head: sealed[count - 1].head });
@@ -214,13 +218,11 @@ fn pruning_oldest_segments_keeps_the_rest_usable() {
             journal = open(&disk).expect("sound");
         }
         assert!(matches!(
-            under_way.find_map(Result::err),
+            in_progress.find_map(Result::err),
             Some(StoreError::Removed { first }) if first == last + 1
         ));
-        let refused = journal.truncate_after(last - 2);
-        assert!(
-            matches!(refused, Err(StoreError::OutOfOrder { expected, .. }) if expected == last)
-        );
+        let result = journal.truncate_after(last - 2);
+        assert!(matches!(result, Err(StoreError::OutOfOrder { expected, .. }) if expected == last));
         assert_eq!(
             journal.truncate_after(last).expect("the revision is a batch boundary").revision,
             last
@@ -237,11 +239,11 @@ fn only_whole_sealed_segments_can_be_pruned() {
     let mut journal = open(&filled(40)).expect("sound");
     let sealed = journal.reader().sealed();
     for revision in [0, 1, sealed[0].last - 2, sealed[1].last + 2, journal.end().revision, 900] {
-        let refused = journal.remove_through(revision, Vec::new());
-        assert!(matches!(refused, Err(StoreError::OutOfOrder { .. })), "{revision}");
+        let result = journal.remove_through(revision, Vec::new());
+        assert!(matches!(result, Err(StoreError::OutOfOrder { .. })), "{revision}");
     }
-    let refused = journal.remove_through(sealed[0].last, vec![0; 5_000]);
-    assert!(matches!(refused, Err(StoreError::TooLarge { .. })));
+    let result = journal.remove_through(sealed[0].last, vec![0; 5_000]);
+    assert!(matches!(result, Err(StoreError::TooLarge { .. })));
     assert_eq!(journal.reader().sealed(), sealed);
 }
 
@@ -250,19 +252,19 @@ fn missing_or_altered_start_record_is_corruption() {
     let sealed = |disk: &MemoryDisk| {
         remove(&mut open(disk).expect("sound"), 2).expect("the segments are sealed");
     };
-    type Wreck = fn(&MemoryDisk) -> Result<(), StoreError>;
-    let rows: [(&str, Wreck); 4] = [
+    type Corruption = fn(&MemoryDisk) -> Result<(), StoreError>;
+    let rows: [(&str, Corruption); 4] = [
         ("one more segment missing", |disk| disk.remove("journal/00000003.seg")),
         ("start record missing", |disk| disk.remove("journal/beginning")),
         ("start record altered", |disk| disk.corrupt("journal/beginning", 20, 1)),
         ("note altered", |disk| disk.corrupt("journal/beginning", 92, 1)),
     ];
-    for (name, wreck) in rows {
+    for (name, corrupt) in rows {
         let disk = filled(40);
         sealed(&disk);
-        wreck(&disk).expect("the path exists");
-        let found = open(&disk).err();
-        assert!(matches!(found, Some(StoreError::Damaged { .. })), "{name}: {found:?}");
+        corrupt(&disk).expect("the path exists");
+        let error = open(&disk).err();
+        assert!(matches!(error, Some(StoreError::Corrupt { .. })), "{name}: {error:?}");
     }
 }
 
@@ -271,11 +273,11 @@ fn missing_or_altered_start_record_is_corruption() {
 fn lagging_journal_resets_to_a_peers_start() {
     let mut source = open(&filled(60)).expect("sound");
     remove(&mut source, 4).expect("the segments are sealed");
-    for already in [0, 1, 12] {
-        let disk = filled(already);
+    for existing_batches in [0, 1, 12] {
+        let disk = filled(existing_batches);
         let mut joining = open(&disk).expect("sound");
-        let beginning = Beginning::clone(&source.reader().beginning());
-        joining.begin_anew(beginning.clone()).expect("the disk has free space");
+        let beginning = JournalStart::clone(&source.reader().beginning());
+        joining.reset_to(beginning.clone()).expect("the disk has free space");
         for batch in read(&source, 0) {
             joining.append(batch.first, batch.last, &batch.payload).expect("the batch is in order");
         }
@@ -289,8 +291,8 @@ fn lagging_journal_resets_to_a_peers_start() {
         }
         // Its own checkpoint may be older. It then restarts there, with unused segment numbers.
         let older = JournalEnd { revision: 4, head: [4; 32] };
-        let anew = Beginning { base: older, note: Vec::new(), ..beginning };
-        joining.begin_anew(anew).expect("the disk has free space");
+        let older_start = JournalStart { base: older, note: Vec::new(), ..beginning };
+        joining.reset_to(older_start).expect("the disk has free space");
         let joining = open(&disk).expect("sound");
         assert_eq!((joining.end(), read(&joining, 0)), (older, Vec::new()));
     }

@@ -17,9 +17,9 @@ impl JournalReader {
     pub fn verify(&self) -> Result<JournalEnd, StoreError> {
         loop {
             let view = self.shared.view();
-            match self.verify_view(&view).map_err(|error| self.shared.if_removed(error, &view)) {
+            match self.verify_view(&view).map_err(|error| self.shared.map_pruned(error, &view)) {
                 Err(StoreError::Removed { .. }) => {}
-                done => return done,
+                result => return result,
             }
         }
     }
@@ -27,29 +27,29 @@ impl JournalReader {
     fn verify_view(&self, view: &View) -> Result<JournalEnd, StoreError> {
         let Shared { disk, stream, .. } = &*self.shared;
         let mut end: Option<JournalEnd> = None;
-        let mut former_file: Option<String> = None;
-        for (index, place) in view.places.iter().enumerate() {
-            let file = stream.file(place.number);
-            if end.is_some_and(|end| end != place.base) {
+        let mut previous_file: Option<String> = None;
+        for (index, segment) in view.segments.iter().enumerate() {
+            let file = stream.file(segment.number);
+            if end.is_some_and(|end| end != segment.base) {
                 let reason = "the segment does not continue the previous one";
-                return Err(StoreError::damaged(&file, 0, reason));
+                return Err(StoreError::corrupt(&file, 0, reason));
             }
-            if let Some(former) = &former_file
-                && digest_of_file(&**disk, former)? != place.former_digest
+            if let Some(previous) = &previous_file
+                && digest_of_file(&**disk, previous)? != segment.previous_digest
             {
                 let reason = "the segment does not match the digest in the next segment";
-                return Err(StoreError::damaged(former, 0, reason));
+                return Err(StoreError::corrupt(previous, 0, reason));
             }
-            let is_active = index + 1 == view.places.len();
+            let is_active = index + 1 == view.segments.len();
             let stop = if is_active { Some(view.end.revision) } else { None };
-            end = Some(verify_segment(disk, &file, place.number, place.base, stop)?);
-            former_file = Some(file);
+            end = Some(verify_segment(disk, &file, segment.number, segment.base, stop)?);
+            previous_file = Some(file);
         }
         let end = end.unwrap_or(view.end);
         if end != view.end {
-            let file = former_file.unwrap_or_default();
+            let file = previous_file.unwrap_or_default();
             let reason = "the journal does not end where the writer expects";
-            return Err(StoreError::damaged(&file, HEADER_BYTES as u64, reason));
+            return Err(StoreError::corrupt(&file, HEADER_BYTES as u64, reason));
         }
         Ok(end)
     }

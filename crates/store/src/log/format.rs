@@ -1,6 +1,6 @@
 //! The log's record kinds and their payloads.
 
-use crate::segments::array;
+use crate::segments::array_at;
 
 /// The size of the index at the start of a payload.
 pub(super) const INDEX_BYTES: u64 = 8;
@@ -24,7 +24,7 @@ pub(super) enum Kind {
 impl Kind {
     pub(super) fn decode(kind: u8) -> Option<Self> {
         let kinds = [Self::Entry, Self::Truncate, Self::Purge, Self::Vote, Self::Committed];
-        kinds.into_iter().find(|known| *known as u8 == kind)
+        kinds.into_iter().find(|candidate| *candidate as u8 == kind)
     }
 }
 
@@ -34,7 +34,7 @@ pub(super) fn split_index(payload: &[u8]) -> Option<(u64, &[u8])> {
     if payload.len() < bytes {
         return None;
     }
-    Some((u64::from_le_bytes(array(payload, 0)), &payload[bytes..]))
+    Some((u64::from_le_bytes(array_at(payload, 0)), &payload[bytes..]))
 }
 
 #[cfg(test)]

@@ -5,22 +5,22 @@ use super::state::{Shared, State};
 use super::{Log, LogOptions, replay};
 use crate::disk::Disk;
 use crate::error::StoreError;
-use crate::limits::ZEROS_BYTES;
-use crate::segments::{Found, Header, Replay, Stream};
+use crate::limits::PREALLOCATE_BYTES;
+use crate::segments::{Header, Replay, ScannedSegments, Stream};
 use std::sync::Arc;
 
 /// A log that has been fully read and verified, without modifying the disk. The caller can inspect
 /// it and leave it untouched if it must not be used.
-pub struct FoundLog {
-    found: Found,
+pub struct ScannedLog {
+    segments: ScannedSegments,
     shared: Arc<Shared>,
 }
 
-impl FoundLog {
+impl ScannedLog {
     /// Reads the log in `directory`.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] if durable data fails verification.
+    /// [`StoreError::Corrupt`] if durable data fails verification.
     pub fn read(
         disk: Arc<dyn Disk>,
         directory: &str,
@@ -31,18 +31,19 @@ impl FoundLog {
             directory: directory.to_owned(),
             segment_bytes: options.segment_bytes,
             hashed: false,
-            zeros_bytes: ZEROS_BYTES,
-            beside: "",
+            preallocate_bytes: PREALLOCATE_BYTES,
+            extra_file: "",
         };
         let mut state = State::new(options.tail_bytes);
         let mut visit =
             |position, kind, payload: &[u8]| replay::apply(&mut state, position, kind, payload);
-        let found = Found::read(disk.clone(), stream.clone(), Replay::Everything, &mut visit)?;
-        let oldest = found.oldest().unwrap_or(Header::first().number);
+        let segments =
+            ScannedSegments::read(disk.clone(), stream.clone(), Replay::Everything, &mut visit)?;
+        let oldest = segments.oldest().unwrap_or(Header::first().number);
         replay::finish(&mut state, oldest)
-            .map_err(|reason| StoreError::damaged(&stream.file(oldest), 0, reason))?;
-        state.check();
-        Ok(Self { found, shared: Arc::new(Shared::new(disk, stream, state)) })
+            .map_err(|reason| StoreError::corrupt(&stream.file(oldest), 0, reason))?;
+        state.assert_invariants();
+        Ok(Self { segments, shared: Arc::new(Shared::new(disk, stream, state)) })
     }
 
     /// Returns a handle for reading.
@@ -56,6 +57,6 @@ impl FoundLog {
     /// # Errors
     /// Fails on a disk error.
     pub fn open(self) -> Result<Log, StoreError> {
-        Ok(Log { segments: self.found.settle(Header::first())?, shared: self.shared })
+        Ok(Log { segments: self.segments.open_for_append(Header::first())?, shared: self.shared })
     }
 }

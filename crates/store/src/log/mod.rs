@@ -12,7 +12,7 @@ mod reader;
 mod replay;
 mod state;
 
-pub use found::FoundLog;
+pub use found::ScannedLog;
 pub use reader::{Entry, LogReader, LogState};
 
 use crate::disk::Disk;
@@ -51,13 +51,13 @@ impl Log {
     /// Opens and replays the log in `directory`, or creates an empty one.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] if durable data fails verification.
+    /// [`StoreError::Corrupt`] if durable data fails verification.
     pub fn open(
         disk: Arc<dyn Disk>,
         directory: &str,
         options: &LogOptions,
     ) -> Result<Self, StoreError> {
-        FoundLog::read(disk, directory, options)?.open()
+        ScannedLog::read(disk, directory, options)?.open()
     }
 
     /// Returns a handle for reading concurrently with this writer.
@@ -72,19 +72,19 @@ impl Log {
     /// [`StoreError::OutOfOrder`] if `first_index` does not follow the last entry or the purge
     /// mark. [`StoreError::TooLarge`] if an entry, the append or the log exceeds its limit.
     pub fn append(&mut self, first_index: u64, entries: &[Payload]) -> Result<(), StoreError> {
-        let held = self.check_append(first_index, entries)?;
+        let count_before = self.check_append(first_index, entries)?;
         let bytes_total = entries.iter().map(|entry| entry.len() as u64 + INDEX_BYTES).sum();
-        self.make_room(bytes_total)?;
-        let mut placed = Vec::with_capacity(entries.len());
+        self.reserve(bytes_total)?;
+        let mut positioned = Vec::with_capacity(entries.len());
         for (index, entry) in (first_index..).zip(entries) {
             let parts = [&index.to_le_bytes()[..], entry];
-            placed.push((self.segments.push(Kind::Entry as u8, &parts), entry.clone()));
+            positioned.push((self.segments.push(Kind::Entry as u8, &parts), entry.clone()));
         }
         let mut state = self.shared.write();
-        for (index, (position, entry)) in (first_index..).zip(placed) {
+        for (index, (position, entry)) in (first_index..).zip(positioned) {
             state.push(index, position, entry);
         }
-        assert_eq!(state.count(), held + entries.len() as u64);
+        assert_eq!(state.count(), count_before + entries.len() as u64);
         Ok(())
     }
 
@@ -95,13 +95,13 @@ impl Log {
             return Err(StoreError::OutOfOrder { what, expected, given: first_index });
         }
         let count = state.count() + entries.len() as u64;
-        StoreError::check_bound("the number of live log entries", count, LOG_ENTRIES_MAX)?;
+        StoreError::check_limit("the number of live log entries", count, LOG_ENTRIES_MAX)?;
         // An index is never `u64::MAX`, so there is always a next one.
         let last = first_index.saturating_add(entries.len() as u64);
-        StoreError::check_bound("a log index", last, u64::MAX - 1)?;
+        StoreError::check_limit("a log index", last, u64::MAX - 1)?;
         for entry in entries {
             let bytes = entry.len() as u64 + INDEX_BYTES;
-            StoreError::check_bound("a log entry", bytes, RECORD_BYTES_MAX)?;
+            StoreError::check_limit("a log entry", bytes, RECORD_BYTES_MAX)?;
         }
         Ok(state.count())
     }
@@ -122,7 +122,7 @@ impl Log {
                 return Ok(());
             }
         }
-        self.make_room(INDEX_BYTES)?;
+        self.reserve(INDEX_BYTES)?;
         self.segments.push(Kind::Truncate as u8, &[&index.to_le_bytes()]);
         let mut state = self.shared.write();
         state.truncate_from(index);
@@ -135,12 +135,12 @@ impl Log {
     /// [`Log::reclaim`] deletes their bytes. An index past the last entry empties the log (as after
     /// a checkpoint install). An index that is already purged has no effect.
     pub fn purge_to(&mut self, index: u64, mark: &[u8]) -> Result<(), StoreError> {
-        StoreError::check_bound("a purge index", index, u64::MAX - 1)?;
-        StoreError::check_bound("a purge mark", mark.len() as u64, RECORD_BYTES_MAX / 2)?;
+        StoreError::check_limit("a purge index", index, u64::MAX - 1)?;
+        StoreError::check_limit("a purge mark", mark.len() as u64, RECORD_BYTES_MAX / 2)?;
         if self.shared.read().purged_to().is_some_and(|purged| index <= purged) {
             return Ok(());
         }
-        self.make_room(mark.len() as u64 + INDEX_BYTES)?;
+        self.reserve(mark.len() as u64 + INDEX_BYTES)?;
         self.segments.push(Kind::Purge as u8, &[&index.to_le_bytes(), mark]);
         let mut state = self.shared.write();
         state.purge_to(index, Payload::from(mark));
@@ -150,8 +150,8 @@ impl Log {
 
     /// Replaces the stored vote. It is durable after [`Log::sync`].
     pub fn save_vote(&mut self, vote: &[u8]) -> Result<(), StoreError> {
-        StoreError::check_bound("a vote", vote.len() as u64, RECORD_BYTES_MAX / 2)?;
-        self.make_room(vote.len() as u64)?;
+        StoreError::check_limit("a vote", vote.len() as u64, RECORD_BYTES_MAX / 2)?;
+        self.reserve(vote.len() as u64)?;
         self.segments.push(Kind::Vote as u8, &[vote]);
         self.shared.write().vote = Some(Payload::from(vote));
         Ok(())
@@ -160,8 +160,8 @@ impl Log {
     /// Replaces the stored committed mark. It is durable after [`Log::sync`].
     pub fn save_committed(&mut self, committed: &[u8]) -> Result<(), StoreError> {
         let bytes = committed.len() as u64;
-        StoreError::check_bound("a committed mark", bytes, RECORD_BYTES_MAX / 2)?;
-        self.make_room(bytes)?;
+        StoreError::check_limit("a committed mark", bytes, RECORD_BYTES_MAX / 2)?;
+        self.reserve(bytes)?;
         self.segments.push(Kind::Committed as u8, &[committed]);
         self.shared.write().committed = Some(Payload::from(committed));
         Ok(())
@@ -174,7 +174,7 @@ impl Log {
     /// After [`StoreError::SyncFailed`], this log and its readers reject all further work.
     pub fn sync(&mut self) -> Result<(), StoreError> {
         let synced = self.segments.sync();
-        self.note(&synced);
+        self.publish_status(&synced);
         synced
     }
 
@@ -196,9 +196,9 @@ impl Log {
         let mut removed = 0;
         while self.segments.sealed().next().is_some_and(|oldest| oldest.number < needed) {
             assert!(!self.segments.is_dirty(), "the purge mark is durable before a removal");
-            let step = self.segments.remove_oldest();
-            self.note(&step);
-            step?;
+            let result = self.segments.remove_oldest();
+            self.publish_status(&result);
+            result?;
             removed += 1;
         }
         Ok(removed)
@@ -206,14 +206,14 @@ impl Log {
 
     /// Prepares the buffer and the segment for the next records. This is the only step of a change
     /// that can fail with a disk error, and it runs before anything is modified.
-    fn make_room(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
+    fn reserve(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
         let result = self.roll_if_due().and_then(|()| self.segments.prepare(payload_bytes));
-        self.note(&result);
+        self.publish_status(&result);
         result
     }
 
     fn roll_if_due(&mut self) -> Result<(), StoreError> {
-        if !self.segments.is_due() {
+        if !self.segments.should_roll() {
             return self.segments.check_usable();
         }
         let base = self.shared.read().last().unwrap_or(0);
@@ -233,7 +233,7 @@ impl Log {
     }
 
     /// Publishes the written offset to readers, or marks the log as failed.
-    fn note<T>(&self, result: &Result<T, StoreError>) {
+    fn publish_status<T>(&self, result: &Result<T, StoreError>) {
         let mut state = self.shared.write();
         if self.segments.check_usable().is_err() {
             if let Err(StoreError::SyncFailed { file }) = self.segments.check_usable() {
@@ -241,7 +241,7 @@ impl Log {
             }
         } else {
             debug_assert!(!matches!(result, Err(StoreError::SyncFailed { .. })));
-            state.note_written(self.segments.active().number, self.segments.written());
+            state.set_written(self.segments.active().number, self.segments.written());
         }
     }
 }

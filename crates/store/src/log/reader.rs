@@ -61,7 +61,7 @@ impl LogReader {
     /// yet written.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] if older data on disk fails verification.
+    /// [`StoreError::Corrupt`] if older data on disk fails verification.
     pub fn read(&self, range: Range<u64>, bytes_max: u64) -> Result<Vec<Entry>, StoreError> {
         let (plan, stored) = loop {
             let plan = plan(&self.shared.read(), &range, bytes_max)?;
@@ -92,8 +92,8 @@ impl LogReader {
     fn read_stored(&self, first: u64, positions: &[Position]) -> Result<Vec<Entry>, StoreError> {
         let mut entries = Vec::with_capacity(positions.len());
         let mut index = first;
-        for run in positions.chunk_by(|former, next| {
-            former.segment == next.segment && former.end() == u64::from(next.offset)
+        for run in positions.chunk_by(|previous, next| {
+            previous.segment == next.segment && previous.end() == u64::from(next.offset)
         }) {
             let (start, end) = (run[0].offset, run[run.len() - 1].end());
             let number = u64::from(run[0].segment);
@@ -145,15 +145,17 @@ fn read_entry(
     file: &str,
 ) -> Result<Payload, StoreError> {
     let offset = u64::from(position.offset);
-    let damaged = |reason| Err(StoreError::damaged(file, offset, reason));
+    let corrupt = |reason| Err(StoreError::corrupt(file, offset, reason));
     match scanner.advance()? {
         Scanned::Record(record) if record.kind == Kind::Entry as u8 => {
             match split_index(record.payload) {
-                Some((found, payload)) if found == index => Ok(Payload::from(payload)),
-                _ => damaged("found a different entry at this entry's position"),
+                Some((stored_index, payload)) if stored_index == index => {
+                    Ok(Payload::from(payload))
+                }
+                _ => corrupt("found a different entry at this entry's position"),
             }
         }
-        Scanned::Bad { reason, .. } => damaged(reason),
-        Scanned::Record(_) | Scanned::End => damaged("found no entry at this entry's position"),
+        Scanned::Invalid { reason, .. } => corrupt(reason),
+        Scanned::Record(_) | Scanned::End => corrupt("found no entry at this entry's position"),
     }
 }

@@ -90,15 +90,15 @@ impl State {
 
     /// Returns the disk position of entry `index`, if it is live.
     pub(super) fn position(&self, index: u64) -> Option<Position> {
-        let place = index.checked_sub(self.first_index)?;
-        self.positions.get(usize::try_from(place).ok()?).copied()
+        let offset = index.checked_sub(self.first_index)?;
+        self.positions.get(usize::try_from(offset).ok()?).copied()
     }
 
     /// Returns entry `index`, if it is cached.
     pub(super) fn cached(&self, index: u64) -> Option<Payload> {
         let tail_first = self.first_index + (self.count() - self.tail.len() as u64);
-        let place = index.checked_sub(tail_first)?;
-        self.tail.get(usize::try_from(place).ok()?).cloned()
+        let offset = index.checked_sub(tail_first)?;
+        self.tail.get(usize::try_from(offset).ok()?).cloned()
     }
 
     pub(super) fn push(&mut self, index: u64, position: Position, entry: Payload) {
@@ -133,7 +133,7 @@ impl State {
     }
 
     /// Records how far the file is readable, and shrinks the tail accordingly.
-    pub(super) fn note_written(&mut self, segment: u64, offset: u64) {
+    pub(super) fn set_written(&mut self, segment: u64, offset: u64) {
         self.written = (segment, offset);
         self.shrink_tail();
     }
@@ -155,7 +155,7 @@ impl State {
     }
 
     /// Asserts the invariants that hold between operations.
-    pub(super) fn check(&self) {
+    pub(super) fn assert_invariants(&self) {
         assert!(self.tail.len() <= self.positions.len());
         if let (Some(purged), Some(first)) = (self.purged_to(), self.first()) {
             assert_eq!(first, purged + 1, "the log starts right after the purge mark");

@@ -175,8 +175,8 @@ fn missing_first_segment_is_corruption() {
             log.sync().expect("the disk syncs");
         }
         disk.remove("log/00000001.seg").expect("the path exists");
-        let found = open_with(&disk, 0).err();
-        assert!(matches!(found, Some(StoreError::Damaged { .. })), "{purged:?}: {found:?}");
+        let error = open_with(&disk, 0).err();
+        assert!(matches!(error, Some(StoreError::Corrupt { .. })), "{purged:?}: {error:?}");
     }
 }
 
@@ -210,7 +210,7 @@ fn failed_sync_stops_the_log_and_its_readers() {
     log.append(3, &[payload(3, 8)]).expect("the write succeeds");
     disk.fail_sync_after(0);
     assert!(matches!(log.sync(), Err(StoreError::SyncFailed { .. })));
-    let refusals = [
+    let results = [
         log.sync(),
         log.append(4, &[payload(4, 8)]),
         log.save_vote(b"v"),
@@ -218,8 +218,8 @@ fn failed_sync_stops_the_log_and_its_readers() {
         log.purge_to(2, b""),
         reader.read(1..3, 100).map(drop),
     ];
-    for (row, refusal) in refusals.into_iter().enumerate() {
-        assert!(matches!(refusal, Err(StoreError::SyncFailed { .. })), "row {row}");
+    for (row, result) in results.into_iter().enumerate() {
+        assert!(matches!(result, Err(StoreError::SyncFailed { .. })), "row {row}");
     }
 }
 
@@ -234,9 +234,9 @@ fn full_disk_rejects_writes_and_log_recovers() {
     log.append(6, &[payload(6, 60)]).expect("the write succeeds");
     assert!(matches!(log.sync(), Err(StoreError::Full { .. })));
     disk.process_restart();
-    let refused = open_with(&disk, 200).err();
+    let error = open_with(&disk, 200).err();
     assert!(
-        matches!(refused, Some(StoreError::Full { .. })),
+        matches!(error, Some(StoreError::Full { .. })),
         "rewriting the last segment needs free space"
     );
     disk.set_capacity(Some(2 * disk.used_bytes()));
@@ -362,8 +362,8 @@ proptest! {
             directory: "log".to_owned(),
             segment_bytes: 500,
             hashed: false,
-            zeros_bytes: 0,
-            beside: "",
+            preallocate_bytes: 0,
+            extra_file: "",
         };
         let everything = Replay::Everything;
         let mut segments =

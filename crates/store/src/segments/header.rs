@@ -48,30 +48,30 @@ impl Header {
         number: u64,
         file: &str,
     ) -> Result<Self, StoreError> {
-        let damaged = |offset, reason| Err(StoreError::damaged(file, offset, reason));
+        let corrupt = |offset, reason| Err(StoreError::corrupt(file, offset, reason));
         let Some(bytes) = bytes.first_chunk::<HEADER_BYTES>() else {
-            return damaged(bytes.len() as u64, "the segment header is cut short");
+            return corrupt(bytes.len() as u64, "the segment header is cut short");
         };
         if bytes[..8] != MAGIC {
-            return damaged(0, "the segment has an invalid magic number");
+            return corrupt(0, "the segment has an invalid magic number");
         }
-        let crc = u32::from_le_bytes(array(bytes, 108));
+        let crc = u32::from_le_bytes(array_at(bytes, 108));
         if crc32fast::hash(&bytes[..108]) != crc {
-            return damaged(0, "the segment header does not match its checksum");
+            return corrupt(0, "the segment header does not match its checksum");
         }
-        if u32::from_le_bytes(array(bytes, 8)) != FORMAT {
-            return damaged(8, "the segment's format is not supported by this version");
+        if u32::from_le_bytes(array_at(bytes, 8)) != FORMAT {
+            return corrupt(8, "the segment's format is not supported by this version");
         }
         if bytes[12..28] != stream_bytes(stream) {
-            return damaged(12, "the segment belongs to another stream");
+            return corrupt(12, "the segment belongs to another stream");
         }
         let header = Self {
-            number: u64::from_le_bytes(array(bytes, 28)),
-            base: u64::from_le_bytes(array(bytes, 36)),
-            tag: array(bytes, 44),
+            number: u64::from_le_bytes(array_at(bytes, 28)),
+            base: u64::from_le_bytes(array_at(bytes, 36)),
+            tag: array_at(bytes, 44),
         };
         if header.number != number {
-            return damaged(28, "the segment's number is not the one in its name");
+            return corrupt(28, "the segment's number is not the one in its name");
         }
         Ok(header)
     }
@@ -81,9 +81,9 @@ impl Header {
 /// verification. Every future format must keep the header's length, its checksum, and the position
 /// of this number.
 pub(crate) fn segment_format(header: &[u8; HEADER_BYTES]) -> Option<u32> {
-    let sound = header[..8] == MAGIC
-        && crc32fast::hash(&header[..108]) == u32::from_le_bytes(array(header, 108));
-    sound.then(|| u32::from_le_bytes(array(header, 8)))
+    let valid = header[..8] == MAGIC
+        && crc32fast::hash(&header[..108]) == u32::from_le_bytes(array_at(header, 108));
+    valid.then(|| u32::from_le_bytes(array_at(header, 8)))
 }
 
 fn stream_bytes(stream: &str) -> [u8; 16] {
@@ -94,10 +94,10 @@ fn stream_bytes(stream: &str) -> [u8; 16] {
 }
 
 /// Copies `N` bytes at `offset`, which must be in range.
-pub(crate) fn array<const N: usize>(bytes: &[u8], offset: usize) -> [u8; N] {
-    let mut taken = [0; N];
-    taken.copy_from_slice(&bytes[offset..offset + N]);
-    taken
+pub(crate) fn array_at<const N: usize>(bytes: &[u8], offset: usize) -> [u8; N] {
+    let mut copy = [0; N];
+    copy.copy_from_slice(&bytes[offset..offset + N]);
+    copy
 }
 
 #[cfg(test)]

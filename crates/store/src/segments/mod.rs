@@ -12,10 +12,10 @@ mod preallocate;
 mod record;
 mod scan;
 
-pub(crate) use header::{HEADER_BYTES, Header, Tag, array, segment_format};
+pub(crate) use header::{HEADER_BYTES, Header, Tag, array_at, segment_format};
 pub(crate) use open::{
-    Found, Replay, digest_of_file, for_each_block, numbers_of, read_header, remove_segments_below,
-    replay_segment,
+    Replay, ScannedSegments, digest_of_file, for_each_block, list_segments, read_header,
+    remove_segments_below, replay_segment,
 };
 pub(crate) use record::RECORD_HEADER_BYTES;
 pub(crate) use scan::{Scanned, Scanner};
@@ -23,7 +23,7 @@ pub(crate) use scan::{Scanned, Scanner};
 use crate::disk::{Disk, DiskFile, join};
 use crate::error::StoreError;
 use crate::limits::{APPEND_BYTES_MAX, BUFFER_BYTES, SEGMENT_BYTES_MAX};
-use record::{encode_record, narrow};
+use record::{encode_record, to_u32};
 use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -37,13 +37,13 @@ pub(crate) struct Stream {
     pub(crate) directory: String,
     /// The name of one expected file in that directory that is not a segment. Empty if there is
     /// none.
-    pub(crate) beside: &'static str,
+    pub(crate) extra_file: &'static str,
     /// The size at which the stream should roll to a new segment, in bytes.
     pub(crate) segment_bytes: u64,
     /// Whether a running SHA-256 of each segment is computed as it is written.
     pub(crate) hashed: bool,
     /// The number of zero bytes to preallocate at a time. 0 disables preallocation.
-    pub(crate) zeros_bytes: u64,
+    pub(crate) preallocate_bytes: u64,
 }
 
 impl Stream {
@@ -94,7 +94,7 @@ struct Active {
     synced: u64,
     /// The end of the last attempted preallocation. No more space is preallocated until the records
     /// reach this offset.
-    zeros_due: u64,
+    preallocated_to: u64,
     digest: Option<Sha256>,
 }
 
@@ -120,7 +120,7 @@ impl Segments {
     }
 
     /// Returns whether the active segment has reached its size limit and should be rolled.
-    pub(crate) fn is_due(&self) -> bool {
+    pub(crate) fn should_roll(&self) -> bool {
         self.size() >= self.stream.segment_bytes && !self.active_is_empty()
     }
 
@@ -150,7 +150,7 @@ impl Segments {
     /// Flushes the buffer if it is full, so that the next append only touches memory.
     pub(crate) fn prepare(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
         self.check_usable()?;
-        StoreError::check_bound("the payload of one append", payload_bytes, APPEND_BYTES_MAX)?;
+        StoreError::check_limit("the payload of one append", payload_bytes, APPEND_BYTES_MAX)?;
         if self.active.buffer.len() >= BUFFER_BYTES {
             self.write()?;
         }
@@ -162,11 +162,11 @@ impl Segments {
         let offset = self.size();
         let active = &mut self.active;
         let number = active.header.number;
-        let place = (number, offset, active.synced);
-        let length = encode_record(&mut active.buffer, place, kind, parts);
+        let location = (number, offset, active.synced);
+        let length = encode_record(&mut active.buffer, location, kind, parts);
         Position {
             segment: u32::try_from(number).expect("4 billion segments are never reached"),
-            offset: narrow(offset),
+            offset: to_u32(offset),
             length,
         }
     }
@@ -200,9 +200,9 @@ impl Segments {
     pub(crate) fn sync(&mut self) -> Result<(), StoreError> {
         self.write()?;
         if self.active.synced < self.active.written {
-            self.lay_zeros()?;
+            self.preallocate()?;
             let synced = self.active.file.sync();
-            self.noting_failure(synced)?;
+            self.record_sync_failure(synced)?;
             self.active.synced = self.active.written;
         }
         assert!(!self.is_dirty());
@@ -219,12 +219,12 @@ impl Segments {
         opening: &[(u8, &[&[u8]])],
     ) -> Result<(), StoreError> {
         self.sync()?;
-        self.cut_zeros()?;
+        self.trim_preallocation()?;
         let header = Header { number: self.active.header.number + 1, base, tag };
         let created = create_segment(&*self.disk, &self.stream, header, opening);
-        let next = self.noting_failure(created)?;
-        let former = std::mem::replace(&mut self.active, next);
-        self.sealed.push_back(former.header);
+        let next = self.record_sync_failure(created)?;
+        let previous = std::mem::replace(&mut self.active, next);
+        self.sealed.push_back(previous.header);
         Ok(())
     }
 
@@ -238,28 +238,28 @@ impl Segments {
         self.disk.remove(&self.stream.file(oldest.number))?;
         self.sealed.pop_front();
         let synced = self.disk.sync_directory(&self.stream.directory);
-        self.noting_failure(synced)?;
+        self.record_sync_failure(synced)?;
         Ok(true)
     }
 
     /// Restarts the stream with an empty segment, whose number must be above all others. All
     /// existing segments become sealed.
-    pub(crate) fn begin_anew(&mut self, header: Header) -> Result<(), StoreError> {
+    pub(crate) fn reset_to(&mut self, header: Header) -> Result<(), StoreError> {
         self.check_usable()?;
         assert!(header.number > self.active.header.number, "segment numbers are never reused");
         // The stream is unusable until the new segment exists, because its content is being
         // discarded.
         self.failed = Some(self.stream.file(header.number));
         let next = create_segment(&*self.disk, &self.stream, header, &[])?;
-        let former = std::mem::replace(&mut self.active, next);
-        self.sealed.push_back(former.header);
+        let previous = std::mem::replace(&mut self.active, next);
+        self.sealed.push_back(previous.header);
         self.failed = None;
         Ok(())
     }
 
     /// Durably truncates the stream at byte `offset` of segment `number`. Later segments are
     /// deleted first, newest first, so that a power cut leaves no gap.
-    pub(crate) fn cut(&mut self, number: u64, offset: u64) -> Result<(), StoreError> {
+    pub(crate) fn truncate(&mut self, number: u64, offset: u64) -> Result<(), StoreError> {
         self.write()?;
         assert!(offset >= HEADER_BYTES as u64);
         if self.active.header.number != number {
@@ -287,7 +287,7 @@ impl Segments {
     }
 
     /// Returns `result` unchanged, and marks the stream as failed if it is a sync failure.
-    pub(crate) fn noting_failure<T>(
+    pub(crate) fn record_sync_failure<T>(
         &mut self,
         result: Result<T, StoreError>,
     ) -> Result<T, StoreError> {
@@ -310,8 +310,8 @@ fn create_segment(
     let temporary = format!("{file}.tmp");
     let mut bytes = header.encode(stream.name).to_vec();
     for (kind, parts) in opening {
-        let place = (header.number, bytes.len() as u64, 0);
-        encode_record(&mut bytes, place, *kind, parts);
+        let location = (header.number, bytes.len() as u64, 0);
+        encode_record(&mut bytes, location, *kind, parts);
     }
     let mut handle = disk.create(&temporary)?;
     handle.append(&bytes)?;
@@ -323,7 +323,7 @@ fn create_segment(
     let size = bytes.len() as u64;
     let buffer = Vec::new();
     let (written, synced) = (size, size);
-    Ok(Active { header, file: handle, buffer, written, synced, zeros_due: 0, digest })
+    Ok(Active { header, file: handle, buffer, written, synced, preallocated_to: 0, digest })
 }
 
 fn file_name(number: u64) -> String {
@@ -331,7 +331,7 @@ fn file_name(number: u64) -> String {
 }
 
 /// Parses the number in a segment's file name. Returns `None` for other names.
-fn number_of(name: &str) -> Option<u64> {
+fn parse_segment_number(name: &str) -> Option<u64> {
     let number = name.strip_suffix(".seg")?.parse().ok()?;
     (file_name(number) == name && number > 0).then_some(number)
 }

@@ -1,8 +1,8 @@
 //! Opens a stream: finds its segments, verifies them, and truncates a torn tail.
 
 use super::header::{HEADER_BYTES, Header};
-use super::scan::{Scanned, Scanner, bytes_before_zeros, later_record_proves_damage};
-use super::{Active, Position, Segments, Stream, create_segment, number_of};
+use super::scan::{Scanned, Scanner, bytes_before_zeros, later_record_proves_corruption};
+use super::{Active, Position, Segments, Stream, create_segment, parse_segment_number};
 use crate::disk::{Disk, join};
 use crate::error::StoreError;
 use crate::limits::{BLOCK_BYTES, SEGMENT_BYTES_MAX};
@@ -20,7 +20,7 @@ pub(crate) enum Replay {
 }
 
 /// A callback that receives each replayed record's position, kind and payload.
-pub(crate) type Visit<'a> = dyn FnMut(Position, u8, &[u8]) -> Result<(), &'static str> + 'a;
+pub(crate) type RecordVisitor<'a> = dyn FnMut(Position, u8, &[u8]) -> Result<(), &'static str> + 'a;
 
 impl Segments {
     /// Opens the stream. If it has no segments, creates one with the header `first`.
@@ -29,14 +29,14 @@ impl Segments {
         stream: Stream,
         first: Header,
         replay: Replay,
-        visit: &mut Visit<'_>,
+        visit: &mut RecordVisitor<'_>,
     ) -> Result<Self, StoreError> {
-        Found::read(disk, stream, replay, visit)?.settle(first)
+        ScannedSegments::read(disk, stream, replay, visit)?.open_for_append(first)
     }
 }
 
 /// A stream that has been read and verified, but not modified.
-pub(crate) struct Found {
+pub(crate) struct ScannedSegments {
     disk: Arc<dyn Disk>,
     stream: Stream,
     /// The sealed segments, oldest first.
@@ -45,14 +45,14 @@ pub(crate) struct Found {
     last: Option<(Header, u64)>,
 }
 
-impl Found {
+impl ScannedSegments {
     pub(crate) fn read(
         disk: Arc<dyn Disk>,
         stream: Stream,
         replay: Replay,
-        visit: &mut Visit<'_>,
+        visit: &mut RecordVisitor<'_>,
     ) -> Result<Self, StoreError> {
-        StoreError::check_bound("the segment size", stream.segment_bytes, SEGMENT_BYTES_MAX)?;
+        StoreError::check_limit("the segment size", stream.segment_bytes, SEGMENT_BYTES_MAX)?;
         disk.create_directory(&stream.directory)?;
         let mut numbers = find_segments(&*disk, &stream)?;
         let last = numbers.pop();
@@ -81,7 +81,7 @@ impl Found {
 
     /// Opens the stream for appending, or creates a segment with the header `first` if there is
     /// none. Deletes leftover temporary files.
-    pub(crate) fn settle(self, first: Header) -> Result<Segments, StoreError> {
+    pub(crate) fn open_for_append(self, first: Header) -> Result<Segments, StoreError> {
         let Self { disk, stream, sealed, last } = self;
         for name in disk.list(&stream.directory)? {
             if name.ends_with(".tmp") {
@@ -89,7 +89,7 @@ impl Found {
             }
         }
         let active = match last {
-            Some((header, end)) => settle(&*disk, &stream, header, end)?,
+            Some((header, end)) => rewrite_last_segment(&*disk, &stream, header, end)?,
             None => create_segment(&*disk, &stream, first, &[])?,
         };
         Ok(Segments { disk, stream, sealed, active, failed: None })
@@ -97,9 +97,10 @@ impl Found {
 }
 
 /// Returns the numbers of the existing segments, in order.
-pub(crate) fn numbers_of(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
+pub(crate) fn list_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
     let names = disk.list(&stream.directory)?;
-    let mut numbers: Vec<u64> = names.iter().filter_map(|name| number_of(name)).collect();
+    let mut numbers: Vec<u64> =
+        names.iter().filter_map(|name| parse_segment_number(name)).collect();
     numbers.sort_unstable();
     Ok(numbers)
 }
@@ -108,9 +109,9 @@ pub(crate) fn numbers_of(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, S
 fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
     let mut numbers = Vec::new();
     for name in disk.list(&stream.directory)? {
-        if let Some(number) = number_of(&name) {
+        if let Some(number) = parse_segment_number(&name) {
             numbers.push(number);
-        } else if name != stream.beside && !name.ends_with(".tmp") {
+        } else if name != stream.extra_file && !name.ends_with(".tmp") {
             tracing::warn!(directory = %stream.directory, %name, "store: ignoring a file that is not a segment");
         }
     }
@@ -118,7 +119,7 @@ fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreErro
     for pair in numbers.windows(2) {
         if pair[1] != pair[0] + 1 {
             let missing = stream.file(pair[0] + 1);
-            return Err(StoreError::damaged(&missing, 0, "a segment is missing"));
+            return Err(StoreError::corrupt(&missing, 0, "a segment is missing"));
         }
     }
     Ok(numbers)
@@ -130,8 +131,8 @@ pub(crate) fn remove_segments_below(
     stream: &Stream,
     number: u64,
 ) -> Result<(), StoreError> {
-    for one in numbers_of(disk, stream)?.into_iter().filter(|one| *one < number) {
-        disk.remove(&stream.file(one))?;
+    for older in list_segments(disk, stream)?.into_iter().filter(|older| *older < number) {
+        disk.remove(&stream.file(older))?;
         disk.sync_directory(&stream.directory)?;
     }
     Ok(())
@@ -147,39 +148,39 @@ pub(crate) fn read_header(
     Header::decode(&bytes[..read], stream.name, number, &file)
 }
 
-/// Visits the records of a segment and returns the end of the last intact one. If `torn_end` is
+/// Visits the records of a segment and returns the end of the last intact one. If `allow_torn_tail` is
 /// set, a torn tail is allowed, unless a later record shows that it had been synced.
 pub(crate) fn replay_segment(
     disk: &Arc<dyn Disk>,
     file: &str,
     number: u64,
-    torn_end: bool,
-    visit: &mut Visit<'_>,
+    allow_torn_tail: bool,
+    visit: &mut RecordVisitor<'_>,
 ) -> Result<u64, StoreError> {
     let size = disk.size(file)?;
-    StoreError::check_bound("a segment's size", size, u64::from(u32::MAX))?;
+    StoreError::check_limit("a segment's size", size, u64::from(u32::MAX))?;
     let segment = u32::try_from(number)
-        .map_err(|_| StoreError::damaged(file, 0, "the segment's number is out of range"))?;
+        .map_err(|_| StoreError::corrupt(file, 0, "the segment's number is out of range"))?;
     let mut end = HEADER_BYTES as u64;
     let mut scanner = Scanner::new(disk.clone(), file.to_owned(), number, end, size);
     loop {
         match scanner.advance()? {
             Scanned::End => return Ok(end),
-            Scanned::Bad { offset, reason } => {
-                if torn_end && is_torn(&**disk, file, number, offset, size)? {
+            Scanned::Invalid { offset, reason } => {
+                if allow_torn_tail && is_torn(&**disk, file, number, offset, size)? {
                     return Ok(offset);
                 }
-                return Err(StoreError::damaged(file, offset, reason));
+                return Err(StoreError::corrupt(file, offset, reason));
             }
             Scanned::Record(record) => {
-                let narrow = |value: u64| u32::try_from(value).expect("a segment fits 32 bits");
+                let to_u32 = |value: u64| u32::try_from(value).expect("a segment fits 32 bits");
                 let position = Position {
                     segment,
-                    offset: narrow(record.offset),
-                    length: narrow(record.payload.len() as u64),
+                    offset: to_u32(record.offset),
+                    length: to_u32(record.payload.len() as u64),
                 };
                 visit(position, record.kind, record.payload)
-                    .map_err(|reason| StoreError::damaged(file, record.offset, reason))?;
+                    .map_err(|reason| StoreError::corrupt(file, record.offset, reason))?;
                 end = position.end();
             }
         }
@@ -195,13 +196,18 @@ fn is_torn(
     offset: u64,
     size: u64,
 ) -> Result<bool, StoreError> {
-    let cut = bytes_before_zeros(disk, file, offset)?;
-    if cut == 0 {
+    let torn_bytes = bytes_before_zeros(disk, file, offset)?;
+    if torn_bytes == 0 {
         return Ok(true);
     }
-    let torn = !later_record_proves_damage(disk, file, number, offset, size)?;
+    let torn = !later_record_proves_corruption(disk, file, number, offset, size)?;
     if torn {
-        tracing::info!(file, offset, cut, "store: found a torn write at the end of a segment");
+        tracing::info!(
+            file,
+            offset,
+            torn_bytes,
+            "store: found a torn write at the end of a segment"
+        );
     }
     Ok(torn)
 }
@@ -214,7 +220,7 @@ fn is_torn(
 /// Failures?", USENIX ATC 2020). Only rewritten bytes are sure to reach the disk. If there is no
 /// space for the rewrite, opening fails, because a failed sync and a full disk often occur
 /// together.
-fn settle(
+fn rewrite_last_segment(
     disk: &dyn Disk,
     stream: &Stream,
     header: Header,
@@ -234,7 +240,7 @@ fn settle(
     disk.rename(&temporary, &file)?;
     disk.sync_directory(&stream.directory)?;
     let (buffer, written, synced) = (Vec::new(), end, end);
-    Ok(Active { header, file: handle, buffer, written, synced, zeros_due: 0, digest })
+    Ok(Active { header, file: handle, buffer, written, synced, preallocated_to: 0, digest })
 }
 
 /// Opens an existing segment for appending.
@@ -247,7 +253,7 @@ pub(super) fn reopen(
     let written = disk.size(&name)?;
     let file = disk.open(&name)?;
     let buffer = Vec::new();
-    Ok(Active { header, file, buffer, written, synced: 0, zeros_due: 0, digest: None })
+    Ok(Active { header, file, buffer, written, synced: 0, preallocated_to: 0, digest: None })
 }
 
 /// Returns the running SHA-256 of the first `size` bytes of `file`, if the stream is hashed.
@@ -277,12 +283,12 @@ fn hash_prefix(disk: &dyn Disk, file: &str, size: u64) -> Result<Sha256, StoreEr
     Ok(digest)
 }
 
-/// Passes the first `size` bytes of `file` to `take`, block by block.
+/// Passes the first `size` bytes of `file` to `consume`, block by block.
 pub(crate) fn for_each_block(
     disk: &dyn Disk,
     file: &str,
     size: u64,
-    take: &mut dyn FnMut(&[u8]) -> Result<(), StoreError>,
+    consume: &mut dyn FnMut(&[u8]) -> Result<(), StoreError>,
 ) -> Result<(), StoreError> {
     let mut block = vec![0; BLOCK_BYTES];
     let mut offset = 0;
@@ -290,9 +296,9 @@ pub(crate) fn for_each_block(
         let wanted = block.len().min(usize::try_from(size - offset).unwrap_or(usize::MAX));
         let read = disk.read_at(file, offset, &mut block[..wanted])?;
         if read == 0 {
-            return Err(StoreError::damaged(file, offset, "the file is shorter than its size"));
+            return Err(StoreError::corrupt(file, offset, "the file is shorter than its size"));
         }
-        take(&block[..read])?;
+        consume(&block[..read])?;
         offset += read as u64;
     }
     Ok(())

@@ -5,7 +5,7 @@
 //! record also stores how much of its segment was durable when it was written. A later record can
 //! thus show that an earlier invalid one is corrupt, rather than torn by a power cut.
 
-use super::header::array;
+use super::header::array_at;
 use crate::limits::RECORD_BYTES_MAX;
 
 /// Length of the encoded record header.
@@ -31,7 +31,7 @@ impl RecordHeader {
         bytes[4..8].copy_from_slice(&self.synced.to_le_bytes());
         bytes[8..12].copy_from_slice(&self.payload_crc.to_le_bytes());
         bytes[12] = self.kind;
-        let crc = seal(&bytes[..13], number, offset);
+        let crc = header_checksum(&bytes[..13], number, offset);
         bytes[13..].copy_from_slice(&crc.to_le_bytes());
         bytes
     }
@@ -43,9 +43,9 @@ impl RecordHeader {
         offset: u64,
     ) -> Option<Self> {
         let header = Self {
-            length: u32::from_le_bytes(array(bytes, 0)),
-            synced: u32::from_le_bytes(array(bytes, 4)),
-            payload_crc: u32::from_le_bytes(array(bytes, 8)),
+            length: u32::from_le_bytes(array_at(bytes, 0)),
+            synced: u32::from_le_bytes(array_at(bytes, 4)),
+            payload_crc: u32::from_le_bytes(array_at(bytes, 8)),
             kind: bytes[12],
         };
         // Do the cheap range checks first, because a scan tries every offset of a torn tail.
@@ -53,8 +53,8 @@ impl RecordHeader {
             u64::from(header.length) <= RECORD_BYTES_MAX && u64::from(header.synced) <= offset;
         // Skip preallocated zeros, which are too many to checksum at each offset.
         let plausible = plausible && *bytes != [0; RECORD_HEADER_BYTES];
-        let crc = u32::from_le_bytes(array(bytes, 13));
-        (plausible && seal(&bytes[..13], number, offset) == crc).then_some(header)
+        let crc = u32::from_le_bytes(array_at(bytes, 13));
+        (plausible && header_checksum(&bytes[..13], number, offset) == crc).then_some(header)
     }
 
     /// Returns the total size of header and payload.
@@ -75,7 +75,7 @@ pub(crate) fn encode_record(
     parts.iter().for_each(|part| hasher.update(part));
     let length = parts.iter().map(|part| part.len() as u64).sum();
     assert!(length <= RECORD_BYTES_MAX, "callers enforce the record size limit");
-    let (length, synced, payload_crc) = (narrow(length), narrow(synced), hasher.finalize());
+    let (length, synced, payload_crc) = (to_u32(length), to_u32(synced), hasher.finalize());
     let header = RecordHeader { length, synced, payload_crc, kind };
     let before = bytes.len() as u64;
     bytes.extend_from_slice(&header.encode(number, offset));
@@ -85,11 +85,11 @@ pub(crate) fn encode_record(
 }
 
 /// Converts an offset or length within a segment to 32 bits.
-pub(crate) fn narrow(value: u64) -> u32 {
+pub(crate) fn to_u32(value: u64) -> u32 {
     u32::try_from(value).expect("segments and appends are bounded so that offsets fit 32 bits")
 }
 
-fn seal(fields: &[u8], number: u64, offset: u64) -> u32 {
+fn header_checksum(fields: &[u8], number: u64, offset: u64) -> u32 {
     let mut hasher = crc32fast::Hasher::new();
     hasher.update(&number.to_le_bytes());
     hasher.update(&offset.to_le_bytes());

@@ -13,7 +13,7 @@ pub(crate) enum Scanned<'a> {
     /// The end of the scanned range, exactly at a record boundary.
     End,
     /// Bytes that are not an intact record.
-    Bad {
+    Invalid {
         /// The offset of the invalid bytes.
         offset: u64,
         /// The check that failed.
@@ -68,12 +68,12 @@ impl Scanner {
         if offset >= self.end {
             return Ok(Scanned::End);
         }
-        let bad = |reason| Ok(Scanned::Bad { offset, reason });
+        let bad = |reason| Ok(Scanned::Invalid { offset, reason });
         if !self.load(RECORD_HEADER_BYTES)? {
             return bad("a record header is truncated");
         }
         let start = self.start_in_block();
-        let header_bytes = super::header::array(&self.block, start);
+        let header_bytes = super::header::array_at(&self.block, start);
         let Some(header) = RecordHeader::decode(&header_bytes, self.number, offset) else {
             return bad("a record header does not match its checksum");
         };
@@ -84,7 +84,7 @@ impl Scanner {
         let start = self.start_in_block();
         let payload = &self.block[start + RECORD_HEADER_BYTES..start + total];
         if crc32fast::hash(payload) != header.payload_crc {
-            return Ok(Scanned::Bad { offset, reason: "a record does not match its checksum" });
+            return Ok(Scanned::Invalid { offset, reason: "a record does not match its checksum" });
         }
         self.offset += header.bytes_total();
         Ok(Scanned::Record(Record { offset, kind: header.kind, payload }))
@@ -100,25 +100,25 @@ impl Scanner {
         if self.block.len() >= start + count {
             return Ok(true);
         }
-        let left = self.end - self.offset;
-        if (count as u64) > left {
+        let remaining = self.end - self.offset;
+        if (count as u64) > remaining {
             return Ok(false);
         }
         self.block.drain(..start);
         self.block_offset = self.offset;
-        let held = self.block.len();
-        let wanted = count.max(BLOCK_BYTES).min(usize::try_from(left).unwrap_or(usize::MAX));
+        let buffered = self.block.len();
+        let wanted = count.max(BLOCK_BYTES).min(usize::try_from(remaining).unwrap_or(usize::MAX));
         self.block.resize(wanted, 0);
-        let at = self.offset + held as u64;
-        let read = self.disk.read_at(&self.file, at, &mut self.block[held..])?;
-        self.block.truncate(held + read);
+        let at = self.offset + buffered as u64;
+        let read = self.disk.read_at(&self.file, at, &mut self.block[buffered..])?;
+        self.block.truncate(buffered + read);
         Ok(self.block.len() >= count)
     }
 }
 
 /// Returns whether a record after `bad` shows that the bytes at `bad` had been synced. Each
 /// record's header stores how much was durable when it was written.
-pub(crate) fn later_record_proves_damage(
+pub(crate) fn later_record_proves_corruption(
     disk: &dyn Disk,
     file: &str,
     number: u64,
@@ -133,7 +133,7 @@ pub(crate) fn later_record_proves_damage(
         let tried = windows.len();
         for (index, window) in windows.enumerate() {
             let at = offset + index as u64;
-            let header = RecordHeader::decode(&super::header::array(window, 0), number, at);
+            let header = RecordHeader::decode(&super::header::array_at(window, 0), number, at);
             if header.is_some_and(|header| u64::from(header.synced) > bad) {
                 return Ok(true);
             }

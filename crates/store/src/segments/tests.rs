@@ -8,7 +8,14 @@ use std::sync::Arc;
 
 fn stream() -> Stream {
     let directory = "log".to_owned();
-    Stream { name: "log", directory, segment_bytes: 400, hashed: true, zeros_bytes: 0, beside: "" }
+    Stream {
+        name: "log",
+        directory,
+        segment_bytes: 400,
+        hashed: true,
+        preallocate_bytes: 0,
+        extra_file: "",
+    }
 }
 
 type Seen = Vec<(u8, Vec<u8>)>;
@@ -25,7 +32,7 @@ fn open(disk: &MemoryDisk) -> Result<(Segments, Seen), StoreError> {
 }
 
 fn push(segments: &mut Segments, payload: &[u8]) -> Result<(), StoreError> {
-    if segments.is_due() {
+    if segments.should_roll() {
         segments.roll(0, [0; 64], &[])?;
     }
     segments.prepare(payload.len() as u64)?;
@@ -58,9 +65,9 @@ fn records_replay_in_order_across_segments() {
 
 /// The result of opening a stream with one flipped bit.
 #[derive(Debug, PartialEq)]
-enum Found {
-    Damaged,
-    Whole(usize),
+enum OpenResult {
+    Corrupt,
+    Records(usize),
 }
 
 #[test]
@@ -69,28 +76,28 @@ fn bit_flip_is_corruption_unless_in_the_last_group() {
     let first = HEADER_BYTES as u64;
     let (one, two) = ("log/00000001.seg", "log/00000002.seg");
     let rows = [
-        ("earlier header", one, 3, Found::Damaged),
-        ("earlier header checksum", one, first - 1, Found::Damaged),
-        ("earlier length", one, first, Found::Damaged),
-        ("earlier record checksum", one, first + 14, Found::Damaged),
-        ("earlier payload", one, first + 30, Found::Damaged),
-        ("end of an earlier segment", one, first + 4 * record + 30, Found::Damaged),
-        ("last header", two, 0, Found::Damaged),
-        ("synced length before a later group", two, first + record + 1, Found::Damaged),
-        ("synced payload before a later group", two, first + 30, Found::Damaged),
-        ("kind before a later group", two, first + record + 12, Found::Damaged),
-        ("length in the last group", two, first + 4 * record, Found::Whole(9)),
-        ("payload in the last group", two, first + 4 * record + 20, Found::Whole(9)),
+        ("earlier header", one, 3, OpenResult::Corrupt),
+        ("earlier header checksum", one, first - 1, OpenResult::Corrupt),
+        ("earlier length", one, first, OpenResult::Corrupt),
+        ("earlier record checksum", one, first + 14, OpenResult::Corrupt),
+        ("earlier payload", one, first + 30, OpenResult::Corrupt),
+        ("end of an earlier segment", one, first + 4 * record + 30, OpenResult::Corrupt),
+        ("last header", two, 0, OpenResult::Corrupt),
+        ("synced length before a later group", two, first + record + 1, OpenResult::Corrupt),
+        ("synced payload before a later group", two, first + 30, OpenResult::Corrupt),
+        ("kind before a later group", two, first + record + 12, OpenResult::Corrupt),
+        ("length in the last group", two, first + 4 * record, OpenResult::Records(9)),
+        ("payload in the last group", two, first + 4 * record + 20, OpenResult::Records(9)),
     ];
     for (name, file, offset, expected) in rows {
         let disk = filled();
         disk.corrupt(file, offset, 0x10).expect("the file exists");
-        let found = match open(&disk) {
-            Ok((_, seen)) => Found::Whole(seen.len()),
-            Err(StoreError::Damaged { .. }) => Found::Damaged,
+        let result = match open(&disk) {
+            Ok((_, seen)) => OpenResult::Records(seen.len()),
+            Err(StoreError::Corrupt { .. }) => OpenResult::Corrupt,
             Err(error) => panic!("{name}: {error}"),
         };
-        assert_eq!(found, expected, "{name}");
+        assert_eq!(result, expected, "{name}");
     }
 }
 
@@ -101,7 +108,7 @@ fn missing_segment_is_corruption() {
     segments.roll(0, [0; 64], &[]).expect("the write succeeds");
     drop(segments);
     disk.remove("log/00000002.seg").expect("the file exists");
-    assert!(matches!(open(&disk), Err(StoreError::Damaged { .. })));
+    assert!(matches!(open(&disk), Err(StoreError::Corrupt { .. })));
 }
 
 #[test]
@@ -128,8 +135,8 @@ fn roll_on_full_disk_fails_without_data_loss() {
     let (mut segments, _) = open(&disk).expect("sound");
     for spare in [0, 1, HEADER_BYTES as u64 - 1] {
         disk.set_capacity(Some(disk.used_bytes() + spare));
-        let refused = segments.roll(0, [0; 64], &[]);
-        assert!(matches!(refused, Err(StoreError::Full { .. })));
+        let result = segments.roll(0, [0; 64], &[]);
+        assert!(matches!(result, Err(StoreError::Full { .. })));
         assert_eq!(segments.active().number, 2);
         disk.set_capacity(None);
     }
@@ -165,7 +172,7 @@ fn truncate_can_reopen_a_sealed_segment() {
     let disk = filled();
     let (mut segments, _) = open(&disk).expect("sound");
     let offset = HEADER_BYTES as u64 + 2 * (RECORD_HEADER_BYTES as u64 + 50);
-    segments.cut(1, offset).expect("the disk operation succeeds");
+    segments.truncate(1, offset).expect("the disk operation succeeds");
     assert_eq!(segments.active().number, 1);
     push(&mut segments, b"after").expect("the write succeeds");
     segments.sync().expect("the disk syncs");

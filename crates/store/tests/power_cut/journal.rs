@@ -1,17 +1,17 @@
 //! Power-cut tests for a journal that is appended to, truncated, pruned and reset.
 
-use super::{Random, RecordingDisk, Subject, WORK};
+use super::{OPERATIONS_MAX, Random, RecordingDisk, Subject};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use store::StoreError;
 use store::disk::Disk;
-use store::journal::{Beginning, Journal, JournalEnd, JournalOptions};
+use store::journal::{Journal, JournalEnd, JournalOptions, JournalStart};
 
 pub struct JournalSubject;
 
 /// The chain heads written at each revision, and the last revision that must survive.
 #[derive(Clone, Default)]
-pub struct JournalPromise {
+pub struct JournalGuarantee {
     end: u64,
     heads: BTreeMap<u64, Vec<JournalEnd>>,
 }
@@ -21,60 +21,61 @@ fn open_journal(disk: Arc<dyn Disk>) -> Result<Journal, StoreError> {
 }
 
 impl Subject for JournalSubject {
-    type Promise = JournalPromise;
+    type Guarantee = JournalGuarantee;
 
-    fn work(
+    fn run_workload(
         disk: &RecordingDisk,
-        former: &JournalPromise,
-        random: &mut Random,
-    ) -> Result<Vec<(usize, JournalPromise)>, StoreError> {
+        previous: &JournalGuarantee,
+        rng: &mut Random,
+    ) -> Result<Vec<(usize, JournalGuarantee)>, StoreError> {
         let mut journal = open_journal(Arc::new(disk.clone()))?;
-        let mut promise = JournalPromise { end: journal.end().revision, ..former.clone() };
-        let mut made = vec![(disk.steps(), promise.clone())];
-        for _ in 0..random.below(WORK) {
-            if random.below(10) == 0 {
+        let mut guarantee = JournalGuarantee { end: journal.end().revision, ..previous.clone() };
+        let mut guarantees = vec![(disk.steps(), guarantee.clone())];
+        for _ in 0..rng.below(OPERATIONS_MAX) {
+            if rng.below(10) == 0 {
                 // A truncation may take effect as soon as it starts.
-                let ends: Vec<u64> = promise.heads.keys().copied().collect();
-                let to = ends.get(random.below(ends.len() as u64) as usize).copied().unwrap_or(0);
-                promise.end = promise.end.min(to);
-                made.push((disk.steps(), promise.clone()));
+                let ends: Vec<u64> = guarantee.heads.keys().copied().collect();
+                let to = ends.get(rng.below(ends.len() as u64) as usize).copied().unwrap_or(0);
+                guarantee.end = guarantee.end.min(to);
+                guarantees.push((disk.steps(), guarantee.clone()));
                 let inside =
                     matches!(journal.truncate_after(to), Err(StoreError::OutOfOrder { .. }));
-                assert!(!inside || promise.heads.contains_key(&to));
-            } else if random.below(12) == 0 {
-                remove_some(&mut journal, random)?;
-            } else if random.below(40) == 0 {
-                begin_anew(&mut journal, &mut promise, random)?;
-                made.push((disk.steps(), promise.clone()));
+                assert!(!inside || guarantee.heads.contains_key(&to));
+            } else if rng.below(12) == 0 {
+                prune_some(&mut journal, rng)?;
+            } else if rng.below(40) == 0 {
+                reset_past_end(&mut journal, &mut guarantee, rng)?;
+                guarantees.push((disk.steps(), guarantee.clone()));
             } else {
                 let first = journal.end().revision + 1;
-                let last = first + random.below(3);
-                let payload = vec![random.below(256) as u8; random.below(1_500) as usize];
+                let last = first + rng.below(3);
+                let payload = vec![rng.below(256) as u8; rng.below(1_500) as usize];
                 journal.append(first, last, &payload)?;
-                promise.heads.entry(last).or_default().push(journal.end());
+                guarantee.heads.entry(last).or_default().push(journal.end());
             }
-            if random.below(3) == 0 {
+            if rng.below(3) == 0 {
                 journal.sync()?;
-                promise.end = journal.end().revision;
-                made.push((disk.steps(), promise.clone()));
+                guarantee.end = journal.end().revision;
+                guarantees.push((disk.steps(), guarantee.clone()));
             }
         }
-        let heads = promise.heads;
-        made.iter_mut().for_each(|(_, promise)| promise.heads.clone_from(&heads));
-        Ok(made)
+        let heads = guarantee.heads;
+        guarantees.iter_mut().for_each(|(_, guarantee)| guarantee.heads.clone_from(&heads));
+        Ok(guarantees)
     }
 
-    fn check(disk: Arc<dyn Disk>, promise: &JournalPromise) -> Result<(), String> {
+    fn check(disk: Arc<dyn Disk>, guarantee: &JournalGuarantee) -> Result<(), String> {
         let journal = open_journal(disk).map_err(|error| format!("failed to open: {error}"))?;
         let end = journal.end();
-        if end.revision < promise.end {
+        if end.revision < guarantee.end {
             return Err(format!(
                 "revision {} was confirmed, but the journal ends at {}",
-                promise.end, end.revision
+                guarantee.end, end.revision
             ));
         }
-        let known = promise.heads.get(&end.revision).is_some_and(|heads| heads.contains(&end));
-        if end.revision > 0 && !known {
+        let was_written =
+            guarantee.heads.get(&end.revision).is_some_and(|heads| heads.contains(&end));
+        if end.revision > 0 && !was_written {
             return Err(format!("the head at revision {} was never written", end.revision));
         }
         let beginning = journal.reader().beginning();
@@ -99,25 +100,25 @@ fn note(revision: u64) -> Vec<u8> {
 }
 
 /// Prunes some of the oldest segments, which never affects the confirmed end.
-fn remove_some(journal: &mut Journal, random: &mut Random) -> Result<(), StoreError> {
+fn prune_some(journal: &mut Journal, rng: &mut Random) -> Result<(), StoreError> {
     let sealed = journal.reader().sealed();
-    match sealed.get(random.below(sealed.len() as u64 + 1) as usize) {
+    match sealed.get(rng.below(sealed.len() as u64 + 1) as usize) {
         Some(segment) => journal.remove_through(segment.last, note(segment.last)),
         None => Ok(()),
     }
 }
 
 /// Resets the journal to a point past its end, as a lagging node does. The end never moves back.
-fn begin_anew(
+fn reset_past_end(
     journal: &mut Journal,
-    promise: &mut JournalPromise,
-    random: &mut Random,
+    guarantee: &mut JournalGuarantee,
+    rng: &mut Random,
 ) -> Result<(), StoreError> {
-    let revision = journal.end().revision + 1 + random.below(50);
-    let base = JournalEnd { revision, head: [random.below(256) as u8; 32] };
-    promise.heads.entry(revision).or_default().push(base);
-    let (segment, former_digest) = (1 + random.below(9), [7; 32]);
-    journal.begin_anew(Beginning { segment, base, former_digest, note: note(revision) })?;
-    promise.end = revision;
+    let revision = journal.end().revision + 1 + rng.below(50);
+    let base = JournalEnd { revision, head: [rng.below(256) as u8; 32] };
+    guarantee.heads.entry(revision).or_default().push(base);
+    let (segment, previous_digest) = (1 + rng.below(9), [7; 32]);
+    journal.reset_to(JournalStart { segment, base, previous_digest, note: note(revision) })?;
+    guarantee.end = revision;
     Ok(())
 }

@@ -18,11 +18,11 @@ use store::log::{Log, LogOptions, Payload};
 const CUTS: u64 = 200;
 
 /// The maximum number of operations before a power cut.
-const WORK: u64 = 40;
+const OPERATIONS_MAX: u64 = 40;
 
 fn cuts() -> u64 {
-    let wanted = std::env::var("CUPO_POWER_CUTS").ok();
-    wanted.and_then(|text| text.parse().ok()).unwrap_or(CUTS)
+    let configured = std::env::var("CUPO_POWER_CUTS").ok();
+    configured.and_then(|text| text.parse().ok()).unwrap_or(CUTS)
 }
 
 /// The same RNG as the simulated disk's, so that a seed determines the whole run.
@@ -41,45 +41,46 @@ impl Random {
 /// A structure under test: its workload, and the check after a cut.
 trait Subject {
     /// The data that had been confirmed durable at some point.
-    type Promise: Clone + Default;
+    type Guarantee: Clone + Default;
 
-    /// Opens the structure on `disk` and performs up to [`WORK`] random operations. Returns each
+    /// Opens the structure on `disk` and performs up to [`OPERATIONS_MAX`] random operations. Returns each
     /// guarantee with the number of recorded steps at which it was given.
-    fn work(
+    fn run_workload(
         disk: &RecordingDisk,
-        former: &Self::Promise,
-        random: &mut Random,
-    ) -> Result<Vec<(usize, Self::Promise)>, StoreError>;
+        previous: &Self::Guarantee,
+        rng: &mut Random,
+    ) -> Result<Vec<(usize, Self::Guarantee)>, StoreError>;
 
     /// Opens a crash image and checks it against a guarantee. The error describes what was lost.
-    fn check(disk: Arc<dyn Disk>, promise: &Self::Promise) -> Result<(), String>;
+    fn check(disk: Arc<dyn Disk>, guarantee: &Self::Guarantee) -> Result<(), String>;
 }
 
 /// Runs rounds of: workload, power cut, recovery interrupted by further cuts, and a check.
-fn run<S: Subject>(seed: u64, syncs_lie: bool) -> Result<(), String> {
-    let mut random = Random(seed);
+fn run<S: Subject>(seed: u64, fake_syncs: bool) -> Result<(), String> {
+    let mut rng = Random(seed);
     let empty = MemoryDisk::new(seed);
-    empty.set_syncs_lie(syncs_lie);
+    empty.set_fake_syncs(fake_syncs);
     let mut disk = RecordingDisk::over(&empty);
-    let mut promise = S::Promise::default();
+    let mut guarantee = S::Guarantee::default();
     for round in 0..3 {
-        let made = S::work(&disk, &promise, &mut random)
+        let guarantees = S::run_workload(&disk, &guarantee, &mut rng)
             .map_err(|error| format!("work in round {round}: {error}"))?;
-        let cut = random.below(disk.steps() as u64 + 1) as usize;
+        let cut = rng.below(disk.steps() as u64 + 1) as usize;
         // Take the last guarantee given before the cut. If this round gave none by then, the
         // previous one still applies.
-        promise = made.into_iter().rfind(|(step, _)| *step <= cut).map_or(promise, |(_, p)| p);
-        let image = disk.image(cut, random.below(u64::MAX)).map_err(|error| error.to_string())?;
+        guarantee =
+            guarantees.into_iter().rfind(|(step, _)| *step <= cut).map_or(guarantee, |(_, p)| p);
+        let image = disk.image(cut, rng.below(u64::MAX)).map_err(|error| error.to_string())?;
         // Interrupt the recovery twice before letting it finish.
         let mut image = image;
         for _ in 0..2 {
             let recovery = RecordingDisk::over(&image);
-            S::check(Arc::new(recovery.clone()), &promise)
+            S::check(Arc::new(recovery.clone()), &guarantee)
                 .map_err(|error| format!("recovery in round {round}: {error}"))?;
-            let cut = random.below(recovery.steps() as u64 + 1) as usize;
-            image = cut_at(&recovery, cut, &mut random)?;
+            let cut = rng.below(recovery.steps() as u64 + 1) as usize;
+            image = cut_at(&recovery, cut, &mut rng)?;
         }
-        S::check(Arc::new(image.fork(seed)), &promise)
+        S::check(Arc::new(image.fork(seed)), &guarantee)
             .map_err(|error| format!("recovery after recovery in round {round}: {error}"))?;
         disk = RecordingDisk::over(&image);
     }
@@ -88,9 +89,9 @@ fn run<S: Subject>(seed: u64, syncs_lie: bool) -> Result<(), String> {
 
 /// Usually cuts power. Sometimes only kills the process, leaving unsynced data for the next power
 /// cut.
-fn cut_at(disk: &RecordingDisk, cut: usize, random: &mut Random) -> Result<MemoryDisk, String> {
-    let (kill, seed) = (random.below(4) == 0, random.below(u64::MAX));
-    let image = if kill { disk.image_of_kill(cut, seed) } else { disk.image(cut, seed) };
+fn cut_at(disk: &RecordingDisk, cut: usize, rng: &mut Random) -> Result<MemoryDisk, String> {
+    let (kill, seed) = (rng.below(4) == 0, rng.below(u64::MAX));
+    let image = if kill { disk.image_after_kill(cut, seed) } else { disk.image(cut, seed) };
     image.map_err(|error| error.to_string())
 }
 
@@ -113,7 +114,7 @@ struct LogSubject;
 /// The state that a log has confirmed. Unconfirmed changes may or may not survive, but never
 /// replace it.
 #[derive(Clone, Default)]
-struct LogPromise {
+struct LogGuarantee {
     entries: BTreeMap<u64, Payload>,
     purged: Option<u64>,
     vote: u64,
@@ -135,7 +136,7 @@ fn number(bytes: Option<Payload>) -> u64 {
 }
 
 /// Returns the log's current content as a guarantee.
-fn log_state(log: &Log) -> Result<LogPromise, StoreError> {
+fn log_state(log: &Log) -> Result<LogGuarantee, StoreError> {
     let reader = log.reader();
     let state = reader.state();
     let first = state.first.unwrap_or(0);
@@ -145,11 +146,11 @@ fn log_state(log: &Log) -> Result<LogPromise, StoreError> {
     let purged = state.purge.map(|(index, _)| index);
     let next = state.last.or(purged).map_or(0, |last| last + 1);
     let (vote, committed) = (number(state.vote), number(state.committed));
-    Ok(LogPromise { entries, purged, vote, committed, next, ..LogPromise::default() })
+    Ok(LogGuarantee { entries, purged, vote, committed, next, ..LogGuarantee::default() })
 }
 
-fn log_step(log: &mut Log, state: &mut LogPromise, random: &mut Random) -> Result<(), StoreError> {
-    match random.below(12) {
+fn log_step(log: &mut Log, state: &mut LogGuarantee, rng: &mut Random) -> Result<(), StoreError> {
+    match rng.below(12) {
         0 => {
             state.vote += 1;
             log.save_vote(&state.vote.to_le_bytes())
@@ -160,13 +161,13 @@ fn log_step(log: &mut Log, state: &mut LogPromise, random: &mut Random) -> Resul
         }
         2 => {
             let lowest = state.purged.map_or(0, |purged| purged + 1);
-            let from = state.next.saturating_sub(random.below(6)).max(lowest);
+            let from = state.next.saturating_sub(rng.below(6)).max(lowest);
             state.entries.retain(|index, _| *index < from);
             state.next = from;
             log.truncate_from(from)
         }
         3 => {
-            let to = state.purged.unwrap_or(0) + random.below(20);
+            let to = state.purged.unwrap_or(0) + rng.below(20);
             if state.purged.is_none_or(|purged| to > purged) {
                 state.entries.retain(|index, _| *index > to);
                 state.purged = Some(to);
@@ -176,10 +177,10 @@ fn log_step(log: &mut Log, state: &mut LogPromise, random: &mut Random) -> Resul
         }
         4 => log.reclaim().map(drop),
         _ => {
-            let count = 1 + random.below(5);
-            let size = 8 + random.below(1_500) as usize;
+            let count = 1 + rng.below(5);
+            let size = 8 + rng.below(1_500) as usize;
             let payload = |_| {
-                let mut bytes = random.below(u64::MAX).to_le_bytes().to_vec();
+                let mut bytes = rng.below(u64::MAX).to_le_bytes().to_vec();
                 bytes.resize(size, 7);
                 Payload::from(bytes)
             };
@@ -196,64 +197,65 @@ fn log_step(log: &mut Log, state: &mut LogPromise, random: &mut Random) -> Resul
 }
 
 impl Subject for LogSubject {
-    type Promise = LogPromise;
+    type Guarantee = LogGuarantee;
 
-    fn work(
+    fn run_workload(
         disk: &RecordingDisk,
-        former: &LogPromise,
-        random: &mut Random,
-    ) -> Result<Vec<(usize, LogPromise)>, StoreError> {
+        previous: &LogGuarantee,
+        rng: &mut Random,
+    ) -> Result<Vec<(usize, LogGuarantee)>, StoreError> {
         let mut log = open_log(Arc::new(disk.clone()))?;
         // State found after recovery counts as confirmed from then on, as it does for raft.
         let mut state = log_state(&log)?;
-        state.written.clone_from(&former.written);
-        let mut made = vec![(disk.steps(), state.clone())];
-        for _ in 0..random.below(WORK) {
-            let former_next = state.next;
-            log_step(&mut log, &mut state, random)?;
-            if state.next < former_next {
-                for (_, promise) in &mut made {
-                    promise.floor = Some(promise.floor.map_or(state.next, |f| f.min(state.next)));
+        state.written.clone_from(&previous.written);
+        let mut guarantees = vec![(disk.steps(), state.clone())];
+        for _ in 0..rng.below(OPERATIONS_MAX) {
+            let previous_next = state.next;
+            log_step(&mut log, &mut state, rng)?;
+            if state.next < previous_next {
+                for (_, guarantee) in &mut guarantees {
+                    guarantee.floor =
+                        Some(guarantee.floor.map_or(state.next, |f| f.min(state.next)));
                 }
             }
-            if random.below(3) == 0 {
+            if rng.below(3) == 0 {
                 log.sync()?;
-                made.push((disk.steps(), state.clone()));
+                guarantees.push((disk.steps(), state.clone()));
             }
         }
         // Later writes may also survive, so the check must know about them.
         let written = state.written;
-        made.iter_mut().for_each(|(_, promise)| promise.written.clone_from(&written));
-        Ok(made)
+        guarantees.iter_mut().for_each(|(_, guarantee)| guarantee.written.clone_from(&written));
+        Ok(guarantees)
     }
 
-    fn check(disk: Arc<dyn Disk>, promise: &LogPromise) -> Result<(), String> {
+    fn check(disk: Arc<dyn Disk>, guarantee: &LogGuarantee) -> Result<(), String> {
         let log = open_log(disk).map_err(|error| format!("failed to open: {error}"))?;
-        let found = log_state(&log).map_err(|error| format!("failed to read: {error}"))?;
-        if found.vote < promise.vote || found.committed < promise.committed {
-            return Err(format!("vote {} went back to {}", promise.vote, found.vote));
+        let recovered = log_state(&log).map_err(|error| format!("failed to read: {error}"))?;
+        if recovered.vote < guarantee.vote || recovered.committed < guarantee.committed {
+            return Err(format!("vote {} went back to {}", guarantee.vote, recovered.vote));
         }
-        if found.purged < promise.purged {
-            return Err(format!("purge mark {:?} was lost", promise.purged));
+        if recovered.purged < guarantee.purged {
+            return Err(format!("purge mark {:?} was lost", guarantee.purged));
         }
-        if let Some((index, _)) = found.entries.first_key_value()
-            && found.purged.is_some_and(|purged| *index != purged + 1)
+        if let Some((index, _)) = recovered.entries.first_key_value()
+            && recovered.purged.is_some_and(|purged| *index != purged + 1)
         {
             return Err(format!(
                 "first entry {index} does not follow purge mark {:?}",
-                found.purged
+                recovered.purged
             ));
         }
-        let purged = |index: &u64| found.purged.is_some_and(|purged| *index <= purged);
-        let floor = promise.floor.unwrap_or(u64::MAX);
-        for (index, entry) in promise.entries.range(..floor) {
-            if found.entries.get(index) != Some(entry) && !purged(index) {
+        let purged = |index: &u64| recovered.purged.is_some_and(|purged| *index <= purged);
+        let floor = guarantee.floor.unwrap_or(u64::MAX);
+        for (index, entry) in guarantee.entries.range(..floor) {
+            if recovered.entries.get(index) != Some(entry) && !purged(index) {
                 return Err(format!("confirmed entry {index} was lost"));
             }
         }
-        for (index, entry) in &found.entries {
-            let known = promise.written.get(index).is_some_and(|all| all.contains(entry));
-            if !known && promise.entries.get(index) != Some(entry) {
+        for (index, entry) in &recovered.entries {
+            let was_written = guarantee.written.get(index).is_some_and(|all| all.contains(entry));
+            if !was_written && guarantee.entries.get(index) != Some(entry) {
                 return Err(format!("entry {index} was never written"));
             }
         }
@@ -265,40 +267,42 @@ impl Subject for LogSubject {
 struct AppendSubject;
 
 impl Subject for AppendSubject {
-    type Promise = u64;
+    type Guarantee = u64;
 
-    fn work(
+    fn run_workload(
         disk: &RecordingDisk,
         _: &u64,
-        random: &mut Random,
+        rng: &mut Random,
     ) -> Result<Vec<(usize, u64)>, StoreError> {
         let mut log = open_log(Arc::new(disk.clone()))?;
         let mut next = log.reader().state().last.map_or(0, |last| last + 1);
-        let mut made = vec![(disk.steps(), next)];
-        for _ in 0..random.below(WORK) {
+        let mut guarantees = vec![(disk.steps(), next)];
+        for _ in 0..rng.below(OPERATIONS_MAX) {
             let mut bytes = next.to_le_bytes().to_vec();
-            bytes.resize(8 + random.below(3_000) as usize, 7);
+            bytes.resize(8 + rng.below(3_000) as usize, 7);
             log.append(next, &[bytes.into()])?;
             next += 1;
-            if random.below(3) == 0 {
+            if rng.below(3) == 0 {
                 log.sync()?;
-                made.push((disk.steps(), next));
+                guarantees.push((disk.steps(), next));
             }
         }
-        Ok(made)
+        Ok(guarantees)
     }
 
-    fn check(disk: Arc<dyn Disk>, promise: &u64) -> Result<(), String> {
+    fn check(disk: Arc<dyn Disk>, guarantee: &u64) -> Result<(), String> {
         let log = open_log(disk).map_err(|error| format!("failed to open: {error}"))?;
-        let found = log_state(&log).map_err(|error| format!("failed to read: {error}"))?;
-        if found.next < *promise {
+        let recovered = log_state(&log).map_err(|error| format!("failed to read: {error}"))?;
+        if recovered.next < *guarantee {
             return Err(format!(
-                "{promise} entries were confirmed, but {} were recovered",
-                found.next
+                "{guarantee} entries were confirmed, but {} were recovered",
+                recovered.next
             ));
         }
         let numbered = |(index, entry): (&u64, &Payload)| entry[..8] == index.to_le_bytes();
-        if !found.entries.iter().all(numbered) || found.entries.len() as u64 != found.next {
+        if !recovered.entries.iter().all(numbered)
+            || recovered.entries.len() as u64 != recovered.next
+        {
             return Err("an entry is at the wrong index".to_owned());
         }
         Ok(())
@@ -309,7 +313,7 @@ struct CheckpointSubject;
 
 /// The number stored in the metadata of the newest confirmed checkpoint.
 #[derive(Clone, Default)]
-struct CheckpointPromise {
+struct CheckpointGuarantee {
     newest: u64,
 }
 
@@ -331,18 +335,18 @@ fn chunk(newest: u64, slot: u64) -> Vec<u8> {
 }
 
 impl Subject for CheckpointSubject {
-    type Promise = CheckpointPromise;
+    type Guarantee = CheckpointGuarantee;
 
-    fn work(
+    fn run_workload(
         disk: &RecordingDisk,
-        _: &CheckpointPromise,
-        random: &mut Random,
-    ) -> Result<Vec<(usize, CheckpointPromise)>, StoreError> {
+        _: &CheckpointGuarantee,
+        rng: &mut Random,
+    ) -> Result<Vec<(usize, CheckpointGuarantee)>, StoreError> {
         let mut checkpoints = open_checkpoints(Arc::new(disk.clone()))?;
         let mut newest = newest(&checkpoints);
-        let mut made = vec![(disk.steps(), CheckpointPromise { newest })];
-        for _ in 0..random.below(WORK / 4) {
-            if random.below(3) == 0 {
+        let mut guarantees = vec![(disk.steps(), CheckpointGuarantee { newest })];
+        for _ in 0..rng.below(OPERATIONS_MAX / 4) {
+            if rng.below(3) == 0 {
                 checkpoints.collect()?;
                 continue;
             }
@@ -352,26 +356,27 @@ impl Subject for CheckpointSubject {
                 writer.add(&format!("slot/{slot}"), &chunk(newest, slot))?;
             }
             writer.finish(&newest.to_le_bytes())?;
-            made.push((disk.steps(), CheckpointPromise { newest }));
+            guarantees.push((disk.steps(), CheckpointGuarantee { newest }));
         }
-        Ok(made)
+        Ok(guarantees)
     }
 
-    fn check(disk: Arc<dyn Disk>, promise: &CheckpointPromise) -> Result<(), String> {
+    fn check(disk: Arc<dyn Disk>, guarantee: &CheckpointGuarantee) -> Result<(), String> {
         let checkpoints =
             open_checkpoints(disk).map_err(|error| format!("failed to open: {error}"))?;
-        let found = newest(&checkpoints);
-        if found < promise.newest {
+        let recovered = newest(&checkpoints);
+        if recovered < guarantee.newest {
             return Err(format!(
-                "checkpoint {} was confirmed, but {found} was recovered",
-                promise.newest
+                "checkpoint {} was confirmed, but {recovered} was recovered",
+                guarantee.newest
             ));
         }
         let reader = checkpoints.reader();
         reader.verify().map_err(|error| error.to_string())?;
         let latest = reader.latest();
         for (slot, listed) in (0..).zip(latest.iter().flat_map(|latest| &latest.chunks)) {
-            if reader.chunk(&listed.hash).map_err(|error| error.to_string())? != chunk(found, slot)
+            if reader.chunk(&listed.hash).map_err(|error| error.to_string())?
+                != chunk(recovered, slot)
             {
                 return Err(format!("chunk {slot} belongs to another checkpoint"));
             }
@@ -411,11 +416,11 @@ fn data_loss_is_detected_when_syncs_are_fake() {
 /// A control that uses none of this crate's structures: append, sync and count bytes.
 #[test]
 fn plain_appends_are_lost_only_when_syncs_are_fake() {
-    let lost = |lie: bool| {
+    let lost = |fake_syncs: bool| {
         let cut = |seed: u64| {
-            let mut random = Random(seed);
+            let mut rng = Random(seed);
             let disk = MemoryDisk::new(seed);
-            disk.set_syncs_lie(lie);
+            disk.set_fake_syncs(fake_syncs);
             let recorder = RecordingDisk::over(&disk);
             let mut file = recorder.create("plain").expect("the write succeeds");
             recorder.sync_directory("").expect("no fault is injected");
@@ -425,16 +430,16 @@ fn plain_appends_are_lost_only_when_syncs_are_fake() {
                 file.sync().expect("no fault is injected");
                 confirmed.push((recorder.steps(), round));
             }
-            let at = random.below(recorder.steps() as u64 + 1) as usize;
-            let image = recorder.image(at, random.below(u64::MAX)).expect("the recording replays");
-            let promised = confirmed.iter().rfind(|(step, _)| *step <= at).map_or(0, |(_, r)| *r);
-            let mut bytes = vec![0; 700 * promised as usize];
+            let at = rng.below(recorder.steps() as u64 + 1) as usize;
+            let image = recorder.image(at, rng.below(u64::MAX)).expect("the recording replays");
+            let synced = confirmed.iter().rfind(|(step, _)| *step <= at).map_or(0, |(_, r)| *r);
+            let mut bytes = vec![0; 700 * synced as usize];
             let read = image.read_at("plain", 0, &mut bytes).unwrap_or(0);
-            let whole = (1..=promised).all(|round| {
+            let intact = (1..=synced).all(|round| {
                 let start = 700 * (round as usize - 1);
                 bytes[start..start + 700].iter().all(|byte| u64::from(*byte) == round)
             });
-            promised > 0 && (read < bytes.len() || !whole)
+            synced > 0 && (read < bytes.len() || !intact)
         };
         (0..cuts()).filter(|seed| cut(*seed)).count() as u64
     };

@@ -36,7 +36,7 @@ pub(crate) struct Score {
     /// The highest score of a single parameter.
     pub highest: u8,
     /// The number of parameters recorded, out of seven.
-    pub found: u8,
+    pub recorded: u8,
 }
 
 impl Score {
@@ -55,15 +55,16 @@ impl Score {
             (true, _) => 1,
         };
         score.add(findings.oxygen_saturation.map(|value| points(SATURATION[scale], value)));
-        score.add(findings.supplemental_oxygen.map(|given| u8::from(given) * OXYGEN_POINTS));
-        let is_alert = findings.consciousness.map(|found| found == Consciousness::Alert);
+        score
+            .add(findings.supplemental_oxygen.map(|on_oxygen| u8::from(on_oxygen) * OXYGEN_POINTS));
+        let is_alert = findings.consciousness.map(|level| level == Consciousness::Alert);
         score.add(is_alert.map(|is_alert| u8::from(!is_alert) * NOT_ALERT_POINTS));
         score
     }
 
     /// Returns whether every parameter was recorded.
-    pub const fn is_whole(self) -> bool {
-        self.found == Self::PARAMETERS
+    pub const fn is_complete(self) -> bool {
+        self.recorded == Self::PARAMETERS
     }
 
     fn add(&mut self, points: Option<u8>) {
@@ -71,7 +72,7 @@ impl Score {
             // Cannot overflow: there are seven parameters of at most three points.
             self.total += points;
             self.highest = self.highest.max(points);
-            self.found += 1;
+            self.recorded += 1;
         }
     }
 }

@@ -94,8 +94,8 @@ fn measures_score_as_in_the_chart() {
     for (measure, values) in chart {
         for (value, points) in values {
             let score = Score::of(&with(measure, *value));
-            let wanted = Score { total: *points, highest: *points, found: 1 };
-            assert_eq!(score, wanted, "{measure:?} {value}");
+            let expected = Score { total: *points, highest: *points, recorded: 1 };
+            assert_eq!(score, expected, "{measure:?} {value}");
         }
     }
 }
@@ -132,25 +132,29 @@ fn hypercapnia_uses_saturation_scale_two() {
         for (value, points) in values {
             let mut findings = with(Measure::OxygenSaturation, *value);
             (findings.hypercapnia, findings.supplemental_oxygen) = (true, oxygen);
-            let given = if oxygen == Some(true) { 2 } else { 0 };
-            assert_eq!(Score::of(&findings).total, points + given, "{value} % with {oxygen:?}");
+            let oxygen_points = if oxygen == Some(true) { 2 } else { 0 };
+            assert_eq!(
+                Score::of(&findings).total,
+                points + oxygen_points,
+                "{value} % with {oxygen:?}"
+            );
         }
     }
 }
 
 #[test]
 fn missing_parameters_score_no_points() {
-    let answered = |oxygen, consciousness| {
+    let score_for = |oxygen, consciousness| {
         let (supplemental_oxygen, consciousness) = (oxygen, consciousness);
         Score::of(&Findings { supplemental_oxygen, consciousness, ..Findings::default() })
     };
-    let score = |total, highest, found| Score { total, highest, found };
-    assert_eq!(answered(None, None), score(0, 0, 0));
-    assert_eq!(answered(Some(false), None), score(0, 0, 1));
-    assert_eq!(answered(Some(true), None), score(2, 2, 1));
-    assert_eq!(answered(None, Some(Consciousness::Alert)), score(0, 0, 1));
+    let score = |total, highest, recorded| Score { total, highest, recorded };
+    assert_eq!(score_for(None, None), score(0, 0, 0));
+    assert_eq!(score_for(Some(false), None), score(0, 0, 1));
+    assert_eq!(score_for(Some(true), None), score(2, 2, 1));
+    assert_eq!(score_for(None, Some(Consciousness::Alert)), score(0, 0, 1));
     for found in [Consciousness::Confused, Consciousness::Voice, Consciousness::Pain] {
-        assert_eq!(answered(None, Some(found)), score(3, 3, 1), "{found:?}");
+        assert_eq!(score_for(None, Some(found)), score(3, 3, 1), "{found:?}");
     }
-    assert_eq!(answered(Some(true), Some(Consciousness::Unresponsive)), score(5, 3, 2));
+    assert_eq!(score_for(Some(true), Some(Consciousness::Unresponsive)), score(5, 3, 2));
 }

@@ -2,7 +2,7 @@
 
 use crate::findings::{Consciousness, Measure, Sign};
 use crate::limits::{ADULT_MONTHS, RULES_MAX};
-use crate::rule::{Rule, Source, When, Who};
+use crate::rule::{Condition, PatientGroup, Rule, Source};
 use i18n::{Message, t};
 use ledger::model::Triage;
 use ledger::model::Triage::{Blue, Green, Orange, Red, Yellow};
@@ -12,18 +12,18 @@ use ledger::model::Triage::{Blue, Green, Orange, Red, Yellow};
 pub const VERSION: u32 = 4;
 
 /// The oldest version whose rule numbers have the same meaning as in this one.
-pub(crate) const NUMBERED_SINCE: u32 = 3;
+pub(crate) const OLDEST_COMPATIBLE_VERSION: u32 = 3;
 
-const ANYBODY: Who = Who::Anybody;
-const ADULT: Who = Who::Adult;
-const OBSTETRIC: Who = Who::Obstetric;
+const ALL_PATIENTS: PatientGroup = PatientGroup::All;
+const ADULT: PatientGroup = PatientGroup::Adult;
+const OBSTETRIC: PatientGroup = PatientGroup::Obstetric;
 /// The patients covered by paediatric emergency triage.
-const CHILD: Who = Who::Child { from: 0, below: ADULT_MONTHS };
+const CHILD: PatientGroup = PatientGroup::Child { from: 0, below: ADULT_MONTHS };
 /// Infants under two months. Every sign is more serious at this age.
-const YOUNG_INFANT: Who = Who::Child { from: 0, below: 2 };
-const INFANT: Who = Who::Child { from: 2, below: 12 };
-const SMALL_CHILD: Who = Who::Child { from: 12, below: 60 };
-const FEVERISH_CHILD: Who = Who::Child { from: 2, below: 60 };
+const YOUNG_INFANT: PatientGroup = PatientGroup::Child { from: 0, below: 2 };
+const INFANT: PatientGroup = PatientGroup::Child { from: 2, below: 12 };
+const SMALL_CHILD: PatientGroup = PatientGroup::Child { from: 12, below: 60 };
+const FEVERISH_CHILD: PatientGroup = PatientGroup::Child { from: 2, below: 60 };
 
 const NOT_ALERT: &[Consciousness] = &[
     Consciousness::Confused,
@@ -36,25 +36,31 @@ const UNRESPONSIVE: &[Consciousness] = &[Consciousness::Unresponsive];
 
 /// Builds a rule from its level, patient group, condition, source, and Spanish and English
 /// descriptions.
-const fn rule(level: Triage, who: Who, when: When, source: Source, words: Message) -> Rule {
+const fn rule(
+    level: Triage,
+    group: PatientGroup,
+    condition: Condition,
+    source: Source,
+    description: Message,
+) -> Rule {
     // Obstetric triage has red, yellow and green; the other sources have no such levels.
     let is_reference = !matches!((source, level), (Source::ObstetricTriage, Red | Yellow));
-    Rule { level, who, when, source, is_reference, words }
+    Rule { level, group, condition, source, is_reference, description }
 }
 
-const fn measured(measure: Measure, from: i16, to: i16) -> When {
-    When::Measured { measure, from, to }
+const fn measured(measure: Measure, from: i16, to: i16) -> Condition {
+    Condition::Measured { measure, from, to }
 }
 
-const fn at_least(measure: Measure, from: i16) -> When {
+const fn at_least(measure: Measure, from: i16) -> Condition {
     measured(measure, from, i16::MAX)
 }
 
-const fn outside(measure: Measure, from: i16, to: i16) -> When {
-    When::Outside { measure, from, to }
+const fn outside(measure: Measure, from: i16, to: i16) -> Condition {
+    Condition::Outside { measure, from, to }
 }
 
-const fn at_most(measure: Measure, to: i16) -> When {
+const fn at_most(measure: Measure, to: i16) -> Condition {
     measured(measure, i16::MIN, to)
 }
 
@@ -65,85 +71,85 @@ pub static RULES: [Rule; 64] = {
     use Measure::TemperatureTenths as Temperature;
     use Source::{ChildhoodIllness, ChildhoodTriage, EarlyWarning, ObstetricTriage};
     use Source::{ObstetricWarning, Urgency, Violence};
-    use When::{Any, Conscious, Examined, Found, Score, ShockIndex, Three, WholeScore};
+    use Condition::{Any, Conscious, Examined, HasSign, Score, ShockIndex, SingleParameterThree, CompleteScore};
     [
-        rule(Red, ANYBODY, Found(Sign::Arrest), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::Arrest), Urgency,
             t!("triage-no-pulse-breathing")),
-        rule(Red, ANYBODY, Found(Sign::AirwayObstructed), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::AirwayObstructed), Urgency,
             t!("triage-obstructed-airway")),
-        rule(Red, ANYBODY, Found(Sign::RespiratoryDistress), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::RespiratoryDistress), Urgency,
             t!("triage-severe-respiratory")),
-        rule(Red, ANYBODY, Found(Sign::Cyanosis), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::Cyanosis), Urgency,
             t!("triage-central-cyanosis")),
-        rule(Red, ANYBODY, Found(Sign::Shock), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::Shock), Urgency,
             t!("triage-signs-shock")),
-        rule(Red, ANYBODY, Found(Sign::Convulsing), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::Convulsing), Urgency,
             t!("triage-convulsing-now")),
-        rule(Red, ANYBODY, Found(Sign::MajorBleeding), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::MajorBleeding), Urgency,
             t!("triage-bleeding-not-stop")),
-        rule(Red, ANYBODY, Found(Sign::Anaphylaxis), Urgency,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::Anaphylaxis), Urgency,
             t!("triage-anaphylaxis")),
-        rule(Red, ANYBODY, Conscious(UNRESPONSIVE), Urgency,
+        rule(Red, ALL_PATIENTS, Conscious(UNRESPONSIVE), Urgency,
             t!("triage-not-respond")),
-        rule(Orange, ANYBODY, Found(Sign::ChestPain), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::ChestPain), Urgency,
             t!("triage-chest-pain-heart")),
-        rule(Orange, ANYBODY, Found(Sign::StrokeSigns), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::StrokeSigns), Urgency,
             t!("triage-sudden-signs-stroke")),
-        rule(Orange, ANYBODY, Found(Sign::MajorTrauma), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::MajorTrauma), Urgency,
             t!("triage-major-trauma")),
-        rule(Orange, ANYBODY, Found(Sign::Poisoning), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::Poisoning), Urgency,
             t!("triage-poisoning-poisonous-animal")),
-        rule(Orange, ANYBODY, Found(Sign::MajorBurn), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::MajorBurn), Urgency,
             t!("triage-burn-large-face-airway")),
-        rule(Orange, ANYBODY, Found(Sign::LimbIschaemia), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::LimbIschaemia), Urgency,
             t!("triage-limb-without-pulse")),
-        rule(Orange, ANYBODY, Found(Sign::SightLoss), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::SightLoss), Urgency,
             t!("triage-sudden-loss-sight")),
-        rule(Orange, ANYBODY, Found(Sign::SelfHarm), Urgency,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::SelfHarm), Urgency,
             t!("triage-imminent-danger-themself")),
-        rule(Orange, ANYBODY, Found(Sign::SexualViolence), Violence,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::SexualViolence), Violence,
             t!("triage-rape-medical-urgency")),
-        rule(Yellow, ANYBODY, Found(Sign::Fracture), Urgency,
+        rule(Yellow, ALL_PATIENTS, HasSign(Sign::Fracture), Urgency,
             t!("triage-bone-broken-open-out")),
-        rule(Yellow, ANYBODY, at_least(Pain, 8), Source::Pain,
+        rule(Yellow, ALL_PATIENTS, at_least(Pain, 8), Source::Pain,
             t!("triage-pain-8-10")),
-        rule(Green, ANYBODY, measured(Pain, 4, 7), Source::Pain,
+        rule(Green, ALL_PATIENTS, measured(Pain, 4, 7), Source::Pain,
             t!("triage-pain-4-7")),
 
         rule(Red, ADULT, Score { from: 7 }, EarlyWarning,
             t!("triage-news2-7-more")),
         rule(Orange, ADULT, Score { from: 5 }, EarlyWarning,
             t!("triage-news2-5-more")),
-        rule(Yellow, ADULT, Three, EarlyWarning,
+        rule(Yellow, ADULT, SingleParameterThree, EarlyWarning,
             t!("triage-news2-3-points")),
-        rule(Green, ADULT, WholeScore { from: 1, to: 4 }, EarlyWarning,
+        rule(Green, ADULT, CompleteScore { from: 1, to: 4 }, EarlyWarning,
             t!("triage-whole-news2-1-4")),
-        rule(Blue, ADULT, WholeScore { from: 0, to: 0 }, EarlyWarning,
+        rule(Blue, ADULT, CompleteScore { from: 0, to: 0 }, EarlyWarning,
             t!("triage-whole-news2-0")),
 
         rule(Red, CHILD, Conscious(COMA), ChildhoodTriage,
             t!("triage-child-coma")),
         rule(Red, CHILD, at_most(OxygenSaturation, 89), ChildhoodTriage,
             t!("triage-child-saturation-below-90")),
-        rule(Red, ANYBODY, Found(Sign::SevereDehydration), ChildhoodTriage,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::SevereDehydration), ChildhoodTriage,
             t!("triage-child-severe-dehydration")),
         rule(Orange, CHILD, Conscious(NOT_ALERT), ChildhoodIllness,
             t!("triage-child-not-alert")),
-        rule(Orange, ANYBODY, Found(Sign::UnableToDrink), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::UnableToDrink), ChildhoodIllness,
             t!("triage-child-cannot-drink-suck")),
-        rule(Orange, ANYBODY, Found(Sign::VomitsEverything), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::VomitsEverything), ChildhoodIllness,
             t!("triage-child-vomits-everything")),
-        rule(Orange, ANYBODY, Found(Sign::Convulsed), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::Convulsed), ChildhoodIllness,
             t!("triage-child-convulsed-illness")),
-        rule(Orange, ANYBODY, Found(Sign::Lethargic), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::Lethargic), ChildhoodIllness,
             t!("triage-lethargic-child")),
-        rule(Orange, ANYBODY, Found(Sign::Stridor), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::Stridor), ChildhoodIllness,
             t!("triage-calm-child-stridor")),
-        rule(Orange, ANYBODY, Found(Sign::StiffNeck), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::StiffNeck), ChildhoodIllness,
             t!("triage-child-stiff-neck-bulging")),
-        rule(Yellow, ANYBODY, Found(Sign::ChestIndrawing), ChildhoodIllness,
+        rule(Yellow, ALL_PATIENTS, HasSign(Sign::ChestIndrawing), ChildhoodIllness,
             t!("triage-child-chest-indrawing")),
-        rule(Orange, ANYBODY, Found(Sign::BarelyMoves), ChildhoodIllness,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::BarelyMoves), ChildhoodIllness,
             t!("triage-infant-moves-only-when")),
         rule(Orange, YOUNG_INFANT, at_least(RespiratoryRate, 60), ChildhoodIllness,
             t!("triage-under-2-months-60")),
@@ -157,18 +163,18 @@ pub static RULES: [Rule; 64] = {
             t!("triage-2-months-4-years")),
         rule(Orange, YOUNG_INFANT, Examined, ChildhoodTriage,
             t!("triage-under-2-months")),
-        rule(Orange, ANYBODY, Found(Sign::SevereMalnutrition), ChildhoodTriage,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::SevereMalnutrition), ChildhoodTriage,
             t!("triage-child-severe-wasting")),
-        rule(Orange, ANYBODY, Found(Sign::SeverePallor), ChildhoodTriage,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::SeverePallor), ChildhoodTriage,
             t!("triage-child-severe-pallor")),
-        rule(Orange, ANYBODY, Found(Sign::Irritable), ChildhoodTriage,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::Irritable), ChildhoodTriage,
             t!("triage-child-not-stop-being")),
 
-        rule(Red, ANYBODY, Found(Sign::HeavyVaginalBleeding), ObstetricTriage,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::HeavyVaginalBleeding), ObstetricTriage,
             t!("triage-heavy-vaginal-bleeding")),
-        rule(Red, ANYBODY, Found(Sign::CordProlapse), ObstetricTriage,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::CordProlapse), ObstetricTriage,
             t!("triage-cord-limb-prolapse")),
-        rule(Red, ANYBODY, Found(Sign::BirthImminent), ObstetricTriage,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::BirthImminent), ObstetricTriage,
             t!("triage-birth-imminent")),
         rule(Red, OBSTETRIC, Conscious(NOT_ALERT), ObstetricTriage,
             t!("triage-pregnancy-after")),
@@ -192,13 +198,13 @@ pub static RULES: [Rule; 64] = {
             t!("triage-pregnancy-after-above")),
         rule(Yellow, OBSTETRIC, measured(Temperature, 375, 390), ObstetricTriage,
             t!("triage-pregnancy-after-37")),
-        rule(Yellow, ANYBODY, Found(Sign::VaginalBleeding), ObstetricTriage,
+        rule(Yellow, ALL_PATIENTS, HasSign(Sign::VaginalBleeding), ObstetricTriage,
             t!("triage-pregnancy-bleeding-not")),
-        rule(Yellow, ANYBODY, Found(Sign::WatersBroken), ObstetricTriage,
+        rule(Yellow, ALL_PATIENTS, HasSign(Sign::WatersBroken), ObstetricTriage,
             t!("triage-waters-broken")),
-        rule(Red, ANYBODY, Found(Sign::PreeclampsiaSymptoms), ObstetricTriage,
+        rule(Red, ALL_PATIENTS, HasSign(Sign::PreeclampsiaSymptoms), ObstetricTriage,
             t!("triage-severe-headache-lights")),
-        rule(Orange, ANYBODY, Found(Sign::FewerMovements), ObstetricTriage,
+        rule(Orange, ALL_PATIENTS, HasSign(Sign::FewerMovements), ObstetricTriage,
             t!("triage-no-fewer-movements-child")),
         rule(Red, OBSTETRIC, at_least(RespiratoryRate, 26), ObstetricTriage,
             t!("triage-pregnancy-after-more-25")),

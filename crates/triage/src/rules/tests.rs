@@ -13,7 +13,7 @@ use crate::rule::Source;
 use crate::rules::RULES;
 use crate::suggestion::{reasons, suggest};
 use Case::{Below, Meets, NoFinding};
-use Found::{Awake, Has, Is};
+use Finding::{Awake, Has, Is};
 use ledger::model::Triage::{self, Green, Orange, Red, Yellow};
 
 // "Triage Obstétrico, Código Mater y Equipo de Respuesta Inmediata Obstétrica. Lineamiento
@@ -24,7 +24,7 @@ use ledger::model::Triage::{self, Green, Orange, Red, Yellow};
 // (es.scribd.com/presentation/580970473), seen as plain text and only down to the shock index. That
 // text does not name the Lineamiento, and its columns are read from the order of its words.
 const OBSERVED: &str = "Triage obstétrico, Observación (second-hand: slides)";
-const ASKED: &str = "Triage obstétrico, Interrogatorio (second-hand: slides)";
+const INTERVIEW: &str = "Triage obstétrico, Interrogatorio (second-hand: slides)";
 const VITAL: &str = "Triage obstétrico, Signos vitales (second-hand: slides)";
 /// A clinic application's form with the same rows, used where the slides end or show no column. It
 /// is weak evidence, because it adapts the table: its yellow blood pressure starts at 121/81, not
@@ -46,16 +46,16 @@ type Row = (&'static str, &'static str, Triage, Case);
 #[derive(Clone, Copy)]
 enum Case {
     /// For these findings, the table suggests this level, which matches the cell's colour.
-    Meets(&'static [Found], Option<Triage>),
+    Meets(&'static [Finding], Option<Triage>),
     /// For these findings, the table suggests this level, which is less urgent than the cell's
     /// colour.
-    Below(&'static [Found], Option<Triage>),
+    Below(&'static [Finding], Option<Triage>),
     /// The cell cannot be expressed as findings.
     NoFinding,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Found {
+enum Finding {
     Has(Sign),
     Is(Measure, i16),
     Awake(Consciousness),
@@ -86,21 +86,21 @@ const OBSTETRIC: &[Row] = &[
     (OBSERVED, "pale skin", Yellow, NoFinding),
     (OBSERVED, "normal skin", Green, NO_SIGN),
 
-    (ASKED, "heavy vaginal bleeding", Red, Meets(&[Has(Sign::HeavyVaginalBleeding)], Some(Red))),
-    (ASKED, "scant or moderate", Yellow, Meets(&[Has(Sign::VaginalBleeding)], Some(Yellow))),
-    (ASKED, "no vaginal bleeding", Green, NO_SIGN),
+    (INTERVIEW, "heavy vaginal bleeding", Red, Meets(&[Has(Sign::HeavyVaginalBleeding)], Some(Red))),
+    (INTERVIEW, "scant or moderate", Yellow, Meets(&[Has(Sign::VaginalBleeding)], Some(Yellow))),
+    (INTERVIEW, "no vaginal bleeding", Green, NO_SIGN),
     // The nearest sign is meant for children.
-    (ASKED, "has convulsed", Red, Below(&[Has(Sign::Convulsed)], Some(Orange))),
-    (ASKED, "has not convulsed", Green, NO_SIGN),
+    (INTERVIEW, "has convulsed", Red, Below(&[Has(Sign::Convulsed)], Some(Orange))),
+    (INTERVIEW, "has not convulsed", Green, NO_SIGN),
     // The sign is narrower than the cell: it means severe headache.
-    (ASKED, "headache", Red, PREECLAMPSIA),
-    (ASKED, "headache that does not throb", Yellow, NoFinding),
-    (ASKED, "no headache", Green, NO_SIGN),
-    (ASKED, "ringing ears or lights", Red, PREECLAMPSIA),
-    (ASKED, "no ringing ears or lights", Green, NO_SIGN),
-    (ASKED, "epigastric pain", Red, PREECLAMPSIA),
-    (ASKED, "loss of sight", Red, Below(&[Has(Sign::SightLoss)], Some(Orange))),
-    (ASKED, "no epigastric pain or loss of sight", Green, NO_SIGN),
+    (INTERVIEW, "headache", Red, PREECLAMPSIA),
+    (INTERVIEW, "headache that does not throb", Yellow, NoFinding),
+    (INTERVIEW, "no headache", Green, NO_SIGN),
+    (INTERVIEW, "ringing ears or lights", Red, PREECLAMPSIA),
+    (INTERVIEW, "no ringing ears or lights", Green, NO_SIGN),
+    (INTERVIEW, "epigastric pain", Red, PREECLAMPSIA),
+    (INTERVIEW, "loss of sight", Red, Below(&[Has(Sign::SightLoss)], Some(Orange))),
+    (INTERVIEW, "no epigastric pain or loss of sight", Green, NO_SIGN),
     (FORM, "tells of fever", Yellow, NoFinding),
     (FORM, "tells of no fever", Green, NO_SIGN),
     // Copies differ: another application rates green amniotic fluid and absent movements as yellow.
@@ -233,20 +233,24 @@ fn rules_match_etat_chart() {
 
 /// Checks the table against each row. Returns the rules that cite `source` but match no row.
 fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> {
-    let mut silent: Vec<_> = RULES.iter().filter(|rule| rule.source == source).collect();
-    for &(place, cell, colour, case) in rows {
-        let (Meets(found, wanted) | Below(found, wanted)) = case else { continue };
-        let suggestion = suggest(&found.iter().fold(patient.clone(), with));
-        let level = suggestion.map(|one| one.triage);
-        assert_eq!(level, wanted, "{place}: {cell}: {found:?}");
-        let ours = colour_of(level);
-        let is_marked_right = if let Meets(..) = case { ours == colour } else { ours > colour };
-        assert!(is_marked_right, "{place}: {cell}: {ours:?} for {colour:?}");
-        for (_, spoken) in suggestion.into_iter().flat_map(reasons) {
-            silent.retain(|rule| *rule != spoken);
+    let mut unmatched: Vec<_> = RULES.iter().filter(|rule| rule.source == source).collect();
+    for &(citation, cell, colour, case) in rows {
+        let (Meets(findings, expected) | Below(findings, expected)) = case else { continue };
+        let suggestion = suggest(&findings.iter().fold(patient.clone(), with));
+        let level = suggestion.map(|suggestion| suggestion.triage);
+        assert_eq!(level, expected, "{citation}: {cell}: {findings:?}");
+        let suggested_colour = colour_of(level);
+        let is_marked_right = if let Meets(..) = case {
+            suggested_colour == colour
+        } else {
+            suggested_colour > colour
+        };
+        assert!(is_marked_right, "{citation}: {cell}: {suggested_colour:?} for {colour:?}");
+        for (_, matched) in suggestion.into_iter().flat_map(reasons) {
+            unmatched.retain(|rule| *rule != matched);
         }
     }
-    silent.iter().map(|rule| rule.words.texts().en).collect()
+    unmatched.iter().map(|rule| rule.description.texts().en).collect()
 }
 
 /// Maps a level to the three colours of both sources: orange counts as yellow, and no suggestion as
@@ -259,10 +263,10 @@ fn colour_of(level: Option<Triage>) -> Triage {
     }
 }
 
-fn with(mut findings: Findings, found: &Found) -> Findings {
-    match *found {
+fn with(mut findings: Findings, finding: &Finding) -> Findings {
+    match *finding {
         Has(sign) => findings.signs.push(sign),
-        Awake(how) => findings.consciousness = Some(how),
+        Awake(level) => findings.consciousness = Some(level),
         Is(AgeMonths, months) => findings.age_months = Some(months),
         Is(RespiratoryRate, rate) => findings.respiratory_rate = Some(rate),
         Is(Measure::OxygenSaturation, percent) => findings.oxygen_saturation = Some(percent),

@@ -3,7 +3,7 @@
 use crate::early_warning::{BANDS, SATURATION};
 use crate::findings::bounds;
 use crate::findings::{Consciousness, Findings, Measure, Pregnancy, Sign};
-use crate::rule::When;
+use crate::rule::Condition;
 use crate::rules::{RULES, VERSION};
 use crate::suggestion::{reasons, suggest};
 use ledger::model::Suggestion;
@@ -20,7 +20,7 @@ fn adult() -> Findings {
 }
 
 /// Returns an adult with all seven parameters recorded and a score of 0.
-fn well() -> Findings {
+fn healthy_adult() -> Findings {
     Findings {
         respiratory_rate: Some(16),
         oxygen_saturation: Some(98),
@@ -55,23 +55,24 @@ fn findings_give_the_expected_level() {
     let diastolic = |from: Findings, mmhg| Findings { diastolic: Some(mmhg), ..from };
     let saturation =
         |from: Findings, percent| Findings { oxygen_saturation: Some(percent), ..from };
-    let awake = |from: Findings, how| Findings { consciousness: Some(how), ..from };
+    let awake =
+        |from: Findings, consciousness| Findings { consciousness: Some(consciousness), ..from };
     let pain = |from: Findings, pain| Findings { pain: Some(pain), ..from };
     let signs = |from: Findings, signs: &[Sign]| Findings { signs: signs.to_vec(), ..from };
     let nothing = Findings::default;
     let cases = [
         ("no findings", nothing(), None),
         ("only an age", adult(), None),
-        ("vital signs without an age", Findings { age_months: None, ..well() }, None),
+        ("vital signs without an age", Findings { age_months: None, ..healthy_adult() }, None),
         // The early warning score, and the single-parameter rule.
-        ("a complete score of 0", well(), Some(Blue)),
-        ("a complete score of 1", beats(well(), 91), Some(Green)),
-        ("a complete score of 4", beats(breaths(well(), 21), 111), Some(Green)),
+        ("a complete score of 0", healthy_adult(), Some(Blue)),
+        ("a complete score of 1", beats(healthy_adult(), 91), Some(Green)),
+        ("a complete score of 4", beats(breaths(healthy_adult(), 21), 111), Some(Green)),
         ("an incomplete score of 4", beats(breaths(adult(), 21), 111), None),
         ("a score of 5", tenths(beats(breaths(adult(), 21), 111), 381), Some(Orange)),
         ("a score of 6", tenths(beats(breaths(adult(), 21), 111), 391), Some(Orange)),
         ("a score of 7", tenths(systolic(beats(breaths(adult(), 21), 111), 110), 391), Some(Red)),
-        ("three points in one parameter", breaths(well(), 25), Some(Yellow)),
+        ("three points in one parameter", breaths(healthy_adult(), 25), Some(Yellow)),
         ("confused", awake(adult(), Consciousness::Confused), Some(Yellow)),
         ("unresponsive", awake(nothing(), Consciousness::Unresponsive), Some(Red)),
         ("sixteen years", breaths(aged(192), 25), Some(Yellow)),
@@ -132,12 +133,12 @@ fn findings_give_the_expected_level() {
         ("pregnant and confused", awake(pregnant(), Consciousness::Confused), Some(Red)),
         (
             "pregnant: no early warning score",
-            Findings { pregnancy: Some(Pregnancy::Pregnant), ..well() },
+            Findings { pregnancy: Some(Pregnancy::Pregnant), ..healthy_adult() },
             None,
         ),
         (
             "postpartum: early warning score applies too",
-            Findings { pregnancy: Some(Pregnancy::Postpartum), ..well() },
+            Findings { pregnancy: Some(Pregnancy::Postpartum), ..healthy_adult() },
             Some(Blue),
         ),
         // Pain.
@@ -147,10 +148,14 @@ fn findings_give_the_expected_level() {
         ("pain of 8", pain(nothing(), 8), Some(Yellow)),
         // The most urgent rule wins.
         ("a fracture and shock", signs(adult(), &[Sign::Fracture, Sign::Shock]), Some(Red)),
-        ("normal vital signs and a stroke", signs(well(), &[Sign::StrokeSigns]), Some(Orange)),
+        (
+            "normal vital signs and a stroke",
+            signs(healthy_adult(), &[Sign::StrokeSigns]),
+            Some(Orange),
+        ),
     ];
-    for (what, findings, wanted) in cases {
-        assert_eq!(level(&findings), wanted, "{what}");
+    for (case, findings, expected) in cases {
+        assert_eq!(level(&findings), expected, "{case}");
     }
 }
 
@@ -159,8 +164,8 @@ fn each_sign_triggers_exactly_its_own_rule() {
     for sign in Sign::ALL {
         let findings = Findings { signs: vec![*sign], ..Findings::default() };
         let suggestion = suggest(&findings).expect("every sign has a rule");
-        let said: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.when).collect();
-        assert_eq!(said, [When::Found(*sign)]);
+        let matched: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.condition).collect();
+        assert_eq!(matched, [Condition::HasSign(*sign)]);
         assert_eq!(Sign::from_number(*sign as u8), Some(*sign));
     }
 }
@@ -174,13 +179,14 @@ fn reasons_list_matching_rules_of_compatible_versions() {
         ..adult()
     };
     let suggestion = suggest(&findings).expect("several rules match");
-    let said: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.words.texts().en).collect();
-    let wanted = [
+    let matched: Vec<_> =
+        reasons(suggestion).map(|(_, rule)| rule.description.texts().en).collect();
+    let expected = [
         "chest pain of possible cardiac origin",
         "pain of 8 to 10",
         "NEWS2: 3 points in one parameter",
     ];
-    assert_eq!(said, wanted);
+    assert_eq!(matched, expected);
     let other = Suggestion { rules: VERSION + 1, ..suggestion };
     assert_eq!(reasons(other).count(), 0);
     assert_eq!([2, 3].map(|rules| reasons(Suggestion { rules, ..suggestion }).count()), [0, 3]);
@@ -191,9 +197,9 @@ fn table_change_requires_a_new_version() {
     let mut table = format!("{RULES:?}{BANDS:?}{SATURATION:?}");
     // The fingerprint covers what a rule says, not the id of its message.
     for rule in &RULES[..] {
-        let i18n::Texts { es, en } = rule.words.texts();
+        let i18n::Texts { es, en } = rule.description.texts();
         let texts = format!("Words {{ es: {es:?}, en: {en:?} }}");
-        table = table.replace(&format!("{:?}", rule.words), &texts);
+        table = table.replace(&format!("{:?}", rule.description), &texts);
     }
     // FNV-1a.
     let fingerprint = table.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
@@ -236,22 +242,22 @@ prop_compose! {
 
 proptest! {
     #[test]
-    fn level_is_the_most_urgent_of_its_reasons(found in findings()) {
-        let levels = suggest(&found).map(|one| reasons(one).map(|(_, rule)| rule.level).min());
-        prop_assert_eq!(levels.flatten(), level(&found));
+    fn level_is_the_most_urgent_of_its_reasons(patient in findings()) {
+        let levels = suggest(&patient).map(|suggestion| reasons(suggestion).map(|(_, rule)| rule.level).min());
+        prop_assert_eq!(levels.flatten(), level(&patient));
     }
 
     #[test]
     fn adding_a_sign_never_lowers_urgency(
-        found in findings(),
+        patient in findings(),
         sign in prop::sample::select(Sign::ALL),
     ) {
-        let mut more = found.clone();
+        let mut more = patient.clone();
         more.signs.push(sign);
         let urgency = |level: Option<Triage>| level.map_or(u8::MAX, |level| level as u8);
-        prop_assert!(urgency(level(&more)) <= urgency(level(&found)));
+        prop_assert!(urgency(level(&more)) <= urgency(level(&patient)));
         let signs = more.signs.iter().rev().copied().collect();
-        let turned = Findings { signs, ..more.clone() };
-        prop_assert_eq!(suggest(&turned), suggest(&more));
+        let reversed = Findings { signs, ..more.clone() };
+        prop_assert_eq!(suggest(&reversed), suggest(&more));
     }
 }

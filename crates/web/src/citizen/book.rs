@@ -1,15 +1,15 @@
 //! The booking wizard, one question per page. The answers so far are in the URL, so Back and links
 //! work.
 
-use crate::components::booking::{self, Booking};
-use crate::components::hours::{self, Part};
+use crate::components::booking::{self, BookingView};
+use crate::components::hours::{self, TimePreference};
 use crate::components::when::{self, DAY_SECONDS};
 use crate::components::{forms, frame, places};
 use crate::limits::{AHEAD_DAYS, PLACES_SHOWN};
-use crate::request::calls::only;
-use crate::request::failure::{Answer, Failure};
+use crate::request::calls::single_candidate;
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::words;
@@ -17,7 +17,7 @@ use wire::v1::need::Kind;
 use wire::v1::{self, BasisKind, ErrorReason, Specialty};
 
 /// The most common specialties, listed first.
-const USUAL: [Specialty; 5] = [
+const COMMON_SPECIALTIES: [Specialty; 5] = [
     Specialty::FamilyMedicine,
     Specialty::GeneralPractice,
     Specialty::Paediatrics,
@@ -26,7 +26,7 @@ const USUAL: [Specialty; 5] = [
 ];
 
 /// The rejection reasons for which another slot may still work.
-const GONE: [ErrorReason; 7] = [
+const SLOT_UNAVAILABLE: [ErrorReason; 7] = [
     ErrorReason::PractitionerBusy,
     ErrorReason::Taken,
     ErrorReason::Blocked,
@@ -36,77 +36,82 @@ const GONE: [ErrorReason; 7] = [
     ErrorReason::SideCannotFollow,
 ];
 
-fn answers(visit: &Visit<'_>) -> Fields {
-    visit.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
+fn answers(context: &RequestContext<'_>) -> Fields {
+    context.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
 
 /// Returns the URL of the next question, with this answer added.
-fn next(visit: &Visit<'_>, name: &str, answer: impl std::fmt::Display) -> String {
-    answers(visit).with(name, answer).to("book")
+fn next_url(context: &RequestContext<'_>, name: &str, answer: impl std::fmt::Display) -> String {
+    answers(context).with(name, answer).to_url("book")
 }
 
 /// Renders the first unanswered question.
-pub async fn question(visit: &Visit<'_>) -> Answer {
-    if !visit.fields.has("for") {
-        what(visit, "for")
-    } else if visit.fields.has("more") {
-        what(visit, "also")
-    } else if !visit.fields.has("near") {
-        near(visit)
-    } else if !visit.fields.has("part") {
-        let parts = Part::ALL.iter().zip(0..);
-        let parts = parts.map(|(part, number)| (visit.say(*part), next(visit, "part", number)));
-        visit.page(t!(visit, "web-citizen-when-come"), forms::choices(parts))
+pub async fn question(context: &RequestContext<'_>) -> PageResult {
+    if !context.fields.has("for") {
+        specialty_page(context, "for")
+    } else if context.fields.has("more") {
+        specialty_page(context, "also")
+    } else if !context.fields.has("near") {
+        near(context)
+    } else if !context.fields.has("part") {
+        let parts = TimePreference::ALL.iter().zip(0..);
+        let parts = parts
+            .map(|(part, number)| (context.translate(*part), next_url(context, "part", number)));
+        context.page(t!(context, "web-citizen-when-come"), forms::choices(parts))
     } else {
-        place(visit).await
+        place(context).await
     }
 }
 
-fn other_manner(visit: &Visit<'_>) -> (&'static str, String) {
-    match visit.fields.has("remote") {
-        true => (t!(visit, "web-citizen-i-prefer-go-person"), next(visit, "remote", "")),
-        false => (t!(visit, "web-citizen-i-prefer-remote"), next(visit, "remote", 1)),
+fn toggle_remote_link(context: &RequestContext<'_>) -> (&'static str, String) {
+    match context.fields.has("remote") {
+        true => (t!(context, "web-citizen-i-prefer-go-person"), next_url(context, "remote", "")),
+        false => (t!(context, "web-citizen-i-prefer-remote"), next_url(context, "remote", 1)),
     }
 }
 
 /// Asks for a specialty, to be stored in this field.
-fn what(visit: &Visit<'_>, field: &str) -> Answer {
-    let choice = |one: Specialty| {
-        (visit.title(words::specialty(one.into())), next(visit, field, i32::from(one)))
+fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
+    let choice = |specialty: Specialty| {
+        (
+            context.cell_title(words::specialty(specialty.into())),
+            next_url(context, field, i32::from(specialty)),
+        )
     };
     let all = (1..=i32::from(u8::MAX)).filter_map(|number| Specialty::try_from(number).ok());
-    let mut others: Vec<_> = all.filter(|one| !USUAL.contains(one)).map(choice).collect();
+    let mut others: Vec<_> =
+        all.filter(|specialty| !COMMON_SPECIALTIES.contains(specialty)).map(choice).collect();
     others.sort();
-    let (manner, to) = other_manner(visit);
+    let (label, to) = toggle_remote_link(context);
     let body = html! {
-        (forms::choices(USUAL.map(choice)))
+        (forms::choices(COMMON_SPECIALTIES.map(choice)))
         details {
-            summary { (t!(visit, "web-citizen-another-specialty")) } (forms::choices(others))
+            summary { (t!(context, "web-citizen-another-specialty")) } (forms::choices(others))
         }
         @if field == "for" {
-            p { a href=(to) { (manner) } }
-            p { a href="whom" { (t!(visit, "web-citizen-somebody-else")) } }
+            p { a href=(to) { (label) } }
+            p { a href="whom" { (t!(context, "web-citizen-somebody-else")) } }
         }
     };
-    let first = if visit.fields.has("remote") {
+    let first = if context.fields.has("remote") {
         t!("web-citizen-teleconsultation")
     } else {
         t!("web-citizen-appointment")
     };
     let title = if field == "for" { first } else { t!("web-citizen-other-visit") };
-    visit.page(visit.say(title), body)
+    context.page(context.translate(title), body)
 }
 
-fn near(visit: &Visit<'_>) -> Answer {
+fn near(context: &RequestContext<'_>) -> PageResult {
     let body = html! {
-        p { button.wide type="button" data-locate=(t!(visit, "web-citizen-not-located")) {
-            (t!(visit, "web-citizen-use-my-location"))
+        p { button.wide type="button" data-locate=(t!(context, "web-citizen-not-located")) {
+            (t!(context, "web-citizen-use-my-location"))
         } }
         form action="book" {
-            (forms::hidden(&answers(visit)))
-            label for="near" { (t!(visit, "web-citizen-nearest-town")) }
+            (forms::hidden(&answers(context)))
+            label for="near" { (t!(context, "web-citizen-nearest-town")) }
             select id="near" name="near" required {
-                option value="" { (t!(visit, "web-citizen-choose")) }
+                option value="" { (t!(context, "web-citizen-choose")) }
                 @for state in &geography::STATES {
                     optgroup label=(state.name) { @for town in state.towns {
                         @let degrees = |hundredths| f64::from(hundredths) / 100.0;
@@ -115,228 +120,263 @@ fn near(visit: &Visit<'_>) -> Answer {
                     } }
                 }
             }
-            p { button.main.wide { (t!(visit, "web-citizen-continue")) } }
+            p { button.main.wide { (t!(context, "web-citizen-continue")) } }
         }
     };
-    visit.page(t!(visit, "web-citizen-near-where"), body)
+    context.page(t!(context, "web-citizen-near-where"), body)
 }
 
 /// Builds the care need from the answers so far.
-pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
-    let near = input::location::near(visit.fields.text("near"));
-    let near = near.map_err(|error| visit.unread(&error))?;
-    let before = visit.fields.parsed("before").map(ledger::model::Moment::from_seconds);
-    let latest = before.unwrap_or(visit.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
+pub fn need(context: &RequestContext<'_>) -> Result<v1::Need, PageError> {
+    let near = input::location::position(context.fields.text("near"));
+    let near = near.map_err(|error| context.invalid_input(&error))?;
+    let before = context.fields.parsed("before").map(ledger::model::Moment::from_seconds);
+    let latest = before.unwrap_or(context.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
     let latest_time = wire::time::timestamp(latest);
-    let slot = v1::SlotNeed { specialty: visit.needs("for")?, latest_time, ..Default::default() };
-    let kind = if visit.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
+    let slot = v1::SlotNeed {
+        specialty: context.required_field("for")?,
+        latest_time,
+        ..Default::default()
+    };
+    let kind = if context.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
     let near = v1::Position { latitude: near.latitude, longitude: near.longitude };
     Ok(v1::Need { kind: Some(kind(slot)), near: Some(near), ..Default::default() })
 }
 
-async fn place(visit: &Visit<'_>) -> Answer {
-    let (need, moves) = (Some(need(visit)?), visit.fields.has("move"));
-    let (wanted, also) = (visit.need(need.as_ref()), visit.fields.parsed::<i32>("also"));
+async fn place(context: &RequestContext<'_>) -> PageResult {
+    let (need, moves) = (Some(need(context)?), context.fields.has("move"));
+    let (need_label, also) = (context.need(need.as_ref()), context.fields.parsed::<i32>("also"));
     let search = async |hours| {
-        ask!(
-            visit,
+        rpc!(
+            context,
             Bookings.search_places(SearchPlacesRequest {
                 need: need.clone(),
                 hours,
                 // Consent cannot be requested during a move or between two same-day bookings.
-                ask: visit.caller.verified && !moves && also.is_none(),
+                ask: context.caller.verified && !moves && also.is_none(),
                 same_day: also.into_iter().collect(),
                 limit: PLACES_SHOWN,
                 days: 3,
             })
         )
     };
-    let mut found = search(hours::suiting(visit)).await?;
-    let is_other_hour = found.candidates.is_empty() && hours::suiting(visit).is_some();
+    let mut response = search(hours::preferred_hours(context)).await?;
+    let is_other_hour = response.candidates.is_empty() && hours::preferred_hours(context).is_some();
     if is_other_hour {
-        found = search(None).await?;
+        response = search(None).await?;
     }
-    let remedies = found.remedies.unwrap_or_default();
+    let remedies = response.remedies.unwrap_or_default();
     let nearest = match remedies.waiting_list.as_str() {
         "" => None,
-        service => Some(visit.facility(service).await?),
+        service => Some(context.facility(service).await?),
     };
-    let ways = alternatives(visit, is_other_hour, remedies.nowhere);
-    let sooner = visit.fields.has("before");
+    let options = alternatives(context, is_other_hour, remedies.nowhere);
+    let sooner = context.fields.has("before");
     let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
-        p { (wanted) @if let Some(also) = also { " + " (visit.title(words::specialty(also))) } }
-        @if is_other_hour && !found.candidates.is_empty() {
-            p { strong { (t!(visit, "web-citizen-no-place-time")) } }
+        p { (need_label) @if let Some(also) = also { " + " (context.cell_title(words::specialty(also))) } }
+        @if is_other_hour && !response.candidates.is_empty() {
+            p { strong { (t!(context, "web-citizen-no-place-time")) } }
         }
-        @for one in &found.candidates { (offer(visit, one, !is_other_hour)) }
-        @if found.candidates.is_empty() {
+        @for candidate in &response.candidates { (candidate_card(context, candidate, !is_other_hour)) }
+        @if response.candidates.is_empty() {
             p {
                 strong {
-                    (visit.say(if sooner {
+                    (context.translate(if sooner {
                         t!("web-citizen-no-earlier-place-now")
                     } else {
                         t!("web-citizen-no-place-next-six")
                     }))
                 }
             }
-            @if let Some(later) = later { (offer(visit, &later, false)) }
+            @if let Some(later) = later { (candidate_card(context, &later, false)) }
             @if let Some(nearest) = nearest {
                 p {
-                    (t!(visit, "web-citizen-nearest-facility-offers")) " " (places::named(&nearest))
+                    (t!(context, "web-citizen-nearest-facility-offers")) " " (places::facility_label(&nearest))
                 }
             }
         } @else {
-            h2 { (t!(visit, "web-citizen-nothing-suits")) }
+            h2 { (t!(context, "web-citizen-nothing-suits")) }
         }
-        (forms::choices(ways))
+        (forms::choices(options))
     };
-    visit.page(t!(visit, "web-citizen-where-day"), body)
+    context.page(t!(context, "web-citizen-where-day"), body)
 }
 
 /// Links to other searches, for a person whom none of the offered places suits.
 fn alternatives(
-    visit: &Visit<'_>,
+    context: &RequestContext<'_>,
     is_other_hour: bool,
     nowhere: bool,
 ) -> Vec<(&'static str, String)> {
-    let mut ways = vec![(t!(visit, "web-citizen-look-near-another-town"), next(visit, "near", ""))];
-    let suiting = hours::suiting(visit).filter(|_| !is_other_hour);
-    ways.extend(suiting.map(|_| (t!(visit, "web-citizen-look-time"), next(visit, "part", 0))));
-    ways.extend(
-        (!nowhere).then(|| (t!(visit, "web-citizen-join-waiting-list"), answers(visit).to("wait"))),
+    let mut options =
+        vec![(t!(context, "web-citizen-look-near-another-town"), next_url(context, "near", ""))];
+    let hours_filter = hours::preferred_hours(context).filter(|_| !is_other_hour);
+    options.extend(
+        hours_filter.map(|_| (t!(context, "web-citizen-look-time"), next_url(context, "part", 0))),
     );
-    if visit.fields.parsed::<i32>("also").is_some() {
-        ways.push((t!(visit, "web-citizen-look-first-alone"), next(visit, "also", "")));
-    } else if !visit.fields.has("move") {
-        ways.push(other_manner(visit));
-        let in_person = !visit.fields.has("remote");
-        ways.extend(
-            in_person
-                .then(|| (t!(visit, "web-citizen-i-need-another-visit"), next(visit, "more", 1))),
-        );
+    options.extend(
+        (!nowhere).then(|| {
+            (t!(context, "web-citizen-join-waiting-list"), answers(context).to_url("wait"))
+        }),
+    );
+    if context.fields.parsed::<i32>("also").is_some() {
+        options.push((t!(context, "web-citizen-look-first-alone"), next_url(context, "also", "")));
+    } else if !context.fields.has("move") {
+        options.push(toggle_remote_link(context));
+        let in_person = !context.fields.has("remote");
+        options.extend(in_person.then(|| {
+            (t!(context, "web-citizen-i-need-another-visit"), next_url(context, "more", 1))
+        }));
     }
-    ways
+    options
 }
 
-fn offer(visit: &Visit<'_>, place: &v1::Candidate, suits: bool) -> Markup {
-    let asks = place.basis() == BasisKind::ConsentRequest;
-    let asked = visit.fields.only(if suits { &["part", "move"] } else { &["move"] });
-    let asked = asked.with("service", &place.service);
-    let asked = if asks { asked.with("ask", 1) } else { asked };
-    let slot = |one: &v1::Candidate| {
-        with("service", &one.service).with("start", when::moment(one.start_time).micros())
+fn candidate_card(
+    context: &RequestContext<'_>,
+    place: &v1::Candidate,
+    matches_hours: bool,
+) -> Markup {
+    let needs_consent = place.basis() == BasisKind::ConsentRequest;
+    let query = context.fields.only(if matches_hours { &["part", "move"] } else { &["move"] });
+    let query = query.with("service", &place.service);
+    let query = if needs_consent { query.with("ask", 1) } else { query };
+    let slot = |candidate: &v1::Candidate| {
+        with("service", &candidate.service)
+            .with("start", when::moment(candidate.start_time).micros())
     };
     html! {
         div.card {
             h2 { (place.facility_display_name) }
-            p { (places::institution(&place.institution)) " · " (visit.way(place)) }
-            @if asks { p.hint { (t!(visit, "web-citizen-belongs-another")) } }
+            p { (places::institution(&place.institution)) " · " (context.travel_label(place)) }
+            @if needs_consent { p.hint { (t!(context, "web-citizen-belongs-another")) } }
             @if let Some(other) = place.same_day.first() {
-                @for one in [place, other] { p {
-                    (visit.kind(one.kind)) br;
-                    strong { (visit.when(one.start_time, &one.time_zone)) }
+                @for candidate in [place, other] { p {
+                    (context.kind(candidate.kind)) br;
+                    strong { (context.date_time(candidate.start_time, &candidate.time_zone)) }
                 } }
-                @let to = slot(place).with("then", slot(other)).to("check");
-                p { a.button href=(to) { (t!(visit, "web-citizen-choose-two")) } }
+                @let to = slot(place).with("then", slot(other)).to_url("check");
+                p { a.button href=(to) { (t!(context, "web-citizen-choose-two")) } }
             } @else {
-                (hours::days(visit, &asked, &place.days))
-                p { a href=(asked.to("hours")) { (t!(visit, "web-citizen-more-days")) } }
+                (hours::days(context, &query, &place.days))
+                p { a href=(query.to_url("hours")) { (t!(context, "web-citizen-more-days")) } }
             }
         }
     }
 }
 
 /// Renders the days and times of one service.
-pub async fn hours(visit: &Visit<'_>) -> Answer {
-    hours::page(visit, |slot, hour| html! { a.button href=(slot.to("check")) { (hour) } }).await
+pub async fn hours(context: &RequestContext<'_>) -> PageResult {
+    hours::page(context, |slot, hour| html! { a.button href=(slot.to_url("check")) { (hour) } })
+        .await
 }
 
 /// Renders the review page. A user who returns here after booking is redirected to the booking.
-pub async fn check(visit: &Visit<'_>) -> Answer {
-    let (slot, own) = (hours::sought(visit).await?, super::own(visit).await?.commitments);
-    if let Some(taken) = own.iter().find(|one| slot.as_ref().is_some_and(|it| it.name == one.place))
-    {
-        return frame::see(&booking::address(taken.id));
+pub async fn check(context: &RequestContext<'_>) -> PageResult {
+    let (slot, own) =
+        (hours::find_slot(context).await?, super::own_permissions(context).await?.commitments);
+    if let Some(taken) = own.iter().find(|candidate| {
+        slot.as_ref().is_some_and(|slot_found| slot_found.name == candidate.place)
+    }) {
+        return frame::redirect(&booking::url(taken.id));
     }
-    let at = visit.facility(visit.fields.text("service")).await?;
-    let start = ledger::model::Moment::from_micros(visit.needs("start")?);
-    let day = when::zone(&at.time_zone).local(start).date;
-    let asked = visit.fields.only(&["service", "ask", "move", "following", "then", "second"]);
-    let asked = asked.with("day", day);
+    let facility = context.facility(context.fields.text("service")).await?;
+    let start = ledger::model::Moment::from_micros(context.required_field("start")?);
+    let day = when::zone(&facility.time_zone).local(start).date;
+    let query = context.fields.only(&["service", "ask", "move", "following", "then", "second"]);
+    let query = query.with("day", day);
     let Some(slot) = slot.filter(|slot| !slot.blocked && slot.available > 0) else {
-        return others(&asked);
+        return redirect_to_other_slots(&query);
     };
-    let replaced = Booking::moving(visit).await?;
-    let take = html! { button.main.wide { (t!(visit, "web-citizen-book-appointment")) } };
+    let replaced = BookingView::from_move_field(context).await?;
+    let submit_button =
+        html! { button.main.wide { (t!(context, "web-citizen-book-appointment")) } };
     let body = html! {
-        @if asked.has("second") { (forms::done(t!(visit, "web-first-appointment-booked"))) }
+        @if query.has("second") { (forms::success(t!(context, "web-first-appointment-booked"))) }
         @if let Some(old) = &replaced {
-            dl.slip { (old.moved_to(visit, &at, &slot)) }
-            @let was = visit.when(old.it.slot_start_time, old.zone());
+            dl.slip { (old.moved_to(context, &facility, &slot)) }
+            @let was = context.date_time(old.commitment.slot_start_time, old.zone());
             p {
-                (t!(visit, "web-citizen-replaces-appointment", was,
-                    clocks = visit.clocks(old.zone())))
+                (t!(context, "web-citizen-replaces-appointment", was,
+                    clocks = context.zone_label(old.zone())))
             }
         } @else {
-            dl.slip { (booking::facts(visit, &at, &slot.service, slot.start_time)) }
+            dl.slip { (booking::slip_lines(context, &facility, &slot.service, slot.start_time)) }
         }
-        @if asked.has("following") { p { (t!(visit, "web-following-visits-series")) } }
-        @if asked.has("then") { p { (t!(visit, "web-citizen-confirm-other-appointment")) } }
-        @if asked.has("ask") { p { (t!(visit, "web-citizen-belongs-another")) } }
-        (forms::form("check", asked.clone().with("place", &slot.name), take))
-        p { a href=(asked.to("hours")) { (t!(visit, "web-citizen-choose-another-day-time")) } }
+        @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
+        @if query.has("then") { p { (t!(context, "web-citizen-confirm-other-appointment")) } }
+        @if query.has("ask") { p { (t!(context, "web-citizen-belongs-another")) } }
+        (forms::form("check", query.clone().with("place", &slot.name), submit_button))
+        p { a href=(query.to_url("hours")) { (t!(context, "web-citizen-choose-another-day-time")) } }
     };
-    visit.page(t!(visit, "web-citizen-check-appointment"), body)
+    context.page(t!(context, "web-citizen-check-appointment"), body)
 }
 
 /// Redirects from a slot that is no longer available to the other slots of its day.
-fn others(asked: &Fields) -> Answer {
-    let asked = asked.only(&["service", "ask", "move", "following", "day", "second"]);
-    frame::see(&asked.with("taken", 1).to("hours"))
+fn redirect_to_other_slots(query: &Fields) -> PageResult {
+    let query = query.only(&["service", "ask", "move", "following", "day", "second"]);
+    frame::redirect(&query.with("taken", 1).to_url("hours"))
 }
 
 /// Books or moves an appointment, or holds the slot while consent is requested.
-pub async fn take(visit: &Visit<'_>) -> Answer {
-    let place = visit.fields.text("place");
-    let (legs, person) = (vec![v1::Leg { candidates: only(place) }], visit.caller.person.clone());
-    let address = |done: v1::GrantResponse| booking::granted(&done);
-    let taken = if visit.fields.has("move") {
-        booking::move_to(visit, place).await
-    } else if visit.fields.has("ask") {
-        change!(visit, Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true }))
-            .map(address)
+pub async fn submit(context: &RequestContext<'_>) -> PageResult {
+    let place = context.fields.text("place");
+    let (legs, person) =
+        (vec![v1::Leg { candidates: single_candidate(place) }], context.caller.person.clone());
+    let address = |granted: v1::GrantResponse| booking::grant_url(&granted);
+    let taken = if context.fields.has("move") {
+        booking::move_to(context, place).await
+    } else if context.fields.has("ask") {
+        rpc_write!(
+            context,
+            Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true })
+        )
+        .map(address)
     } else {
-        change!(visit, Bookings.book(BookRequest { legs, person })).map(address)
+        rpc_write!(context, Bookings.book(BookRequest { legs, person })).map(address)
     };
     let booked = match taken {
-        Err(failure) if failure.reason().is_some_and(|reason| GONE.contains(&reason)) => {
-            return others(&visit.fields);
+        Err(failure)
+            if failure.reason().is_some_and(|reason| SLOT_UNAVAILABLE.contains(&reason)) =>
+        {
+            return redirect_to_other_slots(&context.fields);
         }
-        Err(failure) if visit.fields.has("second") => {
-            let told =
-                format!("{} {}", t!(visit, "web-first-appointment-booked"), failure.told(visit));
-            return Err(Failure::Wrong(told));
+        Err(failure) if context.fields.has("second") => {
+            let message = format!(
+                "{} {}",
+                t!(context, "web-first-appointment-booked"),
+                failure.message(context)
+            );
+            return Err(PageError::InvalidInput(message));
         }
         taken => taken?,
     };
-    let then = Fields::read(visit.fields.text("then").as_bytes()).with("second", 1);
-    frame::see(&match (then.has("start"), visit.fields.has("second")) {
-        (true, _) => then.to("check"),
+    let then = Fields::read(context.fields.text("then").as_bytes()).with("second", 1);
+    frame::redirect(&match (then.has("start"), context.fields.has("second")) {
+        (true, _) => then.to_url("check"),
         (false, true) => crate::request::workplace::HOME.to_owned(),
         (false, false) => booked,
     })
 }
 
 /// Returns the URL for choosing a new slot for an appointment, starting near its current facility.
-pub fn moving(booking: &Booking) -> Option<String> {
+pub fn reschedule_url(booking: &BookingView) -> Option<String> {
     use v1::service_kind::Kind;
-    let (specialty, remote) = match places::kind_at(&booking.at, &booking.it.service)?.kind? {
-        Kind::Bed(_) => return None,
-        Kind::Outpatient(specialty) => (specialty, ""),
-        Kind::Teleconsultation(specialty) => (specialty, "1"),
-    };
-    let near = booking.at.position.map(|at| format!("{:.4},{:.4}", at.latitude, at.longitude));
-    let asked = Fields::default().with("for", specialty).with("remote", remote);
-    Some(asked.with("near", near.unwrap_or_default()).with("move", booking.it.id).to("book"))
+    let (specialty, remote) =
+        match places::service_kind(&booking.facility, &booking.commitment.service)?.kind? {
+            Kind::Bed(_) => return None,
+            Kind::Outpatient(specialty) => (specialty, ""),
+            Kind::Teleconsultation(specialty) => (specialty, "1"),
+        };
+    let near = booking
+        .facility
+        .position
+        .map(|position| format!("{:.4},{:.4}", position.latitude, position.longitude));
+    let query = Fields::default().with("for", specialty).with("remote", remote);
+    Some(
+        query
+            .with("near", near.unwrap_or_default())
+            .with("move", booking.commitment.id)
+            .to_url("book"),
+    )
 }

@@ -1,27 +1,27 @@
 //! One appointment as an iCalendar file.
 
-use crate::components::booking::Booking;
+use crate::components::booking::BookingView;
 use crate::components::{frame, icalendar};
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
 use i18n::t;
 use wire::v1::CommitmentStatus;
 
 /// Downloads the calendar entry of the booking in the `id` field.
-pub async fn download(visit: &Visit<'_>) -> Answer {
-    let booking = Booking::named(visit).await?;
-    let it = &booking.it;
-    if it.slot_start_time.is_none() || it.status() != CommitmentStatus::Booked {
-        return Err(Failure::NoPage);
+pub async fn download(context: &RequestContext<'_>) -> PageResult {
+    let booking = BookingView::from_id_field(context).await?;
+    let commitment = &booking.commitment;
+    if commitment.slot_start_time.is_none() || commitment.status() != CommitmentStatus::Booked {
+        return Err(PageError::NotFound);
     }
-    let name = it.name.clone();
-    let found = ask!(visit, Access.get_calendar_entry(GetCalendarEntryRequest { name }))?;
-    let entry = found.entry.ok_or(Failure::NoPage)?;
+    let name = commitment.name.clone();
+    let response = rpc!(context, Access.get_calendar_entry(GetCalendarEntryRequest { name }))?;
+    let entry = response.entry.ok_or(PageError::NotFound)?;
     let mut properties = vec![("CLASS", "PRIVATE")];
     if !booking.is_from_home() {
-        properties.push(("LOCATION", &booking.there().display_name));
-        properties.push(("DESCRIPTION", t!(visit, "web-citizen-bring-credential-curp")));
+        properties.push(("LOCATION", &booking.destination().display_name));
+        properties.push(("DESCRIPTION", t!(context, "web-citizen-bring-credential-curp")));
     }
-    let text = icalendar::whole(&[], &icalendar::event(visit, &entry, &properties, true));
-    frame::download(icalendar::KIND, &format!("cupo-{}.ics", it.id), text)
+    let text = icalendar::document(&[], &icalendar::event(context, &entry, &properties, true));
+    frame::download(icalendar::MEDIA_TYPE, &format!("cupo-{}.ics", commitment.id), text)
 }

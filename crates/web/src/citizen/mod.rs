@@ -10,12 +10,12 @@ mod waiting;
 
 pub use family::act_for;
 
-use crate::components::booking::{self, Booking};
+use crate::components::booking::{self, BookingView};
 use crate::components::{consent, forms, receipt, remote, when};
-use crate::request::calls::numbered;
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
-use crate::translation::capital;
+use crate::request::calls::reference_by_id;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
+use crate::translation::capitalize;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::words;
@@ -24,15 +24,15 @@ use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 routes! {
     GET "" => home;
     GET "book" => book::question;
-    GET "whom" => family::whom;
+    GET "whom" => family::choose_patient;
     GET "family" => family::page;
-    POST "dismiss" => family::dismiss;
+    POST "dismiss" => family::end_representation;
     GET "hours" => book::hours;
     GET "check" => book::check;
-    POST "check" => book::take;
+    POST "check" => book::submit;
     GET "wait" => waiting::near;
     POST "wait" => waiting::change;
-    GET "waiting" => waiting::own;
+    GET "waiting" => waiting::my_lists;
     POST "attend" => appointment::attend;
     GET "booking" => appointment::page;
     GET "calendar" => calendar_entry::download;
@@ -42,12 +42,12 @@ routes! {
     POST "answer" => consent::answer;
     POST "confirm" => booking::confirm;
     POST "release" => booking::release;
-    GET "cancel" => booking::ask_to_cancel;
+    GET "cancel" => booking::confirm_cancellation;
     POST "cancel" => booking::cancel;
     GET "permissions" => permissions::list;
     POST "withdraw" => permissions::withdraw;
     POST "dispute" => permissions::dispute;
-    GET "seen" => permissions::seen;
+    GET "seen" => permissions::access_log;
     GET "credential" => credential::page;
     GET "code.png" => credential::picture;
     GET "receipt" => receipt::download;
@@ -56,86 +56,94 @@ routes! {
 }
 
 /// Fetches the user's consents and commitments.
-async fn own(visit: &Visit<'_>) -> Result<v1::GetPermissionsResponse, Failure> {
-    let person = numbered(&visit.caller.person);
-    ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))
+async fn own_permissions(
+    context: &RequestContext<'_>,
+) -> Result<v1::GetPermissionsResponse, PageError> {
+    let person = reference_by_id(&context.caller.person);
+    rpc!(context, Consents.get_permissions(GetPermissionsRequest { person }))
 }
 
 /// Returns the action that a booking needs from its patient, if any.
-fn asks(one: &v1::Commitment) -> Option<Message> {
-    let is_asked = one.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
-    let waits = one.status() == Status::Held && (is_asked || one.referral.is_empty())
-        || one.undecided_time.is_some();
-    waits
+fn required_action(entry: &v1::Commitment) -> Option<Message> {
+    let awaits_consent = entry.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
+    let needs_answer = entry.status() == Status::Held
+        && (awaits_consent || entry.referral.is_empty())
+        || entry.undecided_time.is_some();
+    needs_answer
         .then_some(t!("web-citizen-waits-answer"))
-        .or(one.stranded.then_some(t!("web-citizen-must-moved")))
+        .or(entry.stranded.then_some(t!("web-citizen-must-moved")))
 }
 
-async fn home(visit: &Visit<'_>) -> Answer {
-    let v1::GetPermissionsResponse { commitments: mut all, consents, .. } = own(visit).await?;
-    all.sort_by_key(|one| (asks(one).is_none(), when::moment(one.slot_start_time)));
-    let all = Booking::visits(visit, all).await?;
+async fn home(context: &RequestContext<'_>) -> PageResult {
+    let v1::GetPermissionsResponse { commitments: mut all, consents, .. } =
+        own_permissions(context).await?;
+    all.sort_by_key(|entry| {
+        (required_action(entry).is_none(), when::moment(entry.slot_start_time))
+    });
+    let all = BookingView::visits(context, all).await?;
     let without_people = true;
-    let mut waiting =
-        list!(visit, Referrals.list_referrals(ListReferralsRequest { without_people }).referrals);
-    waiting.retain(|one| one.stage() < Stage::Accepted);
-    let (is_own, others) = (visit.acting.is_none(), family::links(visit, ""));
+    let mut waiting = rpc_list!(
+        context,
+        Referrals.list_referrals(ListReferralsRequest { without_people }).referrals
+    );
+    waiting.retain(|entry| entry.stage() < Stage::Accepted);
+    let (is_own, others) = (context.acting.is_none(), family::links(context, ""));
     let mut more = vec![
-        (t!(visit, "web-citizen-my-waiting-lists"), "waiting"),
-        (t!(visit, "web-appointments-calendar"), "subscription"),
-        (t!(visit, "web-citizen-my-credential"), "credential"),
-        (t!(visit, "web-citizen-my-family"), "family"),
-        (t!(visit, "web-citizen-permissions"), "permissions"),
-        (t!(visit, "web-citizen-looked-data"), "seen"),
-        (t!(visit, "web-verify-receipt"), "verify"),
+        (t!(context, "web-citizen-my-waiting-lists"), "waiting"),
+        (t!(context, "web-appointments-calendar"), "subscription"),
+        (t!(context, "web-citizen-my-credential"), "credential"),
+        (t!(context, "web-citizen-my-family"), "family"),
+        (t!(context, "web-citizen-permissions"), "permissions"),
+        (t!(context, "web-citizen-looked-data"), "seen"),
+        (t!(context, "web-verify-receipt"), "verify"),
     ];
-    more.retain(|(_, to)| family::is_offered(visit, to));
+    more.retain(|(_, to)| family::is_offered(context, to));
     let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
-        (permissions::notice(visit, &consents))
-        @if all.is_empty() { p { (t!(visit, "web-citizen-no-appointment")) } }
-        @for one in &all { (card(visit, one)) }
-        @for one in &waiting {
+        (permissions::notice(context, &consents))
+        @if all.is_empty() { p { (t!(context, "web-citizen-no-appointment")) } }
+        @for entry in &all { (card(context, entry)) }
+        @for entry in &waiting {
             div.card {
-                h2 { (t!(visit, "web-citizen-place-being-sought")) }
+                h2 { (t!(context, "web-citizen-place-being-sought")) }
                 p {
-                    (visit.need(one.need.as_ref())) ": "
-                    (visit.word(words::referral_stage(one.stage)))
+                    (context.need(entry.need.as_ref())) ": "
+                    (context.cell_text(words::referral_stage(entry.stage)))
                 }
             }
         }
-        p { a.button.main.wide href=(book) { (t!(visit, "web-citizen-book-appointment-2")) } }
+        p { a.button.main.wide href=(book) { (t!(context, "web-citizen-book-appointment-2")) } }
         @if !others.is_empty() {
-            h2 { (t!(visit, "web-citizen-my-family")) } (forms::choices(others))
+            h2 { (t!(context, "web-citizen-my-family")) } (forms::choices(others))
         }
-        h2 { (t!(visit, "web-citizen-more")) }
+        h2 { (t!(context, "web-citizen-more")) }
         (forms::choices(more.into_iter().map(|(label, to)| (label, to.to_owned()))))
     };
-    visit.page(
+    context.page(
         if is_own {
-            t!(visit, "web-citizen-my-appointments")
+            t!(context, "web-citizen-my-appointments")
         } else {
-            t!(visit, "web-citizen-appointments")
+            t!(context, "web-citizen-appointments")
         },
         body,
     )
 }
 
-fn card(visit: &Visit<'_>, booking: &Booking) -> Markup {
-    let (one, zone) = (&booking.it, booking.zone());
+fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let (entry, zone) = (&booking.commitment, booking.zone());
     html! {
         div.card {
-            @if let Some(text) = asks(one) { p { span.late { (visit.say(text)) } } }
-            h2 { a href=(booking::address(one.id)) {
-                @if one.slot_start_time.is_some() {
-                    (capital(&visit.when(one.slot_start_time, zone)))
-                } @else { (t!(visit, "web-booking-number")) " " (one.id) }
+            @if let Some(text) = required_action(entry) { p { span.late { (context.translate(text)) } } }
+            h2 { a href=(booking::url(entry.id)) {
+                @if entry.slot_start_time.is_some() {
+                    (capitalize(&context.date_time(entry.slot_start_time, zone)))
+                } @else { (t!(context, "web-booking-number")) " " (entry.id) }
             } }
             @if booking.is_from_home() { p {
-                strong { (capital(&visit.clocks(zone))) }
-                (remote::in_other_zones(visit, one.slot_start_time, zone))
+                strong { (capitalize(&context.zone_label(zone))) }
+                (remote::in_other_zones(context, entry.slot_start_time, zone))
             } }
-            p { (visit.kind(booking.kind())) br; (booking.there().display_name) }
+            p { (context.kind(booking.kind())) br; (booking.destination().display_name) }
         }
     }
 }

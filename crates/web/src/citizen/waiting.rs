@@ -3,104 +3,120 @@
 use super::{book, credential};
 use crate::components::{booking, forms, frame, places};
 use crate::limits::PLACES_SHOWN;
-use crate::request::calls::newest;
-use crate::request::failure::{Answer, Failure};
+use crate::request::calls::linearizable;
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
 /// Returns an approximate distance for sorting, accurate enough within a state.
-fn apart(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
+fn approximate_distance(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
     let east = (longitude - from.longitude) * from.latitude.to_radians().cos();
     (((latitude - from.latitude).powi(2) + east.powi(2)).sqrt() * 1e4) as u64
 }
 
 /// Lists the nearest facilities of the user's institution that offer the service, full or not.
-pub async fn near(visit: &Visit<'_>) -> Answer {
-    let need = book::need(visit)?;
-    let (wanted, from) = (visit.need(Some(&need)), need.near.unwrap_or_default());
-    let town = |one: &geography::Town| {
-        apart(from, f64::from(one.north_e2) / 100.0, f64::from(-one.west_e2) / 100.0)
+pub async fn near(context: &RequestContext<'_>) -> PageResult {
+    let need = book::need(context)?;
+    let (need_label, from) = (context.need(Some(&need)), need.near.unwrap_or_default());
+    let town = |item: &geography::Town| {
+        approximate_distance(
+            from,
+            f64::from(item.north_e2) / 100.0,
+            f64::from(-item.west_e2) / 100.0,
+        )
     };
     let state = STATES.iter().min_by_key(|state| state.towns.iter().map(town).min());
-    let state = state.ok_or(Failure::NoPage)?;
-    let own = credential::person(visit).await?.institution_codes;
-    let mut all = list!(
-        visit,
+    let state = state.ok_or(PageError::NotFound)?;
+    let institutions = credential::person(context).await?.institution_codes;
+    let mut all = rpc_list!(
+        context,
         Catalogue
             .list_facilities(ListFacilitiesRequest { state: state.letters.to_owned() })
             .facilities
     );
-    all.retain(|one| {
-        own.is_empty() || own.contains(&wire::names::code(&one.institution).to_owned())
+    all.retain(|item| {
+        institutions.is_empty()
+            || institutions.contains(&wire::names::code(&item.institution).to_owned())
     });
-    all.sort_by_key(|one| one.position.map(|at| apart(from, at.latitude, at.longitude)));
-    let offers = |one: &&v1::Service| {
-        one.status() == v1::ServiceStatus::Open && visit.kind(one.kind) == wanted
+    all.sort_by_key(|item| {
+        item.position
+            .map(|location| approximate_distance(from, location.latitude, location.longitude))
+    });
+    let offers = |item: &&v1::Service| {
+        item.status() == v1::ServiceStatus::Open && context.kind(item.kind) == need_label
     };
-    let found = all.iter().filter_map(|at| Some((at, at.services.iter().find(offers)?)));
-    let found: Vec<_> = found.take(PLACES_SHOWN as usize).collect();
+    let matches =
+        all.iter().filter_map(|location| Some((location, location.services.iter().find(offers)?)));
+    let matches: Vec<_> = matches.take(PLACES_SHOWN as usize).collect();
     let body = html! {
-        @if found.is_empty() {
-            p { (t!(visit, "web-citizen-no-facility-institution", state = state.name)) }
-            p { a href="book" { (t!(visit, "web-citizen-book-another-appointment")) } }
-        } @else { p { (t!(visit, "web-citizen-when-place-comes-free")) } }
-        @for (at, service) in found {
+        @if matches.is_empty() {
+            p { (t!(context, "web-citizen-no-facility-institution", state = state.name)) }
+            p { a href="book" { (t!(context, "web-citizen-book-another-appointment")) } }
+        } @else { p { (t!(context, "web-citizen-when-place-comes-free")) } }
+        @for (location, service) in matches {
             @let join = with("service", &service.name).with("join", 1);
-            (card(visit, at, &service.name,
-                forms::button("wait", join, t!(visit, "web-citizen-wait"))))
+            (card(context, location, &service.name,
+                forms::button("wait", join, t!(context, "web-citizen-wait"))))
         }
     };
-    visit.page(t!(visit, "web-citizen-where-want-wait"), body)
+    context.page(t!(context, "web-citizen-where-want-wait"), body)
 }
 
-fn card(visit: &Visit<'_>, at: &v1::Facility, service: &str, below: Markup) -> Markup {
-    let kind = visit.kind(places::kind_at(at, service));
-    html! { div.card { h2 { (kind) } p { (places::named(at)) } (below) } }
+fn card(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+    service: &str,
+    content: Markup,
+) -> Markup {
+    let kind = context.kind(places::service_kind(facility, service));
+    html! { div.card { h2 { (kind) } p { (places::facility_label(facility)) } (content) } }
 }
 
 /// Lists the waiting lists that the user is on.
-pub async fn own(visit: &Visit<'_>) -> Answer {
+pub async fn my_lists(context: &RequestContext<'_>) -> PageResult {
     let mut cards = Vec::new();
-    for name in super::own(visit).await?.waiting_services {
-        let (service, consistency) = (name.clone(), newest());
-        let list =
-            ask!(visit, Bookings.get_waiting_list(GetWaitingListRequest { service, consistency }))?;
-        let Some(own) = list.waiters.first() else { continue };
-        let below = html! {
-            p { strong { (t!(visit, "web-citizen-turn-position", position = own.position)) } }
-            p { (t!(visit, "web-citizen-we-offer-places-up", last_date = own.last_date)) }
-            @if let Some(hold) = &own.offer {
+    for name in super::own_permissions(context).await?.waiting_services {
+        let (service, consistency) = (name.clone(), linearizable());
+        let list = rpc!(
+            context,
+            Bookings.get_waiting_list(GetWaitingListRequest { service, consistency })
+        )?;
+        let Some(entry) = list.waiters.first() else { continue };
+        let content = html! {
+            p { strong { (t!(context, "web-citizen-turn-position", position = entry.position)) } }
+            p { (t!(context, "web-citizen-we-offer-places-up", last_date = entry.last_date)) }
+            @if let Some(hold) = &entry.offer {
                 p {
-                    a.button.main href=(booking::address(hold.id)) {
-                        (t!(visit, "web-citizen-place-see"))
+                    a.button.main href=(booking::url(hold.id)) {
+                        (t!(context, "web-citizen-place-see"))
                     }
                 }
             }
             (forms::button("wait", with("service", &name),
-                t!(visit, "web-citizen-i-no-longer-need")))
+                t!(context, "web-citizen-i-no-longer-need")))
         };
-        cards.push(card(visit, &visit.facility(&name).await?, &name, below));
+        cards.push(card(context, &context.facility(&name).await?, &name, content));
     }
     let about = if cards.is_empty() {
         t!("web-citizen-no-waiting-list")
     } else {
         t!("web-citizen-when-place-comes-free")
     };
-    let body = html! { p { (visit.say(about)) } @for card in cards { (card) } };
-    visit.page(t!(visit, "web-citizen-my-waiting-lists"), body)
+    let body = html! { p { (context.translate(about)) } @for card in cards { (card) } };
+    context.page(t!(context, "web-citizen-my-waiting-lists"), body)
 }
 
 /// Joins or leaves the waiting list of `service`.
-pub async fn change(visit: &Visit<'_>) -> Answer {
-    let service = visit.needs("service")?;
-    if visit.fields.has("join") {
-        change!(visit, Bookings.join_waiting_list(JoinWaitingListRequest { service }))?;
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
+    let service = context.required_field("service")?;
+    if context.fields.has("join") {
+        rpc_write!(context, Bookings.join_waiting_list(JoinWaitingListRequest { service }))?;
     } else {
-        change!(visit, Bookings.leave_waiting_list(LeaveWaitingListRequest { service }))?;
+        rpc_write!(context, Bookings.leave_waiting_list(LeaveWaitingListRequest { service }))?;
     }
-    frame::see("waiting")
+    frame::redirect("waiting")
 }

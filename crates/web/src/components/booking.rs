@@ -1,12 +1,12 @@
 //! The page of one hold or booking, shared by the patient and desk portals.
 
 use crate::components::{forms, frame, places, remote};
-use crate::request::calls::newest;
-use crate::request::failure::{Answer, Failure, if_permitted};
+use crate::request::calls::linearizable;
+use crate::request::failure::{PageError, PageResult, if_permitted};
 use crate::request::fields::with;
-use crate::request::visit::Visit;
-use crate::request::workplace::Workplace;
-use crate::translation::capital;
+use crate::request::visit::RequestContext;
+use crate::request::workplace::Portal;
+use crate::translation::capitalize;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::{schedules, words};
@@ -14,394 +14,437 @@ use wire::names::code;
 use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 
 /// A hold or booking with its facility.
-pub struct Booking {
+pub struct BookingView {
     /// The hold or booking.
-    pub it: v1::Commitment,
+    pub commitment: v1::Commitment,
     /// Its facility.
-    pub at: v1::Facility,
+    pub facility: v1::Facility,
     /// The teleconsultation that it belongs to.
-    pub remote: Option<v1::Teleconsultation>,
+    pub teleconsultation: Option<v1::Teleconsultation>,
     /// The facility on the patient's end of a teleconsultation. Unset in the ward portal, where
     /// each facility sees its own booking.
-    side: Option<v1::Facility>,
+    patient_facility: Option<v1::Facility>,
     /// The other holds of the same atomic group that the user may see.
     held_with: Vec<Self>,
 }
 
 /// Returns the resource name of the booking in the `id` field.
-pub fn name(visit: &Visit<'_>) -> Result<String, Failure> {
-    Ok(format!("bookings/{}", visit.needs::<u64>("id")?))
+pub fn name(context: &RequestContext<'_>) -> Result<String, PageError> {
+    Ok(format!("bookings/{}", context.required_field::<u64>("id")?))
 }
 
 /// Returns the URL of a booking's page.
-pub fn address(id: impl std::fmt::Display) -> String {
-    with("id", id).to("booking")
+pub fn url(id: impl std::fmt::Display) -> String {
+    with("id", id).to_url("booking")
 }
 
 /// Returns the URL of the first grant in a response.
-pub fn granted(answer: &v1::GrantResponse) -> String {
-    address(answer.grants.first().map_or(0, |grant| grant.id))
+pub fn grant_url(response: &v1::GrantResponse) -> String {
+    url(response.grants.first().map_or(0, |grant| grant.id))
 }
 
-impl Booking {
+impl BookingView {
     /// Fetches the booking in the `id` field.
-    pub async fn named(visit: &Visit<'_>) -> Result<Self, Failure> {
-        Self::numbered(visit, visit.needs("id")?).await
+    pub async fn from_id_field(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        Self::fetch_with_group(context, context.required_field("id")?).await
     }
 
     /// Fetches the booking in the `move` field, if present.
-    pub async fn moving(visit: &Visit<'_>) -> Result<Option<Self>, Failure> {
-        let Some(id) = visit.fields.parsed("move") else { return Ok(None) };
-        Self::alone(visit, id).await.map(Some)
+    pub async fn from_move_field(context: &RequestContext<'_>) -> Result<Option<Self>, PageError> {
+        let Some(id) = context.fields.parsed("move") else { return Ok(None) };
+        Self::fetch(context, id).await.map(Some)
     }
 
     /// Fetches a booking by ID, with the other holds of its group.
-    pub async fn numbered(visit: &Visit<'_>, id: u64) -> Result<Self, Failure> {
-        let mut found = Self::alone(visit, id).await?;
-        let (first, is_held) =
-            (id - u64::from(found.it.joint_index), found.it.status() == Status::Held);
-        let all = first..first + u64::from(found.it.joint_count);
+    pub async fn fetch_with_group(
+        context: &RequestContext<'_>,
+        id: u64,
+    ) -> Result<Self, PageError> {
+        let mut fetched = Self::fetch(context, id).await?;
+        let (first, is_held) = (
+            id - u64::from(fetched.commitment.joint_index),
+            fetched.commitment.status() == Status::Held,
+        );
+        let all = first..first + u64::from(fetched.commitment.joint_count);
         for other in all.filter(|other| is_held && *other != id) {
-            found.held_with.extend(if_permitted(Self::alone(visit, other).await)?);
+            fetched.held_with.extend(if_permitted(Self::fetch(context, other).await)?);
         }
-        Ok(found)
+        Ok(fetched)
     }
 
     /// Creates a list entry, with only the data for its slip.
-    const fn listed(it: v1::Commitment, at: v1::Facility) -> Self {
-        Self { it, at, remote: None, side: None, held_with: Vec::new() }
+    const fn list_entry(commitment: v1::Commitment, facility: v1::Facility) -> Self {
+        Self {
+            commitment,
+            facility,
+            teleconsultation: None,
+            patient_facility: None,
+            held_with: Vec::new(),
+        }
     }
 
-    async fn alone(visit: &Visit<'_>, id: u64) -> Result<Self, Failure> {
-        let (name, consistency) = (format!("bookings/{id}"), newest());
-        let found = ask!(visit, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
-        let mut it = found.commitment.unwrap_or_default();
-        let at = visit.facility(&it.service).await?;
-        let remote = found.teleconsultation;
-        let side = remote.as_ref().and_then(|remote| schedules::patients_side(&it, remote));
-        let side = match side.filter(|_| visit.workplace != Some(Workplace::Ward)) {
-            Some(side) => Some(visit.facility(&side.service).await?),
-            None => None,
-        };
-        if let Some(remote) = remote.as_ref().filter(|_| side.is_some()) {
-            it.slot_start_time = schedules::visit_start(&it, remote);
+    async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<Self, PageError> {
+        let (name, consistency) = (format!("bookings/{id}"), linearizable());
+        let fetched = rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
+        let mut commitment = fetched.commitment.unwrap_or_default();
+        let facility = context.facility(&commitment.service).await?;
+        let teleconsultation = fetched.teleconsultation;
+        let patient_facility = teleconsultation
+            .as_ref()
+            .and_then(|teleconsultation| schedules::patient_slot(&commitment, teleconsultation));
+        let patient_facility =
+            match patient_facility.filter(|_| context.portal != Some(Portal::Ward)) {
+                Some(patient_facility) => Some(context.facility(&patient_facility.service).await?),
+                None => None,
+            };
+        if let Some(teleconsultation) =
+            teleconsultation.as_ref().filter(|_| patient_facility.is_some())
+        {
+            commitment.slot_start_time = schedules::visit_start(&commitment, teleconsultation);
         }
-        Ok(Self { remote, side, ..Self::listed(it, at) })
+        Ok(Self { teleconsultation, patient_facility, ..Self::list_entry(commitment, facility) })
     }
 
     /// Converts a patient's commitments to a list in which each teleconsultation is one visit.
-    pub async fn visits(visit: &Visit<'_>, all: Vec<v1::Commitment>) -> Result<Vec<Self>, Failure> {
-        let directory = visit.directory(all.iter().map(|one| &one.service).collect()).await?;
-        let (ids, mut found): (Vec<_>, _) = (all.iter().map(|one| one.id).collect(), Vec::new());
-        for it in all {
-            let at = directory.of(&it.service).clone();
-            let one = match it.modality() {
-                Modality::Unspecified => Self::listed(it, at),
-                _ => if_permitted(Self::alone(visit, it.id).await)?
-                    .unwrap_or_else(|| Self::listed(it, at)),
+    pub async fn visits(
+        context: &RequestContext<'_>,
+        all: Vec<v1::Commitment>,
+    ) -> Result<Vec<Self>, PageError> {
+        let directory = context.directory(all.iter().map(|entry| &entry.service).collect()).await?;
+        let (ids, mut fetched): (Vec<_>, _) =
+            (all.iter().map(|entry| entry.id).collect(), Vec::new());
+        for commitment in all {
+            let facility = directory.get(&commitment.service).clone();
+            let entry = match commitment.modality() {
+                Modality::Unspecified => Self::list_entry(commitment, facility),
+                _ => if_permitted(Self::fetch(context, commitment.id).await)?
+                    .unwrap_or_else(|| Self::list_entry(commitment, facility)),
             };
-            let first = one.remote.as_ref().and_then(schedules::first_number);
-            if first.is_none_or(|first| first == one.it.id || !ids.contains(&first)) {
-                found.push(one);
+            let first = entry.teleconsultation.as_ref().and_then(schedules::first_booking_id);
+            if first.is_none_or(|first| first == entry.commitment.id || !ids.contains(&first)) {
+                fetched.push(entry);
             }
         }
-        Ok(found)
+        Ok(fetched)
     }
 
     /// Returns the facility that the patient goes to or, for a visit from home, the booked
     /// facility.
-    pub fn there(&self) -> &v1::Facility {
-        self.side.as_ref().filter(|_| !self.is_from_home()).unwrap_or(&self.at)
+    pub fn destination(&self) -> &v1::Facility {
+        self.patient_facility.as_ref().filter(|_| !self.is_from_home()).unwrap_or(&self.facility)
     }
 
     /// Returns the time zone in which it is displayed.
     pub fn zone(&self) -> &str {
-        &self.side.as_ref().unwrap_or(&self.at).time_zone
+        &self.patient_facility.as_ref().unwrap_or(&self.facility).time_zone
     }
 
     /// Returns the patient's own facility in a teleconsultation, which stays the same when the
     /// specialist's slot changes.
     pub fn own_unit(&self) -> Option<&v1::Facility> {
-        let has_one = self.remote.as_ref().is_some_and(|remote| remote.sides.len() > 1);
-        self.side.as_ref().filter(|_| has_one && self.it.modality() != Modality::InPerson)
+        let has_own_unit = self
+            .teleconsultation
+            .as_ref()
+            .is_some_and(|teleconsultation| teleconsultation.sides.len() > 1);
+        self.patient_facility
+            .as_ref()
+            .filter(|_| has_own_unit && self.commitment.modality() != Modality::InPerson)
     }
 
     /// Renders the slip lines (service, time and place) that it would have in another slot.
-    pub fn moved_to(&self, visit: &Visit<'_>, at: &v1::Facility, slot: &v1::Slot) -> Markup {
-        let (unit, is_from_home) = (self.own_unit().unwrap_or(at), self.is_from_home());
-        let (there, time) = (if is_from_home { at } else { unit }, slot.start_time);
-        lines(visit, there, slot.kind, (time, &unit.time_zone), is_from_home)
+    pub fn moved_to(
+        &self,
+        context: &RequestContext<'_>,
+        facility: &v1::Facility,
+        slot: &v1::Slot,
+    ) -> Markup {
+        let (unit, is_from_home) = (self.own_unit().unwrap_or(facility), self.is_from_home());
+        let (destination, time) = (if is_from_home { facility } else { unit }, slot.start_time);
+        lines(context, destination, slot.kind, (time, &unit.time_zone), is_from_home)
     }
 
     /// Returns the kind of service; for a teleconsultation, the specialist's.
     pub fn kind(&self) -> Option<v1::ServiceKind> {
-        let specialist = self.remote.as_ref().filter(|_| self.side.is_some());
-        let kind = specialist.and_then(|remote| remote.sides.first()?.kind);
-        kind.or_else(|| places::kind_at(&self.at, &self.it.service))
+        let specialist = self.teleconsultation.as_ref().filter(|_| self.patient_facility.is_some());
+        let kind = specialist.and_then(|teleconsultation| teleconsultation.sides.first()?.kind);
+        kind.or_else(|| places::service_kind(&self.facility, &self.commitment.service))
     }
 
     /// Returns whether the patient attends from home, and so may be in any time zone.
     pub fn is_from_home(&self) -> bool {
-        match self.it.modality() {
+        match self.commitment.modality() {
             Modality::Unspecified => places::is_remote(self.kind()),
-            Modality::Video => self.remote.as_ref().is_none_or(|remote| remote.sides.len() < 2),
+            Modality::Video => self
+                .teleconsultation
+                .as_ref()
+                .is_none_or(|teleconsultation| teleconsultation.sides.len() < 2),
             Modality::Telephone => true,
             Modality::InPerson => false,
         }
     }
 
     /// Returns its status as a page title.
-    pub fn title(&self, visit: &Visit<'_>) -> String {
-        let text = match self.it.status() {
+    pub fn title(&self, context: &RequestContext<'_>) -> String {
+        let text = match self.commitment.status() {
             Status::Held => t!("web-booking-place-kept"),
-            Status::Booked if self.it.stranded => t!("web-booking-appointment-moved"),
-            Status::Booked if self.it.slot_start_time.is_some() => {
+            Status::Booked if self.commitment.stranded => t!("web-booking-appointment-moved"),
+            Status::Booked if self.commitment.slot_start_time.is_some() => {
                 t!("web-booking-appointment-confirmed")
             }
             Status::Booked => t!("web-booking-bed-booked"),
             Status::Cancelled => t!("web-booking-booking-cancelled"),
             _ => {
-                let status = visit.word(words::commitment_status(self.it.status));
-                return t!(visit, "web-booking-number-id-status", id = self.it.id, status);
+                let status = context.cell_text(words::commitment_status(self.commitment.status));
+                return t!(
+                    context,
+                    "web-booking-number-id-status",
+                    id = self.commitment.id,
+                    status
+                );
             }
         };
-        visit.say(text).to_owned()
+        context.translate(text).to_owned()
     }
 
     /// Returns the ID of the consent request that the patient has not yet answered.
-    pub fn question(&self) -> Option<u64> {
-        Some(self.asked().next()?.it.basis?.reference)
+    pub fn pending_consent_request(&self) -> Option<u64> {
+        Some(self.awaiting_consent().next()?.commitment.basis?.reference)
     }
 
     /// Returns the holds that await that answer. One consent request covers the whole group.
-    pub fn asked(&self) -> impl Iterator<Item = &Self> {
-        [self].into_iter().chain(&self.held_with).filter(|Self { it, .. }| {
-            it.status() == Status::Held
-                && it.basis.is_some_and(|basis| basis.kind() == BasisKind::ConsentRequest)
+    pub fn awaiting_consent(&self) -> impl Iterator<Item = &Self> {
+        [self].into_iter().chain(&self.held_with).filter(|Self { commitment, .. }| {
+            commitment.status() == Status::Held
+                && commitment.basis.is_some_and(|basis| basis.kind() == BasisKind::ConsentRequest)
         })
     }
 
     /// Renders its slip.
-    pub fn slip(&self, visit: &Visit<'_>) -> Markup {
-        let it = &self.it;
-        let until = match it.status() {
+    pub fn slip(&self, context: &RequestContext<'_>) -> Markup {
+        let commitment = &self.commitment;
+        let until = match commitment.status() {
             Status::Held => Some(t!("web-booking-kept-until")),
-            Status::Booked if it.slot_start_time.is_none() => {
+            Status::Booked if commitment.slot_start_time.is_none() => {
                 Some(t!("web-booking-expected-until"))
             }
             _ => None,
         };
         html! {
-            @if it.stranded { (forms::alarm(t!(visit, "web-booking-facility-closed-hour"))) }
+            @if commitment.stranded { (forms::alert(t!(context, "web-booking-facility-closed-hour"))) }
             dl.slip {
-                dt { (t!(visit, "web-booking-number")) } dd.large { (it.id) }
-                @let time = (it.slot_start_time, self.zone());
-                (lines(visit, self.there(), self.kind(), time, self.is_from_home()))
-                @if it.practitioner > 0 && visit.workplace != Some(Workplace::Citizen) {
-                    dt { (t!(visit, "web-booking-practitioner")) } dd { (it.practitioner) }
+                dt { (t!(context, "web-booking-number")) } dd.large { (commitment.id) }
+                @let time = (commitment.slot_start_time, self.zone());
+                (lines(context, self.destination(), self.kind(), time, self.is_from_home()))
+                @if commitment.practitioner > 0 && context.portal != Some(Portal::Citizen) {
+                    dt { (t!(context, "web-booking-practitioner")) } dd { (commitment.practitioner) }
                 }
-                @if let Some(until) = until.filter(|_| it.deadline_time.is_some()) {
-                    dt { (visit.say(until)) }
+                @if let Some(until) = until.filter(|_| commitment.deadline_time.is_some()) {
+                    dt { (context.translate(until)) }
                     dd {
                         @let zone = self.zone();
-                        (visit.when(it.deadline_time, zone)) ", " (visit.clocks(zone))
+                        (context.date_time(commitment.deadline_time, zone)) ", " (context.zone_label(zone))
                     }
                 }
-                @if let Some(basis) = it.basis.filter(|_| it.end_time.is_none()) {
-                    dt { (t!(visit, "web-booking-legal-basis")) }
-                    dd { (visit.title(words::basis_kind(basis.kind))) }
+                @if let Some(basis) = commitment.basis.filter(|_| commitment.end_time.is_none()) {
+                    dt { (t!(context, "web-booking-legal-basis")) }
+                    dd { (context.cell_title(words::basis_kind(basis.kind))) }
                 }
             }
-            (self.sequel(visit))
+            (self.follow_ups(context))
         }
     }
 
     /// Renders the follow-ups of an ended booking: a link to its successor, or for staff a button
     /// to undo the cancellation.
-    fn sequel(&self, visit: &Visit<'_>) -> Markup {
-        let (it, successor) = (&self.it, code(&self.it.transferred_to));
-        let is_staff = matches!(visit.workplace, Some(Workplace::Desk | Workplace::Ward));
+    fn follow_ups(&self, context: &RequestContext<'_>) -> Markup {
+        let (commitment, successor) = (&self.commitment, code(&self.commitment.transferred_to));
+        let is_staff = matches!(context.portal, Some(Portal::Desk | Portal::Ward));
         html! {
             @if !successor.is_empty() {
-                @let label = t!(visit, "web-booking-see-new-appointment-number", successor);
-                p { a.button.main href=(address(successor)) { (label) } }
+                @let label = t!(context, "web-booking-see-new-appointment-number", successor);
+                p { a.button.main href=(url(successor)) { (label) } }
             }
-            @if is_staff && it.status() == Status::Cancelled {
-                (forms::button("cancel", with("id", it.id).with("undo", 1),
-                    t!(visit, "web-booking-cancelled-mistake")))
+            @if is_staff && commitment.status() == Status::Cancelled {
+                (forms::button("cancel", with("id", commitment.id).with("undo", 1),
+                    t!(context, "web-booking-cancelled-mistake")))
             }
         }
     }
 
     /// Renders the buttons of a hold.
-    pub fn decide(&self, visit: &Visit<'_>) -> Markup {
-        if !self.it.referral.is_empty() {
+    pub fn hold_buttons(&self, context: &RequestContext<'_>) -> Markup {
+        if !self.commitment.referral.is_empty() {
             return html! {
-                @if self.question().is_none() {
-                    p { (t!(visit, "web-booking-hospital-yet-accept")) }
+                @if self.pending_consent_request().is_none() {
+                    p { (t!(context, "web-booking-hospital-yet-accept")) }
                 }
             };
         }
-        let hold = with("id", self.it.id).with("fencing", self.it.fencing);
-        let confirm = html! { button.main autofocus { (t!(visit, "web-booking-confirm")) } };
+        let hold = with("id", self.commitment.id).with("fencing", self.commitment.fencing);
+        let confirm = html! { button.main autofocus { (t!(context, "web-booking-confirm")) } };
         html! {
-            @if !self.it.replaces.is_empty() {
+            @if !self.commitment.replaces.is_empty() {
                 p {
-                    (t!(visit, "web-booking-confirming-replaces-appointment",
-                        number = code(&self.it.replaces)))
+                    (t!(context, "web-booking-confirming-replaces-appointment",
+                        number = code(&self.commitment.replaces)))
                 }
             }
             div.actions {
-                @if self.question().is_none() && !self.it.stranded {
+                @if self.pending_consent_request().is_none() && !self.commitment.stranded {
                     (forms::form("confirm", hold.clone(), confirm))
                 }
-                (forms::button("release", hold, t!(visit, "web-booking-give-place-back")))
+                (forms::button("release", hold, t!(context, "web-booking-give-place-back")))
             }
         }
     }
 
     /// Renders the buttons common to all bookings.
-    pub fn print_or_cancel(&self, visit: &Visit<'_>) -> Markup {
+    pub fn print_or_cancel(&self, context: &RequestContext<'_>) -> Markup {
         html! {
-            button type="button" data-print { (t!(visit, "web-booking-print")) }
-            @if !self.it.series.is_empty() {
-                @let asked = with("service", &self.it.service).with("move", self.it.id);
-                @let to = asked.with("following", 1).to("hours");
-                a.button href=(to) { (t!(visit, "web-booking-move-following-visits")) }
+            button type="button" data-print { (t!(context, "web-booking-print")) }
+            @if !self.commitment.series.is_empty() {
+                @let query = with("service", &self.commitment.service).with("move", self.commitment.id);
+                @let to = query.with("following", 1).to_url("hours");
+                a.button href=(to) { (t!(context, "web-booking-move-following-visits")) }
             }
-            a.button href=(with("id", self.it.id).to("cancel")) {
-                (t!(visit, "web-booking-cancel-booking"))
+            a.button href=(with("id", self.commitment.id).to_url("cancel")) {
+                (t!(context, "web-booking-cancel-booking"))
             }
         }
     }
 }
 
 /// Renders the service, time and place as slip lines.
-pub fn facts(
-    visit: &Visit<'_>,
-    at: &v1::Facility,
+pub fn slip_lines(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
     service: &str,
     start: Option<prost_types::Timestamp>,
 ) -> Markup {
-    let kind = places::kind_at(at, service);
-    lines(visit, at, kind, (start, &at.time_zone), places::is_remote(kind))
+    let kind = places::service_kind(facility, service);
+    lines(context, facility, kind, (start, &facility.time_zone), places::is_remote(kind))
 }
 
 fn lines(
-    visit: &Visit<'_>,
-    at: &v1::Facility,
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
     kind: Option<v1::ServiceKind>,
     (start, zone): (Option<prost_types::Timestamp>, &str),
     is_from_home: bool,
 ) -> Markup {
     html! {
-        dt { (t!(visit, "web-booking-what")) } dd { (visit.kind(kind)) }
+        dt { (t!(context, "web-booking-what")) } dd { (context.kind(kind)) }
         @if start.is_some() {
-            dt { (t!(visit, "web-booking-when")) }
+            dt { (t!(context, "web-booking-when")) }
             dd {
-                strong { (capital(&visit.when(start, zone))) }
-                br; (visit.clocks(zone))
-                @if is_from_home { (remote::in_other_zones(visit, start, zone)) }
+                strong { (capitalize(&context.date_time(start, zone))) }
+                br; (context.zone_label(zone))
+                @if is_from_home { (remote::in_other_zones(context, start, zone)) }
             }
         }
         dt {
-            (visit.say(if is_from_home { t!("web-booking-seen") } else { t!("web-booking-where") }))
+            (context.translate(if is_from_home { t!("web-booking-seen") } else { t!("web-booking-where") }))
         }
         dd {
-            strong { (at.display_name) } br; (places::institution(&at.institution))
-            @if !at.address.is_empty() && !is_from_home { br; (at.address) }
+            strong { (facility.display_name) } br; (places::institution(&facility.institution))
+            @if !facility.address.is_empty() && !is_from_home { br; (facility.address) }
         }
-        @if !at.telephone.is_empty() {
-            dt { (t!(visit, "web-booking-telephone")) } dd { (forms::telephone(&at.telephone)) }
+        @if !facility.telephone.is_empty() {
+            dt { (t!(context, "web-booking-telephone")) } dd { (forms::telephone(&facility.telephone)) }
         }
     }
 }
 
-fn back(visit: &Visit<'_>) -> Answer {
-    frame::see(&address(visit.fields.text("id")))
+fn redirect_to_booking(context: &RequestContext<'_>) -> PageResult {
+    frame::redirect(&url(context.fields.text("id")))
 }
 
 /// Confirms a hold, turning it into a booking.
-pub async fn confirm(visit: &Visit<'_>) -> Answer {
-    let (name, fencing) = (name(visit)?, visit.needs("fencing")?);
-    change!(visit, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
-    back(visit)
+pub async fn confirm(context: &RequestContext<'_>) -> PageResult {
+    let (name, fencing) = (name(context)?, context.required_field("fencing")?);
+    rpc_write!(context, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
+    redirect_to_booking(context)
 }
 
 /// Releases a hold.
-pub async fn release(visit: &Visit<'_>) -> Answer {
-    let (name, fencing) = (name(visit)?, visit.needs("fencing")?);
-    change!(visit, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
-    back(visit)
+pub async fn release(context: &RequestContext<'_>) -> PageResult {
+    let (name, fencing) = (name(context)?, context.required_field("fencing")?);
+    rpc_write!(context, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
+    redirect_to_booking(context)
 }
 
 /// Asks for confirmation before cancelling, since the place may be taken right afterwards.
-pub async fn ask_to_cancel(visit: &Visit<'_>) -> Answer {
-    let booking = Booking::named(visit).await?;
-    if booking.it.status() != Status::Booked {
-        return back(visit);
+pub async fn confirm_cancellation(context: &RequestContext<'_>) -> PageResult {
+    let booking = BookingView::from_id_field(context).await?;
+    if booking.commitment.status() != Status::Booked {
+        return redirect_to_booking(context);
     }
     let body = html! {
-        (booking.slip(visit))
+        (booking.slip(context))
         div.actions {
-            (forms::main_button("cancel", with("id", booking.it.id),
-                t!(visit, "web-booking-yes-cancel")))
-            @if !booking.it.series.is_empty() {
-                @let all = with("id", booking.it.id).with("following", 1);
-                (forms::button("cancel", all, t!(visit, "web-booking-cancel-following-visits")))
+            (forms::main_button("cancel", with("id", booking.commitment.id),
+                t!(context, "web-booking-yes-cancel")))
+            @if !booking.commitment.series.is_empty() {
+                @let all = with("id", booking.commitment.id).with("following", 1);
+                (forms::button("cancel", all, t!(context, "web-booking-cancel-following-visits")))
             }
-            a.button href=(address(booking.it.id)) { (t!(visit, "web-booking-no-keep")) }
+            a.button href=(url(booking.commitment.id)) { (t!(context, "web-booking-no-keep")) }
         }
     };
-    visit.page(t!(visit, "web-booking-cancel-booking-2"), body)
+    context.page(t!(context, "web-booking-cancel-booking-2"), body)
 }
 
 /// Cancels a booking, optionally with the `following` visits of its series, or undoes a
 /// cancellation if `undo` is set.
-pub async fn cancel(visit: &Visit<'_>) -> Answer {
-    let name = name(visit)?;
-    if visit.fields.has("undo") {
-        return undo_cancellation(visit, name).await;
+pub async fn cancel(context: &RequestContext<'_>) -> PageResult {
+    let name = name(context)?;
+    if context.fields.has("undo") {
+        return undo_cancellation(context, name).await;
     }
-    if visit.fields.has("following") {
-        change!(visit, Bookings.cancel_series(CancelSeriesRequest { name }))?;
+    if context.fields.has("following") {
+        rpc_write!(context, Bookings.cancel_series(CancelSeriesRequest { name }))?;
     } else {
-        change!(visit, Bookings.cancel_booking(CancelBookingRequest { name }))?;
+        rpc_write!(context, Bookings.cancel_booking(CancelBookingRequest { name }))?;
     }
-    back(visit)
+    redirect_to_booking(context)
 }
 
-async fn undo_cancellation(visit: &Visit<'_>, name: String) -> Answer {
+async fn undo_cancellation(context: &RequestContext<'_>, name: String) -> PageResult {
     let (recorded, reason) =
-        (Status::Cancelled.into(), t!(visit, "web-booking-cancelled-mistake-2").to_owned());
-    let done =
-        change!(visit, Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason }))?;
-    if done.still_cancelled.is_empty() {
-        return back(visit);
+        (Status::Cancelled.into(), t!(context, "web-booking-cancelled-mistake-2").to_owned());
+    let response = rpc_write!(
+        context,
+        Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
+    )?;
+    if response.still_cancelled.is_empty() {
+        return redirect_to_booking(context);
     }
-    let numbers: Vec<_> = done.still_cancelled.iter().map(|name| code(name)).collect();
+    let numbers: Vec<_> = response.still_cancelled.iter().map(|name| code(name)).collect();
     let body = html! {
-        (forms::alarm(&t!(visit, "web-booking-visits-series-remain", numbers = numbers.join(", "))))
+        (forms::alert(&t!(context, "web-booking-visits-series-remain", numbers = numbers.join(", "))))
         p {
-            a.button.main href=(address(visit.fields.text("id"))) {
-                (t!(visit, "web-booking-show-appointment"))
+            a.button.main href=(url(context.fields.text("id"))) {
+                (t!(context, "web-booking-show-appointment"))
             }
         }
     };
-    visit.page(t!(visit, "web-booking-booking-restored"), body)
+    context.page(t!(context, "web-booking-booking-restored"), body)
 }
 
 /// Moves the booking in the `move` field to a place, optionally with the `following` visits of its
 /// series. Returns the URL of the new booking.
-pub async fn move_to(visit: &Visit<'_>, place: &str) -> Result<String, Failure> {
-    let name = format!("bookings/{}", visit.needs::<u64>("move")?);
-    if visit.fields.has("following") {
+pub async fn move_to(context: &RequestContext<'_>, place: &str) -> Result<String, PageError> {
+    let name = format!("bookings/{}", context.required_field::<u64>("move")?);
+    if context.fields.has("following") {
         let place = place.to_owned();
-        let done = change!(visit, Bookings.transfer_series(TransferSeriesRequest { name, place }))?;
-        return Ok(address(done.bookings.first().map_or(0, |first| first.id)));
+        let response =
+            rpc_write!(context, Bookings.transfer_series(TransferSeriesRequest { name, place }))?;
+        return Ok(url(response.bookings.first().map_or(0, |first| first.id)));
     }
-    let candidates = crate::request::calls::only(place);
-    let done =
-        change!(visit, Bookings.transfer_booking(TransferBookingRequest { name, candidates }))?;
-    Ok(granted(&done))
+    let candidates = crate::request::calls::single_candidate(place);
+    let response = rpc_write!(
+        context,
+        Bookings.transfer_booking(TransferBookingRequest { name, candidates })
+    )?;
+    Ok(grant_url(&response))
 }

@@ -1,8 +1,8 @@
 //! Identifies a person from a scanned credential or a typed identifier.
 
-use crate::request::failure::Failure;
-use crate::request::visit::Visit;
-use crate::request::workplace::Workplace;
+use crate::request::failure::PageError;
+use crate::request::visit::RequestContext;
+use crate::request::workplace::Portal;
 use i18n::{Message, t};
 use identity::{Day, Presented, SignedCredential};
 use input::values;
@@ -14,48 +14,49 @@ use wire::v1::person_reference::Person;
 const TYPED_MAX: usize = 36;
 
 /// Returns today's date as used for credential validity.
-pub fn today(visit: &Visit<'_>) -> Day {
-    ledger::model::Day::of(visit.now).into()
+pub fn today(context: &RequestContext<'_>) -> Day {
+    ledger::model::Day::of(context.now).into()
 }
 
 /// Parses a credential code, a CURP or a person's ID. Also returns the credential's generation, or
 /// 0 for the other two.
-pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
-    let wrong = |text: Message| Failure::Wrong(visit.say(text).to_owned());
+pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32), PageError> {
+    let invalid = |text: Message| PageError::InvalidInput(context.translate(text).to_owned());
     if let Ok(number) = values::person(text.trim()) {
         return Ok((Person::Number(Bytes::copy_from_slice(number.as_bytes())), 0));
     }
     if text.len() <= TYPED_MAX {
-        let curp = values::curp(text).map_err(|error| error.texts().into_language(visit.language));
-        return Ok((Person::Curp(curp.map_err(Failure::Wrong)?), 0));
+        let curp =
+            values::curp(text).map_err(|error| error.texts().into_language(context.language));
+        return Ok((Person::Curp(curp.map_err(PageError::InvalidInput)?), 0));
     }
-    let verifier = visit
+    let verifier = context
         .site
         .settings
         .verifier
         .as_ref()
-        .ok_or_else(|| wrong(t!("web-server-cannot-check")))?;
+        .ok_or_else(|| invalid(t!("web-server-cannot-check")))?;
     let signed = SignedCredential::from_text(text)
-        .map_err(|_| wrong(t!("web-credential-misread-expired")))?;
-    let presented = Presented { day: today(visit), at_seconds: visit.now.seconds() };
-    let said = verifier
+        .map_err(|_| invalid(t!("web-credential-misread-expired")))?;
+    let presented = Presented { day: today(context), at_seconds: context.now.seconds() };
+    let credential = verifier
         .verify(&signed, presented)
-        .map_err(|_| wrong(t!("web-credential-misread-expired")))?
+        .map_err(|_| invalid(t!("web-credential-misread-expired")))?
         .credential;
     Ok((
-        Person::Number(wire::convert::request::person_bytes(Some(said.person))),
-        said.generation.into(),
+        Person::Number(wire::convert::request::person_bytes(Some(credential.person))),
+        credential.generation.into(),
     ))
 }
 
 /// Returns the last digits of a person's ID, enough to distinguish the patients of one desk or
 /// family.
-pub fn mark(number: &[u8]) -> String {
+pub fn short_id(number: &[u8]) -> String {
     number.iter().skip(14).map(|byte| format!("{byte:02X}")).collect()
 }
 
 /// Returns the ID of the demo patient, since demo users have no credential.
-pub async fn of_trial(visit: &Visit<'_>) -> Option<Uuid> {
-    let token = crate::request::caller::trial_token(visit, Workplace::Citizen).await?;
-    Uuid::from_slice(&crate::request::caller::caller(visit, &token).await.ok()?.person).ok()
+pub async fn demo_person(context: &RequestContext<'_>) -> Option<Uuid> {
+    let token = crate::request::caller::demo_token(context, Portal::Citizen).await?;
+    Uuid::from_slice(&crate::request::caller::caller(context, &token).await.ok()?.person).ok()
 }

@@ -11,9 +11,9 @@ pub fn hidden(fields: &Fields) -> Markup {
 }
 
 /// Renders a POST form with a fresh request ID, which makes resubmission idempotent.
-pub fn form(action: &str, fields: Fields, inside: Markup) -> Markup {
+pub fn form(action: &str, fields: Fields, content: Markup) -> Markup {
     let fields = fields.with("request", Uuid::now_v7());
-    html! { form method="post" action=(action) { (hidden(&fields)) (inside) } }
+    html! { form method="post" action=(action) { (hidden(&fields)) (content) } }
 }
 
 /// Renders a POST form with a single button.
@@ -40,7 +40,7 @@ pub fn one_of(
 }
 
 /// A single-line text input with a submit button, focused by default.
-pub struct Line<'a> {
+pub struct TextInput<'a> {
     /// The field's name.
     pub name: &'a str,
     /// The label.
@@ -50,44 +50,44 @@ pub struct Line<'a> {
     /// The current value.
     pub value: &'a str,
     /// The validation error, if any.
-    pub wrong: Option<&'a str>,
+    pub error: Option<&'a str>,
     /// The button's label.
     pub button: &'a str,
 }
 
-impl maud::Render for Line<'_> {
+impl maud::Render for TextInput<'_> {
     fn render(&self) -> Markup {
-        self.shown(true)
+        self.render_with_focus(true)
     }
 }
 
-impl Line<'_> {
+impl TextInput<'_> {
     /// Renders the input, with or without focus.
-    pub fn shown(&self, has_cursor: bool) -> Markup {
-        let Self { name, label, hint, value, wrong, button } = *self;
+    pub fn render_with_focus(&self, has_focus: bool) -> Markup {
+        let Self { name, label, hint, value, error, button } = *self;
         html! {
             label for=(name) { (label) }
             div id={ (name) "-hint" } {
                 p.hint { (hint) }
-                @if let Some(wrong) = wrong { (alarm(wrong)) }
+                @if let Some(error) = error { (alert(error)) }
             }
             div.line {
-                input id=(name) name=(name) value=(value) required autofocus[has_cursor]
+                input id=(name) name=(name) value=(value) required autofocus[has_focus]
                     autocomplete="off" spellcheck="false" aria-describedby={ (name) "-hint" }
-                    aria-invalid=[wrong.map(|_| "true")];
-                button.main[has_cursor] { (button) }
+                    aria-invalid=[error.map(|_| "true")];
+                button.main[has_focus] { (button) }
             }
         }
     }
 }
 
 /// Renders an error alert.
-pub fn alarm(text: &str) -> Markup {
+pub fn alert(text: &str) -> Markup {
     html! { p.alarm role="alert" { (text) } }
 }
 
 /// Renders a success message.
-pub fn done(text: &str) -> Markup {
+pub fn success(text: &str) -> Markup {
     html! { p.done role="status" { (text) } }
 }
 
@@ -97,7 +97,7 @@ pub fn choices(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> Mark
 }
 
 /// Renders a list under a heading with its item count.
-pub fn counted(title: &str, rows: impl ExactSizeIterator<Item = Markup>) -> Markup {
+pub fn counted_list(title: &str, rows: impl ExactSizeIterator<Item = Markup>) -> Markup {
     let count = rows.len();
     html! {
         h2 { (title) " " span.count { @if count > ROWS_MAX { (ROWS_MAX) " / " } (count) } }
@@ -120,7 +120,10 @@ pub fn table(title: &str, headings: &[&str], rows: Markup) -> Markup {
 
 /// Renders a phone number as a link that dials it, without any extension.
 pub fn telephone(number: &str) -> Markup {
-    let first = number.chars().take_while(|one| !one.is_alphabetic() && !",;/".contains(*one));
-    let dialled: String = first.filter(|one| one.is_ascii_digit() || *one == '+').collect();
+    let first = number
+        .chars()
+        .take_while(|character| !character.is_alphabetic() && !",;/".contains(*character));
+    let dialled: String =
+        first.filter(|character| character.is_ascii_digit() || *character == '+').collect();
     html! { @if dialled.is_empty() { (number) } @else { a href={ "tel:" (dialled) } { (number) } } }
 }

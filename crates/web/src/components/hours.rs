@@ -1,12 +1,12 @@
 //! Choosing a slot of one service: first the day, then the time.
 
-use crate::components::booking::Booking;
+use crate::components::booking::BookingView;
 use crate::components::{forms, places, when};
-use crate::request::failure::{Answer, Failure};
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::Fields;
-use crate::request::visit::Visit;
-use crate::request::workplace::{HOME, Workplace};
-use crate::translation::capital;
+use crate::request::visit::RequestContext;
+use crate::request::workplace::{HOME, Portal};
+use crate::translation::capitalize;
 use calendar::LocalDate;
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -15,56 +15,56 @@ use wire::v1::{self, Quota, Weekday};
 
 /// The preferred time of day or week.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum TimePreference {
     Any,
     Morning,
     Afternoon,
     Weekend,
 }
 
-impl Part {
+impl TimePreference {
     /// Every choice, in the order of the form.
     pub const ALL: &[Self] = &[Self::Any, Self::Morning, Self::Afternoon, Self::Weekend];
 }
 
-impl From<Part> for Message {
-    fn from(part: Part) -> Self {
+impl From<TimePreference> for Message {
+    fn from(part: TimePreference) -> Self {
         match part {
-            Part::Any => t!("web-soon-possible"),
-            Part::Morning => t!("web-morning-before-14-00"),
-            Part::Afternoon => t!("web-afternoon-14-00"),
-            Part::Weekend => t!("web-weekend"),
+            TimePreference::Any => t!("web-soon-possible"),
+            TimePreference::Morning => t!("web-morning-before-14-00"),
+            TimePreference::Afternoon => t!("web-afternoon-14-00"),
+            TimePreference::Weekend => t!("web-weekend"),
         }
     }
 }
 
 /// The page sizes for days and for times.
-const SHOWN: [i32; 2] = [14, 48];
+const PAGE_SIZES: [i32; 2] = [14, 48];
 
-/// Returns the hours filter selected by the `part` field, an index into [`Part`].
-pub fn suiting(visit: &Visit<'_>) -> Option<v1::Hours> {
+/// Returns the hours filter selected by the `part` field, an index into [`TimePreference`].
+pub fn preferred_hours(context: &RequestContext<'_>) -> Option<v1::Hours> {
     let (change_of_shift, all) = (14 * 60, v1::Hours::default());
-    Some(match Part::ALL.get(visit.fields.parsed::<usize>("part")?)? {
-        Part::Any => return None,
-        Part::Morning => v1::Hours { until_minute: change_of_shift, ..all },
-        Part::Afternoon => v1::Hours { from_minute: change_of_shift, ..all },
-        Part::Weekend => {
+    Some(match TimePreference::ALL.get(context.fields.parsed::<usize>("part")?)? {
+        TimePreference::Any => return None,
+        TimePreference::Morning => v1::Hours { until_minute: change_of_shift, ..all },
+        TimePreference::Afternoon => v1::Hours { from_minute: change_of_shift, ..all },
+        TimePreference::Weekend => {
             v1::Hours { weekdays: vec![Weekday::Saturday.into(), Weekday::Sunday.into()], ..all }
         }
     })
 }
 
 /// Returns the suffix for the time of a slot that a quota reserves.
-pub fn kept_for(visit: &Visit<'_>, quota: i32) -> String {
+pub fn quota_suffix(context: &RequestContext<'_>, quota: i32) -> String {
     match Quota::try_from(quota).unwrap_or_default() {
         Quota::Unspecified | Quota::Desk | Quota::App => String::new(),
-        _ => format!(" {}", visit.word(output::tables::schedules::quota(quota))),
+        _ => format!(" {}", context.cell_text(output::tables::schedules::quota(quota))),
     }
 }
 
 /// Returns a suffix with the time at the user's own facility, if it differs.
-pub fn by_other_clocks(
-    visit: &Visit<'_>,
+pub fn own_time_suffix(
+    context: &RequestContext<'_>,
     time: Option<prost_types::Timestamp>,
     zone: &str,
     here: &v1::Facility,
@@ -72,99 +72,112 @@ pub fn by_other_clocks(
     if when::hour(time, zone) == when::hour(time, &here.time_zone) {
         return String::new();
     }
-    let own = visit.when(time, &here.time_zone);
-    format!(", {}", t!(visit, "web-clocks-own", clocks = visit.clocks(zone), own))
+    let own_time = context.date_time(time, &here.time_zone);
+    format!(
+        ", {}",
+        t!(context, "web-clocks-own", clocks = context.zone_label(zone), own = own_time)
+    )
 }
 
 /// Renders the days with free slots, each linked to its times.
-pub fn days(visit: &Visit<'_>, asked: &Fields, days: &[v1::FreeDay]) -> Markup {
+pub fn days(context: &RequestContext<'_>, query: &Fields, days: &[v1::FreeDay]) -> Markup {
     forms::choices(days.iter().map(|day| {
-        let name = capital(&visit.day_of(day.start_time, &day.time_zone));
+        let name = capitalize(&context.day_of(day.start_time, &day.time_zone));
         let label = match day.free {
-            1 => t!(visit, "web-1-free", name),
-            free => t!(visit, "web-name-free", name, free),
+            1 => t!(context, "web-1-free", name),
+            free => t!(context, "web-name-free", name, free),
         };
-        (label, asked.clone().with("day", &day.date).to("hours"))
+        (label, query.clone().with("day", &day.date).to_url("hours"))
     }))
 }
 
-/// Renders the `hours` page: the days of `service`, or the times of its `day`. `offer` renders the
+/// Renders the `hours` page: the days of `service`, or the times of its `day`. `render_slot` renders the
 /// control for one slot from its fields and label.
-pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answer {
-    let parent: String = visit.needs("service")?;
-    let facility = visit.facility(&parent).await?;
+pub async fn page(
+    context: &RequestContext<'_>,
+    render_slot: fn(Fields, &str) -> Markup,
+) -> PageResult {
+    let parent: String = context.required_field("service")?;
+    let facility = context.facility(&parent).await?;
     let zone = &facility.time_zone;
-    let day = LocalDate::parse(visit.fields.text("day")).ok();
-    let begins = |day| when::zone(zone).midnight(day);
-    let mut found = ask!(
-        visit,
+    let day = LocalDate::parse(context.fields.text("day")).ok();
+    let midnight = |day| when::zone(zone).midnight(day);
+    let mut response = rpc!(
+        context,
         Capacities.list_slots(ListSlotsRequest {
             parent: parent.clone(),
             earliest_time: day
-                .and_then(begins)
-                .filter(|from| *from > visit.now)
+                .and_then(midnight)
+                .filter(|from| *from > context.now)
                 .and_then(timestamp),
-            latest_time: day.and_then(|day| timestamp(begins(day.plus_days(1)?)?)),
-            hours: suiting(visit),
+            latest_time: day.and_then(|day| timestamp(midnight(day.plus_days(1)?)?)),
+            hours: preferred_hours(context),
             by_day: day.is_none(),
-            page_size: SHOWN[usize::from(day.is_some())],
-            page_token: visit.fields.text("from").to_owned(),
+            page_size: PAGE_SIZES[usize::from(day.is_some())],
+            page_token: context.fields.text("from").to_owned(),
         })
     )?;
-    let asked = visit.fields.clone().with("from", "").with("lang", "").with("taken", "");
-    if visit.workplace == Some(Workplace::Citizen) {
+    let query = context.fields.clone().with("from", "").with("lang", "").with("taken", "");
+    if context.portal == Some(Portal::Citizen) {
         // A staff number means nothing to a patient: each time is offered once.
-        found.slots.dedup_by_key(|slot| slot.start_time);
+        response.slots.dedup_by_key(|slot| slot.start_time);
     }
-    let moving = Booking::moving(visit).await?;
-    let shown = moving.as_ref().and_then(Booking::own_unit).map_or(zone, |unit| &unit.time_zone);
-    let hour = |time| match visit.day_of(time, shown) == visit.day_of(time, zone) {
-        true => when::hour(time, shown),
-        false => visit.when(time, shown),
+    let moving = BookingView::from_move_field(context).await?;
+    let display_zone =
+        moving.as_ref().and_then(BookingView::own_unit).map_or(zone, |unit| &unit.time_zone);
+    let hour = |time| match context.day_of(time, display_zone) == context.day_of(time, zone) {
+        true => when::hour(time, display_zone),
+        false => context.date_time(time, display_zone),
     };
     let body = html! {
-        @if visit.fields.has("taken") {
-            (forms::alarm(t!(visit, "web-hour-no-longer-free")))
-            @if asked.has("move") { p { (t!(visit, "web-former-appointment-stands")) } }
-            @if asked.has("second") { p { (t!(visit, "web-first-appointment-booked")) } }
+        @if context.fields.has("taken") {
+            (forms::alert(t!(context, "web-hour-no-longer-free")))
+            @if query.has("move") { p { (t!(context, "web-former-appointment-stands")) } }
+            @if query.has("second") { p { (t!(context, "web-first-appointment-booked")) } }
         }
-        @if asked.has("following") { p { (t!(visit, "web-following-visits-series")) } }
-        p { (visit.kind(places::kind_at(&facility, &parent))) " · " (places::named(&facility)) }
+        @if query.has("following") { p { (t!(context, "web-following-visits-series")) } }
+        p { (context.kind(places::service_kind(&facility, &parent))) " · " (places::facility_label(&facility)) }
         @if let Some(day) = day {
-            p { strong { (capital(&visit.day(day))) } ", " (visit.clocks(shown)) }
-            ul.hours { @for slot in &found.slots {
-                @let (fields, label) = choice(visit, &found.slots, slot, hour(slot.start_time));
-                li { (offer(fields, &label)) }
+            p { strong { (capitalize(&context.day(day))) } ", " (context.zone_label(display_zone)) }
+            ul.hours { @for slot in &response.slots {
+                @let (fields, label) = choice(context, &response.slots, slot, hour(slot.start_time));
+                li { (render_slot(fields, &label)) }
             } }
         } @else {
-            (days(visit, &asked, &found.days))
+            (days(context, &query, &response.days))
         }
-        @if !found.next_page_token.is_empty() {
-            @let to = asked.clone().with("from", &found.next_page_token).to("hours");
-            p { a href=(to) { (t!(visit, "web-later")) } }
-        } @else if found.days.is_empty() && found.slots.is_empty() {
+        @if !response.next_page_token.is_empty() {
+            @let to = query.clone().with("from", &response.next_page_token).to_url("hours");
+            p { a href=(to) { (t!(context, "web-later")) } }
+        } @else if response.days.is_empty() && response.slots.is_empty() {
             p {
-                (t!(visit, "web-no-place-left")) " " a href=(HOME) {
-                    (t!(visit, "web-look-elsewhere"))
+                (t!(context, "web-no-place-left")) " " a href=(HOME) {
+                    (t!(context, "web-look-elsewhere"))
                 }
             }
         }
         @if day.is_some() {
             p {
-                a href=(asked.clone().with("day",
-                    "").to("hours")) { (t!(visit, "web-choose-another-day")) }
+                a href=(query.clone().with("day",
+                    "").to_url("hours")) { (t!(context, "web-choose-another-day")) }
             }
         }
     };
-    visit.page(visit.say(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
+    context
+        .page(context.translate(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
 }
 
 /// Returns the fields that identify a slot, and its label. Both include the practitioner if another
 /// slot in the list starts at the same time.
-fn choice(visit: &Visit<'_>, all: &[v1::Slot], slot: &v1::Slot, hour: String) -> (Fields, String) {
-    let fields = visit.fields.only(&["service", "ask", "move", "following", "case", "need"]);
+fn choice(
+    context: &RequestContext<'_>,
+    all: &[v1::Slot],
+    slot: &v1::Slot,
+    hour: String,
+) -> (Fields, String) {
+    let fields = context.fields.only(&["service", "ask", "move", "following", "case", "need"]);
     let fields = fields.with("start", when::moment(slot.start_time).micros());
-    let label = hour + &kept_for(visit, slot.quota);
+    let label = hour + &quota_suffix(context, slot.quota);
     let is_parallel = |other: &v1::Slot| {
         other.start_time == slot.start_time && other.practitioner != slot.practitioner
     };
@@ -173,30 +186,32 @@ fn choice(visit: &Visit<'_>, all: &[v1::Slot], slot: &v1::Slot, hour: String) ->
     }
     (
         fields.with("by", slot.practitioner),
-        t!(visit, "web-label-practitioner", label, practitioner = slot.practitioner),
+        t!(context, "web-label-practitioner", label, practitioner = slot.practitioner),
     )
 }
 
 /// Returns the slot identified by `service`, `start` and optionally `by`, preferring one with free
 /// capacity.
-pub async fn chosen(visit: &Visit<'_>) -> Result<v1::Slot, Failure> {
-    sought(visit).await?.ok_or_else(|| Failure::Wrong(t!(visit, "web-no-place-left").to_owned()))
+pub async fn require_slot(context: &RequestContext<'_>) -> Result<v1::Slot, PageError> {
+    find_slot(context)
+        .await?
+        .ok_or_else(|| PageError::InvalidInput(t!(context, "web-no-place-left").to_owned()))
 }
 
-/// Like [`chosen`], but returns `None` if the schedule no longer has the slot.
-pub async fn sought(visit: &Visit<'_>) -> Result<Option<v1::Slot>, Failure> {
-    let start = ledger::model::Moment::from_micros(visit.needs("start")?);
-    let found = ask!(
-        visit,
+/// Like [`require_slot`], but returns `None` if the schedule no longer has the slot.
+pub async fn find_slot(context: &RequestContext<'_>) -> Result<Option<v1::Slot>, PageError> {
+    let start = ledger::model::Moment::from_micros(context.required_field("start")?);
+    let response = rpc!(
+        context,
         Capacities.list_slots(ListSlotsRequest {
-            parent: visit.needs("service")?,
+            parent: context.required_field("service")?,
             earliest_time: timestamp(start),
             latest_time: timestamp(start.plus_seconds(1)),
             show_full: true,
         })
     )?;
-    let slots = found.slots.into_iter().filter(|slot| when::moment(slot.start_time) == start);
-    let wanted = visit.fields.parsed::<u32>("by");
-    let slots = slots.filter(|slot| wanted.is_none_or(|number| number == slot.practitioner));
+    let slots = response.slots.into_iter().filter(|slot| when::moment(slot.start_time) == start);
+    let practitioner = context.fields.parsed::<u32>("by");
+    let slots = slots.filter(|slot| practitioner.is_none_or(|number| number == slot.practitioner));
     Ok(slots.max_by_key(|slot| (!slot.blocked, slot.available)))
 }

@@ -2,19 +2,19 @@
 //! on lock screens.
 
 use crate::components::when;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use i18n::t;
 use ledger::model::Moment;
 use wire::v1::{CalendarEntry, Modality};
 
 /// The iCalendar media type.
-pub const KIND: &str = "text/calendar; charset=utf-8";
+pub const MEDIA_TYPE: &str = "text/calendar; charset=utf-8";
 
 /// Maximum length of a line, in bytes.
 const LINE_BYTES_MAX: usize = 75;
 
 /// Wraps events in a calendar with these extra properties.
-pub fn whole(properties: &[(&str, &str)], events: &str) -> String {
+pub fn document(properties: &[(&str, &str)], events: &str) -> String {
     let head = [("BEGIN", "VCALENDAR"), ("VERSION", "2.0"), ("PRODID", "-//cupo//pages//ES")];
     lines(&head) + &lines(properties) + events + "END:VCALENDAR\r\n"
 }
@@ -22,30 +22,31 @@ pub fn whole(properties: &[(&str, &str)], events: &str) -> String {
 /// Formats an appointment with these extra properties. A patient's own gets an alarm one day
 /// before.
 pub fn event(
-    visit: &Visit<'_>,
-    it: &CalendarEntry,
+    context: &RequestContext<'_>,
+    entry: &CalendarEntry,
     properties: &[(&str, &str)],
     personal: bool,
 ) -> String {
-    let summary = match it.modality() {
-        _ if it.stranded => t!(visit, "web-appointment-moved", id = it.id),
-        Modality::Unspecified => t!(visit, "web-appointment-id", id = it.id),
-        Modality::Video if personal && !it.from_home => {
-            t!(visit, "web-appointment-video-call-clinic", id = it.id)
+    let summary = match entry.modality() {
+        _ if entry.stranded => t!(context, "web-appointment-moved", id = entry.id),
+        Modality::Unspecified => t!(context, "web-appointment-id", id = entry.id),
+        Modality::Video if personal && !entry.from_home => {
+            t!(context, "web-appointment-video-call-clinic", id = entry.id)
         }
-        Modality::Video => t!(visit, "web-appointment-video-call", id = it.id),
-        Modality::Telephone => t!(visit, "web-appointment-telephone", id = it.id),
-        Modality::InPerson => t!(visit, "web-appointment-person", id = it.id),
+        Modality::Video => t!(context, "web-appointment-video-call", id = entry.id),
+        Modality::Telephone => t!(context, "web-appointment-telephone", id = entry.id),
+        Modality::InPerson => t!(context, "web-appointment-person", id = entry.id),
     };
     let head = lines(&[
         ("BEGIN", "VEVENT"),
-        ("UID", &it.uid),
-        ("SEQUENCE", &it.sequence.to_string()),
-        ("DTSTAMP", &stamp(visit.now)),
-        ("DTSTART", &stamp(when::moment(it.start_time))),
+        ("UID", &entry.uid),
+        ("SEQUENCE", &entry.sequence.to_string()),
+        ("DTSTAMP", &format_time(context.now)),
+        ("DTSTART", &format_time(when::moment(entry.start_time))),
         ("SUMMARY", &summary),
     ]);
-    let end = it.end_time.map(|_| lines(&[("DTEND", &stamp(when::moment(it.end_time)))]));
+    let end =
+        entry.end_time.map(|_| lines(&[("DTEND", &format_time(when::moment(entry.end_time)))]));
     let head = head + &end.unwrap_or_default();
     let alarm = [
         ("BEGIN", "VALARM"),
@@ -62,7 +63,7 @@ fn lines(properties: &[(&str, &str)]) -> String {
 }
 
 /// Formats a time as `20270105T143000Z`.
-fn stamp(moment: Moment) -> String {
+fn format_time(moment: Moment) -> String {
     calendar::rfc3339::format(Moment::from_seconds(moment.seconds())).replace(['-', ':'], "")
 }
 
@@ -91,6 +92,6 @@ mod tests {
         let line = format!("LOCATION:{}", "ñ".repeat(100));
         assert!(folded(&line).split("\r\n").all(|part| part.len() <= LINE_BYTES_MAX));
         assert_eq!(folded(&line).replace("\r\n ", ""), line + "\r\n");
-        assert_eq!(stamp(Moment::from_micros(1_799_159_400_000_123)), "20270105T143000Z");
+        assert_eq!(format_time(Moment::from_micros(1_799_159_400_000_123)), "20270105T143000Z");
     }
 }

@@ -1,9 +1,9 @@
 //! The server-sent event stream that signals a screen to reload its page. It carries no data.
 
 use crate::components::frame;
-use crate::limits::{LIVE_LENGTH, LIVE_PAUSE, LIVE_PULSE};
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
+use crate::limits::{LIVE_KEEP_ALIVE, LIVE_STREAM_LIFETIME, LIVE_UPDATE_INTERVAL};
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
 use futures::StreamExt;
 use futures::stream;
 use std::convert::Infallible;
@@ -14,28 +14,33 @@ const CHANGED: &str = "retry: 1000\ndata: changed\n\n";
 const ALIVE: &str = "data: alive\n\n";
 
 /// Returns a stream of changes to this resource, which the user must be allowed to see.
-pub fn of(visit: &Visit<'_>, name: String) -> Answer {
-    events(visit, name, LIVE_PULSE, ALIVE)
+pub fn for_resource(context: &RequestContext<'_>, name: String) -> PageResult {
+    events(context, name, LIVE_KEEP_ALIVE, ALIVE)
 }
 
 /// Returns a stream that always signals changes, for nationwide screens.
-pub fn always(visit: &Visit<'_>) -> Answer {
-    events(visit, String::new(), Duration::ZERO, CHANGED)
+pub fn always(context: &RequestContext<'_>) -> PageResult {
+    events(context, String::new(), Duration::ZERO, CHANGED)
 }
 
-fn events(visit: &Visit<'_>, name: String, wait: Duration, otherwise: &'static str) -> Answer {
-    let full = || Failure::Refused(tonic::Status::unavailable("too many open streams"));
-    let changes = (visit.site.changes)(name).ok_or_else(full)?;
+fn events(
+    context: &RequestContext<'_>,
+    name: String,
+    wait: Duration,
+    on_idle: &'static str,
+) -> PageResult {
+    let full = || PageError::Rpc(tonic::Status::unavailable("too many open streams"));
+    let changes = (context.site.changes)(name).ok_or_else(full)?;
     let later = stream::unfold(changes, move |mut changes| async move {
-        sleep(LIVE_PAUSE).await;
+        sleep(LIVE_UPDATE_INTERVAL).await;
         let changed = timeout(wait, changes.next()).await;
-        Some((changed.map_or(Some(otherwise), |changed| changed.map(|()| CHANGED))?, changes))
+        Some((changed.map_or(Some(on_idle), |changed| changed.map(|()| CHANGED))?, changes))
     });
     // Start with a change, in case one happened between loading the page and opening the stream.
     // Jitter the lifetime, so that screens opened together, as after a restart, do not reconnect
     // together.
-    let length = LIVE_LENGTH.mul_f64(rand::random_range(0.5..1.0));
-    let all = stream::iter([CHANGED]).chain(later).take_until(sleep(length));
+    let lifetime = LIVE_STREAM_LIFETIME.mul_f64(rand::random_range(0.5..1.0));
+    let all = stream::iter([CHANGED]).chain(later).take_until(sleep(lifetime));
     let body = axum::body::Body::from_stream(all.map(Ok::<_, Infallible>));
     Ok(frame::content("text/event-stream", body))
 }

@@ -1,7 +1,7 @@
 //! Display text for facilities, needs and triage levels.
 
 use crate::components::{forms, when};
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use output::Cell;
@@ -26,9 +26,9 @@ pub fn institutions(codes: &[String]) -> String {
 }
 
 /// Returns the kind of a facility's service.
-pub fn kind_at(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
+pub fn service_kind(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
     let code = wire::names::code(service);
-    facility.services.iter().find(|one| wire::names::code(&one.name) == code)?.kind
+    facility.services.iter().find(|entry| wire::names::code(&entry.name) == code)?.kind
 }
 
 /// Returns whether a service is a teleconsultation.
@@ -37,24 +37,25 @@ pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
 }
 
 /// Renders a facility with its institution and phone number.
-pub fn named(facility: &v1::Facility) -> Markup {
+pub fn facility_label(facility: &v1::Facility) -> Markup {
     html! {
         (facility.display_name) " · " (institution(&facility.institution))
         @if !facility.telephone.is_empty() { " · " (forms::telephone(&facility.telephone)) }
     }
 }
 
-impl Visit<'_> {
+impl RequestContext<'_> {
     /// Describes a kind of service.
     pub fn kind(&self, kind: Option<v1::ServiceKind>) -> String {
         match kind.and_then(|kind| kind.kind) {
             None => String::new(),
-            Some(Kind::Outpatient(specialty)) => self.title(words::specialty(specialty)),
+            Some(Kind::Outpatient(specialty)) => self.cell_title(words::specialty(specialty)),
             Some(Kind::Teleconsultation(specialty)) => {
-                t!(self, "web-title-remote", title = self.title(words::specialty(specialty)))
+                t!(self, "web-title-remote", title = self.cell_title(words::specialty(specialty)))
             }
-            Some(Kind::Bed(bed)) => self
-                .title(Cell::List([vec![words::area(bed.area)], words::attributes(&bed)].concat())),
+            Some(Kind::Bed(bed)) => self.cell_title(Cell::List(
+                [vec![words::area(bed.area)], words::attributes(&bed)].concat(),
+            )),
         }
     }
 
@@ -75,30 +76,34 @@ impl Visit<'_> {
         let word = words::triage(level);
         html! {
             span class={ "triage " (word.field()) } {
-                @if level == 0 { (t!(self, "web-no-triage")) } @else { (self.word(word)) }
+                @if level == 0 { (t!(self, "web-no-triage")) } @else { (self.cell_text(word)) }
             }
         }
     }
 
     /// Describes the travel time and distance to a place.
-    pub fn way(&self, place: &v1::Candidate) -> String {
+    pub fn travel_label(&self, place: &v1::Candidate) -> String {
         if is_remote(place.kind) {
             return t!(self, "web-no-travel").to_owned();
         }
-        let time = when::length(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
+        let time = when::duration(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
         let metres = place.distance_metres.unwrap_or_default().into();
-        t!(self, "web-time-away-word", time, distance = self.word(Cell::Distance { metres }))
+        t!(self, "web-time-away-word", time, distance = self.cell_text(Cell::Distance { metres }))
     }
 
     /// Renders the age of a ward's last report, highlighted if it is late.
-    pub fn heard(&self, time: Option<prost_types::Timestamp>, freshness: v1::Freshness) -> Markup {
+    pub fn report_age(
+        &self,
+        time: Option<prost_types::Timestamp>,
+        freshness: v1::Freshness,
+    ) -> Markup {
         html! {
             @if time.is_none() {
                 span.late { (t!(self, "web-never-reported")) }
             } @else {
-                (self.since(|age| t!(self, "web-reported-ago", age), time))
+                (self.elapsed(|age| t!(self, "web-reported-ago", age), time))
                 @if freshness != v1::Freshness::Fresh {
-                    " " span.late { (self.word(words::freshness(freshness.into()))) }
+                    " " span.late { (self.cell_text(words::freshness(freshness.into()))) }
                 }
             }
         }

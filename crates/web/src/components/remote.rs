@@ -1,10 +1,10 @@
 //! A teleconsultation: each participant's time, how to join, and its fallback modalities.
 
-use crate::components::booking::{self, Booking};
+use crate::components::booking::{self, BookingView};
 use crate::components::{forms, frame, places, when};
-use crate::request::failure::{Answer, Failure};
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::schedules;
@@ -17,78 +17,95 @@ const ZONES: [&str; 4] =
 
 /// Renders a line for each zone with a different local time, since a patient at home could be in
 /// any.
-pub fn in_other_zones(visit: &Visit<'_>, time: Option<Timestamp>, own: &str) -> Markup {
-    let others = ZONES.iter().filter(|zone| when::hour(time, zone) != when::hour(time, own));
+pub fn in_other_zones(
+    context: &RequestContext<'_>,
+    time: Option<Timestamp>,
+    own_zone: &str,
+) -> Markup {
+    let others = ZONES.iter().filter(|zone| when::hour(time, zone) != when::hour(time, own_zone));
     html! { @for zone in others {
-        @let same_day = visit.day_of(time, zone) == visit.day_of(time, own);
-        br; @if same_day { (when::hour(time, zone)) } @else { (visit.when(time, zone)) }
-        ", " (visit.clocks(zone))
+        @let same_day = context.day_of(time, zone) == context.day_of(time, own_zone);
+        br; @if same_day { (when::hour(time, zone)) } @else { (context.date_time(time, zone)) }
+        ", " (context.zone_label(zone))
     } }
 }
 
 /// Renders the teleconsultation details of a booking, if it is an active teleconsultation.
-pub async fn shown(visit: &Visit<'_>, booking: &Booking) -> Result<Markup, Failure> {
-    let it = &booking.it;
-    let Some(remote) = booking.remote.as_ref().filter(|_| it.end_time.is_none()) else {
+pub async fn details(
+    context: &RequestContext<'_>,
+    booking: &BookingView,
+) -> Result<Markup, PageError> {
+    let commitment = &booking.commitment;
+    let Some(teleconsultation) =
+        booking.teleconsultation.as_ref().filter(|_| commitment.end_time.is_none())
+    else {
         return Ok(html! {});
     };
-    let directory = visit.directory(remote.sides.iter().map(|one| &one.service).collect()).await?;
-    let in_person = remote.sides.first().filter(|_| it.modality() == Modality::InPerson);
+    let directory = context
+        .directory(teleconsultation.sides.iter().map(|slot| &slot.service).collect())
+        .await?;
+    let in_person =
+        teleconsultation.sides.first().filter(|_| commitment.modality() == Modality::InPerson);
     Ok(html! {
         h2 {
-            (t!(visit, "web-consultation-held",
-                modality = visit.word(schedules::modality(it.modality))))
+            (t!(context, "web-consultation-held",
+                modality = context.cell_text(schedules::modality(commitment.modality))))
         }
-        @if remote.sides.len() > 1 { ul { @for side in &remote.sides { li {
-            strong { (when::hour(side.start_time, &side.time_zone)) } ", "
-            (visit.clocks(&side.time_zone)) ": " (visit.kind(side.kind)) " · "
-            (places::named(directory.of(&side.service)))
+        @if teleconsultation.sides.len() > 1 { ul { @for participant in &teleconsultation.sides { li {
+            strong { (when::hour(participant.start_time, &participant.time_zone)) } ", "
+            (context.zone_label(&participant.time_zone)) ": " (context.kind(participant.kind)) " · "
+            (places::facility_label(directory.get(&participant.service)))
         } } } }
-        @if let Some(side) = in_person {
+        @if let Some(participant) = in_person {
             p {
-                (t!(visit, "web-takes-place", facility = directory.of(&side.service).display_name))
+                (t!(context, "web-takes-place", facility = directory.get(&participant.service).display_name))
             }
-        } @else { (connection(visit, remote, booking.zone())) }
+        } @else { (connection(context, teleconsultation, booking.zone())) }
     })
 }
 
-fn connection(visit: &Visit<'_>, remote: &v1::Teleconsultation, zone: &str) -> Markup {
-    let [from, until] = [remote.open_time, remote.close_time].map(|time| when::hour(time, zone));
+fn connection(
+    context: &RequestContext<'_>,
+    teleconsultation: &v1::Teleconsultation,
+    zone: &str,
+) -> Markup {
+    let [from, until] = [teleconsultation.open_time, teleconsultation.close_time]
+        .map(|time| when::hour(time, zone));
     html! {
-        @if !remote.video_link.is_empty() {
-            p { a.button.main href=(remote.video_link) rel="noreferrer" {
-                (t!(visit, "web-join-video-call"))
+        @if !teleconsultation.video_link.is_empty() {
+            p { a.button.main href=(teleconsultation.video_link) rel="noreferrer" {
+                (t!(context, "web-join-video-call"))
             } }
         }
-        @if !remote.telephone.is_empty() {
-            p { (t!(visit, "web-telephone")) " " (forms::telephone(&remote.telephone)) }
-        } @else if !remote.has_contact {
-            p { (t!(visit, "web-call-facility-learn-how")) }
-        } @else if when::moment(remote.close_time) <= visit.now {
-            p { (t!(visit, "web-time-connect-over")) }
-        } @else if remote.video_link.is_empty() {
-            p { (t!(visit, "web-page-say-how-connect", from, until, clocks = visit.clocks(zone))) }
+        @if !teleconsultation.telephone.is_empty() {
+            p { (t!(context, "web-telephone")) " " (forms::telephone(&teleconsultation.telephone)) }
+        } @else if !teleconsultation.has_contact {
+            p { (t!(context, "web-call-facility-learn-how")) }
+        } @else if when::moment(teleconsultation.close_time) <= context.now {
+            p { (t!(context, "web-time-connect-over")) }
+        } @else if teleconsultation.video_link.is_empty() {
+            p { (t!(context, "web-page-say-how-connect", from, until, clocks = context.zone_label(zone))) }
         }
     }
 }
 
 /// Renders the buttons with which staff change the modality.
-pub fn fall_backs(visit: &Visit<'_>, booking: &Booking) -> Markup {
-    let it = &booking.it;
+pub fn modality_buttons(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
+    let commitment = &booking.commitment;
     let all = [Modality::Video, Modality::Telephone, Modality::InPerson].map(i32::from);
-    let stands = matches!(it.status(), Status::Booked | Status::Arrived);
-    html! { @if booking.remote.is_some() && stands { div.actions {
-        @for other in all.into_iter().filter(|other| *other != it.modality) {
+    let is_active = matches!(commitment.status(), Status::Booked | Status::Arrived);
+    html! { @if booking.teleconsultation.is_some() && is_active { div.actions {
+        @for other in all.into_iter().filter(|other| *other != commitment.modality) {
             @let label =
-                t!(visit, "web-hold-modality", modality = visit.word(schedules::modality(other)));
-            (forms::button("modality", with("id", it.id).with("modality", other), &label))
+                t!(context, "web-hold-modality", modality = context.cell_text(schedules::modality(other)));
+            (forms::button("modality", with("id", commitment.id).with("modality", other), &label))
         }
     } } }
 }
 
 /// Sets the `modality` of the teleconsultation `id`.
-pub async fn change(visit: &Visit<'_>) -> Answer {
-    let (name, modality) = (booking::name(visit)?, visit.needs("modality")?);
-    change!(visit, Bookings.set_modality(SetModalityRequest { name, modality }))?;
-    frame::see(&booking::address(visit.fields.text("id")))
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
+    let (name, modality) = (booking::name(context)?, context.required_field("modality")?);
+    rpc_write!(context, Bookings.set_modality(SetModalityRequest { name, modality }))?;
+    frame::redirect(&booking::url(context.fields.text("id")))
 }

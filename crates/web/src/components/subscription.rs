@@ -1,55 +1,65 @@
 //! Calendar subscriptions: a secret URL with the appointments of a citizen or of a `service`.
 
 use crate::components::{forms, frame, icalendar};
-use crate::request::failure::Answer;
-use crate::request::visit::Visit;
+use crate::request::failure::PageResult;
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::html;
 
 /// Renders the buttons that create or revoke the URL.
-pub async fn page(visit: &Visit<'_>) -> Answer {
-    let named = visit.fields.only(&["service"]);
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let fields = context.fields.only(&["service"]);
     let body = html! {
-        @if visit.fields.has("ended") { (forms::done(t!(visit, "web-address-no-longer-works"))) }
+        @if context.fields.has("ended") { (forms::success(t!(context, "web-address-no-longer-works"))) }
         p {
-            (t!(visit, "web-telephone-calendar-show")) " "
-            (t!(visit, "web-new-address-former-stops"))
+            (t!(context, "web-telephone-calendar-show")) " "
+            (t!(context, "web-new-address-former-stops"))
         }
         div.actions {
-            (forms::main_button("subscription", named.clone(), t!(visit, "web-make-address")))
-            (forms::button("subscription", named.with("end", 1), t!(visit, "web-end-address")))
+            (forms::main_button("subscription", fields.clone(), t!(context, "web-make-address")))
+            (forms::button("subscription", fields.with("end", 1), t!(context, "web-end-address")))
         }
     };
-    visit.page(t!(visit, "web-appointments-calendar"), body)
+    context.page(t!(context, "web-appointments-calendar"), body)
 }
 
 /// Creates or revokes the URL.
-pub async fn change(visit: &Visit<'_>) -> Answer {
-    let service = visit.fields.text("service").to_owned();
-    if visit.fields.has("end") {
-        change!(visit, Access.end_calendar(EndCalendarRequest { service }))?;
-        return frame::see(&visit.fields.only(&["service"]).with("ended", 1).to("subscription"));
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
+    let service = context.fields.text("service").to_owned();
+    if context.fields.has("end") {
+        rpc_write!(context, Access.end_calendar(EndCalendarRequest { service }))?;
+        return frame::redirect(
+            &context.fields.only(&["service"]).with("ended", 1).to_url("subscription"),
+        );
     }
-    let path = change!(visit, Access.share_calendar(ShareCalendarRequest { service }))?.path;
-    let address = format!("://{}{path}&lang={}", visit.host(), visit.language.code());
+    let path = rpc_write!(context, Access.share_calendar(ShareCalendarRequest { service }))?.path;
+    let url = format!("://{}{path}&lang={}", context.host(), context.language.code());
     let body = html! {
-        p { a.button.main href={ "webcal" (address) } { (t!(visit, "web-add-my-calendar")) } }
-        p { (t!(visit, "web-paste-address-into")) }
-        pre { (visit.scheme()) (address) }
-        p { (t!(visit, "web-anyone-address-sees-times")) }
+        p { a.button.main href={ "webcal" (url) } { (t!(context, "web-add-my-calendar")) } }
+        p { (t!(context, "web-paste-address-into")) }
+        pre { (context.scheme()) (url) }
+        p { (t!(context, "web-anyone-address-sees-times")) }
     };
-    visit.page(t!(visit, "web-appointments-calendar"), body)
+    context.page(t!(context, "web-appointments-calendar"), body)
 }
 
 /// Serves the calendar of a `secret`. It also omits facility names, because third-party servers
 /// fetch it.
-pub async fn feed(visit: &Visit<'_>) -> Answer {
-    let found =
-        ask!(visit, Access.get_calendar(GetCalendarRequest { secret: visit.needs("secret")? }))?;
-    let events = found.entries.iter().map(|one| icalendar::event(visit, one, &[], found.personal));
+pub async fn feed(context: &RequestContext<'_>) -> PageResult {
+    let response = rpc!(
+        context,
+        Access.get_calendar(GetCalendarRequest { secret: context.required_field("secret")? })
+    )?;
+    let events = response
+        .entries
+        .iter()
+        .map(|entry| icalendar::event(context, entry, &[], response.personal));
     let properties = [
-        ("X-WR-CALNAME", t!(visit, "web-appointments")),
+        ("X-WR-CALNAME", t!(context, "web-appointments")),
         ("REFRESH-INTERVAL;VALUE=DURATION", "PT1H"),
     ];
-    Ok(frame::content(icalendar::KIND, icalendar::whole(&properties, &events.collect::<String>())))
+    Ok(frame::content(
+        icalendar::MEDIA_TYPE,
+        icalendar::document(&properties, &events.collect::<String>()),
+    ))
 }

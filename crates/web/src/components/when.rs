@@ -1,6 +1,6 @@
 //! Formats dates and times in the local time of their facility.
 
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use calendar::{Local, LocalDate, Zone};
 use i18n::t;
 use ledger::model::Moment;
@@ -33,7 +33,7 @@ pub fn hour(time: Option<Timestamp>, zone: &str) -> String {
 }
 
 /// Formats a duration as `1 h 20 min`.
-pub fn length(minutes: u32) -> String {
+pub fn duration(minutes: u32) -> String {
     match (minutes / 60, minutes % 60) {
         (0, minutes) => format!("{minutes} min"),
         (hours, 0) => format!("{hours} h"),
@@ -47,7 +47,7 @@ pub fn exact(time: Option<Timestamp>, zone: &str) -> String {
     format!("{date} {time}")
 }
 
-impl Visit<'_> {
+impl RequestContext<'_> {
     /// Formats a date as `martes 5 de enero`, with the year unless it is the current one.
     pub fn day(&self, date: LocalDate) -> String {
         let parts = |date: LocalDate| -> Vec<usize> {
@@ -56,7 +56,7 @@ impl Visit<'_> {
         let [year, month, day] = parts(date)[..] else { return date.to_string() };
         let month =
             t!(self, "web-january-february-march").split(' ').nth(month - 1).unwrap_or_default();
-        let weekday = self.word(tables::weekday(date.weekday() as i32 + 1));
+        let weekday = self.cell_text(tables::weekday(date.weekday() as i32 + 1));
         let day = t!(self, "web-weekday-day-month", weekday, day, month);
         let is_this_year = parts(Zone::CAPITAL.local(self.now).date).first() == Some(&year);
         if is_this_year { day } else { t!(self, "web-day-year", day, year) }
@@ -68,26 +68,26 @@ impl Visit<'_> {
     }
 
     /// Formats a timestamp as `martes 5 de enero, 08:30`.
-    pub fn when(&self, time: Option<Timestamp>, zone: &str) -> String {
+    pub fn date_time(&self, time: Option<Timestamp>, zone: &str) -> String {
         format!("{}, {}", self.day_of(time, zone), hour(time, zone))
     }
 
     /// Formats a timestamp, omitting the date if it is today.
-    pub fn soon(&self, time: Option<Timestamp>, name: &str) -> String {
+    pub fn short_time(&self, time: Option<Timestamp>, name: &str) -> String {
         let is_today = local(time, name).date == zone(name).local(self.now).date;
-        if is_today { hour(time, name) } else { self.when(time, name) }
+        if is_today { hour(time, name) } else { self.date_time(time, name) }
     }
 
     /// Returns a time zone's label, such as `hora de Tijuana`.
-    pub fn clocks(&self, name: &str) -> String {
-        tables::clocks(name).into_language(self.language)
+    pub fn zone_label(&self, name: &str) -> String {
+        tables::zone_label(name).into_language(self.language)
     }
 
     /// Renders a text with the time elapsed in place of `{}`. The page's script keeps it ticking.
-    pub fn since(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
+    pub fn elapsed(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
         let (then, seconds) = (moment(time).seconds(), self.now.seconds_since(moment(time)));
-        html! { (before) span data-since=(then) { (self.word(Cell::Age { seconds })) } (after) }
+        html! { (before) span data-since=(then) { (self.cell_text(Cell::Age { seconds })) } (after) }
     }
 }

@@ -1,14 +1,16 @@
 //! One patient at the desk: identification, care need, and available places.
 
-use crate::components::booking::Booking;
-use crate::components::forms::{self, Line};
+use crate::components::booking::BookingView;
+use crate::components::forms::{self, TextInput};
 use crate::components::{card, frame, hours, places};
 use crate::limits::PLACES_SHOWN;
-use crate::request::calls::{at_least, newest, numbered, only, reference};
+use crate::request::calls::{
+    at_least, linearizable, person_reference, reference_by_id, single_candidate,
+};
 use crate::request::cases::Case;
-use crate::request::failure::{Answer, Failure, if_permitted};
+use crate::request::failure::{PageError, PageResult, if_permitted};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use crate::request::workplace::HOME;
 use i18n::t;
 use maud::{Markup, html};
@@ -17,320 +19,329 @@ use wire::v1::person_reference::Person;
 use wire::v1::{self, BasisKind, ErrorReason};
 
 /// Opens a case from a credential or CURP, registering the patient if needed.
-pub async fn open(visit: &Visit<'_>) -> Answer {
-    let typed = visit.fields.text("card").trim();
-    if !visit.fields.has("unknown")
-        && let Some(address) = by_number(visit, typed).await
+pub async fn open(context: &RequestContext<'_>) -> PageResult {
+    let typed = context.fields.text("card").trim();
+    if !context.fields.has("unknown")
+        && let Some(address) = url_for_number(context, typed).await
     {
-        return frame::see(&address);
+        return frame::redirect(&address);
     }
-    match identify(visit).await {
+    match identify(context).await {
         Ok(case) => {
-            let need = visit.fields.text("need");
-            case.with("need", need).keep(visit);
-            frame::see(&case.name().with("need", need).to("case"))
+            let need = context.fields.text("need");
+            case.with("need", need).save(context);
+            frame::redirect(&case.query().with("need", need).to_url("case"))
         }
-        Err(failure) => Box::pin(super::first_page(visit, Some(&failure.told(visit)))).await,
+        Err(failure) => Box::pin(super::first_page(context, Some(&failure.message(context)))).await,
     }
 }
 
 /// The page that a typed number opens: with "folio" a booking; else the referral with that number,
 /// or the booking if the desk has no such referral.
-async fn by_number(visit: &Visit<'_>, typed: &str) -> Option<String> {
+async fn url_for_number(context: &RequestContext<'_>, typed: &str) -> Option<String> {
     if let Some(number) = typed.to_lowercase().strip_prefix("folio") {
-        return number.trim().parse::<u64>().ok().map(crate::components::booking::address);
+        return number.trim().parse::<u64>().ok().map(crate::components::booking::url);
     }
     let id = typed.parse::<u64>().ok()?;
-    let (name, consistency) = (format!("referrals/{id}"), newest());
-    let referral = ask!(visit, Referrals.get_referral(GetReferralRequest { name, consistency }));
-    let is_booking = referral.is_err() && Booking::numbered(visit, id).await.is_ok();
-    Some(with("id", id).to(if is_booking { "booking" } else { "referral" }))
+    let (name, consistency) = (format!("referrals/{id}"), linearizable());
+    let referral = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }));
+    let is_booking = referral.is_err() && BookingView::fetch_with_group(context, id).await.is_ok();
+    Some(with("id", id).to_url(if is_booking { "booking" } else { "referral" }))
 }
 
 /// Renders links to what this computer arranged for the same patient in earlier cases.
-pub fn earlier(visit: &Visit<'_>, case: &Case) -> Markup {
-    let mut all = Case::all(visit);
+pub fn earlier(context: &RequestContext<'_>, case: &Case) -> Markup {
+    let mut all = Case::all(context);
     all.retain(|other| {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
     });
-    html! { @for other in &all { @if let Some(to) = made(other) {
+    html! { @for other in &all { @if let Some(to) = created_url(other) {
         p {
             a href=(to) {
-                (t!(visit, "web-desk-served-earlier-computer", text = other.0.text("need")))
+                (t!(context, "web-desk-served-earlier-computer", text = other.0.text("need")))
             }
         }
     } } }
 }
 
-async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
-    let (person, generation) = if visit.fields.has("unknown") {
+async fn identify(context: &RequestContext<'_>) -> Result<Case, PageError> {
+    let (person, generation) = if context.fields.has("unknown") {
         let (kind, label) =
-            (v1::Standing::Unidentified.into(), visit.request_id(0)?.replace('-', ""));
-        let clues = wire::names::code(&visit.caller.facility).to_owned();
+            (v1::Standing::Unidentified.into(), context.request_id(0)?.replace('-', ""));
+        let clues = wire::names::code(&context.caller.facility).to_owned();
         (Person::Temporary(v1::TemporaryIdentifier { kind, clues, label }), 0)
     } else {
-        card::read(visit, visit.fields.text("card"))?
+        card::identify(context, context.fields.text("card"))?
     };
     let mark = match &person {
         Person::Curp(curp) => format!("CURP {}…", &curp[..4]),
-        Person::Number(_) => t!(visit, "web-desk-credential").to_owned(),
-        Person::Temporary(_) => t!(visit, "web-desk-unidentified-person").to_owned(),
+        Person::Number(_) => t!(context, "web-desk-credential").to_owned(),
+        Person::Temporary(_) => t!(context, "web-desk-unidentified-person").to_owned(),
     };
     let (number, revision) = match person {
         Person::Number(number) => (number, 0),
         other => {
-            let person = reference(other);
-            let known = change!(visit, People.register_person(RegisterPersonRequest { person }))?;
-            (known.number, known.revision)
+            let person = person_reference(other);
+            let registered =
+                rpc_write!(context, People.register_person(RegisterPersonRequest { person }))?;
+            (registered.number, registered.revision)
         }
     };
-    let seen = ask!(
-        visit,
+    let verification = rpc!(
+        context,
         People.verify(VerifyRequest {
-            person: numbered(&number),
+            person: reference_by_id(&number),
             purpose: v1::Purpose::Booking.into(),
             consistency: at_least(revision),
             generation,
         })
     )?;
-    if matches!(seen.reason(), ErrorReason::UnknownPerson | ErrorReason::PersonErased) {
-        return Err(Failure::Wrong(
-            wire::reason::row(seen.reason()).told(&seen.metadata, visit.language),
+    if matches!(verification.reason(), ErrorReason::UnknownPerson | ErrorReason::PersonErased) {
+        return Err(PageError::InvalidInput(
+            wire::reason::catalogue_entry(verification.reason())
+                .message(&verification.metadata, context.language),
         ));
     }
-    let card = match (generation > 0 && !seen.credential_good, seen.permitted) {
+    let card = match (generation > 0 && !verification.credential_good, verification.permitted) {
         (false, _) => "",
         (true, true) => "void",
         (true, false) => "unchecked",
     };
     // A consent or an order permits a booking, but does not mean that this institution covers the
     // patient.
-    let (covered, permitted) = match seen.basis {
-        None => (places::institutions(&seen.institution_codes), ""),
+    let (covered, permitted) = match verification.basis {
+        None => (places::institutions(&verification.institution_codes), ""),
         Some(_) => (String::new(), "1"),
     };
-    let mark = format!("{mark} · {}", card::mark(&number));
-    let case = Case::of(visit, &number).with("mark", &mark).with("card", card);
+    let mark = format!("{mark} · {}", card::short_id(&number));
+    let case = Case::new(context, &number).with("mark", &mark).with("card", card);
     Ok(case.with("covered", &covered).with("permitted", permitted))
 }
 
 /// Returns the URL of the hold, booking or referral created for a case.
-pub fn made(case: &Case) -> Option<String> {
+pub fn created_url(case: &Case) -> Option<String> {
     case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
 }
 
 /// Returns the case in the `case` field.
-pub fn remembered(visit: &Visit<'_>) -> Result<Case, Failure> {
-    Case::named(visit)
-        .ok_or_else(|| Failure::Wrong(t!(visit, "web-desk-computer-no-longer").to_owned()))
+pub fn require_case(context: &RequestContext<'_>) -> Result<Case, PageError> {
+    Case::from_request(context).ok_or_else(|| {
+        PageError::InvalidInput(t!(context, "web-desk-computer-no-longer").to_owned())
+    })
 }
 
 /// A case with its parsed need and triage level.
-struct Wanted {
+struct CaseNeed {
     case: Case,
     need: v1::Need,
     triage: i32,
 }
 
-impl Wanted {
-    fn read(visit: &Visit<'_>) -> Result<Self, Failure> {
-        let case = remembered(visit)?;
-        let (need, triage) = input::values::need::read(visit.fields.text("need"))
-            .map_err(|error| visit.unread(&error))?;
+impl CaseNeed {
+    fn read(context: &RequestContext<'_>) -> Result<Self, PageError> {
+        let case = require_case(context)?;
+        let (need, triage) = input::values::need::read(context.fields.text("need"))
+            .map_err(|error| context.invalid_input(&error))?;
         Ok(Self { case, need, triage })
     }
 
-    async fn is_emergency(&self, visit: &Visit<'_>) -> Result<bool, Failure> {
-        let policy = ask!(visit, Policies.get_policy(GetPolicyRequest {}))?.policy;
-        let least = policy.map_or(v1::Triage::Orange.into(), |policy| policy.emergency_triage);
-        Ok((1..=least).contains(&self.triage))
+    async fn is_emergency(&self, context: &RequestContext<'_>) -> Result<bool, PageError> {
+        let policy = rpc!(context, Policies.get_policy(GetPolicyRequest {}))?.policy;
+        let threshold = policy.map_or(v1::Triage::Orange.into(), |policy| policy.emergency_triage);
+        Ok((1..=threshold).contains(&self.triage))
     }
 
-    fn made(&self, visit: &Visit<'_>, address: &str) -> Answer {
-        self.case.with("made", address).keep(visit);
-        frame::see(address)
+    fn record_and_redirect(&self, context: &RequestContext<'_>, address: &str) -> PageResult {
+        self.case.with("made", address).save(context);
+        frame::redirect(address)
     }
 }
 
-fn asked(visit: &Visit<'_>) -> Fields {
-    visit.fields.only(&["case", "need"])
+fn case_query(context: &RequestContext<'_>) -> Fields {
+    context.fields.only(&["case", "need"])
 }
 
 /// Accepts the typed need. It goes into the URL only if it parses, because other text might contain
 /// a name.
-pub async fn say_need(visit: &Visit<'_>) -> Answer {
-    let Ok(wanted) = Wanted::read(visit) else { return Box::pin(page(visit)).await };
-    wanted.case.with("need", visit.fields.text("need")).keep(visit);
-    frame::see(&asked(visit).to("case"))
+pub async fn submit_need(context: &RequestContext<'_>) -> PageResult {
+    let Ok(case_need) = CaseNeed::read(context) else { return Box::pin(page(context)).await };
+    case_need.case.with("need", context.fields.text("need")).save(context);
+    frame::redirect(&case_query(context).to_url("case"))
 }
 
 /// Renders the patient's coverage, and the need input or its search results.
-pub async fn page(visit: &Visit<'_>) -> Answer {
-    let Some(case) = Case::named(visit) else {
-        return Box::pin(super::first_page(visit, Some(t!(visit, "web-desk-computer-no-longer"))))
-            .await;
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let Some(case) = Case::from_request(context) else {
+        return Box::pin(super::first_page(
+            context,
+            Some(t!(context, "web-desk-computer-no-longer")),
+        ))
+        .await;
     };
     // If the search fails, the clerk can still enter another need.
-    let searched = async || search(visit, &Wanted::read(visit)?).await;
-    let (found, wrong) = match visit.fields.has("need") {
-        true => searched()
-            .await
-            .map_or_else(|why| (None, Some(why.told(visit))), |found| (Some(found), None)),
+    let searched = async || search(context, &CaseNeed::read(context)?).await;
+    let (results, error) = match context.fields.has("need") {
+        true => searched().await.map_or_else(
+            |failure| (None, Some(failure.message(context))),
+            |results| (Some(results), None),
+        ),
         false => (None, None),
     };
-    let (label, hint) = (t!(visit, "web-desk-need"), t!(visit, "web-desk-example-icu-adult"));
-    let (value, button) = (visit.fields.text("need"), t!(visit, "web-desk-search"));
-    let line = Line { name: "need", label, hint, value, wrong: wrong.as_deref(), button };
-    let beds = if found.is_none() { beds(visit, &case).await? } else { Vec::new() };
+    let (label, hint) = (t!(context, "web-desk-need"), t!(context, "web-desk-example-icu-adult"));
+    let (value, button) = (context.fields.text("need"), t!(context, "web-desk-search"));
+    let line = TextInput { name: "need", label, hint, value, error: error.as_deref(), button };
+    let beds = if results.is_none() { beds(context, &case).await? } else { Vec::new() };
     let body = html! {
-        (coverage(visit, &case))
-        (earlier(visit, &case))
+        (coverage(context, &case))
+        (earlier(context, &case))
         @if case.0.text("card") == "void" {
-            (forms::alarm(t!(visit, "web-desk-credential-no-longer-good")))
+            (forms::alert(t!(context, "web-desk-credential-no-longer-good")))
         }
         @if case.0.text("card") == "unchecked" {
-            p { (t!(visit, "web-desk-whether-credential-replaced")) }
+            p { (t!(context, "web-desk-whether-credential-replaced")) }
         }
         @for id in beds {
-            @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::address(id));
-            p.done { a href=(to) { (t!(visit, "web-desk-bed-already-number", id)) } }
+            @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::url(id));
+            p.done { a href=(to) { (t!(context, "web-desk-bed-already-number", id)) } }
         }
-        @if let Some(to) = made(&case) {
-            p.done { a href=(to) autofocus { (t!(visit, "web-desk-place-requested-person")) } }
+        @if let Some(to) = created_url(&case) {
+            p.done { a href=(to) autofocus { (t!(context, "web-desk-place-requested-person")) } }
         }
-        (forms::form("case", case.name(), line.shown(found.is_none() && made(&case).is_none())))
-        @if let Some(found) = found { (found) }
+        (forms::form("case", case.query(), line.render_with_focus(results.is_none() && created_url(&case).is_none())))
+        @if let Some(results) = results { (results) }
     };
-    visit.page(&t!(visit, "web-desk-find-place", need = case.0.text("mark")), body)
+    context.page(&t!(context, "web-desk-find-place", need = case.0.text("mark")), body)
 }
 
 /// Renders the patient's coverage, with links to this desk's actions on their record.
-fn coverage(visit: &Visit<'_>, case: &Case) -> Markup {
-    let own = places::institution(&visit.caller.institution_code);
-    let consent = ("consent", t!(visit, "web-desk-record-permission"));
+fn coverage(context: &RequestContext<'_>, case: &Case) -> Markup {
+    let own = places::institution(&context.caller.institution_code);
+    let consent = ("consent", t!(context, "web-desk-record-permission"));
     let (text, (to, label)) = match case.0.text("covered") {
         "" if case.0.has("permitted") => {
-            (t!(visit, "web-desk-not-cover-but-permission", own), consent)
+            (t!(context, "web-desk-not-cover-but-permission", own), consent)
         }
-        "" => (t!(visit, "web-desk-neither-covers-nor", own), consent),
+        "" => (t!(context, "web-desk-neither-covers-nor", own), consent),
         covered => (
-            t!(visit, "web-desk-covered-another", covered),
-            ("representatives", t!(visit, "web-desk-representatives")),
+            t!(context, "web-desk-covered-another", covered),
+            ("representatives", t!(context, "web-desk-representatives")),
         ),
     };
     html! { p {
-        (text) " " a href=(case.name().to("bookings")) { (t!(visit, "web-desk-bookings")) }
-        " · " a href=(case.name().to(to)) { (label) }
+        (text) " " a href=(case.query().to_url("bookings")) { (t!(context, "web-desk-bookings")) }
+        " · " a href=(case.query().to_url(to)) { (label) }
     } }
 }
 
 /// Returns the beds booked for a patient that this institution covers, unless this case already
 /// made a booking.
-async fn beds(visit: &Visit<'_>, case: &Case) -> Result<Vec<u64>, Failure> {
-    if !case.0.has("covered") || made(case).is_some() {
+async fn beds(context: &RequestContext<'_>, case: &Case) -> Result<Vec<u64>, PageError> {
+    if !case.0.has("covered") || created_url(case).is_some() {
         return Ok(Vec::new());
     }
-    let person = numbered(&case.person());
-    let found = ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }));
-    let all = if_permitted(found)?.unwrap_or_default().commitments;
-    Ok(all.iter().filter(|one| one.slot_start_time.is_none()).map(|one| one.id).collect())
+    let person = reference_by_id(&case.person());
+    let results = rpc!(context, Consents.get_permissions(GetPermissionsRequest { person }));
+    let all = if_permitted(results)?.unwrap_or_default().commitments;
+    Ok(all.iter().filter(|entry| entry.slot_start_time.is_none()).map(|entry| entry.id).collect())
 }
 
-async fn search(visit: &Visit<'_>, wanted: &Wanted) -> Result<Markup, Failure> {
-    let here = visit.facility(&visit.caller.facility).await?;
-    let is_emergency = wanted.is_emergency(visit).await?;
-    let found = ask!(
-        visit,
+async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Markup, PageError> {
+    let facility = context.facility(&context.caller.facility).await?;
+    let is_emergency = case_need.is_emergency(context).await?;
+    let results = rpc!(
+        context,
         Bookings.search_places(SearchPlacesRequest {
-            need: Some(v1::Need { near: here.position, ..wanted.need.clone() }),
-            person: wanted.case.person(),
-            triage: wanted.triage,
+            need: Some(v1::Need { near: facility.position, ..case_need.need.clone() }),
+            person: case_need.case.person(),
+            triage: case_need.triage,
             ask: true,
             limit: PLACES_SHOWN,
         })
     )?;
-    let is_new = made(&wanted.case).is_none();
-    let remedies = found.remedies.unwrap_or_default();
-    let instead = [
+    let is_new = created_url(&case_need.case).is_none();
+    let remedies = results.remedies.unwrap_or_default();
+    let alternatives = [
         (t!("web-desk-without-isolation"), remedies.without_isolation),
         (t!("web-desk-without-ventilator"), remedies.without_ventilator),
         (t!("web-desk-without-isolation-ventilator"), remedies.without_both),
         (t!("web-desk-later"), remedies.later),
     ];
     Ok(html! {
-        h2 { (visit.triage(wanted.triage)) " " (visit.need(Some(&wanted.need))) }
-        @if found.candidates.is_empty() {
-            (forms::alarm(visit.say(if remedies.nowhere {
+        h2 { (context.triage(case_need.triage)) " " (context.need(Some(&case_need.need))) }
+        @if results.candidates.is_empty() {
+            (forms::alert(context.translate(if remedies.nowhere {
                 t!("web-desk-no-facility-anywhere")
             } else {
                 t!("web-desk-no-place-now")
             })))
-            @for (title, place) in &instead { @if let Some(place) = place {
-                h2 { (visit.say(*title)) }
-                ul.rows { (row(visit, place, &here, is_emergency, false)) }
+            @for (title, place) in &alternatives { @if let Some(place) = place {
+                h2 { (context.translate(*title)) }
+                ul.rows { (row(context, place, &facility, is_emergency, false)) }
             } }
         } @else {
-            p.hint.scripted { (t!(visit, "web-desk-choose-enter-takes-place")) }
-            ul.rows { @for (nth, place) in found.candidates.iter().enumerate() {
-                (row(visit, place, &here, is_emergency, is_new && nth == 0))
+            p.hint.scripted { (t!(context, "web-desk-choose-enter-takes-place")) }
+            ul.rows { @for (nth, place) in results.candidates.iter().enumerate() {
+                (row(context, place, &facility, is_emergency, is_new && nth == 0))
             } }
         }
-        (forms::button("refer", asked(visit), t!(visit, "web-desk-refer-let-system")))
-        @if !found.exclusions.is_empty() { details {
-            summary { (t!(visit, "web-desk-left-out")) }
-            ul { @for one in &found.exclusions {
-                li { (visit.title(words::exclusion_reason(one.reason))) ": " (one.count) }
+        (forms::button("refer", case_query(context), t!(context, "web-desk-refer-let-system")))
+        @if !results.exclusions.is_empty() { details {
+            summary { (t!(context, "web-desk-left-out")) }
+            ul { @for entry in &results.exclusions {
+                li { (context.cell_title(words::exclusion_reason(entry.reason))) ": " (entry.count) }
             } }
         } }
     })
 }
 
 fn row(
-    visit: &Visit<'_>,
+    context: &RequestContext<'_>,
     place: &v1::Candidate,
-    here: &v1::Facility,
+    facility: &v1::Facility,
     is_emergency: bool,
     is_first: bool,
 ) -> Markup {
-    let (right, label) = match place.basis() {
+    let (basis_label, label) = match place.basis() {
         BasisKind::Unspecified => {
-            (t!(visit, "web-desk-no-permission-needed").to_owned(), t!("web-desk-keep"))
+            (t!(context, "web-desk-no-permission-needed").to_owned(), t!("web-desk-keep"))
         }
         BasisKind::ConsentRequest => {
-            (t!(visit, "web-desk-permission-missing").to_owned(), t!("web-desk-keep-ask"))
+            (t!(context, "web-desk-permission-missing").to_owned(), t!("web-desk-keep-ask"))
         }
         _ => (
             t!(
-                visit,
+                context,
                 "web-desk-basis-kind",
-                basis_kind = visit.word(words::basis_kind(place.basis))
+                basis_kind = context.cell_text(words::basis_kind(place.basis))
             ),
             t!("web-desk-keep"),
         ),
     };
-    let books = is_emergency && label == t!("web-desk-keep");
-    let take = asked(visit).with("place", &place.place).with("now", if books { "1" } else { "" });
+    let books_directly = is_emergency && label == t!("web-desk-keep");
+    let take = case_query(context)
+        .with("place", &place.place)
+        .with("now", if books_directly { "1" } else { "" });
     let id = format!("place-{}", place.place_number);
-    let label = visit.say(if books { t!("web-desk-book-now") } else { label });
+    let label = context.translate(if books_directly { t!("web-desk-book-now") } else { label });
     let button =
         html! { button.main[is_first] autofocus[is_first] aria-describedby=(id) { (label) } };
     html! { li {
         p id=(id) {
             strong { (place.facility_display_name) } " · " (places::institution(&place.institution))
-            " · " (right) br; (visit.kind(place.kind)) " · " (visit.way(place)) " · "
+            " · " (basis_label) br; (context.kind(place.kind)) " · " (context.travel_label(place)) " · "
             @if place.start_time.is_some() {
-                strong { (visit.when(place.start_time, &place.time_zone)) }
-                (hours::by_other_clocks(visit, place.start_time, &place.time_zone, here))
-                (hours::kept_for(visit, place.quota)) " · "
-                @let to = asked(visit).with("service", &place.service);
-                a href=(to.to("hours")) { (t!(visit, "web-desk-another-day-time")) } " · "
+                strong { (context.date_time(place.start_time, &place.time_zone)) }
+                (hours::own_time_suffix(context, place.start_time, &place.time_zone, facility))
+                (hours::quota_suffix(context, place.quota)) " · "
+                @let to = case_query(context).with("service", &place.service);
+                a href=(to.to_url("hours")) { (t!(context, "web-desk-another-day-time")) } " · "
                 @let label = if places::is_remote(place.kind) { t!("web-desk-room-series") } else {
                     t!("web-desk-series-visits")
                 };
-                a href=(to.with("several", 1).to("hours")) { (visit.say(label)) }
+                a href=(to.with("several", 1).to_url("hours")) { (context.translate(label)) }
             } @else {
-                strong { (t!(visit, "web-desk-free", free = place.free)) } " · "
-                (visit.heard(place.heard_time, place.freshness()))
+                strong { (t!(context, "web-desk-free", free = place.free)) } " · "
+                (context.report_age(place.heard_time, place.freshness()))
             }
         }
         (forms::form("keep", take, button))
@@ -338,53 +349,53 @@ fn row(
 }
 
 /// Renders the days and times of one service.
-pub async fn hours(visit: &Visit<'_>) -> Answer {
-    if visit.fields.has("several") {
+pub async fn hours(context: &RequestContext<'_>) -> PageResult {
+    if context.fields.has("several") {
         let link =
-            |slot: Fields, hour: &str| html! { a.button href=(slot.to("several")) { (hour) } };
-        return hours::page(visit, link).await;
+            |slot: Fields, hour: &str| html! { a.button href=(slot.to_url("several")) { (hour) } };
+        return hours::page(context, link).await;
     }
     let offer = |slot: Fields, hour: &str| {
         forms::button(if slot.has("move") { "move" } else { "keep" }, slot, hour)
     };
-    hours::page(visit, offer).await
+    hours::page(context, offer).await
 }
 
 /// Holds a place, requesting consent if needed. In an emergency, books it directly.
-pub async fn keep(visit: &Visit<'_>) -> Answer {
-    let wanted = Wanted::read(visit)?;
-    let place = match visit.fields.text("place") {
-        "" => hours::chosen(visit).await?.name,
+pub async fn hold(context: &RequestContext<'_>) -> PageResult {
+    let case_need = CaseNeed::read(context)?;
+    let place = match context.fields.text("place") {
+        "" => hours::require_slot(context).await?.name,
         place => place.to_owned(),
     };
-    let all = [&place, visit.fields.text("room"), visit.fields.text("station")];
+    let all = [&place, context.fields.text("room"), context.fields.text("station")];
     let all = all.into_iter().filter(|place| !place.is_empty());
-    let legs = all.map(|place| v1::Leg { candidates: only(place) }).collect();
-    let (person, triage, ask_person) = (wanted.case.person(), wanted.triage, true);
-    let taken = if visit.fields.has("now") {
-        change!(visit, Bookings.book(BookRequest { legs, person, triage }))?
+    let legs = all.map(|place| v1::Leg { candidates: single_candidate(place) }).collect();
+    let (person, triage, ask_person) = (case_need.case.person(), case_need.triage, true);
+    let granted = if context.fields.has("now") {
+        rpc_write!(context, Bookings.book(BookRequest { legs, person, triage }))?
     } else {
-        change!(
-            visit,
+        rpc_write!(
+            context,
             Bookings.create_hold(CreateHoldRequest { legs, person, triage, ask_person })
         )?
     };
-    let other = taken.in_the_way.first().map_or("", |name| wire::names::code(name));
-    let id = taken.grants.first().map_or(0, |grant| grant.id);
-    wanted.made(visit, &with("id", id).with("other", other).to("booking"))
+    let other = granted.in_the_way.first().map_or("", |name| wire::names::code(name));
+    let id = granted.grants.first().map_or(0, |grant| grant.id);
+    case_need.record_and_redirect(context, &with("id", id).with("other", other).to_url("booking"))
 }
 
 /// Creates a referral, so that the cluster searches and sends offers to hospitals.
-pub async fn refer(visit: &Visit<'_>) -> Answer {
-    let wanted = Wanted::read(visit)?;
-    let made = change!(
-        visit,
+pub async fn refer(context: &RequestContext<'_>) -> PageResult {
+    let case_need = CaseNeed::read(context)?;
+    let created = rpc_write!(
+        context,
         Referrals.create_referral(CreateReferralRequest {
-            origin: visit.caller.facility.clone(),
-            person: wanted.case.person(),
-            need: Some(wanted.need.clone()),
-            triage: wanted.triage,
+            origin: context.caller.facility.clone(),
+            person: case_need.case.person(),
+            need: Some(case_need.need.clone()),
+            triage: case_need.triage,
         })
     )?;
-    wanted.made(visit, &with("id", made.id).to("referral"))
+    case_need.record_and_redirect(context, &with("id", created.id).to_url("referral"))
 }

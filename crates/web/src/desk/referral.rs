@@ -1,158 +1,174 @@
 //! One referral: its status, its offers, and the desk's next actions.
 
 use crate::components::{booking, forms, frame, places, when};
-use crate::request::calls::{Directory, newest};
+use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::cases::Case;
-use crate::request::failure::{Answer, Failure};
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::words;
 use wire::v1::{self, CloseReason, ReferralStage as Stage};
 
 /// The selectable travel times until arrival, in minutes.
-const WAY_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
+const TRAVEL_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
 
 /// Fetches the referral in the `id` field.
-pub async fn named(visit: &Visit<'_>) -> Result<v1::Referral, Failure> {
-    let (name, consistency) = (format!("referrals/{}", visit.needs::<u64>("id")?), newest());
-    let found = ask!(visit, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
-    Ok(found.referral.unwrap_or_default())
+pub async fn fetch_referral(context: &RequestContext<'_>) -> Result<v1::Referral, PageError> {
+    let (name, consistency) =
+        (format!("referrals/{}", context.required_field::<u64>("id")?), linearizable());
+    let response = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
+    Ok(response.referral.unwrap_or_default())
 }
 
 /// Returns whether an offer needs the patient's consent.
-fn asks(offer: &v1::Offer) -> bool {
+fn needs_consent(offer: &v1::Offer) -> bool {
     offer.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest
 }
 
 /// Renders a referral as a list row: its need, its age, and the party that must act next.
-pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&str>) -> Markup {
-    let what = format!(
+pub fn row(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    directory: &FacilityDirectory,
+    to: Option<&str>,
+) -> Markup {
+    let label = format!(
         "{} · {}",
-        t!(visit, "web-desk-referral-id", id = one.id),
-        visit.need(one.need.as_ref())
+        t!(context, "web-desk-referral-id", id = item.id),
+        context.need(item.need.as_ref())
     );
     html! { p {
-        (visit.triage(one.urgency)) " "
-        strong { @if let Some(to) = to { a href=(to) { (what) } } @else { (what) } }
-        " · " (visit.since(|age| t!(visit, "web-desk-age", age), one.request_time))
-        @if one.escalate_time.is_some() { " " span.late { (t!(visit, "web-desk-out-time-2")) } }
-        br; (visit.title(words::referral_stage(one.stage)))
-        @if one.close_reason != 0 { ": " (visit.word(words::close_reason(one.close_reason))) }
-        @if one.offers.iter().any(|one| one.answer() == v1::OfferAnswer::Agreed && asks(one)) {
-            "; " strong { (t!(visit, "web-desk-hospital-accepts")) }
-        } @else if one.owner != 0 {
+        (context.triage(item.urgency)) " "
+        strong { @if let Some(to) = to { a href=(to) { (label) } } @else { (label) } }
+        " · " (context.elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
+        @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-out-time-2")) } }
+        br; (context.cell_title(words::referral_stage(item.stage)))
+        @if item.close_reason != 0 { ": " (context.cell_text(words::close_reason(item.close_reason))) }
+        @if item.offers.iter().any(|item| item.answer() == v1::OfferAnswer::Agreed && needs_consent(item)) {
+            "; " strong { (t!(context, "web-desk-hospital-accepts")) }
+        } @else if item.owner != 0 {
             "; "
-            (t!(visit, "web-desk-waits-referral-owner",
-                referral_owner = visit.word(words::referral_owner(one.owner))))
+            (t!(context, "web-desk-waits-referral-owner",
+                referral_owner = context.cell_text(words::referral_owner(item.owner))))
         }
-        @if !one.owner_facility.is_empty() { ": " (places::named(at.of(&one.owner_facility))) }
+        @if !item.owner_facility.is_empty() { ": " (places::facility_label(directory.get(&item.owner_facility))) }
     } }
 }
 
 /// Renders the referral in the `id` field.
-pub async fn page(visit: &Visit<'_>) -> Answer {
-    let it = named(visit).await?;
-    let names = it.offers.iter().map(|offer| &offer.service).chain([&it.owner_facility]).collect();
-    let directory = visit.directory(names).await?;
-    let offers = it.offers.iter().rev().map(|offer| {
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let referral = fetch_referral(context).await?;
+    let names = referral
+        .offers
+        .iter()
+        .map(|offer| &offer.service)
+        .chain([&referral.owner_facility])
+        .collect();
+    let directory = context.directory(names).await?;
+    let offers = referral.offers.iter().rev().map(|offer| {
         html! { p {
-            (places::named(directory.of(&offer.service))) br;
-            strong { (visit.title(words::offer_answer(offer.answer))) }
-            @if offer.refusal != 0 { ": " (visit.word(words::offer_refusal(offer.refusal))) }
+            (places::facility_label(directory.get(&offer.service))) br;
+            strong { (context.cell_title(words::offer_answer(offer.answer))) }
+            @if offer.refusal != 0 { ": " (context.cell_text(words::offer_refusal(offer.refusal))) }
             @if offer.answer() == v1::OfferAnswer::Open {
                 ", "
-                (t!(visit, "web-desk-until-soon",
-                    time = visit.soon(offer.deadline_time, &it.time_zone)))
+                (t!(context, "web-desk-until-soon",
+                    time = context.short_time(offer.deadline_time, &referral.time_zone)))
             }
         } }
     });
-    let body = html! { (super::kept::whose(visit, &it.person)) div id="referral" data-live {
-        (row(visit, &it, &directory, None))
-        @if !it.waits_for.is_empty() {
-            @let other = wire::names::code(&it.waits_for);
-            @let to = with("id", other).to("referral");
-            p.alarm { a href=(to) { (t!(visit, "web-desk-no-search-made", other)) } }
+    let body = html! { (super::kept::patient_label(context, &referral.person)) div id="referral" data-live {
+        (row(context, &referral, &directory, None))
+        @if !referral.waits_for.is_empty() {
+            @let other = wire::names::code(&referral.waits_for);
+            @let to = with("id", other).to_url("referral");
+            p.alarm { a href=(to) { (t!(context, "web-desk-no-search-made", other)) } }
         }
-        @for other in it.in_the_way.iter().map(|name| wire::names::code(name)) {
+        @for other in referral.in_the_way.iter().map(|name| wire::names::code(name)) {
             p.alarm {
-                a href=(booking::address(other)) {
-                    (t!(visit, "web-desk-person-another-bed-already", other))
+                a href=(booking::url(other)) {
+                    (t!(context, "web-desk-person-another-bed-already", other))
                 }
             }
         }
-        @if it.announced_time.is_some() {
+        @if referral.announced_time.is_some() {
             p {
-                (t!(visit, "web-desk-announced-arrival",
-                    time = visit.soon(it.announced_time, &it.time_zone)))
+                (t!(context, "web-desk-announced-arrival",
+                    time = context.short_time(referral.announced_time, &referral.time_zone)))
             }
         }
-        @if it.stage() == Stage::Searching && it.waits_for.is_empty() { (waits(visit, &it)) }
-        (steps(visit, &it))
-        (forms::counted(t!(visit, "web-desk-asked"), offers))
-    } p.hint.screen { (t!(visit, "web-desk-pass-colleague-tell-number")) } };
-    let stream = with("of", "referral").with("id", it.id).to("live");
-    visit.live_page(&t!(visit, "web-desk-referral-id", id = it.id), &stream, body)
+        @if referral.stage() == Stage::Searching && referral.waits_for.is_empty() { (search_status(context, &referral)) }
+        (actions(context, &referral))
+        (forms::counted_list(t!(context, "web-desk-asked"), offers))
+    } p.hint.screen { (t!(context, "web-desk-pass-colleague-tell-number")) } };
+    let stream = with("of", "referral").with("id", referral.id).to_url("live");
+    context.live_page(&t!(context, "web-desk-referral-id", id = referral.id), &stream, body)
 }
 
 /// Explains why no offer is open, with a link to alternatives.
-fn waits(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
-    let case = Case::all(visit).into_iter().find(|case| case.person() == it.person);
+fn search_status(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
+    let case = Case::all(context).into_iter().find(|case| case.person() == referral.person);
     html! {
         p {
-            (t!(visit, "web-desk-no-place-within-reach"))
-            @if let Some(before) = it.queue_position {
-                " " (t!(visit, "web-desk-waiting-before-country", before))
+            (t!(context, "web-desk-no-place-within-reach"))
+            @if let Some(before) = referral.queue_position {
+                " " (t!(context, "web-desk-waiting-before-country", before))
             }
         }
         @if let Some(case) = case {
             p {
-                a href=(case.0.only(&["case", "need"]).to("case")) {
-                    (t!(visit, "web-desk-see-near-left-out"))
+                a href=(case.0.only(&["case", "need"]).to_url("case")) {
+                    (t!(context, "web-desk-see-near-left-out"))
                 }
             }
         }
     }
 }
 
-fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
+fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
     use CloseReason::{Died, Improved, TakenElsewhere, Withdrawn};
-    let (id, stage, place) = (with("id", it.id), it.stage(), wire::names::code(&it.commitment));
-    let ahead = [
+    let (id, stage, place) =
+        (with("id", referral.id), referral.stage(), wire::names::code(&referral.commitment));
+    let next_stages = [
         (Stage::TransportArranged, t!("web-desk-transport-arranged")),
         (Stage::Departed, t!("web-desk-left")),
     ];
-    let levels = (1..=v1::Triage::Blue.into()).map(|one| (one, visit.title(words::triage(one))));
+    let levels =
+        (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(words::triage(item))));
     let reasons = [Withdrawn, Improved, TakenElsewhere, Died].map(i32::from);
-    let reasons = reasons.map(|one| (one, visit.title(words::close_reason(one))));
-    let asks = it.offers.iter().any(|one| one.commitment == it.commitment && asks(one));
+    let reasons = reasons.map(|item| (item, context.cell_title(words::close_reason(item))));
+    let awaits_consent = referral
+        .offers
+        .iter()
+        .any(|item| item.commitment == referral.commitment && needs_consent(item));
     html! {
         div.actions {
-            @if !place.is_empty() { a.button href=(booking::address(place)) {
-                @if asks && stage == Stage::Offered {
-                    (t!(visit, "web-desk-ask-person-permission"))
+            @if !place.is_empty() { a.button href=(booking::url(place)) {
+                @if awaits_consent && stage == Stage::Offered {
+                    (t!(context, "web-desk-ask-person-permission"))
                 }
-                @else { (t!(visit, "web-desk-see-place-number", place)) }
+                @else { (t!(context, "web-desk-see-place-number", place)) }
             } }
         }
-        @for (next, text) in ahead { @if (Stage::Accepted..=next).contains(&stage) {
+        @for (next, text) in next_stages { @if (Stage::Accepted..=next).contains(&stage) {
             details id={ "stage-" (next as i32) } {
-                summary { (visit.say(text)) }
-                @let ways = WAY_MINUTES.map(|minutes| {
-                    (minutes.into(), t!(visit, "web-desk-arrives-length",
-                        duration = when::length(minutes.into())))
+                summary { (context.translate(text)) }
+                @let arrivals = TRAVEL_MINUTES.map(|minutes| {
+                    (minutes.into(), t!(context, "web-desk-arrives-length",
+                        duration = when::duration(minutes.into())))
                 });
-                (forms::one_of("referral", id.clone().with("stage", next as i32), "minutes", ways))
+                (forms::one_of("referral", id.clone().with("stage", next as i32), "minutes", arrivals))
             }
         } }
         @if stage < Stage::Arrived {
             details id="triage" open[stage == Stage::Requested] {
-                summary { (t!(visit, "web-desk-set-triage-level")) }
+                summary { (t!(context, "web-desk-set-triage-level")) }
                 (forms::one_of("referral", id.clone(), "triage", levels))
             }
             details id="close" {
-                summary { (t!(visit, "web-desk-close-referral")) }
+                summary { (t!(context, "web-desk-close-referral")) }
                 (forms::one_of("referral", id, "close", reasons))
             }
         }
@@ -160,20 +176,20 @@ fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
 }
 
 /// Sets the referral's `triage`, advances it to a `stage`, or closes it.
-pub async fn change(visit: &Visit<'_>) -> Answer {
-    let name = format!("referrals/{}", visit.needs::<u64>("id")?);
-    let changed = if let Some(triage) = visit.fields.parsed("triage") {
-        change!(visit, Referrals.triage_referral(TriageReferralRequest { name, triage }))
-    } else if let Some(stage) = visit.fields.parsed("stage") {
-        let way = u64::from(visit.needs::<u16>("minutes")?) * 60;
-        let expected_time = wire::time::timestamp(visit.now.plus_seconds(way));
-        change!(
-            visit,
+pub async fn change(context: &RequestContext<'_>) -> PageResult {
+    let name = format!("referrals/{}", context.required_field::<u64>("id")?);
+    let changed = if let Some(triage) = context.fields.parsed("triage") {
+        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
+    } else if let Some(stage) = context.fields.parsed("stage") {
+        let travel_seconds = u64::from(context.required_field::<u16>("minutes")?) * 60;
+        let expected_time = wire::time::timestamp(context.now.plus_seconds(travel_seconds));
+        rpc_write!(
+            context,
             Referrals.advance_referral(AdvanceReferralRequest { name, stage, expected_time })
         )
     } else {
-        let reason = visit.needs("close")?;
-        change!(visit, Referrals.close_referral(CloseReferralRequest { name, reason }))
+        let reason = context.required_field("close")?;
+        rpc_write!(context, Referrals.close_referral(CloseReferralRequest { name, reason }))
     };
-    frame::see(&with("id", changed?.id).to("referral"))
+    frame::redirect(&with("id", changed?.id).to_url("referral"))
 }

@@ -1,107 +1,113 @@
 //! Records a representative for the patient at the desk, after checking the supporting documents.
 
 use crate::components::{card, forms, frame, representatives as told};
-use crate::request::calls::{numbered, reference};
+use crate::request::calls::{person_reference, reference_by_id};
 use crate::request::cases::Case;
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::html;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, RepresentationKind as Kind};
 
-async fn known(
-    visit: &Visit<'_>,
+async fn fetch_person(
+    context: &RequestContext<'_>,
     person: Option<v1::PersonReference>,
-) -> Result<v1::Person, Failure> {
-    Ok(ask!(visit, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
+) -> Result<v1::Person, PageError> {
+    Ok(rpc!(context, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
 }
 
 /// Renders the patient's representatives and the form to add one.
-pub async fn page(visit: &Visit<'_>) -> Answer {
-    shown(visit, None).await
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    render(context, None).await
 }
 
-async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
-    let case = Case::named(visit).ok_or(Failure::NoPage)?;
-    let person = known(visit, numbered(&case.person())).await?;
+async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+    let case = Case::from_request(context).ok_or(PageError::NotFound)?;
+    let person = fetch_person(context, reference_by_id(&case.person())).await?;
     let kinds = [
         (Kind::Parent, t!("web-desk-parent-birth-certificate")),
         (Kind::Guardian, t!("web-desk-guardian-court-decision")),
         (Kind::Helper, t!("web-desk-helper-person-asks")),
     ];
-    let said = |name| visit.fields.text(name);
+    let field_value = |name| context.fields.text(name);
     let form = html! {
-        label for="card" { (t!(visit, "web-desk-representative-curp")) }
-        input id="card" name="card" value=(said("card")) required autofocus autocomplete="off";
-        label for="kind" { (t!(visit, "web-desk-checked-besides")) }
+        label for="card" { (t!(context, "web-desk-representative-curp")) }
+        input id="card" name="card" value=(field_value("card")) required autofocus autocomplete="off";
+        label for="kind" { (t!(context, "web-desk-checked-besides")) }
         select id="kind" name="kind" required {
-            option value="" { (t!(visit, "web-desk-choose")) }
+            option value="" { (t!(context, "web-desk-choose")) }
             @for (kind, text) in kinds {
                 @let number = i32::from(kind).to_string();
-                option value=(number) selected[said("kind") == number] { (visit.say(text)) }
+                option value=(number) selected[field_value("kind") == number] { (context.translate(text)) }
             }
         }
-        label for="curp" { (t!(visit, "web-desk-parent-child-curp")) }
-        input id="curp" name="curp" value=(said("curp")) autocomplete="off";
-        label for="until" { (t!(visit, "web-desk-ends-optional")) }
-        input id="until" name="until" type="date" value=(said("until"));
-        p.hint { (t!(visit, "web-desk-without-date-holds-year")) }
-        button.main { (t!(visit, "web-desk-record")) }
+        label for="curp" { (t!(context, "web-desk-parent-child-curp")) }
+        input id="curp" name="curp" value=(field_value("curp")) autocomplete="off";
+        label for="until" { (t!(context, "web-desk-ends-optional")) }
+        input id="until" name="until" type="date" value=(field_value("until"));
+        p.hint { (t!(context, "web-desk-without-date-holds-year")) }
+        button.main { (t!(context, "web-desk-record")) }
     };
     let body = html! {
-        p { a href=(case.name().to("case")) { (case.0.text("mark")) } }
-        @for one in &person.representatives {
-            (told::card(visit, &told::representative(visit, one), one, case.name()))
+        p { a href=(case.query().to_url("case")) { (case.0.text("mark")) } }
+        @for entry in &person.representatives {
+            (told::card(context, &told::representative(context, entry), entry, case.query()))
         }
         p {
-            (t!(visit, "web-desk-telephone-representative-sees", mark = card::mark(&person.number)))
+            (t!(context, "web-desk-telephone-representative-sees", mark = card::short_id(&person.number)))
         }
-        h2 { (t!(visit, "web-desk-record-representative")) }
-        @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
-        (forms::form("representatives", case.name(), form))
+        h2 { (t!(context, "web-desk-record-representative")) }
+        @if let Some(error) = error { (forms::alert(error)) }
+        (forms::form("representatives", case.query(), form))
     };
-    visit.page(t!(visit, "web-desk-representatives"), body)
+    context.page(t!(context, "web-desk-representatives"), body)
 }
 
 /// Adds a representative, registering them if needed.
-pub async fn add(visit: &Visit<'_>) -> Answer {
-    let case = Case::named(visit).ok_or(Failure::NoPage)?;
-    match record(visit, &case).await {
-        Ok(()) => frame::see(&case.name().to("representatives")),
-        Err(failure) => Box::pin(shown(visit, Some(&failure.told(visit)))).await,
+pub async fn add(context: &RequestContext<'_>) -> PageResult {
+    let case = Case::from_request(context).ok_or(PageError::NotFound)?;
+    match record(context, &case).await {
+        Ok(()) => frame::redirect(&case.query().to_url("representatives")),
+        Err(failure) => Box::pin(render(context, Some(&failure.message(context)))).await,
     }
 }
 
-async fn record(visit: &Visit<'_>, case: &Case) -> Result<(), Failure> {
-    let (who, _) = card::read(visit, visit.fields.text("card"))?;
-    let mut person = numbered(&case.person());
+async fn record(context: &RequestContext<'_>, case: &Case) -> Result<(), PageError> {
+    let (identifier, _) = card::identify(context, context.fields.text("card"))?;
+    let mut person = reference_by_id(&case.person());
     // CURPs are not stored, and only the CURP gives the date on which a child comes of age.
-    if visit.fields.has("curp") {
-        person = reference(card::read(visit, visit.fields.text("curp"))?.0);
-        if known(visit, person.clone()).await?.number != case.person() {
-            return Err(Failure::Wrong(t!(visit, "web-desk-curp-not-person-whom").to_owned()));
+    if context.fields.has("curp") {
+        person = person_reference(card::identify(context, context.fields.text("curp"))?.0);
+        if fetch_person(context, person.clone()).await?.number != case.person() {
+            return Err(PageError::InvalidInput(
+                t!(context, "web-desk-curp-not-person-whom").to_owned(),
+            ));
         }
     }
-    if matches!(who, Person::Curp(_)) {
-        let (person, request_id) = (reference(who.clone()), visit.request_id(1)?);
-        ask!(visit, People.register_person(RegisterPersonRequest { person, request_id }))?;
+    if matches!(identifier, Person::Curp(_)) {
+        let (person, request_id) = (person_reference(identifier.clone()), context.request_id(1)?);
+        rpc!(context, People.register_person(RegisterPersonRequest { person, request_id }))?;
     }
-    change!(
-        visit,
+    rpc_write!(
+        context,
         People.add_representative(AddRepresentativeRequest {
             person,
-            representative: reference(who),
-            kind: visit.needs("kind")?,
-            until_date: visit.fields.text("until").to_owned(),
+            representative: person_reference(identifier),
+            kind: context.required_field("kind")?,
+            until_date: context.fields.text("until").to_owned(),
         })
     )
     .map(drop)
 }
 
 /// Ends a representation.
-pub async fn dismiss(visit: &Visit<'_>) -> Answer {
-    let case = Case::named(visit).ok_or(Failure::NoPage)?;
-    told::dismiss(visit, &known(visit, numbered(&case.person())).await?.representatives).await?;
-    frame::see(&case.name().to("representatives"))
+pub async fn end_representation(context: &RequestContext<'_>) -> PageResult {
+    let case = Case::from_request(context).ok_or(PageError::NotFound)?;
+    told::end_representation(
+        context,
+        &fetch_person(context, reference_by_id(&case.person())).await?.representatives,
+    )
+    .await?;
+    frame::redirect(&case.query().to_url("representatives"))
 }

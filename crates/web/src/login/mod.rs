@@ -4,14 +4,14 @@
 pub(crate) mod providers;
 pub(crate) mod session;
 
-use crate::components::forms::{self, Line};
+use crate::components::forms::{self, TextInput};
 use crate::components::frame;
-use crate::login::session::{enter, works_in};
-use crate::request::caller::{caller, trial_token};
-use crate::request::failure::{Answer, Failure};
+use crate::login::session::{has_portal_role, start_session};
+use crate::request::caller::{caller, demo_token};
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::Visit;
-use crate::request::workplace::{HOME, ROOT, Workplace};
+use crate::request::visit::RequestContext;
+use crate::request::workplace::{HOME, Portal, ROOT};
 use http::{HeaderValue, Response};
 use i18n::t;
 use maud::html;
@@ -19,132 +19,136 @@ use tonic::Code;
 use tonic::body::Body;
 
 /// Renders the front page, with the five portals.
-pub async fn front(visit: &Visit<'_>) -> Answer {
-    let is_trial = trial_token(visit, Workplace::Citizen).await.is_some();
+pub async fn front_page(context: &RequestContext<'_>) -> PageResult {
+    let is_demo = demo_token(context, Portal::Citizen).await.is_some();
     let body = html! {
         p {
-            (t!(visit, "web-login-beds-appointments-teleconsultations"))
-            @if is_trial { " " (t!(visit, "web-login-demo-come-role")) }
+            (t!(context, "web-login-beds-appointments-teleconsultations"))
+            @if is_demo { " " (t!(context, "web-login-demo-come-role")) }
         }
-        @if is_trial {
-            ul.choices { @for one in Workplace::ALL {
-                li { (forms::button(&(one.path() + "sign-in"), with("trial", 1), visit.say(*one))) }
+        @if is_demo {
+            ul.choices { @for portal in Portal::ALL {
+                li { (forms::button(&(portal.path() + "sign-in"), with("trial", 1), context.translate(*portal))) }
             } }
         } @else {
-            (forms::choices(Workplace::ALL.iter().map(|one| (visit.say(*one), one.path()))))
+            (forms::choices(Portal::ALL.iter().map(|portal| (context.translate(*portal), portal.path()))))
         }
     };
-    visit.page(t!(visit, "web-login-room"), body)
+    context.page(t!(context, "web-login-room"), body)
 }
 
 /// Authenticates the user. Returns a response, such as the sign-in page, if the request must not
 /// continue to its page.
-pub async fn admit(
-    visit: &mut Visit<'_>,
-    workplace: Workplace,
-) -> Result<Option<Response<Body>>, Failure> {
-    match (visit.posts(), visit.page.as_str()) {
-        (false, "sign-in") => return page(visit, workplace, None).await.map(Some),
-        (true, "sign-in") => return by_form(visit, workplace).await.map(Some),
-        (false, "provider") => return providers::leave(visit, workplace).await.map(Some),
-        (true, "sign-out") => return sign_out(visit, workplace).await.map(Some),
+pub async fn authenticate(
+    context: &mut RequestContext<'_>,
+    portal: Portal,
+) -> Result<Option<Response<Body>>, PageError> {
+    match (context.is_post(), context.page.as_str()) {
+        (false, "sign-in") => return page(context, portal, None).await.map(Some),
+        (true, "sign-in") => return submit(context, portal).await.map(Some),
+        (false, "provider") => return providers::start_sign_in(context, portal).await.map(Some),
+        (true, "sign-out") => return sign_out(context, portal).await.map(Some),
         _ => {}
     }
-    let mut token = visit.cookie("login").to_owned();
-    let mut known = caller(visit, &token).await;
-    if let Err(failure) = &known
-        && let Some(renewed) = providers::renew(visit, failure).await
+    let mut token = context.cookie("login").to_owned();
+    let mut identity = caller(context, &token).await;
+    if let Err(failure) = &identity
+        && let Some(renewed) = providers::renew(context, failure).await
     {
-        (known, token) = (caller(visit, &renewed).await, renewed);
+        (identity, token) = (caller(context, &renewed).await, renewed);
     }
-    let known = match known {
-        Err(Failure::Refused(status)) if status.code() == Code::Unauthenticated => None,
-        known => Some(known?).filter(|known| works_in(known, workplace)),
+    let identity = match identity {
+        Err(PageError::Rpc(status)) if status.code() == Code::Unauthenticated => None,
+        identity => Some(identity?).filter(|identity| has_portal_role(identity, portal)),
     };
-    let Some(known) = known else {
-        let asked =
-            with("next", visit.back()).with("ended", if token.is_empty() { "" } else { "1" });
-        return frame::see(&asked.to(&(visit.home() + "sign-in"))).map(Some);
+    let Some(identity) = identity else {
+        let query =
+            with("next", context.back_url()).with("ended", if token.is_empty() { "" } else { "1" });
+        return frame::redirect(&query.to_url(&(context.home() + "sign-in"))).map(Some);
     };
-    (visit.token, visit.caller) = (token, known);
-    if matches!(workplace, Workplace::Desk | Workplace::Ward) && visit.caller.facility.is_empty() {
-        visit.caller.facility = visit.cookie("facility").to_owned();
-        if visit.caller.facility.is_empty() {
-            return choose_facility(visit).await.map(Some);
+    (context.token, context.caller) = (token, identity);
+    if matches!(portal, Portal::Desk | Portal::Ward) && context.caller.facility.is_empty() {
+        context.caller.facility = context.cookie("facility").to_owned();
+        if context.caller.facility.is_empty() {
+            return choose_facility(context).await.map(Some);
         }
     }
     Ok(None)
 }
 
-async fn page(visit: &Visit<'_>, workplace: Workplace, wrong: Option<&str>) -> Answer {
-    let next = visit.fields.only(&["next"]);
-    let is_trial = trial_token(visit, workplace).await.is_some();
-    let offered = providers::offered(visit, workplace).await;
+async fn page(context: &RequestContext<'_>, portal: Portal, error: Option<&str>) -> PageResult {
+    let next = context.fields.only(&["next"]);
+    let is_demo = demo_token(context, portal).await.is_some();
+    let available = providers::available(context, portal).await;
     let (label, hint) =
-        (t!(visit, "web-login-access-token"), t!(visit, "web-login-paste-service-operator"));
-    let button = t!(visit, "web-login-sign");
-    let token = Line { name: "token", label, hint, value: "", wrong, button };
+        (t!(context, "web-login-access-token"), t!(context, "web-login-paste-service-operator"));
+    let button = t!(context, "web-login-sign");
+    let token = TextInput { name: "token", label, hint, value: "", error, button };
     let body = html! {
-        @if visit.fields.has("ended") { (forms::alarm(t!(visit, "web-login-login-ended"))) }
-        @if is_trial {
+        @if context.fields.has("ended") { (forms::alert(t!(context, "web-login-login-ended"))) }
+        @if is_demo {
             (forms::main_button("sign-in", next.clone().with("trial", 1),
-                t!(visit, "web-login-enter-demo")))
+                t!(context, "web-login-enter-demo")))
         }
         // Use links, because the content security policy forbids forms that lead to another site.
-        @for (number, name) in &offered {
-            @let to = next.clone().with("number", number).to("provider");
-            p { a.button.main href=(to) { (t!(visit, "web-login-sign-name", name)) } }
+        @for (number, name) in &available {
+            @let to = next.clone().with("number", number).to_url("provider");
+            p { a.button.main href=(to) { (t!(context, "web-login-sign-name", name)) } }
         }
-        details open[wrong.is_some() || offered.is_empty() && !is_trial] {
-            summary { (t!(visit, "web-login-sign-name", name = label.to_lowercase())) }
+        details open[error.is_some() || available.is_empty() && !is_demo] {
+            summary { (t!(context, "web-login-sign-name", name = label.to_lowercase())) }
             (forms::form("sign-in", next, html! { (token) }))
         }
-        @if workplace == Workplace::Citizen { p { (t!(visit, "web-login-no-account")) } }
+        @if portal == Portal::Citizen { p { (t!(context, "web-login-no-account")) } }
     };
-    visit.page(button, body)
+    context.page(button, body)
 }
 
-async fn by_form(visit: &Visit<'_>, workplace: Workplace) -> Answer {
-    let token = match visit.fields.has("trial") {
-        true => trial_token(visit, workplace).await.ok_or(Failure::NoPage)?,
-        false => visit.fields.text("token").to_owned(),
+async fn submit(context: &RequestContext<'_>, portal: Portal) -> PageResult {
+    let token = match context.fields.has("trial") {
+        true => demo_token(context, portal).await.ok_or(PageError::NotFound)?,
+        false => context.fields.text("token").to_owned(),
     };
-    match enter(visit, workplace, token.trim(), visit.fields.text("next")).await {
-        Err(failure) => page(visit, workplace, Some(&failure.told(visit))).await,
-        entered => entered,
+    match start_session(context, portal, token.trim(), context.fields.text("next")).await {
+        Err(failure) => page(context, portal, Some(&failure.message(context))).await,
+        result => result,
     }
 }
 
-async fn sign_out(visit: &Visit<'_>, workplace: Workplace) -> Answer {
-    providers::forget(visit).await;
+async fn sign_out(context: &RequestContext<'_>, portal: Portal) -> PageResult {
+    providers::revoke(context).await;
     for name in ["login", "renewal", "facility", "cases"] {
-        visit.keep(&workplace.path(), name, "");
+        context.set_cookie(&portal.path(), name, "");
     }
-    let mut answer = frame::see(ROOT)?;
-    answer.headers_mut().insert("clear-site-data", HeaderValue::from_static("\"storage\""));
-    Ok(answer)
+    let mut response = frame::redirect(ROOT)?;
+    response.headers_mut().insert("clear-site-data", HeaderValue::from_static("\"storage\""));
+    Ok(response)
 }
 
 /// Asks a user whose account covers a whole institution which facility they are at.
-async fn choose_facility(visit: &Visit<'_>) -> Answer {
-    let (value, mut wrong) = (visit.fields.text("clues"), None);
-    if visit.posts() && !value.is_empty() {
+async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
+    let (value, mut error) = (context.fields.text("clues"), None);
+    if context.is_post() && !value.is_empty() {
         let parent = format!("facilities/{}", value.trim().to_uppercase());
         // This call is rejected unless the facility belongs to the user's institution.
-        match ask!(visit, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
+        match rpc!(context, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
             Ok(_) => {
-                visit.keep(&visit.home(), "facility", visit.facility(&parent).await?.name);
-                return frame::see(HOME);
+                context.set_cookie(
+                    &context.home(),
+                    "facility",
+                    context.facility(&parent).await?.name,
+                );
+                return frame::redirect(HOME);
             }
-            Err(failure) => wrong = Some(failure.told(visit)),
+            Err(failure) => error = Some(failure.message(context)),
         }
     }
     let (label, hint) =
-        (t!(visit, "web-login-facility-clues"), t!(visit, "web-login-eleven-characters"));
-    let (wrong, button) = (wrong.as_deref(), t!(visit, "web-login-sign"));
-    let line = Line { name: "clues", label, hint, value, wrong, button };
-    visit.page(
-        t!(visit, "web-login-where-work-today"),
+        (t!(context, "web-login-facility-clues"), t!(context, "web-login-eleven-characters"));
+    let (error, button) = (error.as_deref(), t!(context, "web-login-sign"));
+    let line = TextInput { name: "clues", label, hint, value, error, button };
+    context.page(
+        t!(context, "web-login-where-work-today"),
         forms::form(HOME, Fields::default(), html! { (line) }),
     )
 }

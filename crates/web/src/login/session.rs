@@ -3,35 +3,40 @@
 use crate::components::frame;
 use crate::limits::COOKIE_BYTES_MAX;
 use crate::request::caller::caller;
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
-use crate::request::workplace::Workplace;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
+use crate::request::workplace::Portal;
 use i18n::t;
 use wire::v1::{self, CallerProof};
 
-pub(crate) fn works_in(caller: &v1::GetCallerResponse, workplace: Workplace) -> bool {
+pub(crate) fn has_portal_role(caller: &v1::GetCallerResponse, portal: Portal) -> bool {
     matches!(caller.proof(), CallerProof::Token | CallerProof::Certificate)
-        && caller.author.is_some_and(|author| author.role() == workplace.role())
+        && caller.author.is_some_and(|author| author.role() == portal.role())
 }
 
 /// Starts a session in a portal with this token, and redirects to the `next` page.
-pub async fn enter(visit: &Visit<'_>, workplace: Workplace, token: &str, next: &str) -> Answer {
+pub async fn start_session(
+    context: &RequestContext<'_>,
+    portal: Portal,
+    token: &str,
+    next: &str,
+) -> PageResult {
     if token.len() > COOKIE_BYTES_MAX {
-        return Err(Failure::Wrong(t!(
-            visit,
+        return Err(PageError::InvalidInput(t!(
+            context,
             "web-login-token-more-characters-too",
             cookie_bytes_max = COOKIE_BYTES_MAX
         )));
     }
-    if !works_in(&caller(visit, token).await?, workplace) {
-        return Err(Failure::Wrong(t!(
-            visit,
+    if !has_portal_role(&caller(context, token).await?, portal) {
+        return Err(PageError::InvalidInput(t!(
+            context,
             "web-login-login-not",
-            workplace = visit.say(workplace)
+            workplace = context.translate(portal)
         )));
     }
     for (name, value) in [("login", token), ("renewal", ""), ("facility", "")] {
-        visit.keep(&workplace.path(), name, value);
+        context.set_cookie(&portal.path(), name, value);
     }
-    frame::see(&(workplace.path() + next))
+    frame::redirect(&(portal.path() + next))
 }

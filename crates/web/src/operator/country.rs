@@ -1,11 +1,11 @@
 //! Nationwide bed totals, computed once and shared by all screens, since any user may read them.
 
-use crate::limits::LIVE_PAUSE;
-use crate::request::calls::last_known;
-use crate::request::failure::Failure;
-use crate::request::visit::Visit;
-use crate::state::beds::Country;
-use crate::state::beds::Shared;
+use crate::limits::LIVE_UPDATE_INTERVAL;
+use crate::request::calls::allow_stale;
+use crate::request::failure::PageError;
+use crate::request::visit::RequestContext;
+use crate::state::beds::CountrySnapshot;
+use crate::state::beds::SnapshotCache;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -13,36 +13,43 @@ use tokio::time::Instant;
 /// The window over which the trend of free beds is measured, and its sampling interval.
 const TREND: [Duration; 2] = [Duration::from_secs(900), Duration::from_secs(60)];
 
-impl Shared {
+impl SnapshotCache {
     /// Returns the current snapshot, an earlier one, and the earlier one's age.
-    pub async fn read(&self, visit: &Visit<'_>) -> Result<([Arc<Country>; 2], Duration), Failure> {
-        let mut kept = self.0.lock().await;
-        if kept.back().is_none_or(|(then, _)| then.elapsed() >= LIVE_PAUSE / 2) {
-            let wards = list!(
-                visit,
+    pub async fn read(
+        &self,
+        context: &RequestContext<'_>,
+    ) -> Result<([Arc<CountrySnapshot>; 2], Duration), PageError> {
+        let mut snapshots = self.0.lock().await;
+        if snapshots
+            .back()
+            .is_none_or(|(taken_at, _)| taken_at.elapsed() >= LIVE_UPDATE_INTERVAL / 2)
+        {
+            let wards = rpc_list!(
+                context,
                 Capacities
                     .list_capacities(ListCapacitiesRequest {
                         parent: "facilities/-".to_owned(),
-                        consistency: last_known(),
+                        consistency: allow_stale(),
                     })
                     .capacities
             );
-            kept.retain(|(then, _)| then.elapsed() < TREND[0]);
-            let all = kept.make_contiguous();
+            snapshots.retain(|(taken_at, _)| taken_at.elapsed() < TREND[0]);
+            let all = snapshots.make_contiguous();
             if matches!(all, [.., (one, _), (last, _)] if *last - *one < TREND[1]) {
-                kept.pop_back();
+                snapshots.pop_back();
             }
-            kept.push_back((Instant::now(), Arc::new(Country::of(&wards))));
+            snapshots
+                .push_back((Instant::now(), Arc::new(CountrySnapshot::from_capacities(&wards))));
         }
-        let ((then, before), (_, now)) = (&kept[0], &kept[kept.len() - 1]);
-        Ok(([Arc::clone(now), Arc::clone(before)], then.elapsed()))
+        let ((taken_at, before), (_, now)) = (&snapshots[0], &snapshots[snapshots.len() - 1]);
+        Ok(([Arc::clone(now), Arc::clone(before)], taken_at.elapsed()))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::beds::Sum;
+    use crate::state::beds::BedTotals;
     use wire::v1::{self, Freshness};
 
     #[test]
@@ -58,13 +65,19 @@ mod tests {
                 ..Default::default()
             }
         };
-        let country = Country::of(&[
+        let country = CountrySnapshot::from_capacities(&[
             ward("OCIMB000011", 1, Freshness::Fresh),
             ward("OCIMS000012", 2, Freshness::Silent),
             ward("DFIMS000013", 2, Freshness::Aged),
         ]);
-        assert_eq!(country.by(0..2, "", 0)["OC"], Sum { free: 3, beds: 20, late: 1, over: 0 });
-        let intensive: Vec<_> = country.by(2..5, "OC", 2).into_iter().collect();
-        assert_eq!(intensive, [("IMS", Sum { free: 0, beds: 10, late: 1, over: 0 })]);
+        assert_eq!(
+            country.group_by(0..2, "", 0)["OC"],
+            BedTotals { free: 3, beds: 20, late: 1, overcommitted: 0 }
+        );
+        let intensive: Vec<_> = country.group_by(2..5, "OC", 2).into_iter().collect();
+        assert_eq!(
+            intensive,
+            [("IMS", BedTotals { free: 0, beds: 10, late: 1, overcommitted: 0 })]
+        );
     }
 }

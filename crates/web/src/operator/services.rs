@@ -1,9 +1,9 @@
 //! Lists a facility's services, and adds a ward or a service with appointments.
 
 use crate::components::{forms, frame, places};
-use crate::request::calls::newest;
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
+use crate::request::calls::linearizable;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
 use client::catalogue;
 use i18n::{Message, t};
 use input::values;
@@ -18,134 +18,145 @@ const WARD: &str = "ward";
 const CLINIC: &str = "clinic";
 
 /// The services of the facility `clues`; without a valid one, the field to enter it.
-pub async fn page(visit: &Visit<'_>) -> Answer {
-    if !visit.fields.has("clues") {
-        return search(visit, None);
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    if !context.fields.has("clues") {
+        return search(context, None);
     }
-    match facility(visit).await {
-        Ok(facility) => services(visit, &facility, None),
-        Err(failure) if failure.passes() => Err(failure),
-        Err(failure) => search(visit, Some(&failure.told(visit))),
+    match facility(context).await {
+        Ok(facility) => services(context, &facility, None),
+        Err(failure) if failure.is_retryable() => Err(failure),
+        Err(failure) => search(context, Some(&failure.message(context))),
     }
 }
 
 /// Adds the service of the submitted form.
-pub async fn add(visit: &Visit<'_>) -> Answer {
-    let facility = facility(visit).await?;
-    match import(visit, &facility).await {
+pub async fn add(context: &RequestContext<'_>) -> PageResult {
+    let facility = facility(context).await?;
+    match import(context, &facility).await {
         Ok(()) => {
-            let fields = visit.fields.only(&["clues"]).with("added", code(visit));
-            frame::see(&fields.to("services"))
+            let fields = context.fields.only(&["clues"]).with("added", code(context));
+            frame::redirect(&fields.to_url("services"))
         }
-        Err(failure) if failure.passes() => Err(failure),
-        Err(failure) => services(visit, &facility, Some(&failure.told(visit))),
+        Err(failure) if failure.is_retryable() => Err(failure),
+        Err(failure) => services(context, &facility, Some(&failure.message(context))),
     }
 }
 
-async fn facility(visit: &Visit<'_>) -> Result<v1::Facility, Failure> {
-    let clues = values::clues(visit.fields.text("clues").trim());
-    let name = format!("facilities/{}", clues.map_err(|error| visit.unread(&error))?);
-    let found =
-        ask!(visit, Catalogue.get_facility(GetFacilityRequest { name, consistency: newest() }))?;
-    Ok(found.facility.unwrap_or_default())
+async fn facility(context: &RequestContext<'_>) -> Result<v1::Facility, PageError> {
+    let clues = values::clues(context.fields.text("clues").trim());
+    let name = format!("facilities/{}", clues.map_err(|error| context.invalid_input(&error))?);
+    let response = rpc!(
+        context,
+        Catalogue.get_facility(GetFacilityRequest { name, consistency: linearizable() })
+    )?;
+    Ok(response.facility.unwrap_or_default())
 }
 
-fn code<'a>(visit: &'a Visit<'_>) -> &'a str {
-    visit.fields.text("code").trim()
+fn code<'a>(context: &'a RequestContext<'_>) -> &'a str {
+    context.fields.text("code").trim()
 }
 
-async fn import(visit: &Visit<'_>, facility: &v1::Facility) -> Result<(), Failure> {
-    let service = submitted(visit)?;
+async fn import(context: &RequestContext<'_>, facility: &v1::Facility) -> Result<(), PageError> {
+    let service = submitted(context)?;
     if let Some(conflict) = catalogue::conflict(facility, &service.code, service.beds.is_some()) {
-        return Err(Failure::Wrong(conflict.into_language(visit.language)));
+        return Err(PageError::InvalidInput(conflict.into_language(context.language)));
     }
     let facilities = vec![catalogue::with_service(facility, service)];
     let response =
-        change!(visit, Catalogue.import_facilities(ImportFacilitiesRequest { facilities }))?;
-    match response.outcomes.iter().find_map(tables::refusal) {
-        Some(rejection) => Err(Failure::Wrong(rejection.into_language(visit.language))),
+        rpc_write!(context, Catalogue.import_facilities(ImportFacilitiesRequest { facilities }))?;
+    match response.outcomes.iter().find_map(tables::rejection_text) {
+        Some(rejection) => Err(PageError::InvalidInput(rejection.into_language(context.language))),
         None => Ok(()),
     }
 }
 
-fn submitted(visit: &Visit<'_>) -> Result<v1::ServiceRecord, Failure> {
-    let fields = &visit.fields;
+fn submitted(context: &RequestContext<'_>) -> Result<v1::ServiceRecord, PageError> {
+    let fields = &context.fields;
     if fields.text("form") == CLINIC {
-        return Ok(catalogue::clinic(code(visit), visit.needs("specialty")?, fields.has("remote")));
+        return Ok(catalogue::clinic(
+            code(context),
+            context.required_field("specialty")?,
+            fields.has("remote"),
+        ));
     }
     let beds = fields.parsed("beds").filter(|beds| (1..=BEDS_PER_SERVICE_MAX).contains(beds));
     let out_of_range = || {
-        Failure::Wrong(t!(
-            visit,
+        PageError::InvalidInput(t!(
+            context,
             "web-operator-number-beds-enter",
             beds_per_service_max = BEDS_PER_SERVICE_MAX
         ))
     };
     let bed = v1::BedType {
-        area: visit.needs("area")?,
-        age_group: visit.needs("age")?,
+        area: context.required_field("area")?,
+        age_group: context.required_field("age")?,
         isolation: fields.has("isolation"),
         ventilator: fields.has("ventilator"),
         ..Default::default()
     };
-    Ok(catalogue::ward(code(visit), bed, beds.ok_or_else(out_of_range)?))
+    Ok(catalogue::ward(code(context), bed, beds.ok_or_else(out_of_range)?))
 }
 
-fn search(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
-    let line = forms::Line {
+fn search(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+    let line = forms::TextInput {
         name: "clues",
-        label: t!(visit, "web-operator-facility-clues"),
-        hint: t!(visit, "web-operator-five-letters-six-digits"),
-        value: visit.fields.text("clues"),
-        wrong,
-        button: t!(visit, "web-operator-open"),
+        label: t!(context, "web-operator-facility-clues"),
+        hint: t!(context, "web-operator-five-letters-six-digits"),
+        value: context.fields.text("clues"),
+        error,
+        button: t!(context, "web-operator-open"),
     };
-    visit.page(t!(visit, "web-operator-add-service"), html! { form action="services" { (line) } })
+    context
+        .page(t!(context, "web-operator-add-service"), html! { form action="services" { (line) } })
 }
 
-fn services(visit: &Visit<'_>, facility: &v1::Facility, error: Option<&str>) -> Answer {
+fn services(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+    error: Option<&str>,
+) -> PageResult {
     let rows = facility.services.iter().map(|service| {
         html! { p {
-            strong { (wire::names::code(&service.name)) } " · " (visit.kind(service.kind))
+            strong { (wire::names::code(&service.name)) } " · " (context.kind(service.kind))
             @if service.status() == v1::ServiceStatus::Closed {
-                " · " (t!(visit, "web-operator-closed"))
+                " · " (t!(context, "web-operator-closed"))
             }
         } }
     });
     let mut codes = facility.services.iter().map(|service| wire::names::code(&service.name));
-    let added = codes.find(|code| *code == visit.fields.text("added"));
+    let added = codes.find(|code| *code == context.fields.text("added"));
     let body = html! {
-        @if let Some(error) = error { (forms::alarm(error)) }
-        @if let Some(code) = added { (forms::done(&t!(visit, "web-operator-service-added", code))) }
-        p { (places::named(facility)) }
-        (Form { visit, name: WARD }.ward())
-        (Form { visit, name: CLINIC }.clinic())
-        (forms::counted(t!(visit, "web-operator-services"), rows))
+        @if let Some(error) = error { (forms::alert(error)) }
+        @if let Some(code) = added { (forms::success(&t!(context, "web-operator-service-added", code))) }
+        p { (places::facility_label(facility)) }
+        (Form { context, name: WARD }.ward())
+        (Form { context, name: CLINIC }.clinic())
+        (forms::counted_list(t!(context, "web-operator-services"), rows))
     };
-    visit.page(t!(visit, "web-operator-add-service"), body)
+    context.page(t!(context, "web-operator-add-service"), body)
 }
 
 /// One of the two forms. After an error it keeps the submitted values.
 struct Form<'a> {
-    visit: &'a Visit<'a>,
+    context: &'a RequestContext<'a>,
     name: &'static str,
 }
 
 impl Form<'_> {
     fn ward(&self) -> Markup {
-        let visit = self.visit;
+        let context = self.context;
         let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
-        let areas = areas.map(|area| (area.to_string(), visit.title(words::area(area))));
+        let areas = areas.map(|area| (area.to_string(), context.cell_title(words::area(area))));
         let ages = (0..).take_while(|age| v1::AgeGroup::try_from(*age).is_ok()).map(|age_group| {
             let label = match words::attributes(&v1::BedType { age_group, ..Default::default() }) {
-                attributes if attributes.is_empty() => t!(visit, "web-operator-all").to_owned(),
-                attributes => visit.title(Cell::List(attributes)),
+                attributes if attributes.is_empty() => t!(context, "web-operator-all").to_owned(),
+                attributes => context.cell_title(Cell::List(attributes)),
             };
             (age_group.to_string(), label)
         });
         let inputs = html! {
             label {
-                (t!(visit, "web-operator-number-beds"))
+                (t!(context, "web-operator-number-beds"))
                 input name="beds" type="number" min="1" max=(BEDS_PER_SERVICE_MAX) required
                     value=(self.value("beds"));
             }
@@ -166,7 +177,8 @@ impl Form<'_> {
 
     fn clinic(&self) -> Markup {
         let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
-        let option = |number: i32| (number.to_string(), self.visit.title(words::specialty(number)));
+        let option =
+            |number: i32| (number.to_string(), self.context.cell_title(words::specialty(number)));
         let inputs = html! {
             (self.select("specialty", t!("web-operator-specialty"), all.map(option).collect()))
             (self.yes_or_no("remote", t!("web-operator-remote")))
@@ -182,34 +194,34 @@ impl Form<'_> {
     }
 
     fn render(&self, [title, hint, button]: [Message; 3], inputs: &Markup) -> Markup {
-        let visit = self.visit;
-        let inside = html! {
+        let context = self.context;
+        let content = html! {
             div.numbers {
                 label {
-                    (t!(visit, "web-operator-code-lower-case"))
+                    (t!(context, "web-operator-code-lower-case"))
                     input name="code" value=(self.value("code")) required autocomplete="off";
                 }
                 (inputs)
             }
-            p { button { (visit.say(button)) } }
+            p { button { (context.translate(button)) } }
         };
-        let hidden = visit.fields.only(&["clues"]).with("form", self.name);
+        let hidden = context.fields.only(&["clues"]).with("form", self.name);
         html! {
-            h2 { (visit.say(title)) }
-            p.hint { (visit.say(hint)) }
-            (forms::form("services", hidden, inside))
+            h2 { (context.translate(title)) }
+            p.hint { (context.translate(hint)) }
+            (forms::form("services", hidden, content))
         }
     }
 
     fn value(&self, field: &str) -> &str {
-        let fields = &self.visit.fields;
+        let fields = &self.context.fields;
         if fields.text("form") == self.name { fields.text(field) } else { "" }
     }
 
     /// A list of options, each a value and its text.
     fn select(&self, field: &str, label: Message, options: Vec<(String, String)>) -> Markup {
         html! { label {
-            (self.visit.say(label))
+            (self.context.translate(label))
             select name=(field) { @for (value, text) in &options {
                 option value=(value) selected[value == self.value(field)] { (text) }
             } }
@@ -218,7 +230,8 @@ impl Form<'_> {
 
     fn yes_or_no(&self, field: &str, label: Message) -> Markup {
         let options = [("", t!("web-operator-no")), ("yes", t!("web-operator-yes"))];
-        let options = options.map(|(value, text)| (value.into(), self.visit.say(text).into()));
+        let options =
+            options.map(|(value, text)| (value.into(), self.context.translate(text).into()));
         self.select(field, label, options.into())
     }
 }

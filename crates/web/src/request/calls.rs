@@ -1,7 +1,7 @@
 //! In-process calls to the gRPC services, with the user's session and connection.
 
-use crate::request::failure::Failure;
-use crate::request::visit::Visit;
+use crate::request::failure::PageError;
+use crate::request::visit::RequestContext;
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,40 +21,40 @@ pub use wire::v1::policy_service_client::PolicyServiceClient as Policies;
 pub use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 
 /// Calls an RPC and awaits its response. Omitted request fields get their defaults.
-macro_rules! ask {
+macro_rules! rpc {
     ($visit:expr, $service:ident.$method:ident($request:ident {
         $($name:ident $(: $value:expr)?),* $(,)?
     })) => {{
         #[allow(clippy::needless_update, reason = "messages may gain fields")]
         let message = wire::v1::$request { $($name $(: $value)?,)* ..Default::default() };
         let mut client = $crate::request::calls::$service::new($visit.services.clone());
-        let answer = Box::pin(client.$method($visit.call(&$visit.token, message))).await;
-        answer.map(tonic::Response::into_inner).map_err($crate::request::failure::Failure::Refused)
+        let answer = Box::pin(client.$method($visit.grpc_request(&$visit.token, message))).await;
+        answer.map(tonic::Response::into_inner).map_err($crate::request::failure::PageError::Rpc)
     }};
 }
 
 /// Calls a write RPC with the request ID of the submitted form.
-macro_rules! change {
+macro_rules! rpc_write {
     ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* })) => {
-        ask!($visit, $service.$method($request { request_id: $visit.request_id(0)?, $($fields)* }))
+        rpc!($visit, $service.$method($request { request_id: $visit.request_id(0)?, $($fields)* }))
     };
 }
 
 /// Calls a list RPC and collects all its pages, returning early on the first failure.
-macro_rules! list {
+macro_rules! rpc_list {
     ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
         let (mut all, mut page_token) = (Vec::new(), String::new());
         // The largest page size that every list RPC accepts.
         let page_size = client::limits::HISTORY_PAGE_MAX;
         for read in 1.. {
             let page =
-                ask!($visit, $service.$method($request { page_size, page_token, $($fields)* }))?;
+                rpc!($visit, $service.$method($request { page_size, page_token, $($fields)* }))?;
             all.extend(page.$list);
             page_token = page.next_page_token;
             if page_token.is_empty() {
                 break;
             } else if read == $crate::limits::PAGES_MAX {
-                return Err($crate::request::failure::Failure::TooLong);
+                return Err($crate::request::failure::PageError::TooLong);
             }
         }
         all
@@ -65,19 +65,19 @@ macro_rules! list {
 macro_rules! routes {
     ($($method:ident $page:literal => $answer:path;)*) => {
         /// Dispatches a request within this portal.
-        pub fn route<'a>(visit: &'a Visit<'_>) -> futures::future::BoxFuture<'a, Answer> {
-            match (if visit.posts() { "POST" } else { "GET" }, visit.page.as_str()) {
+        pub fn route<'a>(visit: &'a RequestContext<'_>) -> futures::future::BoxFuture<'a, PageResult> {
+            match (if visit.is_post() { "POST" } else { "GET" }, visit.page.as_str()) {
                 $((stringify!($method), $page) => Box::pin($answer(visit)),)*
-                _ => Box::pin(async { Err($crate::request::failure::Failure::NoPage) }),
+                _ => Box::pin(async { Err($crate::request::failure::PageError::NotFound) }),
             }
         }
     };
 }
 
-impl Visit<'_> {
+impl RequestContext<'_> {
     /// Wraps a message in a request with this token. Of the browser's headers, only those with the
     /// client's address are forwarded.
-    pub fn call<T>(&self, token: &str, message: T) -> tonic::Request<T> {
+    pub fn grpc_request<T>(&self, token: &str, message: T) -> tonic::Request<T> {
         tonic::Request::from_parts(self.metadata(token), self.head.extensions.clone(), message)
     }
 
@@ -94,7 +94,7 @@ impl Visit<'_> {
             let malformed = HeaderValue::from_static("Bearer");
             headers.insert(header::AUTHORIZATION, bearer.unwrap_or(malformed));
         }
-        if let Some(Ok(person)) = self.present.get().map(|one| one.to_string().try_into()) {
+        if let Some(Ok(person)) = self.present_patient.get().map(|id| id.to_string().try_into()) {
             headers.insert("x-cupo-person", person);
         }
         MetadataMap::from_headers(headers)
@@ -102,46 +102,46 @@ impl Visit<'_> {
 
     /// Returns the request ID of a form's write, given its index among the writes that the form
     /// makes.
-    pub fn request_id(&self, step: u32) -> Result<String, Failure> {
-        let form = self.needs::<Uuid>("request")?.as_u128();
+    pub fn request_id(&self, step: u32) -> Result<String, PageError> {
+        let form = self.required_field::<Uuid>("request")?.as_u128();
         Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
     }
 
     /// Returns the read consistency: after a write, the URL carries the revision to read at.
-    pub fn fresh(&self) -> Option<v1::Consistency> {
+    pub fn read_consistency(&self) -> Option<v1::Consistency> {
         self.fields.parsed("at").and_then(at_least)
     }
 
     /// Fetches the facility that a resource name belongs to.
-    pub async fn facility(&self, name: &str) -> Result<v1::Facility, Failure> {
-        let (name, consistency) = (facility_of(name).to_owned(), last_known());
-        let found = ask!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
-        Ok(found.facility.unwrap_or_default())
+    pub async fn facility(&self, name: &str) -> Result<v1::Facility, PageError> {
+        let (name, consistency) = (facility_of(name).to_owned(), allow_stale());
+        let fetched = rpc!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
+        Ok(fetched.facility.unwrap_or_default())
     }
 
     /// Fetches the facilities that these resource names belong to.
-    pub async fn directory(&self, names: Vec<&String>) -> Result<Directory, Failure> {
+    pub async fn directory(&self, names: Vec<&String>) -> Result<FacilityDirectory, PageError> {
         let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_of(name)).collect();
         names.remove("");
-        let mut found = Directory::default();
+        let mut fetched = FacilityDirectory::default();
         for name in names {
-            found.known.insert(name.to_owned(), self.facility(name).await?);
+            fetched.by_name.insert(name.to_owned(), self.facility(name).await?);
         }
-        Ok(found)
+        Ok(fetched)
     }
 }
 
 /// The facilities that a page refers to, by name.
 #[derive(Default)]
-pub struct Directory {
-    known: BTreeMap<String, v1::Facility>,
-    none: v1::Facility,
+pub struct FacilityDirectory {
+    by_name: BTreeMap<String, v1::Facility>,
+    empty: v1::Facility,
 }
 
-impl Directory {
+impl FacilityDirectory {
     /// Returns the facility that a resource name belongs to, or an empty one for an empty name.
-    pub fn of(&self, name: &str) -> &v1::Facility {
-        self.known.get(facility_of(name)).unwrap_or(&self.none)
+    pub fn get(&self, name: &str) -> &v1::Facility {
+        self.by_name.get(facility_of(name)).unwrap_or(&self.empty)
     }
 }
 
@@ -156,27 +156,27 @@ pub const fn at_least(revision: u64) -> Option<v1::Consistency> {
 }
 
 /// Requests a linearizable read.
-pub const fn newest() -> Option<v1::Consistency> {
+pub const fn linearizable() -> Option<v1::Consistency> {
     Some(v1::Consistency { want: Some(Want::Linearizable(true)) })
 }
 
 /// Requests a read that may be up to an hour stale, which works without a quorum.
-pub const fn last_known() -> Option<v1::Consistency> {
+pub const fn allow_stale() -> Option<v1::Consistency> {
     let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
     Some(v1::Consistency { want: Some(Want::MaxStaleness(hour)) })
 }
 
 /// Wraps a person's identifier in a reference.
-pub fn reference(person: v1::person_reference::Person) -> Option<v1::PersonReference> {
+pub fn person_reference(person: v1::person_reference::Person) -> Option<v1::PersonReference> {
     Some(v1::PersonReference { person: Some(person), ..Default::default() })
 }
 
 /// Returns a reference to a person by ID.
-pub fn numbered(number: &Bytes) -> Option<v1::PersonReference> {
-    reference(v1::person_reference::Person::Number(number.clone()))
+pub fn reference_by_id(number: &Bytes) -> Option<v1::PersonReference> {
+    person_reference(v1::person_reference::Person::Number(number.clone()))
 }
 
 /// Returns a candidate list with just this place.
-pub fn only(place: &str) -> Vec<v1::Place> {
+pub fn single_candidate(place: &str) -> Vec<v1::Place> {
     vec![v1::Place { place: Some(v1::place::Place::Name(place.to_owned())) }]
 }

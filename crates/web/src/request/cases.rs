@@ -4,7 +4,7 @@
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
@@ -12,28 +12,30 @@ use uuid::Uuid;
 #[derive(Clone)]
 pub struct Case(pub Fields);
 
-fn clerk(visit: &Visit<'_>) -> u64 {
-    visit.caller.author.unwrap_or_default().principal
+fn clerk(context: &RequestContext<'_>) -> u64 {
+    context.caller.author.unwrap_or_default().principal
 }
 
 impl Case {
     /// Creates a case that is not yet saved.
-    pub fn of(visit: &Visit<'_>, person: &[u8]) -> Self {
+    pub fn new(context: &RequestContext<'_>, person: &[u8]) -> Self {
         let fields = with("case", format!("{:08x}", rand::random::<u32>()))
             .with("person", Uuid::from_slice(person).unwrap_or_default().simple())
-            .with("clerk", clerk(visit));
-        Self(fields.with("opened", visit.now.seconds()))
+            .with("clerk", clerk(context));
+        Self(fields.with("opened", context.now.seconds()))
     }
 
     /// Returns this clerk's cases, most recently used first.
-    pub fn all(visit: &Visit<'_>) -> Vec<Self> {
-        let all = visit.cookie("cases").split('|').map(|one| Fields::read(one.as_bytes()));
-        all.filter(|one| one.parsed("clerk") == Some(clerk(visit))).map(Self).collect()
+    pub fn all(context: &RequestContext<'_>) -> Vec<Self> {
+        let all = context.cookie("cases").split('|').map(|entry| Fields::read(entry.as_bytes()));
+        all.filter(|entry| entry.parsed("clerk") == Some(clerk(context))).map(Self).collect()
     }
 
     /// Returns the case that the URL or form refers to.
-    pub fn named(visit: &Visit<'_>) -> Option<Self> {
-        Self::all(visit).into_iter().find(|one| one.0.text("case") == visit.fields.text("case"))
+    pub fn from_request(context: &RequestContext<'_>) -> Option<Self> {
+        Self::all(context)
+            .into_iter()
+            .find(|entry| entry.0.text("case") == context.fields.text("case"))
     }
 
     /// Returns the patient's ID.
@@ -42,7 +44,7 @@ impl Case {
     }
 
     /// Returns the query fields that identify the case in a URL.
-    pub fn name(&self) -> Fields {
+    pub fn query(&self) -> Fields {
         self.0.only(&["case"])
     }
 
@@ -52,15 +54,15 @@ impl Case {
     }
 
     /// Saves the case in the cookie, evicting the oldest one if needed.
-    pub fn keep(&self, visit: &Visit<'_>) {
-        let mut all = Self::all(visit);
+    pub fn save(&self, context: &RequestContext<'_>) {
+        let mut all = Self::all(context);
         all.retain(|other| other.0.text("case") != self.0.text("case"));
-        let mut kept = self.0.to_string();
+        let mut cookie = self.0.to_string();
         for other in all.iter().take(CASES_MAX - 1).map(|other| format!("|{}", other.0)) {
-            if kept.len() + other.len() <= COOKIE_BYTES_MAX {
-                kept.push_str(&other);
+            if cookie.len() + other.len() <= COOKIE_BYTES_MAX {
+                cookie.push_str(&other);
             }
         }
-        visit.keep(&visit.home(), "cases", kept);
+        context.set_cookie(&context.home(), "cases", cookie);
     }
 }

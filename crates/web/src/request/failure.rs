@@ -7,58 +7,58 @@ use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 
 /// The result of a page handler.
-pub type Answer = Result<Response<Body>, Failure>;
+pub type PageResult = Result<Response<Body>, PageError>;
 
 /// An error in handling a web request.
 #[derive(Debug)]
-pub enum Failure {
+pub enum PageError {
     /// A service call failed or was rejected.
-    Refused(Status),
+    Rpc(Status),
     /// The user's input is invalid. The message is in the user's language.
-    Wrong(String),
+    InvalidInput(String),
     /// The form exceeds its size limit; the text states the limit.
     FormTooLarge(String),
     /// The page does not exist.
-    NoPage,
+    NotFound,
     /// The form was submitted from another site.
-    Foreign,
+    CrossSite,
     /// A list exceeds the page limit.
     TooLong,
 }
 
 /// Turns "not permitted" into `None`, so that a page leaves out one part and shows the rest.
-pub fn if_permitted<T>(part: Result<T, Failure>) -> Result<Option<T>, Failure> {
+pub fn if_permitted<T>(part: Result<T, PageError>) -> Result<Option<T>, PageError> {
     match part {
-        Err(Failure::Refused(status)) if status.code() == Code::PermissionDenied => Ok(None),
+        Err(PageError::Rpc(status)) if status.code() == Code::PermissionDenied => Ok(None),
         part => part.map(Some),
     }
 }
 
-impl Failure {
+impl PageError {
     /// Returns the service's error reason.
     pub fn reason(&self) -> Option<ErrorReason> {
-        if let Self::Refused(status) = self { client::reason_of(status) } else { None }
+        if let Self::Rpc(status) = self { client::reason_of(status) } else { None }
     }
 
     /// Returns the request field that the service rejected.
     pub fn field(&self) -> Option<String> {
-        let Self::Refused(status) = self else { return None };
+        let Self::Rpc(status) = self else { return None };
         Some(status.get_details_bad_request()?.field_violations.into_iter().next()?.field)
     }
 
     /// Returns whether the error is transient: a retry may work, or the request may already have
     /// succeeded.
-    pub fn passes(&self) -> bool {
+    pub fn is_retryable(&self) -> bool {
         self.status() == StatusCode::SERVICE_UNAVAILABLE
     }
 
     pub(crate) fn status(&self) -> StatusCode {
         match self {
-            Self::Wrong(_) | Self::TooLong => StatusCode::BAD_REQUEST,
+            Self::InvalidInput(_) | Self::TooLong => StatusCode::BAD_REQUEST,
             Self::FormTooLarge(_) => StatusCode::PAYLOAD_TOO_LARGE,
-            Self::NoPage => StatusCode::NOT_FOUND,
-            Self::Foreign => StatusCode::FORBIDDEN,
-            Self::Refused(status) => match status.code() {
+            Self::NotFound => StatusCode::NOT_FOUND,
+            Self::CrossSite => StatusCode::FORBIDDEN,
+            Self::Rpc(status) => match status.code() {
                 Code::Unavailable | Code::DeadlineExceeded => StatusCode::SERVICE_UNAVAILABLE,
                 Code::Unauthenticated | Code::PermissionDenied => StatusCode::FORBIDDEN,
                 Code::ResourceExhausted => StatusCode::TOO_MANY_REQUESTS,

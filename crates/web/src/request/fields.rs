@@ -55,14 +55,14 @@ impl Fields {
     }
 
     /// Returns the URL of a page with these fields as its query.
-    pub fn to(&self, page: &str) -> String {
+    pub fn to_url(&self, page: &str) -> String {
         if self.0.is_empty() { page.to_owned() } else { format!("{page}?{self}") }
     }
 }
 
 impl Display for Fields {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(
             &form_urlencoded::Serializer::new(String::new()).extend_pairs(&self.0).finish(),
         )
     }

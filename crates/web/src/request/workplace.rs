@@ -5,7 +5,7 @@ use wire::v1::Role;
 
 /// A role's portal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Workplace {
+pub enum Portal {
     Citizen,
     Desk,
     Ward,
@@ -13,14 +13,14 @@ pub enum Workplace {
     Auditor,
 }
 
-impl From<Workplace> for Message {
-    fn from(value: Workplace) -> Self {
+impl From<Portal> for Message {
+    fn from(value: Portal) -> Self {
         match value {
-            Workplace::Citizen => t!("web-workplace-citizen"),
-            Workplace::Desk => t!("web-workplace-desk"),
-            Workplace::Ward => t!("web-workplace-ward"),
-            Workplace::Operations => t!("web-workplace-operations"),
-            Workplace::Auditor => t!("web-workplace-auditor"),
+            Portal::Citizen => t!("web-workplace-citizen"),
+            Portal::Desk => t!("web-workplace-desk"),
+            Portal::Ward => t!("web-workplace-ward"),
+            Portal::Operations => t!("web-workplace-operations"),
+            Portal::Auditor => t!("web-workplace-auditor"),
         }
     }
 }
@@ -31,7 +31,7 @@ pub const ROOT: &str = "/web/";
 /// The relative URL of the current portal's home page.
 pub const HOME: &str = "./";
 
-impl Workplace {
+impl Portal {
     /// Every workplace.
     pub const ALL: &[Self] =
         &[Self::Citizen, Self::Desk, Self::Ward, Self::Operations, Self::Auditor];
@@ -48,8 +48,8 @@ impl Workplace {
     }
 
     /// Returns the portal with this URL directory.
-    pub fn of(code: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|one| one.code() == code)
+    pub fn from_code(code: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|portal| portal.code() == code)
     }
 
     /// Returns the path of the portal's home page.

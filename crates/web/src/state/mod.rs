@@ -15,18 +15,18 @@ pub(crate) const ICON: &str = include_str!("../../assets/icon.svg");
 pub(crate) type Changes = dyn Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync;
 
 /// The web UI of one server.
-pub struct Pages {
+pub struct WebUi {
     pub(crate) settings: Settings,
     pub(crate) clock: Box<dyn Fn() -> Moment + Send + Sync>,
     pub(crate) changes: Box<Changes>,
-    pub(crate) providers: providers::Known,
-    pub(crate) country: beds::Shared,
+    pub(crate) providers: providers::ProviderCache,
+    pub(crate) country: beds::SnapshotCache,
     /// A hash of the stylesheet, script and logo, so that browsers can cache them indefinitely.
     pub(crate) version: String,
     pub(crate) style: String,
 }
 
-impl Pages {
+impl WebUi {
     /// Creates the web UI. `clock` gives the cluster's time. `changes` returns a stream that yields
     /// whenever the named resource changes, or `None` if the stream limit is reached.
     pub fn new(
@@ -35,13 +35,13 @@ impl Pages {
         changes: impl Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync + 'static,
     ) -> Self {
         let style: String = STYLE.lines().map(str::trim).collect();
-        let style = format!("{style}:root{{--own:{}}}", settings.said.colour);
+        let style = format!("{style}:root{{--own:{}}}", settings.config.colour);
         let logo = settings.logo.as_deref().unwrap_or(ICON);
         let digest = Sha256::digest([style.as_str(), SCRIPT, logo].concat());
         Self {
             version: digest[..4].iter().map(|byte| format!("{byte:02x}")).collect(),
-            providers: providers::Known::new(settings.said.provider.len()),
-            country: beds::Shared::default(),
+            providers: providers::ProviderCache::new(settings.config.provider.len()),
+            country: beds::SnapshotCache::default(),
             clock: Box::new(clock),
             changes: Box::new(changes),
             settings,

@@ -1,81 +1,85 @@
 //! One appointment at this facility, and swapping it with another.
 
-use crate::components::booking::{self, Booking};
-use crate::components::forms::Line;
+use crate::components::booking::{self, BookingView};
+use crate::components::forms::TextInput;
 use crate::components::{forms, remote};
-use crate::request::failure::Answer;
+use crate::request::failure::PageResult;
 use crate::request::fields::with;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use wire::v1::CommitmentStatus as Status;
 
-fn number(visit: &Visit<'_>, name: &str, label: Message) -> Markup {
-    let [label, hint, button] =
-        [label, t!("web-ward-number-like-27"), t!("web-ward-show")].map(|text| visit.say(text));
-    Line { name, label, hint, value: "", wrong: None, button }.shown(false)
+fn number(context: &RequestContext<'_>, name: &str, label: Message) -> Markup {
+    let [label, hint, button] = [label, t!("web-ward-number-like-27"), t!("web-ward-show")]
+        .map(|text| context.translate(text));
+    TextInput { name, label, hint, value: "", error: None, button }.render_with_focus(false)
 }
 
 /// Renders the form that looks up an appointment by number.
-pub fn finder(visit: &Visit<'_>) -> Markup {
-    html! { form action="booking" { (number(visit, "id", t!("web-ward-find-appointment"))) } }
+pub fn finder(context: &RequestContext<'_>) -> Markup {
+    html! { form action="booking" { (number(context, "id", t!("web-ward-find-appointment"))) } }
 }
 
 /// Renders the booking in the `id` field.
-pub async fn page(visit: &Visit<'_>) -> Answer {
-    let booking = Booking::named(visit).await?;
-    let (it, remote) = (&booking.it, remote::shown(visit, &booking).await?);
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    let booking = BookingView::from_id_field(context).await?;
+    let (commitment, remote) = (&booking.commitment, remote::details(context, &booking).await?);
     let body = html! {
-        (booking.slip(visit))
+        (booking.slip(context))
         (remote)
-        (remote::fall_backs(visit, &booking))
-        @if it.status() == Status::Booked && it.slot_start_time.is_some() {
-            @let to = with("id", it.id).to("cancel");
-            p.screen { a.button href=(to) { (t!(visit, "web-booking-cancel-booking")) } }
+        (remote::modality_buttons(context, &booking))
+        @if commitment.status() == Status::Booked && commitment.slot_start_time.is_some() {
+            @let to = with("id", commitment.id).to_url("cancel");
+            p.screen { a.button href=(to) { (t!(context, "web-booking-cancel-booking")) } }
         }
-        @if it.status() == Status::Booked && it.slot_start_time.is_some() && it.joint_count == 1 {
+        @if commitment.status() == Status::Booked && commitment.slot_start_time.is_some() && commitment.joint_count == 1 {
             form.screen action="exchange" {
-                (forms::hidden(&with("id", it.id)))
-                (number(visit, "other", t!("web-ward-exchange-another-appointment")))
+                (forms::hidden(&with("id", commitment.id)))
+                (number(context, "other", t!("web-ward-exchange-another-appointment")))
             }
         }
     };
-    visit.page(&booking.title(visit), body)
+    context.page(&booking.title(context), body)
 }
 
 /// Shows `id` and `other` for confirmation, since a mistyped number would move the wrong patient.
-pub async fn ask_to_exchange(visit: &Visit<'_>) -> Answer {
-    let one = Booking::named(visit).await?;
-    let other = Booking::numbered(visit, visit.needs("other")?).await?;
-    let both = visit.fields.only(&["id", "other"]);
+pub async fn confirm_exchange(context: &RequestContext<'_>) -> PageResult {
+    let first = BookingView::from_id_field(context).await?;
+    let other = BookingView::fetch_with_group(context, context.required_field("other")?).await?;
+    let both = context.fields.only(&["id", "other"]);
     let body = html! {
-        div.columns { div { (one.slip(visit)) } div { (other.slip(visit)) } }
+        div.columns { div { (first.slip(context)) } div { (other.slip(context)) } }
         div.actions {
-            (forms::main_button("exchange", both, t!(visit, "web-ward-yes-exchange")))
-            a.button href=(booking::address(one.it.id)) { (t!(visit, "web-ward-change-nothing")) }
+            (forms::main_button("exchange", both, t!(context, "web-ward-yes-exchange")))
+            a.button href=(booking::url(first.commitment.id)) { (t!(context, "web-ward-change-nothing")) }
         }
     };
-    visit.page(t!(visit, "web-ward-exchange-two-appointments"), body)
+    context.page(t!(context, "web-ward-exchange-two-appointments"), body)
 }
 
 /// Swaps the two appointments and shows their new numbers.
-pub async fn exchange(visit: &Visit<'_>) -> Answer {
+pub async fn exchange(context: &RequestContext<'_>) -> PageResult {
     let (name, other) =
-        (booking::name(visit)?, format!("bookings/{}", visit.needs::<u64>("other")?));
-    let done = change!(visit, Bookings.exchange_bookings(ExchangeBookingsRequest { name, other }))?;
-    let both = done.exchanged.iter().map(|one| {
-        let (was, when) = (
-            wire::names::code(&one.transferred_from),
-            visit.when(one.slot_start_time, &one.time_zone),
+        (booking::name(context)?, format!("bookings/{}", context.required_field::<u64>("other")?));
+    let response =
+        rpc_write!(context, Bookings.exchange_bookings(ExchangeBookingsRequest { name, other }))?;
+    let both = response.exchanged.iter().map(|moved| {
+        let (previous, when) = (
+            wire::names::code(&moved.transferred_from),
+            context.date_time(moved.slot_start_time, &moved.time_zone),
         );
-        (t!(visit, "web-ward-number-now", was, id = one.id, when), booking::address(one.id))
+        (
+            t!(context, "web-ward-number-now", was = previous, id = moved.id, when),
+            booking::url(moved.id),
+        )
     });
     let body = html! {
-        @for other in &done.in_the_way {
-            (forms::alarm(&t!(visit, "web-ward-another-appointment-new",
+        @for other in &response.in_the_way {
+            (forms::alert(&t!(context, "web-ward-another-appointment-new",
                 number = wire::names::code(other))))
         }
         (forms::choices(both))
     };
-    visit.page(t!(visit, "web-ward-appointments-exchanged"), body)
+    context.page(t!(context, "web-ward-appointments-exchanged"), body)
 }

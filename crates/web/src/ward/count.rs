@@ -5,7 +5,7 @@ use wire::v1::{self, CommitmentStatus};
 
 /// The state of a bed. Each bed is in exactly one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Heap {
+pub enum BedState {
     Free,
     Occupied,
     Dirty,
@@ -14,32 +14,32 @@ pub enum Heap {
     Broken,
 }
 
-impl Heap {
+impl BedState {
     /// Every state, in the order of the form.
     pub const ALL: &[Self] =
         &[Self::Free, Self::Occupied, Self::Dirty, Self::Cleaning, Self::Blocked, Self::Broken];
 }
 
-impl From<Heap> for Message {
-    fn from(heap: Heap) -> Self {
+impl From<BedState> for Message {
+    fn from(heap: BedState) -> Self {
         match heap {
-            Heap::Free => t!("web-ward-free"),
-            Heap::Occupied => t!("web-ward-occupied"),
-            Heap::Dirty => t!("web-ward-dirty"),
-            Heap::Cleaning => t!("web-ward-being-cleaned"),
-            Heap::Blocked => t!("web-ward-blocked"),
-            Heap::Broken => t!("web-ward-out-order"),
+            BedState::Free => t!("web-ward-free"),
+            BedState::Occupied => t!("web-ward-occupied"),
+            BedState::Dirty => t!("web-ward-dirty"),
+            BedState::Cleaning => t!("web-ward-being-cleaned"),
+            BedState::Blocked => t!("web-ward-blocked"),
+            BedState::Broken => t!("web-ward-out-order"),
         }
     }
 }
 
 /// The bed counts of one ward.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Count {
-    /// The number of beds in each [`Heap`].
-    pub heaps: [u32; 6],
+pub struct BedCounts {
+    /// The number of beds in each [`BedState`].
+    pub by_state: [u32; 6],
     /// Empty beds that the last report did not offer, other than blocked ones.
-    pub aside: u32,
+    pub not_offered: u32,
     /// Patients who arrived since the last report and found no free bed. Their beds are unknown, so
     /// no bed can be moved until a recount.
     pub unplaced: u32,
@@ -54,24 +54,25 @@ pub fn is_counted(ward: &v1::Capacity, booking: &v1::Commitment) -> bool {
     booking.number <= ward.accounted_through && !ward.exceptions.contains(&booking.number)
 }
 
-impl Count {
+impl BedCounts {
     /// Builds the counts from the last report, with patients who arrived since then as occupied. A
     /// new count includes all arrivals, so leaving their beds free would offer them twice.
-    pub fn of(ward: &v1::Capacity, bookings: &[v1::Commitment]) -> Self {
+    pub fn from_report(ward: &v1::Capacity, bookings: &[v1::Commitment]) -> Self {
         let beds = ward.beds.unwrap_or_default();
         let free = ward.reported_available.unwrap_or_default().min(beds.free);
         let blocked = beds.blocked.min(beds.free - free);
-        let is_here = |one: &&v1::Commitment| {
-            one.service == ward.name && one.status() == CommitmentStatus::Arrived
+        let is_admitted = |entry: &&v1::Commitment| {
+            entry.service == ward.name && entry.status() == CommitmentStatus::Arrived
         };
-        let here = bookings.iter().filter(is_here);
-        let since = here.clone().filter(|one| !is_counted(ward, one)).count() as u32;
-        let (left, occupied) = (free.saturating_sub(since), beds.occupied + since);
+        let admitted = bookings.iter().filter(is_admitted);
+        let arrived_since =
+            admitted.clone().filter(|entry| !is_counted(ward, entry)).count() as u32;
+        let (left, occupied) = (free.saturating_sub(arrived_since), beds.occupied + arrived_since);
         Self {
-            heaps: [left, occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
-            aside: beds.free - free - blocked,
-            unplaced: since.saturating_sub(free),
-            booked: here.count() as u32,
+            by_state: [left, occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
+            not_offered: beds.free - free - blocked,
+            unplaced: arrived_since.saturating_sub(free),
+            booked: admitted.count() as u32,
             surge: beds.surge,
             closed: beds.closed,
         }
@@ -79,33 +80,35 @@ impl Count {
 
     /// Returns the counts after a patient with a booking has left.
     pub fn vacated(self) -> Option<Self> {
-        Self { booked: self.booked.checked_sub(1)?, ..self }.moved(Heap::Occupied, Heap::Dirty)
+        Self { booked: self.booked.checked_sub(1)?, ..self }
+            .moved(BedState::Occupied, BedState::Dirty)
     }
 
     /// Returns the counts with one bed moved to another state, or `None` if that is not possible.
-    pub fn moved(mut self, from: Heap, to: Heap) -> Option<Self> {
-        self.heaps[from as usize] = self.heaps[from as usize].checked_sub(1)?;
-        self.heaps[to as usize] += 1;
-        (self.unplaced == 0 && self.heaps[Heap::Occupied as usize] >= self.booked).then_some(self)
+    pub fn moved(mut self, from: BedState, to: BedState) -> Option<Self> {
+        self.by_state[from as usize] = self.by_state[from as usize].checked_sub(1)?;
+        self.by_state[to as usize] += 1;
+        (self.unplaced == 0 && self.by_state[BedState::Occupied as usize] >= self.booked)
+            .then_some(self)
     }
 
     /// Returns the counts after a full recount.
-    pub const fn anew(self, heaps: [u32; 6]) -> Self {
-        Self { heaps, aside: 0, closed: 0, ..self }
+    pub const fn recounted(self, by_state: [u32; 6]) -> Self {
+        Self { by_state, not_offered: 0, closed: 0, ..self }
     }
 
     /// Returns a token of these counts, which forms carry to detect a tap on stale numbers.
-    pub fn seen(&self) -> String {
-        self.heaps.map(|beds| beds.to_string()).join("-")
+    pub fn version_token(&self) -> String {
+        self.by_state.map(|beds| beds.to_string()).join("-")
     }
 
     /// Converts to a report: the bed counts and the number of available beds.
     pub fn report(&self) -> (v1::BedCount, u32) {
-        let [available, occupied, dirty, cleaning, blocked, out_of_order] = self.heaps;
-        let all = self.heaps.iter().sum::<u32>() + self.aside;
+        let [available, occupied, dirty, cleaning, blocked, out_of_order] = self.by_state;
+        let all = self.by_state.iter().sum::<u32>() + self.not_offered;
         let closed = self.closed.min(all - blocked - available);
         let surge = self.surge.min(all - blocked - closed);
-        let (free, open) = (available + blocked + self.aside, all - blocked - closed - surge);
+        let (free, open) = (available + blocked + self.not_offered, all - blocked - closed - surge);
         let beds = v1::BedCount {
             free,
             occupied,
@@ -134,27 +137,31 @@ mod tests {
     fn arrival_since_last_count_takes_a_free_bed() {
         let beds = v1::BedCount { free: 3, occupied: 2, open: 5, ..Default::default() };
         let ward = v1::Capacity { accounted_through: 2, exceptions: vec![1], ..ward(beds, 3) };
-        let one = |number, status: CommitmentStatus| v1::Commitment {
+        let entry = |number, status: CommitmentStatus| v1::Commitment {
             number,
             status: status.into(),
             ..Default::default()
         };
-        let mut all = [1, 2, 3].map(|number| one(number, CommitmentStatus::Arrived)).to_vec();
-        all.push(one(4, CommitmentStatus::Booked));
-        all.push(v1::Commitment { service: "another".into(), ..one(9, CommitmentStatus::Arrived) });
-        assert_eq!(Count::of(&ward, &all).heaps, [1, 4, 0, 0, 0, 0]);
+        let mut all = [1, 2, 3].map(|number| entry(number, CommitmentStatus::Arrived)).to_vec();
+        all.push(entry(4, CommitmentStatus::Booked));
+        all.push(v1::Commitment {
+            service: "another".into(),
+            ..entry(9, CommitmentStatus::Arrived)
+        });
+        assert_eq!(BedCounts::from_report(&ward, &all).by_state, [1, 4, 0, 0, 0, 0]);
 
         // Three of the four have a booking and must be discharged through it.
-        let left = Count::of(&ward, &all).moved(Heap::Occupied, Heap::Dirty).unwrap();
-        assert_eq!(left.moved(Heap::Occupied, Heap::Dirty), None);
-        assert_eq!(left.vacated().unwrap().heaps, [1, 2, 2, 0, 0, 0]);
+        let left =
+            BedCounts::from_report(&ward, &all).moved(BedState::Occupied, BedState::Dirty).unwrap();
+        assert_eq!(left.moved(BedState::Occupied, BedState::Dirty), None);
+        assert_eq!(left.vacated().unwrap().by_state, [1, 2, 2, 0, 0, 0]);
 
         // One more arrival than free beds: the patient may be in the bed being cleaned.
         let ward = v1::Capacity { beds: Some(v1::BedCount { cleaning: 1, ..beds }), ..ward };
-        all.extend([5, 6].map(|number| one(number, CommitmentStatus::Arrived)));
-        let count = Count::of(&ward, &all);
-        assert_eq!((count.heaps, count.unplaced), ([0, 6, 0, 1, 0, 0], 1));
-        assert_eq!(count.moved(Heap::Cleaning, Heap::Free), None);
+        all.extend([5, 6].map(|number| entry(number, CommitmentStatus::Arrived)));
+        let count = BedCounts::from_report(&ward, &all);
+        assert_eq!((count.by_state, count.unplaced), ([0, 6, 0, 1, 0, 0], 1));
+        assert_eq!(count.moved(BedState::Cleaning, BedState::Free), None);
     }
 
     #[test]
@@ -170,22 +177,27 @@ mod tests {
             closed,
             ..Default::default()
         };
-        let first = Count::of(&ward(beds, 2), &[]);
+        let first = BedCounts::from_report(&ward(beds, 2), &[]);
         assert_eq!(first.report(), (beds, 2));
-        assert_eq!(first.moved(Heap::Cleaning, Heap::Free), None);
+        assert_eq!(first.moved(BedState::Cleaning, BedState::Free), None);
         for (from, to) in
-            Heap::ALL.iter().flat_map(|from| Heap::ALL.iter().map(move |to| (from, to)))
+            BedState::ALL.iter().flat_map(|from| BedState::ALL.iter().map(move |to| (from, to)))
         {
-            for count in std::iter::successors(Some(first), |one| one.moved(*from, *to)).take(4) {
+            for count in std::iter::successors(Some(first), |entry| entry.moved(*from, *to)).take(4)
+            {
                 let (beds, available) = count.report();
-                let said = v1::WardCount {
+                let ward_count = v1::WardCount {
                     beds: Some(beds),
                     available: Some(available),
                     ..Default::default()
                 };
-                let (read, _) = wire::convert::capacity::counted(&said).unwrap().unwrap();
+                let (read, _) =
+                    wire::convert::capacity::parse_ward_count(&ward_count).unwrap().unwrap();
                 assert_eq!((read.contradiction(available), read.physical_total()), (None, 8));
-                assert_eq!(Count::of(&ward(beds, available), &[]).heaps, count.heaps);
+                assert_eq!(
+                    BedCounts::from_report(&ward(beds, available), &[]).by_state,
+                    count.by_state
+                );
             }
         }
     }

@@ -11,10 +11,10 @@ mod shifts;
 mod stranded;
 
 use crate::components::{forms, frame, live, places, remote, when};
-use crate::request::calls::Directory;
-use crate::request::failure::{Answer, Failure};
+use crate::request::calls::FacilityDirectory;
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use crate::request::workplace::HOME;
 use i18n::t;
 use maud::{Markup, html};
@@ -23,21 +23,21 @@ use wire::v1::{self, CommitmentStatus as Status};
 
 routes! {
     GET "" => home;
-    GET "refuse" => ask_why;
-    POST "offer" => answer;
+    GET "refuse" => decline_form;
+    POST "offer" => answer_offer;
     POST "tap" => beds::tap;
     POST "same" => beds::as_before;
     GET "count" => beds::form;
-    POST "count" => beds::counted;
-    GET "patients" => patients::in_beds;
-    GET "day" => patients::of_today;
+    POST "count" => beds::submit_count;
+    GET "patients" => patients::admitted;
+    GET "day" => patients::today;
     GET "practitioner" => practitioner::day;
     POST "record" => patients::record;
     GET "booking" => appointments::page;
-    GET "cancel" => crate::components::booking::ask_to_cancel;
+    GET "cancel" => crate::components::booking::confirm_cancellation;
     POST "cancel" => crate::components::booking::cancel;
     POST "modality" => remote::change;
-    GET "exchange" => appointments::ask_to_exchange;
+    GET "exchange" => appointments::confirm_exchange;
     POST "exchange" => appointments::exchange;
     GET "services" => schedule::services;
     GET "subscription" => crate::components::subscription::page;
@@ -47,142 +47,152 @@ routes! {
     POST "reopen" => schedule::reopen;
     POST "move" => stranded::move_one;
     POST "move-all" => stranded::move_all;
-    GET "recompute" => stranded::ask_to_recompute;
+    GET "recompute" => stranded::confirm_recompute;
     POST "recompute" => stranded::recompute;
     GET "live" => stream;
 }
 
-async fn stream(visit: &Visit<'_>) -> Answer {
-    live::of(visit, visit.caller.facility.clone())
+async fn stream(context: &RequestContext<'_>) -> PageResult {
+    live::for_resource(context, context.caller.facility.clone())
 }
 
 /// Fetches this facility's active holds and bookings.
 async fn bookings(
-    visit: &Visit<'_>,
+    context: &RequestContext<'_>,
     consistency: Option<v1::Consistency>,
-) -> Result<Vec<v1::Commitment>, Failure> {
-    Ok(list!(
-        visit,
+) -> Result<Vec<v1::Commitment>, PageError> {
+    Ok(rpc_list!(
+        context,
         Bookings
             .list_bookings(ListBookingsRequest {
-                parent: visit.caller.facility.clone(),
+                parent: context.caller.facility.clone(),
                 consistency,
             })
             .commitments
     ))
 }
 
-async fn home(visit: &Visit<'_>) -> Answer {
-    let (here, consistency) = (visit.facility(&visit.caller.facility).await?, visit.fresh());
-    let mut offers = list!(
-        visit,
-        Referrals.list_offers(ListOffersRequest { parent: here.name.clone(), consistency }).offers
-    );
-    offers.sort_by_key(|one| (one.urgency, when::moment(one.request_time)));
-    let sent = list!(
-        visit,
+async fn home(context: &RequestContext<'_>) -> PageResult {
+    let (facility, consistency) =
+        (context.facility(&context.caller.facility).await?, context.read_consistency());
+    let mut offers = rpc_list!(
+        context,
         Referrals
-            .list_referrals(ListReferralsRequest { asked: here.name.clone(), without_people: true })
+            .list_offers(ListOffersRequest { parent: facility.name.clone(), consistency })
+            .offers
+    );
+    offers.sort_by_key(|item| (item.urgency, when::moment(item.request_time)));
+    let sent = rpc_list!(
+        context,
+        Referrals
+            .list_referrals(ListReferralsRequest {
+                asked: facility.name.clone(),
+                without_people: true
+            })
             .referrals
     );
-    let origins = offers.iter().map(|one| &one.origin).chain(sent.iter().map(|one| &one.origin));
+    let origins =
+        offers.iter().map(|item| &item.origin).chain(sent.iter().map(|item| &item.origin));
     let origins = origins.collect();
-    let directory = visit.directory(origins).await?;
-    let sent = |one: &v1::Commitment| {
-        let found = sent.iter().find(|sent| sent.name == one.referral)?;
-        Some((found.urgency, directory.of(&found.origin)))
+    let directory = context.directory(origins).await?;
+    let sent = |item: &v1::Commitment| {
+        let referral = sent.iter().find(|sent| sent.name == item.referral)?;
+        Some((referral.urgency, directory.get(&referral.origin)))
     };
-    let wards = list!(
-        visit,
+    let wards = rpc_list!(
+        context,
         Capacities
-            .list_capacities(ListCapacitiesRequest { parent: here.name.clone(), consistency })
+            .list_capacities(ListCapacitiesRequest { parent: facility.name.clone(), consistency })
             .capacities
     );
-    let all = bookings(visit, consistency).await?;
-    let is_coming = |one: &&v1::Commitment| {
-        let is_offer = offers.iter().any(|offer| offer.referral == one.referral);
-        one.number > 0 && one.status() != Status::Arrived && !is_offer
+    let commitments = bookings(context, consistency).await?;
+    let is_coming = |item: &&v1::Commitment| {
+        let is_offer = offers.iter().any(|offer| offer.referral == item.referral);
+        item.number > 0 && item.status() != Status::Arrived && !is_offer
     };
-    let mut coming: Vec<_> = all.iter().filter(is_coming).collect();
-    coming.sort_by_key(|one| one.id);
+    let mut coming: Vec<_> = commitments.iter().filter(is_coming).collect();
+    coming.sort_by_key(|item| item.id);
     let body = html! {
         div.columns {
             div id="offers" data-live {
-                @let rows = offers.iter().map(|one| offer(visit, one, &here, &directory));
-                (forms::counted(t!(visit, "web-ward-asking-place"), rows))
+                @let rows = offers.iter().map(|item| offer(context, item, &facility, &directory));
+                (forms::counted_list(t!(context, "web-ward-asking-place"), rows))
             }
             div id="coming" data-live {
-                @let rows = coming.iter().map(|one| patients::coming(visit, one, &here, sent(one)));
-                (forms::counted(t!(visit, "web-ward-way"), rows))
+                @let rows = coming.iter().map(|item| patients::coming(context, item, &facility, sent(item)));
+                (forms::counted_list(t!(context, "web-ward-way"), rows))
             }
         }
         div.actions {
-            a.button href="patients" { (t!(visit, "web-ward-patients-booking-2")) }
-            a.button href="day" { (t!(visit, "web-ward-today-appointments")) }
-            a.button href="services" { (t!(visit, "web-ward-opening-hours")) }
+            a.button href="patients" { (t!(context, "web-ward-patients-booking-2")) }
+            a.button href="day" { (t!(context, "web-ward-today-appointments")) }
+            a.button href="services" { (t!(context, "web-ward-opening-hours")) }
         }
         div id="beds" data-live {
             // A sticky link, so that a user who has scrolled to the beds notices a new offer.
             div.calling { @if !offers.is_empty() && !wards.is_empty() {
                 a.late href="#offers" {
-                    (t!(visit, "web-ward-asking-place-see", offers_count = offers.len()))
+                    (t!(context, "web-ward-asking-place-see", offers_count = offers.len()))
                 }
             } }
-            (beds::board(visit, &wards, &all))
+            (beds::board(context, &wards, &commitments))
         }
     };
-    visit.live_page(&here.display_name, "live", body)
+    context.live_page(&facility.display_name, "live", body)
 }
 
 fn offer(
-    visit: &Visit<'_>,
-    one: &v1::AskedOffer,
-    here: &v1::Facility,
-    directory: &Directory,
+    context: &RequestContext<'_>,
+    item: &v1::AskedOffer,
+    facility: &v1::Facility,
+    directory: &FacilityDirectory,
 ) -> Markup {
-    let (offer, id) = (one.offer.clone().unwrap_or_default(), wire::names::code(&one.referral));
-    let named = with("id", id).with("offer", offer.number);
+    let (offer, id) = (item.offer.clone().unwrap_or_default(), wire::names::code(&item.referral));
+    let fields = with("id", id).with("offer", offer.number);
     html! {
         p {
-            (visit.triage(one.urgency)) " " strong {
-                (t!(visit, "web-ward-referral-id", id)) " · " (visit.need(one.need.as_ref()))
+            (context.triage(item.urgency)) " " strong {
+                (t!(context, "web-ward-referral-id", id)) " · " (context.need(item.need.as_ref()))
             }
-            @let ward = visit.kind(places::kind_at(here, &offer.service));
-            @if ward != visit.need(one.need.as_ref()) { br; (t!(visit, "web-ward-ward", ward)) }
-            br; (visit.since(|age| t!(visit, "web-ward-waited-age", age), one.request_time)) " · "
+            @let ward = context.kind(places::service_kind(facility, &offer.service));
+            @if ward != context.need(item.need.as_ref()) { br; (t!(context, "web-ward-ward", ward)) }
+            br; (context.elapsed(|age| t!(context, "web-ward-waited-age", age), item.request_time)) " · "
             strong {
-                (t!(visit, "web-ward-answer-hour",
+                (t!(context, "web-ward-answer-hour",
                     hour = when::hour(offer.deadline_time, &offer.time_zone)))
             }
-            (sender(visit, directory.of(&one.origin)))
+            (sender(context, directory.get(&item.origin)))
         }
         div.actions {
-            a.button href=(named.to("refuse")) { (t!(visit, "web-ward-refuse")) }
-            (forms::main_button("offer", named, t!(visit, "web-ward-accept")))
+            a.button href=(fields.to_url("refuse")) { (t!(context, "web-ward-refuse")) }
+            (forms::main_button("offer", fields, t!(context, "web-ward-accept")))
         }
     }
 }
 
-fn sender(visit: &Visit<'_>, of: &v1::Facility) -> Markup {
-    html! { @if !of.name.is_empty() { br; (t!(visit, "web-ward-sent")) " " (places::named(of)) } }
+fn sender(context: &RequestContext<'_>, origin: &v1::Facility) -> Markup {
+    html! { @if !origin.name.is_empty() { br; (t!(context, "web-ward-sent")) " " (places::facility_label(origin)) } }
 }
 
-async fn ask_why(visit: &Visit<'_>) -> Answer {
-    let reasons = (1..).take_while(|one| v1::OfferRefusal::try_from(*one).is_ok());
-    let reasons = reasons.map(|one| (one, visit.title(words::offer_refusal(one))));
-    let body = forms::one_of("offer", visit.fields.only(&["id", "offer"]), "refusal", reasons);
-    visit.page(&t!(visit, "web-ward-referral-why-not", id = visit.needs::<u64>("id")?), body)
+async fn decline_form(context: &RequestContext<'_>) -> PageResult {
+    let reasons = (1..).take_while(|item| v1::OfferRefusal::try_from(*item).is_ok());
+    let reasons = reasons.map(|item| (item, context.cell_title(words::offer_refusal(item))));
+    let body = forms::one_of("offer", context.fields.only(&["id", "offer"]), "refusal", reasons);
+    context.page(
+        &t!(context, "web-ward-referral-why-not", id = context.required_field::<u64>("id")?),
+        body,
+    )
 }
 
-async fn answer(visit: &Visit<'_>) -> Answer {
-    let done = change!(
-        visit,
+async fn answer_offer(context: &RequestContext<'_>) -> PageResult {
+    let response = rpc_write!(
+        context,
         Referrals.answer_offer(AnswerOfferRequest {
-            name: format!("referrals/{}", visit.needs::<u64>("id")?),
-            offer: visit.needs("offer")?,
-            accepted: !visit.fields.has("refusal"),
-            refusal: visit.fields.parsed("refusal").unwrap_or_default(),
+            name: format!("referrals/{}", context.required_field::<u64>("id")?),
+            offer: context.required_field("offer")?,
+            accepted: !context.fields.has("refusal"),
+            refusal: context.fields.parsed("refusal").unwrap_or_default(),
         })
     )?;
-    frame::see(&with("at", done.revision).to(HOME))
+    frame::redirect(&with("at", response.revision).to_url(HOME))
 }

@@ -2,11 +2,11 @@
 
 use super::beds;
 use super::count::is_counted;
-use crate::components::booking::{self, Booking};
+use crate::components::booking::{self, BookingView};
 use crate::components::{forms, frame, places, when};
-use crate::request::failure::{Answer, Failure};
+use crate::request::failure::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::Visit;
+use crate::request::visit::RequestContext;
 use crate::request::workplace::HOME;
 use i18n::{Message, t};
 use maud::{Markup, html};
@@ -14,147 +14,166 @@ use output::tables::{schedules, words};
 use wire::v1::{self, CommitmentStatus as Status};
 
 /// Renders a booking's number and service.
-pub fn named(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
+pub fn booking_label(
+    context: &RequestContext<'_>,
+    commitment: &v1::Commitment,
+    facility: &v1::Facility,
+) -> Markup {
     html! {
-        strong { (t!(visit, "web-booking-number")) " " (one.id) }
-        " · " (visit.kind(places::kind_at(here, &one.service)))
+        strong { (t!(context, "web-booking-number")) " " (commitment.id) }
+        " · " (context.kind(places::service_kind(facility, &commitment.service)))
     }
 }
 
-fn button(visit: &Visit<'_>, one: &v1::Commitment, what: &str, label: Message) -> Markup {
-    let fields = with("id", one.id).with("what", what).with("page", &visit.page);
-    forms::button("record", fields, visit.say(label))
+fn button(
+    context: &RequestContext<'_>,
+    commitment: &v1::Commitment,
+    outcome: &str,
+    label: Message,
+) -> Markup {
+    let fields = with("id", commitment.id).with("what", outcome).with("page", &context.page);
+    forms::button("record", fields, context.translate(label))
 }
 
 /// Renders an incoming patient, with the urgency and origin if they were referred.
 pub fn coming(
-    visit: &Visit<'_>,
-    one: &v1::Commitment,
-    here: &v1::Facility,
-    sent: Option<(i32, &v1::Facility)>,
+    context: &RequestContext<'_>,
+    commitment: &v1::Commitment,
+    facility: &v1::Facility,
+    referral: Option<(i32, &v1::Facility)>,
 ) -> Markup {
-    let is_held = one.status() == Status::Held;
+    let is_held = commitment.status() == Status::Held;
     html! {
         p {
-            @if let Some((urgency, _)) = sent { (visit.triage(urgency)) " " }
-            @else if one.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
-                span.late { (t!(visit, "web-ward-emergency")) } " "
+            @if let Some((urgency, _)) = referral { (context.triage(urgency)) " " }
+            @else if commitment.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
+                span.late { (t!(context, "web-ward-emergency")) } " "
             }
-            (named(visit, one, here)) br;
-            (visit.since(|age| t!(visit, "web-ward-booked-ago", age), one.grant_time)) " · "
-            @if is_held { (t!(visit, "web-ward-not-confirmed-yet")) }
-            @else if one.overdue { span.late { (t!(visit, "web-ward-should-arrived")) } }
+            (booking_label(context, commitment, facility)) br;
+            (context.elapsed(|age| t!(context, "web-ward-booked-ago", age), commitment.grant_time)) " · "
+            @if is_held { (t!(context, "web-ward-not-confirmed-yet")) }
+            @else if commitment.overdue { span.late { (t!(context, "web-ward-should-arrived")) } }
             @else {
-                (t!(visit, "web-ward-expected-soon",
-                    time = visit.soon(one.deadline_time, &one.time_zone)))
+                (t!(context, "web-ward-expected-soon",
+                    time = context.short_time(commitment.deadline_time, &commitment.time_zone)))
             }
-            @if let Some((_, origin)) = sent { (super::sender(visit, origin)) }
+            @if let Some((_, origin)) = referral { (super::sender(context, origin)) }
         }
-        @if one.overdue { (button(visit, one, "absent", t!("web-ward-not-come"))) }
-        @if !is_held { (button(visit, one, "arrived", t!("web-ward-arrived"))) }
+        @if commitment.overdue { (button(context, commitment, "absent", t!("web-ward-not-come"))) }
+        @if !is_held { (button(context, commitment, "arrived", t!("web-ward-arrived"))) }
     }
 }
 
 /// Lists the admitted patients who have a booking.
-pub async fn in_beds(visit: &Visit<'_>) -> Answer {
-    let here = visit.facility(&visit.caller.facility).await?;
-    let mut all = super::bookings(visit, visit.fresh()).await?;
-    all.retain(|one| one.number > 0 && one.status() == Status::Arrived);
-    let rows = all.iter().map(|one| {
+pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
+    let facility = context.facility(&context.caller.facility).await?;
+    let mut all = super::bookings(context, context.read_consistency()).await?;
+    all.retain(|commitment| commitment.number > 0 && commitment.status() == Status::Arrived);
+    let rows = all.iter().map(|commitment| {
         html! {
-            p { (named(visit, one, &here)) }
-            details { summary { (t!(visit, "web-ward-discharge-correction")) } div.actions {
-                (button(visit, one, "discharged", t!("web-ward-discharged-bed-dirty")))
-                (button(visit, one, "mistake", t!("web-ward-arrival-recorded-mistake")))
+            p { (booking_label(context, commitment, &facility)) }
+            details { summary { (t!(context, "web-ward-discharge-correction")) } div.actions {
+                (button(context, commitment, "discharged", t!("web-ward-discharged-bed-dirty")))
+                (button(context, commitment, "mistake", t!("web-ward-arrival-recorded-mistake")))
             } }
         }
     });
-    visit.page(&here.display_name, forms::counted(t!(visit, "web-ward-patients-booking-2"), rows))
+    context.page(
+        &facility.display_name,
+        forms::counted_list(t!(context, "web-ward-patients-booking-2"), rows),
+    )
 }
 
 /// Lists today's appointments, and earlier ones with no recorded outcome.
-pub async fn of_today(visit: &Visit<'_>) -> Answer {
-    let here = visit.facility(&visit.caller.facility).await?;
-    let day = |moment| when::zone(&here.time_zone).local(moment).date;
-    let start = |one: &v1::Commitment| when::moment(one.slot_start_time);
-    let mut all = super::bookings(visit, visit.fresh()).await?;
-    all.retain(|one| one.number == 0 && one.status() != Status::Held);
-    all.retain(|one| day(start(one)) <= day(visit.now));
-    all.sort_by_key(|one| (day(start(one)) < day(visit.now), start(one)));
-    let rows = all.iter().map(|one| {
+pub async fn today(context: &RequestContext<'_>) -> PageResult {
+    let facility = context.facility(&context.caller.facility).await?;
+    let day = |moment| when::zone(&facility.time_zone).local(moment).date;
+    let start = |commitment: &v1::Commitment| when::moment(commitment.slot_start_time);
+    let mut all = super::bookings(context, context.read_consistency()).await?;
+    all.retain(|commitment| commitment.number == 0 && commitment.status() != Status::Held);
+    all.retain(|commitment| day(start(commitment)) <= day(context.now));
+    all.sort_by_key(|commitment| (day(start(commitment)) < day(context.now), start(commitment)));
+    let rows = all.iter().map(|commitment| {
         html! {
             p {
-                strong { (visit.soon(one.slot_start_time, &one.time_zone)) } " · "
-                (named(visit, one, &here)) " · " (visit.word(words::commitment_status(one.status)))
-                @if one.attending_time.is_some() { " · " (t!(visit, "web-ward-confirmed-come")) }
-                @if !one.overcapacity_reason.is_empty() { " · " (t!(visit, "web-ward-overbooked")) }
-                @if one.modality != 0 {
-                    " · " a href=(booking::address(one.id)) {
-                        (visit.word(schedules::modality(one.modality)))
+                strong { (context.short_time(commitment.slot_start_time, &commitment.time_zone)) } " · "
+                (booking_label(context, commitment, &facility)) " · " (context.cell_text(words::commitment_status(commitment.status)))
+                @if commitment.attending_time.is_some() { " · " (t!(context, "web-ward-confirmed-come")) }
+                @if !commitment.overcapacity_reason.is_empty() { " · " (t!(context, "web-ward-overbooked")) }
+                @if commitment.modality != 0 {
+                    " · " a href=(booking::url(commitment.id)) {
+                        (context.cell_text(schedules::modality(commitment.modality)))
                     }
                 }
             }
-            @if one.status() == Status::Arrived {
-                (button(visit, one, "seen", t!("web-ward-seen")))
+            @if commitment.status() == Status::Arrived {
+                (button(context, commitment, "seen", t!("web-ward-seen")))
             } @else {
-                @if start(one) < visit.now {
-                    (button(visit, one, "absent", t!("web-ward-not-come")))
+                @if start(commitment) < context.now {
+                    (button(context, commitment, "absent", t!("web-ward-not-come")))
                 }
-                (button(visit, one, "arrived", t!("web-ward-arrived")))
+                (button(context, commitment, "arrived", t!("web-ward-arrived")))
             }
         }
     });
     let body = html! {
-        div id="day" data-live { (forms::counted(t!(visit, "web-ward-today-appointments"), rows)) }
-        (super::appointments::finder(visit))
-        p { a href="practitioner" { (t!(visit, "web-ward-practitioner-day")) } }
+        div id="day" data-live { (forms::counted_list(t!(context, "web-ward-today-appointments"), rows)) }
+        (super::appointments::finder(context))
+        p { a href="practitioner" { (t!(context, "web-ward-practitioner-day")) } }
     };
-    visit.live_page(&here.display_name, "live", body)
+    context.live_page(&facility.display_name, "live", body)
 }
 
 /// Records the outcome in the `what` field for the booking `id`.
-pub async fn record(visit: &Visit<'_>) -> Answer {
-    let name = booking::name(visit)?;
-    let done = match visit.fields.text("what") {
-        "arrived" => change!(visit, Bookings.record_arrival(RecordArrivalRequest { name })),
-        "absent" => change!(visit, Bookings.record_no_show(RecordNoShowRequest { name })),
-        "seen" => change!(visit, Bookings.record_fulfilment(RecordFulfilmentRequest { name })),
-        "discharged" => Box::pin(discharge(visit)).await,
-        "mistake" => return Box::pin(never_arrived(visit)).await,
-        _ => Err(Failure::NoPage),
+pub async fn record(context: &RequestContext<'_>) -> PageResult {
+    let name = booking::name(context)?;
+    let response = match context.fields.text("what") {
+        "arrived" => rpc_write!(context, Bookings.record_arrival(RecordArrivalRequest { name })),
+        "absent" => rpc_write!(context, Bookings.record_no_show(RecordNoShowRequest { name })),
+        "seen" => rpc_write!(context, Bookings.record_fulfilment(RecordFulfilmentRequest { name })),
+        "discharged" => Box::pin(discharge(context)).await,
+        "mistake" => return Box::pin(undo_arrival(context)).await,
+        _ => Err(PageError::NotFound),
     };
-    frame::see(&with("at", done?.revision).to(&format!("{HOME}{}", visit.fields.text("page"))))
+    frame::redirect(
+        &with("at", response?.revision).to_url(&format!("{HOME}{}", context.fields.text("page"))),
+    )
 }
 
 /// Undoes a mistaken arrival. If a count already includes the patient, asks for a recount, since
 /// only a check of the bed shows whether it is empty.
-async fn never_arrived(visit: &Visit<'_>) -> Answer {
-    let it = Booking::named(visit).await?.it;
-    let (name, recorded) = (it.name.clone(), Status::Arrived.into());
-    let reason = t!(visit, "web-ward-arrival-recorded-mistake").to_owned();
-    let done =
-        change!(visit, Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason }))?;
-    match is_counted(&beds::standing(visit, &it.service).await?.0, &it) {
-        true => frame::see(&with("ward", it.service).to("count")),
-        false => frame::see(&with("at", done.revision).to(HOME)),
+async fn undo_arrival(context: &RequestContext<'_>) -> PageResult {
+    let commitment = BookingView::from_id_field(context).await?.commitment;
+    let (name, recorded) = (commitment.name.clone(), Status::Arrived.into());
+    let reason = t!(context, "web-ward-arrival-recorded-mistake").to_owned();
+    let response = rpc_write!(
+        context,
+        Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
+    )?;
+    match is_counted(&beds::current_counts(context, &commitment.service).await?.0, &commitment) {
+        true => frame::redirect(&with("ward", commitment.service).to_url("count")),
+        false => frame::redirect(&with("at", response.revision).to_url(HOME)),
     }
 }
 
 /// Discharges a patient. The bed is first reported as occupied, so that it is never briefly free,
 /// and last as dirty, so that resubmitting the form does not vacate a second bed.
-async fn discharge(visit: &Visit<'_>) -> Result<v1::ChangeResponse, Failure> {
-    let it = Booking::named(visit).await?.it;
-    let (ward, count) = beds::standing(visit, &it.service).await?;
+async fn discharge(context: &RequestContext<'_>) -> Result<v1::ChangeResponse, PageError> {
+    let commitment = BookingView::from_id_field(context).await?.commitment;
+    let (ward, count) = beds::current_counts(context, &commitment.service).await?;
     // Do not report for a ward whose reports are stale: that would make it look up to date.
-    let counts = it.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
-    let after = count.vacated().filter(|_| counts);
+    let should_report =
+        commitment.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
+    let after = count.vacated().filter(|_| should_report);
     if after.is_some() {
-        beds::report(visit, &it.service, Some(count)).await?;
+        beds::report(context, &commitment.service, Some(count)).await?;
     }
-    let mut done =
-        change!(visit, Bookings.record_discharge(RecordDischargeRequest { name: it.name }))?;
+    let mut response = rpc_write!(
+        context,
+        Bookings.record_discharge(RecordDischargeRequest { name: commitment.name })
+    )?;
     if after.is_some() {
-        done.revision = beds::report(visit, &it.service, after).await?;
+        response.revision = beds::report(context, &commitment.service, after).await?;
     }
-    Ok(done)
+    Ok(response)
 }

@@ -2,8 +2,8 @@
 
 use super::patients;
 use crate::components::{booking, forms, when};
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
 use i18n::t;
 use input::shifts::number;
 use maud::{Markup, html};
@@ -11,58 +11,58 @@ use output::tables::{schedules, words};
 use wire::v1;
 
 /// Renders the selection form and the appointments of `practitioner` on `date`.
-pub async fn day(visit: &Visit<'_>) -> Answer {
-    let here = visit.facility(&visit.caller.facility).await?;
-    let today = when::zone(&here.time_zone).local(visit.now).date.to_string();
-    let date = if visit.fields.has("date") { visit.fields.text("date") } else { &today };
+pub async fn day(context: &RequestContext<'_>) -> PageResult {
+    let facility = context.facility(&context.caller.facility).await?;
+    let today = when::zone(&facility.time_zone).local(context.now).date.to_string();
+    let date = if context.fields.has("date") { context.fields.text("date") } else { &today };
     let mut list = html! {};
-    if visit.fields.has("practitioner") {
-        let found = appointments(visit, &here, date).await;
-        list = found.unwrap_or_else(|failure| forms::alarm(&failure.told(visit)));
+    if context.fields.has("practitioner") {
+        let result = appointments(context, &facility, date).await;
+        list = result.unwrap_or_else(|failure| forms::alert(&failure.message(context)));
     }
     let body = html! {
         form.screen action="practitioner" {
             div.numbers {
                 label {
-                    (t!(visit, "web-booking-practitioner"))
+                    (t!(context, "web-booking-practitioner"))
                     input type="number" name="practitioner" min="1" required
-                        value=(visit.fields.text("practitioner"));
+                        value=(context.fields.text("practitioner"));
                 }
-                label { (t!(visit, "web-ward-day")) input type="date" name="date" value=(date); }
+                label { (t!(context, "web-ward-day")) input type="date" name="date" value=(date); }
             }
-            p { button.main { (t!(visit, "web-ward-show-2")) } }
+            p { button.main { (t!(context, "web-ward-show-2")) } }
         }
         (list)
     };
-    visit.page(t!(visit, "web-ward-practitioner-day"), body)
+    context.page(t!(context, "web-ward-practitioner-day"), body)
 }
 
 async fn appointments(
-    visit: &Visit<'_>,
-    here: &v1::Facility,
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
     date: &str,
-) -> Result<Markup, Failure> {
-    let practitioner = number::<1>(visit.fields.text("practitioner"));
-    let found = ask!(
-        visit,
+) -> Result<Markup, PageError> {
+    let practitioner = number::<1>(context.fields.text("practitioner"));
+    let result = rpc!(
+        context,
         Bookings.get_practitioner_day(GetPractitionerDayRequest {
-            parent: here.name.clone(),
-            practitioner: practitioner.map_err(|error| visit.unread(&error))?,
+            parent: facility.name.clone(),
+            practitioner: practitioner.map_err(|error| context.invalid_input(&error))?,
             date: date.to_owned(),
-            consistency: visit.fresh(),
+            consistency: context.read_consistency(),
         })
     )?;
-    let rows = found.bookings.iter().map(|one| {
+    let rows = result.bookings.iter().map(|commitment| {
         html! { p {
-            strong { (when::hour(one.slot_start_time, &one.time_zone)) } " · "
-            a href=(booking::address(one.id)) { (patients::named(visit, one, here)) } " · "
-            (visit.word(words::commitment_status(one.status)))
-            @if one.modality != 0 { " · " (visit.word(schedules::modality(one.modality))) }
-            @if one.stranded { " · " span.late { (t!(visit, "web-booking-appointment-moved")) } }
+            strong { (when::hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
+            a href=(booking::url(commitment.id)) { (patients::booking_label(context, commitment, facility)) } " · "
+            (context.cell_text(words::commitment_status(commitment.status)))
+            @if commitment.modality != 0 { " · " (context.cell_text(schedules::modality(commitment.modality))) }
+            @if commitment.stranded { " · " span.late { (t!(context, "web-booking-appointment-moved")) } }
         } }
     });
     Ok(html! {
-        (forms::counted(&t!(visit, "web-ward-appointments-date", date = found.date), rows))
-        @if found.slots == 0 { p { (t!(visit, "web-ward-practitioner-no-shift-day")) } }
+        (forms::counted_list(&t!(context, "web-ward-appointments-date", date = result.date), rows))
+        @if result.slots == 0 { p { (t!(context, "web-ward-practitioner-no-shift-day")) } }
     })
 }

@@ -1,174 +1,197 @@
 //! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
-use super::patients::named;
-use super::schedule::address;
+use super::patients::booking_label;
+use super::schedule::url;
 use crate::components::{forms, frame};
 use crate::request::calls;
-use crate::request::failure::{Answer, Failure};
-use crate::request::visit::Visit;
+use crate::request::failure::{PageError, PageResult};
+use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
 /// The prefix of the form field, followed by a booking ID, that holds the booking's destination.
-const TO: &str = "to-";
+const DESTINATION_PREFIX: &str = "to-";
 
 /// Renders a facility's stranded bookings, each with its best alternative.
-pub async fn list(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {
-    let parent = here.name.clone();
-    let all = ask!(visit, Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent }))?;
-    let best = all.bookings.iter().filter_map(|one| Some(&one.places.first()?.service)).collect();
-    let directory = visit.directory(best).await?;
-    let service = visit.fields.only(&["service"]);
-    let rows = all.bookings.iter().map(|one| {
-        let it = one.booking.clone().unwrap_or_default();
+pub async fn list(
+    context: &RequestContext<'_>,
+    facility: &v1::Facility,
+) -> Result<Markup, PageError> {
+    let parent = facility.name.clone();
+    let all = rpc!(context, Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent }))?;
+    let best =
+        all.bookings.iter().filter_map(|entry| Some(&entry.places.first()?.service)).collect();
+    let directory = context.directory(best).await?;
+    let service = context.fields.only(&["service"]);
+    let rows = all.bookings.iter().map(|entry| {
+        let commitment = entry.booking.clone().unwrap_or_default();
         html! {
-            p { (named(visit, &it, here)) " · " (visit.when(it.slot_start_time, &it.time_zone)) }
-            @if let Some(to) = one.places.first() {
-                @let at = &directory.of(&to.service).display_name;
-                @let there = format!("{} · {at}", visit.when(to.start_time, &to.time_zone));
-                @let fields = service.clone().with("id", it.id).with("place", &to.name);
-                (forms::button("move", fields, &t!(visit, "web-ward-move", time = there)))
+            p { (booking_label(context, &commitment, facility)) " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone)) }
+            @if let Some(to) = entry.places.first() {
+                @let at = &directory.get(&to.service).display_name;
+                @let destination = format!("{} · {at}", context.date_time(to.start_time, &to.time_zone));
+                @let fields = service.clone().with("id", commitment.id).with("place", &to.name);
+                (forms::button("move", fields, &t!(context, "web-ward-move", time = destination)))
             }
         }
     });
     // Move in bulk only within this facility. Another may be hours away, so each patient must agree
     // first.
-    let near = all.bookings.iter().filter_map(|one| {
-        let to = one.places.first().filter(|to| calls::facility_of(&to.service) == here.name)?;
-        Some((one.booking.as_ref()?.id, &to.name))
+    let local_moves = all.bookings.iter().filter_map(|entry| {
+        let to =
+            entry.places.first().filter(|to| calls::facility_of(&to.service) == facility.name)?;
+        Some((entry.booking.as_ref()?.id, &to.name))
     });
-    let count = near.clone().count();
-    let moves = near.fold(service.clone(), |all, (id, to)| all.with(&format!("{TO}{id}"), to));
+    let count = local_moves.clone().count();
+    let moves = local_moves
+        .fold(service.clone(), |all, (id, to)| all.with(&format!("{DESTINATION_PREFIX}{id}"), to));
     Ok(html! {
-        @if all.total > 0 { (forms::counted(t!(visit, "web-ward-without-hour"), rows)) }
+        @if all.total > 0 { (forms::counted_list(t!(context, "web-ward-without-hour"), rows)) }
         @if count > 1 {
-            (forms::button("move-all", moves, &t!(visit, "web-ward-move-place-facility", count)))
+            (forms::button("move-all", moves, &t!(context, "web-ward-move-place-facility", count)))
         }
         @if all.total as usize > all.bookings.len() {
-            p { (t!(visit, "web-ward-all-left", total = all.total)) }
+            p { (t!(context, "web-ward-all-left", total = all.total)) }
         }
     })
 }
 
 /// Moves the booking `id` to `place`, if it is still stranded.
-pub async fn move_one(visit: &Visit<'_>) -> Answer {
-    let id: u64 = visit.needs("id")?;
-    moved(visit, &id.to_string(), visit.fields.text("place"), 0).await?;
-    frame::see(&address(visit))
+pub async fn move_one(context: &RequestContext<'_>) -> PageResult {
+    let id: u64 = context.required_field("id")?;
+    move_booking(context, &id.to_string(), context.fields.text("place"), 0).await?;
+    frame::redirect(&url(context))
 }
 
 /// Moves each booking to the slot that the list showed, and reports each outcome.
-pub async fn move_all(visit: &Visit<'_>) -> Answer {
-    let moves = visit.fields.iter().filter_map(|(name, to)| Some((name.strip_prefix(TO)?, to)));
+pub async fn move_all(context: &RequestContext<'_>) -> PageResult {
+    let moves = context
+        .fields
+        .iter()
+        .filter_map(|(name, to)| Some((name.strip_prefix(DESTINATION_PREFIX)?, to)));
     let mut rows = Vec::new();
     for (step, (id, to)) in (0..).zip(moves.collect::<Vec<_>>()) {
-        let moved = moved(visit, id, to, step).await;
+        let outcome = move_booking(context, id, to, step).await;
         rows.push(html! { p {
-            strong { (t!(visit, "web-booking-number")) " " (id) } " · "
-            @match moved {
-                Ok(None) => (t!(visit, "web-ward-keeps-hour-open-again")),
+            strong { (t!(context, "web-booking-number")) " " (id) } " · "
+            @match outcome {
+                Ok(None) => (t!(context, "web-ward-keeps-hour-open-again")),
                 Ok(Some(new)) => {
-                    @let when = visit.when(new.slot_start_time, &new.time_zone);
-                    (t!(visit, "web-ward-now-number", id = new.id, when))
+                    @let when = context.date_time(new.slot_start_time, &new.time_zone);
+                    (t!(context, "web-ward-now-number", id = new.id, when))
                 }
-                Err(failure) => span.late { (failure.told(visit)) },
+                Err(failure) => span.late { (failure.message(context)) },
             }
         } });
     }
     let body = html! {
         ul.rows { @for row in rows { li { (row) } } }
-        p { a href=(address(visit)) { (t!(visit, "web-ward-back-hours")) } }
+        p { a href=(url(context)) { (t!(context, "web-ward-back-hours")) } }
     };
-    visit.page(t!(visit, "web-ward-appointments-moved"), body)
+    context.page(t!(context, "web-ward-appointments-moved"), body)
 }
 
 /// Moves a booking and returns the new one, or `None` if it is no longer stranded.
-async fn moved(
-    visit: &Visit<'_>,
+async fn move_booking(
+    context: &RequestContext<'_>,
     id: &str,
     to: &str,
     step: u32,
-) -> Result<Option<v1::Commitment>, Failure> {
-    let (name, candidates) = (format!("bookings/{id}"), calls::only(to));
-    let (own, consistency) = (name.clone(), calls::newest());
-    let found = ask!(visit, Bookings.get_booking(GetBookingRequest { name: own, consistency }))?;
-    let was = found.commitment.unwrap_or_default();
-    if was.status() == v1::CommitmentStatus::Booked && !was.stranded {
+) -> Result<Option<v1::Commitment>, PageError> {
+    let (name, candidates) = (format!("bookings/{id}"), calls::single_candidate(to));
+    let (booking_name, consistency) = (name.clone(), calls::linearizable());
+    let response =
+        rpc!(context, Bookings.get_booking(GetBookingRequest { name: booking_name, consistency }))?;
+    let current = response.commitment.unwrap_or_default();
+    if current.status() == v1::CommitmentStatus::Booked && !current.stranded {
         return Ok(None);
     }
-    let request_id = visit.request_id(step)?;
-    let done = ask!(
-        visit,
+    let request_id = context.request_id(step)?;
+    let granted = rpc!(
+        context,
         Bookings.transfer_booking(TransferBookingRequest { name, candidates, request_id })
     )?;
-    let name = done.grants.into_iter().next().unwrap_or_default().name;
-    let consistency = calls::at_least(done.revision);
-    let found = ask!(visit, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
-    Ok(found.commitment)
+    let name = granted.grants.into_iter().next().unwrap_or_default().name;
+    let consistency = calls::at_least(granted.revision);
+    let response = rpc!(context, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
+    Ok(response.commitment)
 }
 
 /// Previews a recomputation of the schedule.
-async fn preview(visit: &Visit<'_>) -> Result<v1::ScheduleResponse, Failure> {
-    let service = visit.needs("service")?;
-    ask!(visit, Capacities.recompute_schedule(RecomputeScheduleRequest { service, preview: true }))
+async fn preview(context: &RequestContext<'_>) -> Result<v1::ScheduleResponse, PageError> {
+    let service = context.required_field("service")?;
+    rpc!(
+        context,
+        Capacities.recompute_schedule(RecomputeScheduleRequest { service, preview: true })
+    )
 }
 
 /// Returns a token that detects changes in the list of affected bookings: their count and the
 /// newest ID.
-fn listed(tried: &v1::ScheduleResponse) -> String {
-    let newest = tried.affected.iter().filter_map(|one| Some(one.booking.as_ref()?.id)).max();
-    format!("{}-{}", tried.affected_total, newest.unwrap_or_default())
+fn affected_token(previewed: &v1::ScheduleResponse) -> String {
+    let newest =
+        previewed.affected.iter().filter_map(|entry| Some(entry.booking.as_ref()?.id)).max();
+    format!("{}-{}", previewed.affected_total, newest.unwrap_or_default())
 }
 
 /// Renders the preview of a recomputation for confirmation.
-pub async fn ask_to_recompute(visit: &Visit<'_>) -> Answer {
-    asking(visit, preview(visit).await?).await
+pub async fn confirm_recompute(context: &RequestContext<'_>) -> PageResult {
+    confirmation_page(context, preview(context).await?).await
 }
 
 /// Renders the patients to notify after a previewed change.
-pub async fn affected(visit: &Visit<'_>, tried: &v1::ScheduleResponse) -> Result<Markup, Failure> {
-    let here = visit.facility(visit.fields.text("service")).await?;
-    let rows = tried.affected.iter().map(|one| {
-        let it = one.booking.clone().unwrap_or_default();
+pub async fn affected(
+    context: &RequestContext<'_>,
+    previewed: &v1::ScheduleResponse,
+) -> Result<Markup, PageError> {
+    let facility = context.facility(context.fields.text("service")).await?;
+    let rows = previewed.affected.iter().map(|entry| {
+        let commitment = entry.booking.clone().unwrap_or_default();
         html! { p {
-            (named(visit, &it, &here)) " · " (visit.when(it.slot_start_time, &it.time_zone))
-            @if one.same_clock_time.is_some() {
+            (booking_label(context, &commitment, &facility)) " · " (context.date_time(commitment.slot_start_time, &commitment.time_zone))
+            @if entry.same_clock_time.is_some() {
                 " · "
-                (t!(visit, "web-ward-hour-told-now",
-                    when = visit.when(one.same_clock_time, &it.time_zone)))
+                (t!(context, "web-ward-hour-told-now",
+                    when = context.date_time(entry.same_clock_time, &commitment.time_zone)))
             }
         } }
     });
     Ok(html! {
-        @if tried.affected_total > 0 { (forms::counted(t!(visit, "web-ward-must-told"), rows)) }
+        @if previewed.affected_total > 0 { (forms::counted_list(t!(context, "web-ward-must-told"), rows)) }
     })
 }
 
-async fn asking(visit: &Visit<'_>, tried: v1::ScheduleResponse) -> Answer {
-    let agreed = visit.fields.only(&["service"]).with("listed", listed(&tried));
+async fn confirmation_page(
+    context: &RequestContext<'_>,
+    previewed: v1::ScheduleResponse,
+) -> PageResult {
+    let confirmed = context.fields.only(&["service"]).with("listed", affected_token(&previewed));
     let body = html! {
-        @if visit.posts() { (forms::alarm(t!(visit, "web-ward-list-changed-nothing-done"))) }
+        @if context.is_post() { (forms::alert(t!(context, "web-ward-list-changed-nothing-done"))) }
         p {
-            (t!(visit, "web-ward-applies-today-days-rest")) " "
-            (t!(visit, "web-ward-slots-open", opened = tried.opened, removed = tried.removed))
+            (t!(context, "web-ward-applies-today-days-rest")) " "
+            (t!(context, "web-ward-slots-open", opened = previewed.opened, removed = previewed.removed))
         }
-        (affected(visit, &tried).await?)
+        (affected(context, &previewed).await?)
         div.actions {
-            (forms::main_button("recompute", agreed, t!(visit, "web-ward-yes-make-change")))
-            a.button href=(address(visit)) { (t!(visit, "web-ward-change-nothing-2")) }
+            (forms::main_button("recompute", confirmed, t!(context, "web-ward-yes-make-change")))
+            a.button href=(url(context)) { (t!(context, "web-ward-change-nothing-2")) }
         }
     };
-    visit.page(t!(visit, "web-ward-compute-hours-again"), body)
+    context.page(t!(context, "web-ward-compute-hours-again"), body)
 }
 
 /// Recomputes the schedule, unless the affected bookings differ from those previewed.
-pub async fn recompute(visit: &Visit<'_>) -> Answer {
-    let tried = preview(visit).await?;
-    if listed(&tried) != visit.fields.text("listed") {
-        return Box::pin(asking(visit, tried)).await;
+pub async fn recompute(context: &RequestContext<'_>) -> PageResult {
+    let previewed = preview(context).await?;
+    if affected_token(&previewed) != context.fields.text("listed") {
+        return Box::pin(confirmation_page(context, previewed)).await;
     }
-    let (service, strand) = (visit.needs("service")?, tried.affected_total > 0);
-    change!(visit, Capacities.recompute_schedule(RecomputeScheduleRequest { service, strand }))?;
-    frame::see(&address(visit))
+    let (service, strand) = (context.required_field("service")?, previewed.affected_total > 0);
+    rpc_write!(
+        context,
+        Capacities.recompute_schedule(RecomputeScheduleRequest { service, strand })
+    )?;
+    frame::redirect(&url(context))
 }

@@ -11,46 +11,46 @@ use ledger::operations::BlockSlots;
 ///
 /// # Errors
 /// Fails if the message is missing or a number is out of range.
-pub fn shape(field: &str, given: Option<&v1::AgendaShape>) -> Result<AgendaShape, FieldError> {
+pub fn shape(field: &str, input: Option<&v1::AgendaShape>) -> Result<AgendaShape, FieldError> {
     let missing = |name: &str| FieldError::new(name, Problem::Missing);
-    let given = given.ok_or_else(|| missing(field))?;
-    let read = || {
-        let start = given.start_time.as_ref().ok_or_else(|| missing("start_time"))?;
+    let input = input.ok_or_else(|| missing(field))?;
+    let parse = || {
+        let start = input.start_time.as_ref().ok_or_else(|| missing("start_time"))?;
         Ok(AgendaShape {
             start: time::moment("start_time", start)?,
-            step_seconds: given.step_seconds,
-            length_seconds: given.length_seconds,
-            columns: small("columns", given.columns)?,
-            row_seconds: given.row_seconds,
-            rows: small("rows", given.rows)?,
-            capacity: small("capacity", given.capacity)?,
+            step_seconds: input.step_seconds,
+            length_seconds: input.length_seconds,
+            columns: narrow("columns", input.columns)?,
+            row_seconds: input.row_seconds,
+            rows: narrow("rows", input.rows)?,
+            capacity: narrow("capacity", input.capacity)?,
         })
     };
-    read().map_err(|error: FieldError| error.within(field))
+    parse().map_err(|error: FieldError| error.within(field))
 }
 
 /// Narrows a number to the smaller integer type that the ledger stores.
-fn small<T>(field: &str, given: u32) -> Result<T, FieldError>
+fn narrow<T>(field: &str, value: u32) -> Result<T, FieldError>
 where
     T: TryFrom<u32> + Bounded,
 {
-    T::try_from(given).map_err(|_| {
-        let problem = Problem::Range { given: i64::from(given), min: 0, max: T::LARGEST };
+    T::try_from(value).map_err(|_| {
+        let problem = Problem::Range { actual: i64::from(value), min: 0, max: T::MAX_VALUE };
         FieldError::new(field, problem)
     })
 }
 
 /// An integer type with a known maximum.
 trait Bounded {
-    const LARGEST: i64;
+    const MAX_VALUE: i64;
 }
 
 impl Bounded for u8 {
-    const LARGEST: i64 = Self::MAX as i64;
+    const MAX_VALUE: i64 = Self::MAX as i64;
 }
 
 impl Bounded for u16 {
-    const LARGEST: i64 = Self::MAX as i64;
+    const MAX_VALUE: i64 = Self::MAX as i64;
 }
 
 /// Converts an agenda's layout to a message.
@@ -71,38 +71,38 @@ pub fn shape_message(shape: &AgendaShape) -> v1::AgendaShape {
 ///
 /// # Errors
 /// Fails if the message is missing or a number is out of range.
-pub fn block(field: &str, given: Option<&v1::SlotBlock>) -> Result<BlockSlots, FieldError> {
-    let given = given.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
-    let read = || {
+pub fn block(field: &str, input: Option<&v1::SlotBlock>) -> Result<BlockSlots, FieldError> {
+    let input = input.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
+    let parse = || {
         Ok(BlockSlots {
-            agenda: AgendaId(given.agenda),
-            first: small("first", given.first)?,
-            count: small("count", given.count)?,
-            blocked: given.blocked,
+            agenda: AgendaId(input.agenda),
+            first: narrow("first", input.first)?,
+            count: narrow("count", input.count)?,
+            blocked: input.blocked,
         })
     };
-    read().map_err(|error: FieldError| error.within(field))
+    parse().map_err(|error: FieldError| error.within(field))
 }
 
 /// Converts one slot of an agenda to a message.
 #[must_use]
 pub fn slot_message(view: &View, id: AgendaId, agenda: &Agenda, index: u16) -> v1::Slot {
-    let at = Place::Slot(SlotId { agenda: id, index });
-    let offered = view.service(agenda.service);
+    let slot_place = Place::Slot(SlotId { agenda: id, index });
+    let slot_service = view.service(agenda.service);
     v1::Slot {
-        name: names::place_name(view, at),
-        number: place::number(at),
+        name: names::place_name(view, slot_place),
+        number: place::number(slot_place),
         service: names::service_name(view, agenda.service),
-        kind: offered.map(|found| service::kind_message(found.profile.kind)),
+        kind: slot_service.map(|service| service::kind_message(service.profile.kind)),
         start_time: time::timestamp(agenda.shape.slot_start(index)),
         end_time: time::timestamp(agenda.shape.slot_end(index)),
         capacity: agenda.capacity(index).into(),
-        quota: quota(view, at),
+        quota: quota(view, slot_place),
         available: agenda.available(index).into(),
         blocked: agenda.blocked.contains(&index),
         practitioner: agenda.practitioner(index).unwrap_or(0),
         practitioner_busy: agenda.is_busy(index),
-        time_zone: commitment::zone(view, offered.map(|found| found.facility)),
+        time_zone: commitment::zone(view, slot_service.map(|service| service.facility)),
     }
 }
 
@@ -110,5 +110,7 @@ pub fn slot_message(view: &View, id: AgendaId, agenda: &Agenda, index: u16) -> v
 #[must_use]
 pub fn quota(view: &View, place: Place) -> i32 {
     let Place::Slot(slot) = place else { return 0 };
-    view.agenda(slot.agenda).and_then(|all| all.quota(slot.index)).map_or(0, |quota| quota as i32)
+    view.agenda(slot.agenda)
+        .and_then(|agenda| agenda.quota(slot.index))
+        .map_or(0, |quota| quota as i32)
 }

@@ -3,25 +3,25 @@
 use crate::convert::{place, request};
 use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, v1};
-use ledger::limits::{CANDIDATES_MAX, LEGS_MAX, REASON_BYTES_MAX};
-use ledger::model::{Added, CommitmentId, Feature, Place, Status, Text};
-use ledger::operations::{Hold, Leg, Terms, Transfer};
+use ledger::limits::{CANDIDATES_MAX, ITEMS_MAX, REASON_BYTES_MAX};
+use ledger::model::{CommitmentId, Feature, Place, Since, Status, Text};
+use ledger::operations::{Hold, HoldItem, Terms, Transfer};
 use ledger::{Granted, View};
 
 /// Parses a request to hold places temporarily.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn hold(view: &View, given: &v1::CreateHoldRequest) -> Result<Hold, InputError> {
+pub fn hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, InputError> {
     Ok(Hold {
-        legs: legs(view, &given.legs)?,
-        terms: Terms::Hold { seconds: given.hold_seconds },
-        arrival_seconds: given.arrival_seconds,
-        person: request::person("person", &given.person)?,
-        overcapacity: overcapacity(&given.overcapacity_reason)?,
-        triage: request::triage("triage", given.triage)?,
-        asks: given.ask_person,
-        another: another(view, given.another),
+        items: legs(view, &input.legs)?,
+        terms: Terms::Hold { seconds: input.hold_seconds },
+        arrival_seconds: input.arrival_seconds,
+        person: request::person("person", &input.person)?,
+        overcapacity: overcapacity(&input.overcapacity_reason)?,
+        triage: request::triage("triage", input.triage)?,
+        request_consent: input.ask_person,
+        allow_conflict: another_flag(view, input.another),
     })
 }
 
@@ -29,76 +29,76 @@ pub fn hold(view: &View, given: &v1::CreateHoldRequest) -> Result<Hold, InputErr
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn book(view: &View, given: &v1::BookRequest) -> Result<Hold, InputError> {
+pub fn book(view: &View, input: &v1::BookRequest) -> Result<Hold, InputError> {
     Ok(Hold {
-        legs: legs(view, &given.legs)?,
+        items: legs(view, &input.legs)?,
         terms: Terms::Book,
-        arrival_seconds: given.arrival_seconds,
-        person: request::person("person", &given.person)?,
-        overcapacity: overcapacity(&given.overcapacity_reason)?,
-        triage: request::triage("triage", given.triage)?,
-        asks: false,
-        another: another(view, given.another),
+        arrival_seconds: input.arrival_seconds,
+        person: request::person("person", &input.person)?,
+        overcapacity: overcapacity(&input.overcapacity_reason)?,
+        triage: request::triage("triage", input.triage)?,
+        request_consent: false,
+        allow_conflict: another_flag(view, input.another),
     })
 }
 
 /// Converts the flag that allows a second, conflicting booking. It is omitted at feature levels
 /// that do not reject such conflicts.
-fn another(view: &View, given: bool) -> Added<bool> {
-    Added((given && view.level().supports(Feature::PatientConflicts)).then_some(true))
+fn another_flag(view: &View, input: bool) -> Since<bool> {
+    Since((input && view.level().supports(Feature::PatientConflicts)).then_some(true))
 }
 
 /// Parses a request to transfer a booking.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn transfer(view: &View, given: &v1::TransferBookingRequest) -> Result<Transfer, InputError> {
+pub fn transfer(view: &View, input: &v1::TransferBookingRequest) -> Result<Transfer, InputError> {
     Ok(Transfer {
-        commitment: names::commitment("name", &given.name)?,
-        candidates: candidates(view, &given.candidates)?,
-        arrival_seconds: given.arrival_seconds,
+        commitment: names::commitment("name", &input.name)?,
+        candidates: candidates(view, &input.candidates)?,
+        arrival_seconds: input.arrival_seconds,
     })
 }
 
 /// Parses the justification for exceeding capacity. An empty string means that overcapacity is not
 /// allowed.
-pub(crate) fn overcapacity(given: &str) -> Result<Option<Text<REASON_BYTES_MAX>>, FieldError> {
-    if given.is_empty() { Ok(None) } else { reason("overcapacity_reason", given).map(Some) }
+pub(crate) fn overcapacity(input: &str) -> Result<Option<Text<REASON_BYTES_MAX>>, FieldError> {
+    if input.is_empty() { Ok(None) } else { reason("overcapacity_reason", input).map(Some) }
 }
 
 /// Parses a free-text reason.
 ///
 /// # Errors
 /// Fails if it is empty, is too long, or contains control characters or a personal identifier.
-pub fn reason(field: &str, given: &str) -> Result<Text<REASON_BYTES_MAX>, FieldError> {
-    if given.is_empty() {
+pub fn reason(field: &str, input: &str) -> Result<Text<REASON_BYTES_MAX>, FieldError> {
+    if input.is_empty() {
         return Err(FieldError::new(field, Problem::Missing));
     }
-    free_text::read(field, given)
+    free_text::read(field, input)
 }
 
-fn legs(view: &View, given: &[v1::Leg]) -> Result<Vec<Leg>, InputError> {
-    count("legs", given.len(), LEGS_MAX)?;
-    let read = |(index, leg): (usize, &v1::Leg)| {
-        let candidates = candidates(view, &leg.candidates);
+fn legs(view: &View, input: &[v1::Leg]) -> Result<Vec<HoldItem>, InputError> {
+    check_count("legs", input.len(), ITEMS_MAX)?;
+    let parse = |(index, item): (usize, &v1::Leg)| {
+        let candidates = candidates(view, &item.candidates);
         let candidates = candidates.map_err(|error| error.item("legs", index))?;
-        Ok(Leg { candidates })
+        Ok(HoldItem { candidates })
     };
-    given.iter().enumerate().map(read).collect()
+    input.iter().enumerate().map(parse).collect()
 }
 
-pub(crate) fn candidates(view: &View, given: &[v1::Place]) -> Result<Vec<Place>, InputError> {
-    count("candidates", given.len(), CANDIDATES_MAX)?;
-    let read = |(index, place): (usize, &v1::Place)| {
+pub(crate) fn candidates(view: &View, input: &[v1::Place]) -> Result<Vec<Place>, InputError> {
+    check_count("candidates", input.len(), CANDIDATES_MAX)?;
+    let parse = |(index, place): (usize, &v1::Place)| {
         place::from_message(view, place).map_err(|error| error.item("candidates", index))
     };
-    given.iter().enumerate().map(read).collect()
+    input.iter().enumerate().map(parse).collect()
 }
 
-pub(crate) fn count(field: &str, given: usize, max: usize) -> Result<(), FieldError> {
-    match given {
+pub(crate) fn check_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
+    match actual {
         0 => Err(FieldError::new(field, Problem::Missing)),
-        _ if given > max => Err(FieldError::new(field, Problem::Count { given, max })),
+        _ if actual > max => Err(FieldError::new(field, Problem::Count { actual, max })),
         _ => Ok(()),
     }
 }
@@ -112,18 +112,19 @@ pub fn grants(
     status: Status,
     choice_of: impl Fn(usize, usize) -> Option<Place>,
 ) -> Vec<v1::Grant> {
-    let legs = usize::from(granted.legs).min(granted.choices.len());
-    let grant = |leg: usize| {
-        let choice = granted.choices[leg];
-        let id = CommitmentId(granted.first.0.saturating_add(leg as u64));
-        let taken = choice_of(leg, usize::from(choice));
+    let item_count = usize::from(granted.items).min(granted.choices.len());
+    let grant = |item: usize| {
+        let choice = granted.choices[item];
+        let id = CommitmentId(granted.first.0.saturating_add(item as u64));
+        let chosen = choice_of(item, usize::from(choice));
         v1::Grant {
             name: names::commitment_name(status, id),
             id: id.0,
             choice: choice.into(),
-            place: taken.map_or_else(String::new, |at| names::place_name(view, at)),
-            place_number: taken.map_or(0, place::number),
+            place: chosen
+                .map_or_else(String::new, |chosen_place| names::place_name(view, chosen_place)),
+            place_number: chosen.map_or(0, place::number),
         }
     };
-    (0..legs).map(grant).collect()
+    (0..item_count).map(grant).collect()
 }

@@ -3,80 +3,81 @@
 use crate::convert::service;
 use crate::input::{FieldError, InputError, Problem};
 use crate::{names, time, v1};
-use ledger::limits::{AGED_AFTER_SECONDS, EXCEPTIONS_MAX, SILENT_AFTER_SECONDS};
-use ledger::model::{Added, BedCount, Moment, Registered, Service, ServiceId, Ward};
+use ledger::limits::{EXCEPTIONS_MAX, SILENT_AFTER_SECONDS, STALE_AFTER_SECONDS};
+use ledger::model::{BedCount, Moment, Registered, Service, ServiceId, Since, Ward};
 use ledger::operations::{Acknowledge, CountBeds, Report};
-use ledger::{Refusal, View};
+use ledger::{Rejection, View};
 use prost_types::Timestamp;
 
 /// Parses a ward's bed report.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn report(view: &View, given: &v1::Report) -> Result<Report, InputError> {
+pub fn report(view: &View, input: &v1::Report) -> Result<Report, InputError> {
     use v1::report::Service as By;
-    let service = match &given.service {
+    let service = match &input.service {
         None => return Err(FieldError::new("service_name", Problem::Missing).into()),
         Some(By::ServiceName(name)) => names::service(view, "service_name", name)?,
         Some(By::ServiceNumber(number)) => ServiceId(*number),
     };
-    if given.exceptions.len() > EXCEPTIONS_MAX {
-        let problem = Problem::Count { given: given.exceptions.len(), max: EXCEPTIONS_MAX };
+    if input.exceptions.len() > EXCEPTIONS_MAX {
+        let problem = Problem::Count { actual: input.exceptions.len(), max: EXCEPTIONS_MAX };
         return Err(FieldError::new("exceptions", problem).into());
     }
-    let beds = given.beds.as_ref();
+    let beds = input.beds.as_ref();
     Ok(Report {
         service,
-        sequence: given.sequence,
-        incarnation: given.incarnation,
+        sequence: input.sequence,
+        incarnation: input.incarnation,
         beds: bed_count(beds.ok_or_else(|| FieldError::new("beds", Problem::Missing))?),
-        available: given.available,
-        accounted_through: given.accounted_through,
-        exceptions: given.exceptions.clone(),
-        counted: Added(counted_time(given.counted_time.as_ref())?),
+        available: input.available,
+        accounted_through: input.accounted_through,
+        exceptions: input.exceptions.clone(),
+        counted: Since(counted_time(input.counted_time.as_ref())?),
     })
 }
 
-fn counted_time(given: Option<&Timestamp>) -> Result<Option<Moment>, FieldError> {
-    given.map(|given| time::moment("counted_time", given)).transpose()
+fn counted_time(input: Option<&Timestamp>) -> Result<Option<Moment>, FieldError> {
+    input.map(|input| time::moment("counted_time", input)).transpose()
 }
 
 /// Returns the wards that a count applies to, each with its parsed count. That is one ward or, for
 /// `as_before` on a facility, all of its wards that have reported.
 #[must_use]
-pub fn counts(view: &View, given: &v1::WardCount) -> Vec<(String, Result<CountBeds, InputError>)> {
-    let wards = match given.as_before && !given.name.contains("/services/") {
-        true => reporting(view, &given.name),
-        false => names::service(view, "name", &given.name).map(|service| vec![service]),
+pub fn counts(view: &View, input: &v1::WardCount) -> Vec<(String, Result<CountBeds, InputError>)> {
+    let wards = match input.as_before && !input.name.contains("/services/") {
+        true => reporting_wards(view, &input.name),
+        false => names::service(view, "name", &input.name).map(|service| vec![service]),
     };
-    let said = |service| {
-        let counted = counted(given)?;
+    let parse_count = |service| {
+        let parsed = parse_ward_count(input)?;
         Ok(CountBeds {
             service,
-            beds: counted.map(|(beds, _)| beds),
-            available: counted.map_or(0, |(_, available)| available),
-            counted: counted_time(given.counted_time.as_ref())?,
+            beds: parsed.map(|(beds, _)| beds),
+            available: parsed.map_or(0, |(_, available)| available),
+            counted: counted_time(input.counted_time.as_ref())?,
         })
     };
     match wards {
-        Err(error) => vec![(given.name.clone(), Err(error))],
-        Ok(wards) => {
-            wards.into_iter().map(|ward| (names::service_name(view, ward), said(ward))).collect()
-        }
+        Err(error) => vec![(input.name.clone(), Err(error))],
+        Ok(wards) => wards
+            .into_iter()
+            .map(|ward| (names::service_name(view, ward), parse_count(ward)))
+            .collect(),
     }
 }
 
 /// Returns the wards of a facility that have reported at least once.
-fn reporting(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError> {
+fn reporting_wards(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError> {
     let facility = view.facility(names::facility(view, "name", name)?);
     let services = facility.into_iter().flat_map(|facility| facility.services.iter());
     let has_reported = |id: &ServiceId| {
         let ward = view.service(*id).and_then(|service| service.ward.as_ref());
-        ward.is_some_and(|ward| ward.word().is_some())
+        ward.is_some_and(|ward| ward.current_report().is_some())
     };
     let wards: Vec<_> = services.map(|(_, id)| *id).filter(has_reported).collect();
     match wards.is_empty() {
-        true => Err(InputError::unknown("name", name, Refusal::NeverReported)),
+        true => Err(InputError::unknown("name", name, Rejection::NeverReported)),
         false => Ok(wards),
     }
 }
@@ -86,21 +87,21 @@ fn reporting(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError> {
 ///
 /// # Errors
 /// Fails if a field is missing or conflicts with another.
-pub fn counted(given: &v1::WardCount) -> Result<Option<(BedCount, u32)>, FieldError> {
-    if given.as_before {
-        let beside = given.beds.map(|_| "beds").or(given.available.map(|_| "available"));
-        let problem = Problem::Beside { other: "as_before" };
-        return beside.map_or(Ok(None), |field| Err(FieldError::new(field, problem)));
+pub fn parse_ward_count(input: &v1::WardCount) -> Result<Option<(BedCount, u32)>, FieldError> {
+    if input.as_before {
+        let conflicting = input.beds.map(|_| "beds").or(input.available.map(|_| "available"));
+        let problem = Problem::MutuallyExclusive { other: "as_before" };
+        return conflicting.map_or(Ok(None), |field| Err(FieldError::new(field, problem)));
     }
     let missing = |field| FieldError::new(field, Problem::Missing);
-    let mut beds = bed_count(given.beds.as_ref().ok_or_else(|| missing("beds"))?);
+    let mut beds = bed_count(input.beds.as_ref().ok_or_else(|| missing("beds"))?);
     let unusable = beds.usable_total() - u64::from(beds.open);
     if beds.open == 0 {
         let open = beds.physical_total().saturating_sub(unusable);
         beds.open = u32::try_from(open).unwrap_or(u32::MAX);
     }
-    let all = (unusable == 0).then_some(beds.free);
-    let available = given.available.or(all).ok_or_else(|| missing("available"))?;
+    let all_free = (unusable == 0).then_some(beds.free);
+    let available = input.available.or(all_free).ok_or_else(|| missing("available"))?;
     Ok(Some((beds, available)))
 }
 
@@ -108,27 +109,27 @@ pub fn counted(given: &v1::WardCount) -> Result<Option<(BedCount, u32)>, FieldEr
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
-pub fn acknowledge(view: &View, given: &v1::Acknowledgement) -> Result<Acknowledge, InputError> {
+pub fn acknowledge(view: &View, input: &v1::Acknowledgement) -> Result<Acknowledge, InputError> {
     use v1::acknowledgement::Service as By;
-    let service = match &given.service {
+    let service = match &input.service {
         None => return Err(FieldError::new("service_name", Problem::Missing).into()),
         Some(By::ServiceName(name)) => names::service(view, "service_name", name)?,
         Some(By::ServiceNumber(number)) => ServiceId(*number),
     };
-    Ok(Acknowledge { service, incarnation: given.incarnation, number: given.number })
+    Ok(Acknowledge { service, incarnation: input.incarnation, number: input.number })
 }
 
-const fn bed_count(given: &v1::BedCount) -> BedCount {
+const fn bed_count(input: &v1::BedCount) -> BedCount {
     BedCount {
-        free: given.free,
-        occupied: given.occupied,
-        dirty: given.dirty,
-        cleaning: given.cleaning,
-        out_of_order: given.out_of_order,
-        open: given.open,
-        blocked: given.blocked,
-        surge: given.surge,
-        closed: given.closed,
+        free: input.free,
+        occupied: input.occupied,
+        dirty: input.dirty,
+        cleaning: input.cleaning,
+        out_of_order: input.out_of_order,
+        open: input.open,
+        blocked: input.blocked,
+        surge: input.surge,
+        closed: input.closed,
     }
 }
 
@@ -151,13 +152,13 @@ pub const fn bed_count_message(beds: &BedCount) -> v1::BedCount {
 /// Returns the freshness of a ward's last report at `now`.
 #[must_use]
 pub fn freshness(ward: &Ward, now: Moment) -> v1::Freshness {
-    if ward.word().is_none() {
+    if ward.current_report().is_none() {
         return v1::Freshness::Unspecified;
     }
-    let age = now.seconds_since(ward.heard);
+    let age = now.seconds_since(ward.last_heard);
     if age > SILENT_AFTER_SECONDS {
         v1::Freshness::Silent
-    } else if age > AGED_AFTER_SECONDS {
+    } else if age > STALE_AFTER_SECONDS {
         v1::Freshness::Aged
     } else {
         v1::Freshness::Fresh
@@ -166,9 +167,9 @@ pub fn freshness(ward: &Ward, now: Moment) -> v1::Freshness {
 
 /// Returns a service's bed capacity at `now`, or `None` if the service has no beds.
 #[must_use]
-pub fn message(view: &View, id: ServiceId, found: &Service, now: Moment) -> Option<v1::Capacity> {
-    let ward = found.ward.as_ref()?;
-    let said = ward.statement.as_ref();
+pub fn message(view: &View, id: ServiceId, service: &Service, now: Moment) -> Option<v1::Capacity> {
+    let ward = service.ward.as_ref()?;
+    let report = ward.report.as_ref();
     let (registered, registration) = match ward.registered {
         Registered::Unknown => (0, v1::RegistrationStatus::Unspecified),
         Registered::Proposed(beds) => (beds, v1::RegistrationStatus::Proposed),
@@ -177,22 +178,23 @@ pub fn message(view: &View, id: ServiceId, found: &Service, now: Moment) -> Opti
     Some(v1::Capacity {
         name: names::service_name(view, id),
         number: id.0,
-        kind: Some(service::kind_message(found.profile.kind)),
+        kind: Some(service::kind_message(service.profile.kind)),
         registered,
         registration: registration.into(),
-        beds: said.map(|said| bed_count_message(&said.beds)),
+        beds: report.map(|report| bed_count_message(&report.beds)),
         available: ward.available(),
         overcommitted: ward.overcommitted(),
-        heard_time: time::timestamp(ward.heard),
+        heard_time: time::timestamp(ward.last_heard),
         freshness: freshness(ward, now).into(),
-        sequence: said.map_or(0, |said| said.sequence),
-        accounted_through: said.map_or(0, |said| said.accounted_through),
-        exceptions: said.map_or_else(Vec::new, |said| said.exceptions.iter().copied().collect()),
+        sequence: report.map_or(0, |report| report.sequence),
+        accounted_through: report.map_or(0, |report| report.accounted_through),
+        exceptions: report
+            .map_or_else(Vec::new, |report| report.exceptions.iter().copied().collect()),
         last_number: ward.last_number,
         committed: u32::try_from(ward.live.len()).unwrap_or(u32::MAX),
         awaiting_return: ward.awaiting_return.iter().copied().collect(),
         claimed_beds: ward.claim.map(|claim| claim.beds),
-        reported_available: said.map(|said| said.available),
+        reported_available: report.map(|report| report.available),
         counted_time: ward.counted.0.and_then(time::timestamp),
     })
 }

@@ -7,9 +7,9 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, NAME_BYTES_MAX, SERVICES_PER_FACILITY_MAX};
 use ledger::model::{
-    Added, Alias, Clues, EnvelopeKey, Facility, FacilityId, FacilityProfile, FacilityStatus,
-    Institution, InstitutionCode, Level, Moment, Position, Service, ServiceCode, ServiceId,
-    ServiceProfile, ServiceStatus, Text,
+    Alias, Clues, EnvelopeKey, Facility, FacilityId, FacilityProfile, FacilityStatus, Institution,
+    InstitutionCode, Level, Moment, Position, Service, ServiceCode, ServiceId, ServiceProfile,
+    ServiceStatus, Since, Text,
 };
 use ledger::operations::{PutFacility, PutInstitution, PutService};
 use std::sync::Arc;
@@ -18,29 +18,31 @@ use std::sync::Arc;
 ///
 /// # Errors
 /// Fails if a field is invalid.
-pub fn put_facility(given: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
-    at_most("aliases", given.aliases.len(), ALIASES_PER_FACILITY_MAX)?;
-    at_most("services", given.services.len(), SERVICES_PER_FACILITY_MAX)?;
-    let aliases = given.aliases.iter().enumerate();
-    let services = given.services.iter().enumerate();
+pub fn put_facility(input: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
+    check_max_count("aliases", input.aliases.len(), ALIASES_PER_FACILITY_MAX)?;
+    check_max_count("services", input.services.len(), SERVICES_PER_FACILITY_MAX)?;
+    let aliases = input.aliases.iter().enumerate();
+    let services = input.services.iter().enumerate();
     Ok(PutFacility {
-        clues: clues("clues", &given.clues)?,
+        clues: clues("clues", &input.clues)?,
         aliases: aliases
             .map(|(index, alias)| read_alias(alias).map_err(|error| error.item("aliases", index)))
             .collect::<Result<_, _>>()?,
         profile: FacilityProfile {
-            institution: InstitutionCode::parse(&given.institution_code)
+            institution: InstitutionCode::parse(&input.institution_code)
                 .ok_or_else(|| FieldError::new("institution_code", Problem::Institution))?,
-            name: name(&given.display_name)?,
-            level: level(given.level)?,
-            position: position(given.position.as_ref())?,
-            municipality: municipality(given.municipality)?,
-            zone: text("time_zone", &given.time_zone)?,
-            telephone: added("telephone", &given.telephone)?,
-            address: added("address", &given.address)?,
+            name: name(&input.display_name)?,
+            level: level(input.level)?,
+            position: position(input.position.as_ref())?,
+            municipality: municipality(input.municipality)?,
+            zone: text("time_zone", &input.time_zone)?,
+            telephone: optional_text("telephone", &input.telephone)?,
+            address: optional_text("address", &input.address)?,
         },
         services: services
-            .map(|(index, one)| read_service(one).map_err(|error| error.item("services", index)))
+            .map(|(index, record)| {
+                read_service(record).map_err(|error| error.item("services", index))
+            })
             .collect::<Result<_, _>>()?,
     })
 }
@@ -59,8 +61,8 @@ pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
         municipality: profile.municipality.into(),
         time_zone: profile.zone.to_string(),
         services: row.services.iter().map(service_record).collect(),
-        telephone: said(&profile.telephone),
-        address: said(&profile.address),
+        telephone: text_or_empty(&profile.telephone),
+        address: text_or_empty(&profile.address),
     }
 }
 
@@ -68,16 +70,16 @@ pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
 ///
 /// # Errors
 /// Fails if a field has a value that this version does not support.
-pub fn facility_profile(told: &v1::Facility) -> Result<FacilityProfile, FieldError> {
+pub fn facility_profile(message: &v1::Facility) -> Result<FacilityProfile, FieldError> {
     Ok(FacilityProfile {
-        institution: names::institution("institution", &told.institution)?,
-        name: name(&told.display_name)?,
-        level: level(told.level)?,
-        position: position(told.position.as_ref())?,
-        municipality: municipality(told.municipality)?,
-        zone: text("time_zone", &told.time_zone)?,
-        telephone: added("telephone", &told.telephone)?,
-        address: added("address", &told.address)?,
+        institution: names::institution("institution", &message.institution)?,
+        name: name(&message.display_name)?,
+        level: level(message.level)?,
+        position: position(message.position.as_ref())?,
+        municipality: municipality(message.municipality)?,
+        zone: text("time_zone", &message.time_zone)?,
+        telephone: optional_text("telephone", &message.telephone)?,
+        address: optional_text("address", &message.address)?,
     })
 }
 
@@ -85,43 +87,43 @@ pub fn facility_profile(told: &v1::Facility) -> Result<FacilityProfile, FieldErr
 ///
 /// # Errors
 /// Fails if a field has a value that this version does not support.
-pub fn service_profile(told: &v1::Service) -> Result<ServiceProfile, FieldError> {
-    Ok(ServiceProfile { kind: service::kind("kind", told.kind.as_ref())? })
+pub fn service_profile(message: &v1::Service) -> Result<ServiceProfile, FieldError> {
+    Ok(ServiceProfile { kind: service::kind("kind", message.kind.as_ref())? })
 }
 
 /// Parses an institution to register or rename.
 ///
 /// # Errors
 /// Fails if the message is missing or a field is invalid.
-pub fn put_institution(given: Option<&v1::Institution>) -> Result<PutInstitution, FieldError> {
-    let given = given.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
-    let read = || {
-        let code = names::institution("name", &given.name)?;
-        let holidays = given.holidays.as_ref().map(schedule::holidays).transpose();
-        let holidays = Added(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
-        let institution = Institution { name: name(&given.display_name)?, holidays };
+pub fn put_institution(input: Option<&v1::Institution>) -> Result<PutInstitution, FieldError> {
+    let input = input.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
+    let parse = || {
+        let code = names::institution("name", &input.name)?;
+        let holidays = input.holidays.as_ref().map(schedule::holidays).transpose();
+        let holidays = Since(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
+        let institution = Institution { name: name(&input.display_name)?, holidays };
         Ok(PutInstitution { code, institution })
     };
-    read().map_err(|error: FieldError| error.within("institution"))
+    parse().map_err(|error: FieldError| error.within("institution"))
 }
 
-fn clues(field: &str, given: &str) -> Result<Clues, FieldError> {
-    Clues::parse(given).map_err(|error| FieldError::new(field, Problem::Clues(error)))
+fn clues(field: &str, input: &str) -> Result<Clues, FieldError> {
+    Clues::parse(input).map_err(|error| FieldError::new(field, Problem::Clues(error)))
 }
 
-fn read_alias(given: &v1::Alias) -> Result<Alias, FieldError> {
-    let since = given.since_time.as_ref();
+fn read_alias(input: &v1::Alias) -> Result<Alias, FieldError> {
+    let since = input.since_time.as_ref();
     let since = since.map_or(Ok(Moment::ZERO), |since| time::moment("since_time", since))?;
-    Ok(Alias { clues: clues("clues", &given.clues)?, since })
+    Ok(Alias { clues: clues("clues", &input.clues)?, since })
 }
 
-fn read_service(given: &v1::ServiceRecord) -> Result<PutService, FieldError> {
-    let code = ServiceCode::parse(&given.code);
+fn read_service(input: &v1::ServiceRecord) -> Result<PutService, FieldError> {
+    let code = ServiceCode::parse(&input.code);
     Ok(PutService {
         code: code.ok_or_else(|| FieldError::new("code", Problem::ServiceCode))?,
-        profile: ServiceProfile { kind: service::kind("kind", given.kind.as_ref())? },
-        beds: given.beds,
-        confirmed: given.confirmed,
+        profile: ServiceProfile { kind: service::kind("kind", input.kind.as_ref())? },
+        beds: input.beds,
+        confirmed: input.confirmed,
     })
 }
 
@@ -134,30 +136,33 @@ fn service_record(row: &PutService) -> v1::ServiceRecord {
     }
 }
 
-fn position(given: Option<&v1::Position>) -> Result<Position, FieldError> {
+fn position(input: Option<&v1::Position>) -> Result<Position, FieldError> {
     let missing = || FieldError::new("position", Problem::Missing);
-    place::position("position", given.ok_or_else(missing)?)
+    place::position("position", input.ok_or_else(missing)?)
 }
 
-fn name(given: &str) -> Result<Text<NAME_BYTES_MAX>, FieldError> {
-    if given.is_empty() {
+fn name(input: &str) -> Result<Text<NAME_BYTES_MAX>, FieldError> {
+    if input.is_empty() {
         return Err(FieldError::new("display_name", Problem::Missing));
     }
-    text("display_name", given)
+    text("display_name", input)
 }
 
-fn text<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, FieldError> {
-    Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))
+fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, FieldError> {
+    Text::new(input).map_err(|error| FieldError::new(field, Problem::Text(error)))
 }
 
 /// Parses optional text. An empty string means unset.
-fn added<const MAX: usize>(field: &str, given: &str) -> Result<Added<Text<MAX>>, FieldError> {
-    let given = Some(given).filter(|given| !given.is_empty());
-    given.map(|given| text(field, given)).transpose().map(Added)
+fn optional_text<const MAX: usize>(
+    field: &str,
+    input: &str,
+) -> Result<Since<Text<MAX>>, FieldError> {
+    let input = Some(input).filter(|input| !input.is_empty());
+    input.map(|input| text(field, input)).transpose().map(Since)
 }
 
 /// Returns the text, or an empty string if it is unset.
-fn said<const MAX: usize>(text: &Added<Text<MAX>>) -> String {
+fn text_or_empty<const MAX: usize>(text: &Since<Text<MAX>>) -> String {
     text.0.as_deref().unwrap_or_default().to_owned()
 }
 
@@ -165,21 +170,21 @@ fn said<const MAX: usize>(text: &Added<Text<MAX>>) -> String {
 ///
 /// # Errors
 /// Fails if the value is not a defined level.
-pub(crate) fn level(given: i32) -> Result<Level, FieldError> {
-    let level = u8::try_from(given).ok().and_then(Level::from_number);
-    level.ok_or_else(|| FieldError::new("level", Problem::Choice { given }))
+pub(crate) fn level(actual: i32) -> Result<Level, FieldError> {
+    let level = u8::try_from(actual).ok().and_then(Level::from_number);
+    level.ok_or_else(|| FieldError::new("level", Problem::UndefinedEnumValue { actual }))
 }
 
-fn municipality(given: u32) -> Result<u16, FieldError> {
-    u16::try_from(given).map_err(|_| {
-        let problem = Problem::Range { given: i64::from(given), min: 1_001, max: 32_999 };
+fn municipality(input: u32) -> Result<u16, FieldError> {
+    u16::try_from(input).map_err(|_| {
+        let problem = Problem::Range { actual: i64::from(input), min: 1_001, max: 32_999 };
         FieldError::new("municipality", problem)
     })
 }
 
-fn at_most(field: &str, given: usize, max: usize) -> Result<(), FieldError> {
-    if given > max {
-        return Err(FieldError::new(field, Problem::Count { given, max }));
+fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
+    if actual > max {
+        return Err(FieldError::new(field, Problem::Count { actual, max }));
     }
     Ok(())
 }
@@ -190,8 +195,8 @@ pub fn institution_message(code: InstitutionCode, institution: &Institution) -> 
     v1::Institution {
         name: names::institution_name(code),
         display_name: institution.name.to_string(),
-        holidays: institution.holidays.0.as_ref().map(|all| v1::Holidays {
-            days: all.days.iter().map(schedule::holiday_message).collect(),
+        holidays: institution.holidays.0.as_ref().map(|holidays| v1::Holidays {
+            days: holidays.days.iter().map(schedule::holiday_message).collect(),
         }),
     }
 }
@@ -209,13 +214,13 @@ pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1:
         position: Some(place::position_message(facility.profile.position)),
         municipality: facility.profile.municipality.into(),
         time_zone: facility.profile.zone.to_string(),
-        telephone: said(&facility.profile.telephone),
-        address: said(&facility.profile.address),
+        telephone: text_or_empty(&facility.profile.telephone),
+        address: text_or_empty(&facility.profile.address),
         status: facility_status(facility.status).into(),
         aliases: facility.aliases.iter().map(alias_message).collect(),
         envelope_keys: facility.envelope_keys().iter().rev().map(envelope_key).collect(),
         services: services
-            .filter_map(|(_, id)| view.service(*id).map(|found| service_message(view, *id, found)))
+            .filter_map(|(_, id)| view.service(*id).map(|entry| service_message(view, *id, entry)))
             .collect(),
     }
 }
@@ -233,16 +238,16 @@ fn envelope_key(key: &EnvelopeKey) -> v1::EnvelopeKey {
     }
 }
 
-fn service_message(view: &View, id: ServiceId, found: &Service) -> v1::Service {
+fn service_message(view: &View, id: ServiceId, entry: &Service) -> v1::Service {
     v1::Service {
         name: names::service_name(view, id),
         number: id.0,
-        kind: Some(service::kind_message(found.profile.kind)),
-        status: match found.status {
+        kind: Some(service::kind_message(entry.profile.kind)),
+        status: match entry.status {
             ServiceStatus::Open => v1::ServiceStatus::Open.into(),
             ServiceStatus::Closed => v1::ServiceStatus::Closed.into(),
         },
-        intake: Some(service::intake_message(found.intake)),
+        intake: Some(service::intake_message(entry.intake)),
     }
 }
 

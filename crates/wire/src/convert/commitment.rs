@@ -39,93 +39,105 @@ pub const fn ending_message(ending: Ending) -> v1::CommitmentStatus {
 ///
 /// # Errors
 /// Fails if the status is not one that can be corrected.
-pub fn recorded(field: &str, given: i32) -> Result<Option<Ending>, FieldError> {
-    match v1::CommitmentStatus::try_from(given) {
+pub fn parse_correctable_status(field: &str, actual: i32) -> Result<Option<Ending>, FieldError> {
+    match v1::CommitmentStatus::try_from(actual) {
         Ok(v1::CommitmentStatus::Arrived) => Ok(None),
         Ok(v1::CommitmentStatus::Fulfilled) => Ok(Some(Ending::Fulfilled)),
         Ok(v1::CommitmentStatus::NoShow) => Ok(Some(Ending::NoShow)),
         Ok(v1::CommitmentStatus::Cancelled) => Ok(Some(Ending::Cancelled)),
-        _ => Err(FieldError::new(field, Problem::Choice { given })),
+        _ => Err(FieldError::new(field, Problem::UndefinedEnumValue { actual })),
     }
 }
 
 /// Converts a hold or booking to a message.
 #[must_use]
-pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitment {
-    let rare = found.rare.as_deref();
-    let (service, slot) = (view.service_of(found.place), slot_times(view, found.place));
-    let live = found.status.is_live();
-    let from = rare.and_then(|rare| rare.transferred_from);
-    let successor = rare.and_then(|rare| rare.successor.0);
+pub fn message(view: &View, id: CommitmentId, commitment: &Commitment) -> v1::Commitment {
+    let extras = commitment.extras.as_deref();
+    let (service, slot) = (view.service_of(commitment.place), slot_times(view, commitment.place));
+    let live = commitment.status.is_live();
+    let from = extras.and_then(|extras| extras.transferred_from);
+    let successor = extras.and_then(|extras| extras.successor.0);
     let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
     v1::Commitment {
-        name: names::commitment_name(found.status, id),
+        name: names::commitment_name(commitment.status, id),
         id: id.0,
-        place: names::place_name(view, found.place),
+        place: names::place_name(view, commitment.place),
         service: service.map_or_else(String::new, |(id, _)| names::service_name(view, id)),
-        number: found.number,
-        status: status_message(found.status).into(),
-        joint_index: found.joint.index.into(),
-        joint_count: found.joint.count.into(),
-        overdue: found.overdue,
-        referral: found.referral().map(names::referral_name).unwrap_or_default(),
-        fencing: found.fencing.0,
+        number: commitment.number,
+        status: status_message(commitment.status).into(),
+        joint_index: commitment.group.index.into(),
+        joint_count: commitment.group.count.into(),
+        overdue: commitment.overdue,
+        referral: commitment.referral().map(names::referral_name).unwrap_or_default(),
+        fencing: commitment.fencing.0,
         // An ended commitment stores its end time in `deadline`.
-        deadline_time: live.then(|| time::timestamp(found.deadline)).flatten(),
-        end_time: (!live).then(|| time::timestamp(found.deadline)).flatten(),
-        grant_time: time::timestamp(found.granted),
+        deadline_time: live.then(|| time::timestamp(commitment.deadline)).flatten(),
+        end_time: (!live).then(|| time::timestamp(commitment.deadline)).flatten(),
+        grant_time: time::timestamp(commitment.granted),
         slot_start_time: slot.and_then(|(start, _)| time::timestamp(start)),
         slot_end_time: slot.and_then(|(_, end)| time::timestamp(end)),
-        person: request::person_bytes(found.person),
-        author: found.author.map(request::author_message),
-        basis: found.basis().map(request::basis_message),
-        overcapacity_reason: text(rare.and_then(|rare| rare.overcapacity.as_deref())),
-        dispute_reason: text(rare.and_then(|rare| rare.dispute.as_deref())),
+        person: request::person_bytes(commitment.person),
+        author: commitment.author.map(request::author_message),
+        basis: commitment.basis().map(request::basis_message),
+        overcapacity_reason: text(extras.and_then(|extras| extras.overcapacity.as_deref())),
+        dispute_reason: text(extras.and_then(|extras| extras.dispute.as_deref())),
         transferred_from: from.map_or_else(String::new, names::booking_name),
-        undecided_time: rare.and_then(|rare| rare.undecided).and_then(time::timestamp),
-        attending_time: rare.and_then(|rare| rare.attending.0).and_then(time::timestamp),
-        modality: remote(view, id).map_or(0, |(modality, _)| modality as i32),
-        practitioner: view.practitioner(found.place).unwrap_or(0),
-        series: found.series().map_or_else(String::new, names::booking_name),
+        undecided_time: extras
+            .and_then(|extras| extras.decision_deadline)
+            .and_then(time::timestamp),
+        attending_time: extras
+            .and_then(|extras| extras.attendance_confirmed_at.0)
+            .and_then(time::timestamp),
+        modality: teleconsultation(view, id).map_or(0, |(modality, _)| modality as i32),
+        practitioner: view.practitioner(commitment.place).unwrap_or(0),
+        series: commitment.series().map_or_else(String::new, names::booking_name),
         transferred_to: successor.map_or_else(String::new, names::booking_name),
-        replaces: replaced(view, id, found).map_or_else(String::new, names::booking_name),
+        replaces: replaced_booking(view, id, commitment)
+            .map_or_else(String::new, names::booking_name),
         stranded: view.is_stranded(id),
         time_zone: zone(view, service.map(|(_, service)| service.facility)),
     }
 }
 
 /// Returns the booking that a waiting-list offer would replace.
-fn replaced(view: &View, id: CommitmentId, found: &Commitment) -> Option<CommitmentId> {
-    let (service, known) = view.service_of(found.place).filter(|_| found.status == Status::Held)?;
-    let waiter = known.waiters().iter().find(|waiter| waiter.hold == Some(id))?;
-    view.replaceable(service, waiter, view.start_of(found.place))
+fn replaced_booking(
+    view: &View,
+    id: CommitmentId,
+    commitment: &Commitment,
+) -> Option<CommitmentId> {
+    let (service, entry) =
+        view.service_of(commitment.place).filter(|_| commitment.status == Status::Held)?;
+    let waiting_entry =
+        entry.waiting_entries().iter().find(|waiting_entry| waiting_entry.hold == Some(id))?;
+    view.replaceable(service, waiting_entry, view.start_of(commitment.place))
 }
 
 /// Returns a teleconsultation's modality and the specialist's contact details. The modality
 /// defaults to telephone if the service has only a phone number.
 #[must_use]
-pub fn remote(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
+pub fn teleconsultation(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
     let specialist = view.commitment(view.specialist(id)?)?;
-    remote_at(view, view.service_of(specialist.place)?.0, specialist.modality())
+    teleconsultation_at(view, view.service_of(specialist.place)?.0, specialist.modality())
 }
 
-/// Like [`remote`], from the specialist's service and the modality set on the booking, if any.
+/// Like [`teleconsultation`], from the specialist's service and the modality set on the booking, if any.
 #[must_use]
-pub fn remote_at(
+pub fn teleconsultation_at(
     view: &View,
     service: ledger::model::ServiceId,
     set: Option<Modality>,
 ) -> Option<(Modality, Option<&Contact>)> {
-    let hours = view.service(service)?.timetable.0.as_ref();
-    let contact = hours.and_then(|hours| hours.schedule.contact.0.as_ref());
-    let usual = contact.filter(|contact| contact.link.is_empty()).map(|_| Modality::Telephone);
-    Some((set.or(usual).unwrap_or(Modality::Video), contact))
+    let timetable = view.service(service)?.timetable.0.as_ref();
+    let contact = timetable.and_then(|timetable| timetable.schedule.contact.0.as_ref());
+    let default_modality =
+        contact.filter(|contact| contact.link.is_empty()).map(|_| Modality::Telephone);
+    Some((set.or(default_modality).unwrap_or(Modality::Video), contact))
 }
 
 /// Returns a facility's time zone, or an empty string if the facility is unknown.
 pub(crate) fn zone(view: &View, facility: Option<FacilityId>) -> String {
-    let found = facility.and_then(|id| view.facility(id));
-    found.map_or_else(String::new, |found| found.profile.zone.to_string())
+    let entry = facility.and_then(|id| view.facility(id));
+    entry.map_or_else(String::new, |entry| entry.profile.zone.to_string())
 }
 
 fn slot_times(view: &View, place: Place) -> Option<(Moment, Moment)> {
@@ -133,7 +145,7 @@ fn slot_times(view: &View, place: Place) -> Option<(Moment, Moment)> {
         Place::Bed(_) => None,
         Place::Slot(slot) => {
             // An evicted slot has no known time zone either, so report no times.
-            let shape = view.agenda(slot.agenda).filter(|agenda| agenda.has(slot))?.shape;
+            let shape = view.agenda(slot.agenda).filter(|agenda| agenda.has_slot(slot))?.shape;
             Some((shape.slot_start(slot.index), shape.slot_end(slot.index)))
         }
     }

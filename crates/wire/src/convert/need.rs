@@ -12,13 +12,13 @@ pub const SLOT_WINDOW_SECONDS_DEFAULT: u64 = 30 * 86_400;
 ///
 /// # Errors
 /// Fails if a field is invalid.
-pub fn read(given: &v1::Need, now: Moment) -> Result<Need, FieldError> {
-    let near = given.near.as_ref();
+pub fn read(input: &v1::Need, now: Moment) -> Result<Need, FieldError> {
+    let near = input.near.as_ref();
     Ok(Need {
-        kind: kind(given, now)?,
+        kind: kind(input, now)?,
         near: near.map(|near| place::position("near", near)).transpose()?,
-        level: catalogue::level(given.level)?,
-        sex: sex("sex", given.sex)?,
+        level: catalogue::level(input.level)?,
+        sex: sex("sex", input.sex)?,
     })
 }
 
@@ -26,14 +26,14 @@ pub fn read(given: &v1::Need, now: Moment) -> Result<Need, FieldError> {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn sex(field: &str, given: i32) -> Result<Sex, FieldError> {
-    let sex = u8::try_from(given).ok().and_then(Sex::from_number);
-    sex.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+pub fn sex(field: &str, actual: i32) -> Result<Sex, FieldError> {
+    let sex = u8::try_from(actual).ok().and_then(Sex::from_number);
+    sex.ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
 
-fn kind(given: &v1::Need, now: Moment) -> Result<NeedKind, FieldError> {
+fn kind(input: &v1::Need, now: Moment) -> Result<NeedKind, FieldError> {
     use v1::need::Kind as Asked;
-    match &given.kind {
+    match &input.kind {
         None => Err(FieldError::new("kind", Problem::Missing)),
         Some(Asked::Bed(bed)) => Ok(NeedKind::Bed {
             area: service::area("bed.area", bed.area)?,
@@ -50,13 +50,13 @@ fn kind(given: &v1::Need, now: Moment) -> Result<NeedKind, FieldError> {
     }
 }
 
-fn slot_kind(given: &v1::SlotNeed, remote: bool, now: Moment) -> Result<NeedKind, FieldError> {
-    let earliest = given.earliest_time.as_ref();
+fn slot_kind(input: &v1::SlotNeed, remote: bool, now: Moment) -> Result<NeedKind, FieldError> {
+    let earliest = input.earliest_time.as_ref();
     let earliest = earliest.map_or(Ok(now), |from| time::moment("earliest_time", from))?;
-    let latest = given.latest_time.as_ref();
+    let latest = input.latest_time.as_ref();
     let default = earliest.plus_seconds(SLOT_WINDOW_SECONDS_DEFAULT);
     let latest = latest.map_or(Ok(default), |to| time::moment("latest_time", to))?;
-    let specialty = service::specialty("specialty", given.specialty)?;
+    let specialty = service::specialty("specialty", input.specialty)?;
     Ok(NeedKind::Slot { specialty, remote, earliest, latest })
 }
 

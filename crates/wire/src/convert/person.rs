@@ -7,9 +7,9 @@ use ledger::View;
 use ledger::limits::SCOPE_INSTITUTIONS_MAX;
 use ledger::model::{
     Affiliation, BasisKind, Channel, CommitmentId, Consent, ConsentId, ConsentRequest,
-    ConsentRequestId, Coverage, Credential, CredentialStatus, Disposal, InstitutionCode,
-    Justification, JustificationId, JustificationReason, Moment, Order, OrderId, PersonId, Purpose,
-    Purposes, Representation, Scope, Standing,
+    ConsentRequestId, Coverage, Credential, CredentialStatus, Disposition, InstitutionCode,
+    Justification, JustificationId, JustificationReason, Moment, Order, OrderId, PersonId,
+    PersonStatus, Purpose, Purposes, Representation, Scope,
 };
 use v1::person_reference::Person as Named;
 
@@ -31,20 +31,20 @@ pub enum Reference<'a> {
 /// Fails if the reference is missing, the ID is invalid, or biometric data is present.
 pub fn reference<'a>(
     field: &str,
-    given: Option<&'a v1::PersonReference>,
+    input: Option<&'a v1::PersonReference>,
 ) -> Result<Reference<'a>, FieldError> {
     let missing = || FieldError::new(field, Problem::Missing);
-    let given = given.ok_or_else(missing)?;
+    let input = input.ok_or_else(missing)?;
     let biometrics = [
-        ("fingerprint", &given.fingerprint),
-        ("face", &given.face),
-        ("iris", &given.iris),
-        ("voice", &given.voice),
+        ("fingerprint", &input.fingerprint),
+        ("face", &input.face),
+        ("iris", &input.iris),
+        ("voice", &input.voice),
     ];
     if let Some((name, _)) = biometrics.into_iter().find(|(_, bytes)| !bytes.is_empty()) {
         return Err(FieldError::new(name, Problem::Biometric).within(field));
     }
-    match given.person.as_ref().ok_or_else(missing)? {
+    match input.person.as_ref().ok_or_else(missing)? {
         Named::Number(bytes) => {
             let number = request::person("number", bytes).map_err(|error| error.within(field))?;
             number.map(Reference::Number).ok_or_else(missing)
@@ -60,16 +60,16 @@ macro_rules! choices {
         ///
         /// # Errors
         /// Fails if the enum value is undefined.
-        pub fn $read(field: &str, given: i32) -> Result<$type, FieldError> {
-            let number = u8::try_from(given).ok().and_then(<$type>::from_number);
-            number.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+        pub fn $read(field: &str, actual: i32) -> Result<$type, FieldError> {
+            let number = u8::try_from(actual).ok().and_then(<$type>::from_number);
+            number.ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
         }
     )*};
 }
 
 choices! {
     /// Parses a person's registration status.
-    standing(Standing);
+    registration_status(PersonStatus);
     /// Parses a person's coverage status at an institution.
     coverage(Coverage);
     /// Parses a purpose of use.
@@ -86,22 +86,24 @@ choices! {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn disposal(field: &str, given: i32) -> Result<Option<Disposal>, FieldError> {
-    if given == 0 {
+pub fn disposition(field: &str, actual: i32) -> Result<Option<Disposition>, FieldError> {
+    if actual == 0 {
         return Ok(None);
     }
-    let number = u8::try_from(given).ok().and_then(Disposal::from_number);
-    number.map(Some).ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+    let number = u8::try_from(actual).ok().and_then(Disposition::from_number);
+    number.map(Some).ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
 
 /// Parses a consent statement into its channel and witness.
 ///
 /// # Errors
 /// Fails if the statement is missing or the channel is invalid.
-pub fn utterance(given: Option<&v1::Utterance>) -> Result<(Channel, Option<u64>), FieldError> {
-    let given = given.ok_or_else(|| FieldError::new("given", Problem::Missing))?;
-    let channel = channel("channel", given.channel).map_err(|error| error.within("given"))?;
-    Ok((channel, given.witness))
+pub fn consent_statement(
+    input: Option<&v1::Utterance>,
+) -> Result<(Channel, Option<u64>), FieldError> {
+    let input = input.ok_or_else(|| FieldError::new("given", Problem::Missing))?;
+    let channel = channel("channel", input.channel).map_err(|error| error.within("given"))?;
+    Ok((channel, input.witness))
 }
 
 /// Parses the scope of a consent or order. Without a start time, it applies from when it is
@@ -109,22 +111,22 @@ pub fn utterance(given: Option<&v1::Utterance>) -> Result<(Channel, Option<u64>)
 ///
 /// # Errors
 /// Fails if a purpose, institution or time is invalid.
-pub fn scope(given: Option<&v1::Scope>) -> Result<Scope, FieldError> {
-    let given = given.ok_or_else(|| FieldError::new("scope", Problem::Missing))?;
-    read_scope(given).map_err(|error| error.within("scope"))
+pub fn scope(input: Option<&v1::Scope>) -> Result<Scope, FieldError> {
+    let input = input.ok_or_else(|| FieldError::new("scope", Problem::Missing))?;
+    read_scope(input).map_err(|error| error.within("scope"))
 }
 
-fn read_scope(given: &v1::Scope) -> Result<Scope, FieldError> {
-    let codes = &given.institution_codes;
+fn read_scope(input: &v1::Scope) -> Result<Scope, FieldError> {
+    let codes = &input.institution_codes;
     if codes.len() > SCOPE_INSTITUTIONS_MAX {
-        let problem = Problem::Count { given: codes.len(), max: SCOPE_INSTITUTIONS_MAX };
+        let problem = Problem::Count { actual: codes.len(), max: SCOPE_INSTITUTIONS_MAX };
         return Err(FieldError::new("institution_codes", problem));
     }
     let institutions = codes.iter().map(|code| institution("institution_codes", code));
-    let (from, until) = (given.from_time.as_ref(), given.until_time.as_ref());
+    let (from, until) = (input.from_time.as_ref(), input.until_time.as_ref());
     let until = until.ok_or_else(|| FieldError::new("until_time", Problem::Missing))?;
     Ok(Scope {
-        purposes: purposes("purposes", &given.purposes)?,
+        purposes: purposes("purposes", &input.purposes)?,
         institutions: institutions.collect::<Result<_, _>>()?,
         from: from.map_or(Ok(Moment::ZERO), |from| time::moment("from_time", from))?,
         until: time::moment("until_time", until)?,
@@ -135,9 +137,9 @@ fn read_scope(given: &v1::Scope) -> Result<Scope, FieldError> {
 ///
 /// # Errors
 /// Fails if any purpose is invalid.
-pub fn purposes(field: &str, given: &[i32]) -> Result<Purposes, FieldError> {
-    given.iter().try_fold(Purposes::default(), |sum, number| {
-        purpose(field, *number).map(|purpose| Purposes(sum.0 | purpose as u8))
+pub fn purposes(field: &str, input: &[i32]) -> Result<Purposes, FieldError> {
+    input.iter().try_fold(Purposes::default(), |set, number| {
+        purpose(field, *number).map(|purpose| Purposes(set.0 | purpose as u8))
     })
 }
 
@@ -195,8 +197,8 @@ pub const fn purpose_message(purpose: Purpose) -> v1::Purpose {
 /// Converts a set of purposes to protobuf enum values.
 #[must_use]
 pub fn purposes_message(purposes: Purposes) -> Vec<i32> {
-    let among = Purpose::ALL.into_iter().filter(|purpose| purposes.has(*purpose));
-    among.map(|purpose| purpose as i32).collect()
+    let included = Purpose::ALL.into_iter().filter(|purpose| purposes.has(*purpose));
+    included.map(|purpose| purpose as i32).collect()
 }
 
 /// Converts a scope to a message.
@@ -214,14 +216,14 @@ pub fn scope_message(scope: &Scope) -> v1::Scope {
 ///
 /// # Errors
 /// Returns the ledger's rejection if the ID is unknown.
-pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, ledger::Refusal> {
+pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, ledger::Rejection> {
     let (id, person) = view.person(id)?;
-    let answering = view.answering(id, now)?;
+    let covering = view.covering_institutions(id, now)?;
     Ok(v1::Person {
         number: request::person_bytes(Some(id)),
-        standing: person.standing as i32,
+        standing: person.status as i32,
         affiliations: person.affiliations().map(affiliation_message).collect(),
-        institution_codes: answering.iter().map(|(code, _)| code.to_string()).collect(),
+        institution_codes: covering.iter().map(|(code, _)| code.to_string()).collect(),
         credential: person.credential.as_ref().map(credential_message),
         links: u32::try_from(person.links().count()).unwrap_or(u32::MAX),
         representatives: view.representatives(id, now).iter().map(representation).collect(),
@@ -235,19 +237,19 @@ pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, led
 
 /// Converts a representation to a message.
 #[must_use]
-pub fn representation(known: &Representation) -> v1::Representation {
+pub fn representation(entry: &Representation) -> v1::Representation {
     v1::Representation {
-        person: request::person_bytes(Some(known.person)),
-        representative: request::person_bytes(Some(known.representative)),
-        kind: known.kind as i32,
-        until_date: time::day_text(known.until),
+        person: request::person_bytes(Some(entry.person)),
+        representative: request::person_bytes(Some(entry.representative)),
+        kind: entry.kind as i32,
+        until_date: time::day_text(entry.until),
     }
 }
 
 /// Converts a consent to a message.
 #[must_use]
 pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Consent {
-    let given = v1::Utterance { channel: consent.channel as i32, witness: consent.witness };
+    let statement = v1::Utterance { channel: consent.channel as i32, witness: consent.witness };
     let (attestation, dispute) = (consent.attestation.0, consent.dispute.0);
     let facility = attestation.and_then(|attestation| attestation.facility);
     let countersigner = attestation.and_then(|attestation| attestation.countersigned_by);
@@ -255,12 +257,13 @@ pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Con
         id: id.0,
         person: request::person_bytes(Some(consent.person)),
         scope: Some(scope_message(&consent.scope)),
-        given: Some(given),
+        given: Some(statement),
         grant_time: time::timestamp(consent.granted),
         revoke_time: time::timestamp(consent.revoked),
-        commitments: resting(view, BasisKind::Consent, id.0),
+        commitments: dependent_commitments(view, BasisKind::Consent, id.0),
         evidence: attestation.map_or(0, |attestation| attestation.evidence as i32),
-        recorded_by: attestation.map(|found| request::author_message(found.recorded_by)),
+        recorded_by: attestation
+            .map(|attestation| request::author_message(attestation.recorded_by)),
         recorded_at: facility.map_or_else(String::new, |id| names::facility_name(view, id)),
         countersigned_by: countersigner.map(request::author_message),
         used: consent.is_used_up(),
@@ -274,26 +277,26 @@ pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Con
 pub fn consent_request_message(
     view: &View,
     id: ConsentRequestId,
-    asked: &ConsentRequest,
+    consent_request: &ConsentRequest,
 ) -> v1::ConsentRequest {
-    let held = view.resting_on(BasisKind::ConsentRequest, id.0).next();
+    let held = view.dependents_of(BasisKind::ConsentRequest, id.0).next();
     let held = held.and_then(|id| view.service_of(view.commitment(id)?.place));
     let facility = held.map(|(_, service)| service.facility);
     v1::ConsentRequest {
         id: id.0,
-        person: request::person_bytes(Some(asked.person)),
-        purposes: purposes_message(asked.purposes),
-        institution_codes: asked.institutions.iter().map(ToString::to_string).collect(),
-        through_time: time::timestamp(asked.through),
-        deadline_time: time::timestamp(asked.deadline),
-        holds: resting(view, BasisKind::ConsentRequest, id.0),
+        person: request::person_bytes(Some(consent_request.person)),
+        purposes: purposes_message(consent_request.purposes),
+        institution_codes: consent_request.institutions.iter().map(ToString::to_string).collect(),
+        through_time: time::timestamp(consent_request.through),
+        deadline_time: time::timestamp(consent_request.deadline),
+        holds: dependent_commitments(view, BasisKind::ConsentRequest, id.0),
         time_zone: commitment::zone(view, facility),
     }
 }
 
-fn resting(view: &View, kind: BasisKind, reference: u64) -> Vec<String> {
+fn dependent_commitments(view: &View, kind: BasisKind, reference: u64) -> Vec<String> {
     let name = |id: CommitmentId| Some(names::commitment_name(view.commitment(id)?.status, id));
-    view.resting_on(kind, reference).filter_map(name).collect()
+    view.dependents_of(kind, reference).filter_map(name).collect()
 }
 
 /// Converts a judicial order to a message.
@@ -305,21 +308,24 @@ pub fn order_message(id: OrderId, order: &Order) -> v1::Order {
         scope: Some(scope_message(&order.scope)),
         issuer: order.issuer.to_string(),
         case_number: order.case.to_string(),
-        entered_by: Some(request::author_message(order.entered)),
-        countersigned_by: order.countersigned.map(request::author_message),
+        entered_by: Some(request::author_message(order.entered_by)),
+        countersigned_by: order.countersigned_by.map(request::author_message),
         end_time: time::timestamp(order.ended),
     }
 }
 
 /// Converts a pending justification to a message.
 #[must_use]
-pub fn justification_message(id: JustificationId, owed: &Justification) -> v1::Justification {
+pub fn justification_message(
+    id: JustificationId,
+    justification: &Justification,
+) -> v1::Justification {
     v1::Justification {
         id: id.0,
-        person: request::person_bytes(Some(owed.person)),
-        commitment_id: owed.commitment.0,
-        author: Some(request::author_message(owed.author)),
-        due_time: time::timestamp(owed.due),
-        overdue: owed.overdue,
+        person: request::person_bytes(Some(justification.person)),
+        commitment_id: justification.commitment.0,
+        author: Some(request::author_message(justification.author)),
+        due_time: time::timestamp(justification.due),
+        overdue: justification.overdue,
     }
 }

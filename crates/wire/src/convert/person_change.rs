@@ -3,84 +3,91 @@
 use crate::convert::{person, request};
 use crate::{time, v1};
 use ledger::model::{ConsentReview, Credential, PersonId};
-use ledger::{Denial, Happening, Shown};
+use ledger::{Denial, EventKind, ReadEvent};
 use v1::ErrorReason;
 use v1::person_change::Kind;
 
 /// Converts an event about a person or a legal basis. Returns `None` for other events.
-pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
-    let about = |kind: Kind| v1::PersonChange {
+pub(crate) fn message(event: &EventKind) -> Option<v1::PersonChange> {
+    let base_change = |kind: Kind| v1::PersonChange {
         kind: kind.into(),
-        person: request::person_bytes(happening.person()),
-        commitment_id: happening.commitment().map_or(0, |id| id.0),
+        person: request::person_bytes(event.person()),
+        commitment_id: event.commitment().map_or(0, |id| id.0),
         ..Default::default()
     };
-    let numbered = |kind, number| v1::PersonChange { number, ..about(kind) };
-    let acting = |kind, one| v1::PersonChange {
-        representation: Some(person::representation(one)),
-        ..about(kind)
+    let numbered = |kind, number| v1::PersonChange { number, ..base_change(kind) };
+    let with_representation = |kind, representation| v1::PersonChange {
+        representation: Some(person::representation(representation)),
+        ..base_change(kind)
     };
-    Some(match happening {
-        Happening::PersonRegistered { standing, .. } => {
-            v1::PersonChange { standing: *standing as i32, ..about(Kind::PersonRegistered) }
+    Some(match event {
+        EventKind::PersonRegistered { status, .. } => {
+            v1::PersonChange { standing: *status as i32, ..base_change(Kind::PersonRegistered) }
         }
-        Happening::PersonLinked { version, .. } => numbered(Kind::PersonLinked, (*version).into()),
-        Happening::PersonUnlinked { version, .. } => {
+        EventKind::PersonLinked { version, .. } => numbered(Kind::PersonLinked, (*version).into()),
+        EventKind::PersonUnlinked { version, .. } => {
             numbered(Kind::PersonUnlinked, (*version).into())
         }
-        Happening::PersonDied { mistake: None, .. } => about(Kind::PersonDied),
-        Happening::PersonDied { mistake: Some(_), .. } => about(Kind::PersonLives),
-        Happening::Represented(one) => acting(Kind::RepresentativeAdded, one),
-        Happening::RepresentationEnded(one) => acting(Kind::RepresentativeRemoved, one),
-        Happening::PersonErased { .. } => about(Kind::PersonErased),
-        Happening::Shown(Shown::CalendarPut { calendar, .. }) => {
-            about(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
+        EventKind::PersonDied { mistake: None, .. } => base_change(Kind::PersonDied),
+        EventKind::PersonDied { mistake: Some(_), .. } => base_change(Kind::PersonLives),
+        EventKind::Represented(representation) => {
+            with_representation(Kind::RepresentativeAdded, representation)
         }
-        Happening::PersonsMerged { into, .. } => {
-            v1::PersonChange { into: bytes(*into), ..about(Kind::PersonsMerged) }
+        EventKind::RepresentationEnded(representation) => {
+            with_representation(Kind::RepresentativeRemoved, representation)
         }
-        Happening::AffiliationChanged { affiliation, .. } => v1::PersonChange {
+        EventKind::PersonErased { .. } => base_change(Kind::PersonErased),
+        EventKind::Read(ReadEvent::CalendarPut { calendar, .. }) => {
+            base_change(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
+        }
+        EventKind::PersonsMerged { into, .. } => {
+            v1::PersonChange { into: bytes(*into), ..base_change(Kind::PersonsMerged) }
+        }
+        EventKind::AffiliationChanged { affiliation, .. } => v1::PersonChange {
             institution_code: affiliation.institution.to_string(),
             affiliation: Some(person::affiliation_message(affiliation)),
-            ..about(Kind::AffiliationChanged)
+            ..base_change(Kind::AffiliationChanged)
         },
-        Happening::CredentialChanged { generation, status, until, .. } => {
+        EventKind::CredentialChanged { generation, status, until, .. } => {
             let credential = Credential { generation: *generation, until: *until, status: *status };
             v1::PersonChange {
                 credential: Some(person::credential_message(&credential)),
                 ..numbered(Kind::CredentialChanged, (*generation).into())
             }
         }
-        Happening::FeedTaken { institution, sequence, changed, .. } => v1::PersonChange {
+        EventKind::FeedApplied { institution, sequence, changed, .. } => v1::PersonChange {
             institution_code: institution.to_string(),
             changed: *changed,
             ..numbered(Kind::FeedTaken, *sequence)
         },
-        Happening::Disclosed { institution, purpose, basis, .. } => v1::PersonChange {
+        EventKind::Disclosed { institution, purpose, basis, .. } => v1::PersonChange {
             institution_code: institution.map_or_else(String::new, |code| code.to_string()),
             purposes: vec![*purpose as i32],
             basis: basis.as_ref().map(request::basis_message),
-            ..about(Kind::Disclosed)
+            ..base_change(Kind::Disclosed)
         },
-        Happening::PolicyPut { version } => numbered(Kind::PolicyPut, version.0.into()),
-        Happening::Denied { deed, denial, institution, .. } => v1::PersonChange {
-            deed: *deed as i32,
+        EventKind::PolicyPut { version } => numbered(Kind::PolicyPut, version.0.into()),
+        EventKind::Denied { action, denial, institution, .. } => v1::PersonChange {
+            deed: *action as i32,
             denial: denial_reason(*denial).into(),
             institution_code: institution.map_or_else(String::new, |code| code.to_string()),
-            ..about(Kind::Denied)
+            ..base_change(Kind::Denied)
         },
-        other => return right(other, about).or_else(|| envelope(other, about)),
+        other => {
+            return legal_basis_change(other, base_change)
+                .or_else(|| commitment_change(other, base_change));
+        }
     })
 }
 
 /// Converts events about consents, consent requests, orders and justifications.
-fn right(
-    happening: &Happening,
-    about: impl Fn(Kind) -> v1::PersonChange,
+fn legal_basis_change(
+    event: &EventKind,
+    base_change: impl Fn(Kind) -> v1::PersonChange,
 ) -> Option<v1::PersonChange> {
-    let numbered = |kind, number| v1::PersonChange { number, ..about(kind) };
-    Some(match happening {
-        Happening::ConsentGranted { consent, purposes, until, channel, evidence, .. } => {
+    let numbered = |kind, number| v1::PersonChange { number, ..base_change(kind) };
+    Some(match event {
+        EventKind::ConsentGranted { consent, purposes, until, channel, evidence, .. } => {
             v1::PersonChange {
                 purposes: person::purposes_message(*purposes),
                 until_time: time::timestamp(*until),
@@ -89,7 +96,7 @@ fn right(
                 ..numbered(Kind::ConsentGranted, consent.0)
             }
         }
-        Happening::ConsentReviewed { consent, review, .. } => {
+        EventKind::ConsentReviewed { consent, review, .. } => {
             let kind = match review {
                 ConsentReview::Countersigned => Kind::ConsentCountersigned,
                 ConsentReview::Disputed => Kind::ConsentDisputed,
@@ -97,30 +104,30 @@ fn right(
             };
             numbered(kind, consent.0)
         }
-        Happening::ConsentRevoked { consent, .. } => numbered(Kind::ConsentRevoked, consent.0),
-        Happening::ConsentRequested { request, deadline, .. } => v1::PersonChange {
+        EventKind::ConsentRevoked { consent, .. } => numbered(Kind::ConsentRevoked, consent.0),
+        EventKind::ConsentRequested { request, deadline, .. } => v1::PersonChange {
             until_time: time::timestamp(*deadline),
             ..numbered(Kind::ConsentRequested, request.0)
         },
-        Happening::ConsentAnswered { request, consent, .. } => v1::PersonChange {
+        EventKind::ConsentAnswered { request, consent, .. } => v1::PersonChange {
             changed: u32::from(consent.is_some()),
             ..numbered(Kind::ConsentAnswered, request.0)
         },
-        Happening::ConsentRequestExpired { request, .. } => {
+        EventKind::ConsentRequestExpired { request, .. } => {
             numbered(Kind::ConsentRequestExpired, request.0)
         }
-        Happening::OrderEntered { order, .. } => numbered(Kind::OrderEntered, order.0),
-        Happening::OrderCountersigned { order, .. } => numbered(Kind::OrderCountersigned, order.0),
-        Happening::OrderEnded { order, .. } => numbered(Kind::OrderEnded, order.0),
-        Happening::JustificationOwed { justification, due, .. } => v1::PersonChange {
+        EventKind::OrderEntered { order, .. } => numbered(Kind::OrderEntered, order.0),
+        EventKind::OrderCountersigned { order, .. } => numbered(Kind::OrderCountersigned, order.0),
+        EventKind::OrderEnded { order, .. } => numbered(Kind::OrderEnded, order.0),
+        EventKind::JustificationOwed { justification, due, .. } => v1::PersonChange {
             until_time: time::timestamp(*due),
             ..numbered(Kind::JustificationOwed, justification.0)
         },
-        Happening::Justified { justification, reason, .. } => v1::PersonChange {
+        EventKind::Justified { justification, reason, .. } => v1::PersonChange {
             justification: *reason as i32,
             ..numbered(Kind::Justified, justification.0)
         },
-        Happening::JustificationOverdue { justification, .. } => {
+        EventKind::JustificationOverdue { justification, .. } => {
             numbered(Kind::JustificationOverdue, justification.0)
         }
         _ => return None,
@@ -128,27 +135,28 @@ fn right(
 }
 
 /// Converts events about a commitment's legal basis or envelope.
-fn envelope(
-    happening: &Happening,
-    about: impl Fn(Kind) -> v1::PersonChange,
+fn commitment_change(
+    event: &EventKind,
+    base_change: impl Fn(Kind) -> v1::PersonChange,
 ) -> Option<v1::PersonChange> {
-    Some(match happening {
-        Happening::BasisChanged { basis, .. } => v1::PersonChange {
+    Some(match event {
+        EventKind::BasisChanged { basis, .. } => v1::PersonChange {
             basis: basis.as_ref().map(request::basis_message),
-            ..about(Kind::BasisChanged)
+            ..base_change(Kind::BasisChanged)
         },
-        Happening::Undecided { deadline, .. } => {
-            v1::PersonChange { until_time: time::timestamp(*deadline), ..about(Kind::Undecided) }
+        EventKind::Undecided { deadline, .. } => v1::PersonChange {
+            until_time: time::timestamp(*deadline),
+            ..base_change(Kind::Undecided)
+        },
+        EventKind::EnvelopeAttached { hash, .. } => {
+            v1::PersonChange { sha256: hash.to_vec().into(), ..base_change(Kind::EnvelopeAttached) }
         }
-        Happening::EnvelopeAttached { hash, .. } => {
-            v1::PersonChange { sha256: hash.to_vec().into(), ..about(Kind::EnvelopeAttached) }
-        }
-        Happening::EnvelopeReleased { hash, basis, .. } => v1::PersonChange {
+        EventKind::EnvelopeReleased { hash, basis, .. } => v1::PersonChange {
             sha256: hash.to_vec().into(),
             basis: basis.as_ref().map(request::basis_message),
-            ..about(Kind::EnvelopeReleased)
+            ..base_change(Kind::EnvelopeReleased)
         },
-        Happening::EnvelopeShredded { .. } => about(Kind::EnvelopeShredded),
+        EventKind::EnvelopeShredded { .. } => base_change(Kind::EnvelopeShredded),
         _ => return None,
     })
 }

@@ -27,8 +27,8 @@ pub const fn number(place: Place) -> u64 {
 pub fn from_number(field: &str, number: u64) -> Result<Place, FieldError> {
     let max = if number & 1 == 0 { BED_NUMBER_MAX } else { SLOT_NUMBER_MAX };
     if number > max {
-        let given = i64::try_from(number).unwrap_or(i64::MAX);
-        let problem = Problem::Range { given, min: 0, max: max as i64 };
+        let actual = i64::try_from(number).unwrap_or(i64::MAX);
+        let problem = Problem::Range { actual, min: 0, max: max as i64 };
         return Err(FieldError::new(field, problem));
     }
     let payload = number >> 1;
@@ -43,8 +43,8 @@ pub fn from_number(field: &str, number: u64) -> Result<Place, FieldError> {
 ///
 /// # Errors
 /// Fails if neither is set, or the value is malformed or unknown.
-pub fn from_message(view: &View, given: &v1::Place) -> Result<Place, InputError> {
-    match &given.place {
+pub fn from_message(view: &View, input: &v1::Place) -> Result<Place, InputError> {
+    match &input.place {
         None => Err(FieldError::new("place", Problem::Missing).into()),
         Some(v1::place::Place::Number(number)) => Ok(from_number("number", *number)?),
         Some(v1::place::Place::Name(name)) => names::place(view, "name", name),
@@ -56,16 +56,16 @@ pub fn from_message(view: &View, given: &v1::Place) -> Result<Place, InputError>
 /// # Errors
 /// Fails if a coordinate is out of range, not finite, or 0 (which is how an unset coordinate
 /// reads).
-pub fn position(field: &str, given: &v1::Position) -> Result<Position, FieldError> {
-    let wrong = || FieldError::new(field, Problem::Position);
-    let (latitude, longitude) = (given.latitude, given.longitude);
-    let fits = latitude.is_finite() && longitude.is_finite();
-    if !fits || latitude.abs() > 90.0 || longitude.abs() > 180.0 {
-        return Err(wrong());
+pub fn position(field: &str, input: &v1::Position) -> Result<Position, FieldError> {
+    let invalid = || FieldError::new(field, Problem::Position);
+    let (latitude, longitude) = (input.latitude, input.longitude);
+    let is_finite = latitude.is_finite() && longitude.is_finite();
+    if !is_finite || latitude.abs() > 90.0 || longitude.abs() > 180.0 {
+        return Err(invalid());
     }
-    for (degrees, half) in [(latitude, "latitude"), (longitude, "longitude")] {
+    for (degrees, coordinate) in [(latitude, "latitude"), (longitude, "longitude")] {
         if degrees == 0.0 {
-            return Err(FieldError::new(half, Problem::Missing).within(field));
+            return Err(FieldError::new(coordinate, Problem::Missing).within(field));
         }
     }
     let e6 = |degrees: f64| (degrees * 1e6).round() as i32;

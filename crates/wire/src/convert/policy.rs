@@ -5,8 +5,9 @@ use crate::input::{FieldError, Problem};
 use crate::{time, v1};
 use ledger::limits::{COHORTS_MAX, FEEDERS_MAX, RULES_MAX, STATES};
 use ledger::model::{
-    Added, BasisKind, Cohort, Deed, Deeds, Detour, Disposal, EvidenceRules, Feeders,
-    InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Text,
+    Action, Actions, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
+    InstitutionCode, JournalDays, Moment, Policy, Purposes, Role, Roles, Routing, Rule, Since,
+    Text,
 };
 use prost_types::Duration;
 use std::sync::Arc;
@@ -15,24 +16,24 @@ use std::sync::Arc;
 ///
 /// # Errors
 /// Fails if a field is invalid.
-pub fn read(given: Option<&v1::Policy>) -> Result<Policy, FieldError> {
-    let given = given.ok_or_else(|| FieldError::new("policy", Problem::Missing))?;
-    policy(given).map_err(|error| error.within("policy"))
+pub fn read(input: Option<&v1::Policy>) -> Result<Policy, FieldError> {
+    let input = input.ok_or_else(|| FieldError::new("policy", Problem::Missing))?;
+    policy(input).map_err(|error| error.within("policy"))
 }
 
-fn policy(given: &v1::Policy) -> Result<Policy, FieldError> {
-    bounded("rules", given.rules.len(), RULES_MAX)?;
-    bounded("cohorts", given.cohorts.len(), COHORTS_MAX)?;
-    let rules = given.rules.iter().enumerate();
-    let rules = rules.map(|(at, given)| rule(given).map_err(|error| error.item("rules", at)));
-    let cohorts = given.cohorts.iter().enumerate();
+fn policy(input: &v1::Policy) -> Result<Policy, FieldError> {
+    check_max_count("rules", input.rules.len(), RULES_MAX)?;
+    check_max_count("cohorts", input.cohorts.len(), COHORTS_MAX)?;
+    let rules = input.rules.iter().enumerate();
+    let rules = rules.map(|(index, input)| rule(input).map_err(|error| error.item("rules", index)));
+    let cohorts = input.cohorts.iter().enumerate();
     let cohorts =
-        cohorts.map(|(at, given)| cohort(given).map_err(|error| error.item("cohorts", at)));
-    let unaffiliated = &given.unaffiliated_institution_code;
-    let required = given.person_required_time.as_ref();
-    let emergency = request::triage("emergency_triage", given.emergency_triage)?;
+        cohorts.map(|(index, input)| cohort(input).map_err(|error| error.item("cohorts", index)));
+    let unaffiliated = &input.unaffiliated_institution_code;
+    let required = input.person_required_time.as_ref();
+    let emergency = request::triage("emergency_triage", input.emergency_triage)?;
     Ok(Policy {
-        source: Text::new(&given.source)
+        source: Text::new(&input.source)
             .map_err(|error| FieldError::new("source", Problem::Text(error)))?,
         rules: rules.collect::<Result<_, _>>()?,
         unaffiliated: if unaffiliated.is_empty() {
@@ -43,142 +44,143 @@ fn policy(given: &v1::Policy) -> Result<Policy, FieldError> {
         person_required: moment("person_required_time", required, Moment::MAX)?,
         emergency: emergency
             .ok_or_else(|| FieldError::new("emergency_triage", Problem::Missing))?,
-        answer_seconds: seconds("answer_within", given.answer_within.as_ref())?,
-        decide_seconds: seconds("decide_within", given.decide_within.as_ref())?,
-        undecided: person::disposal("undecided", given.undecided)?
+        answer_seconds: seconds("answer_within", input.answer_within.as_ref())?,
+        decide_seconds: seconds("decide_within", input.decide_within.as_ref())?,
+        default_disposition: person::disposition("undecided", input.undecided)?
             .ok_or_else(|| FieldError::new("undecided", Problem::Missing))?,
-        justify_seconds: seconds("justify_within", given.justify_within.as_ref())?,
-        order_roles: roles(&given.order_roles)?,
-        credential_days: small("credential_days", given.credential_days)?,
+        justify_seconds: seconds("justify_within", input.justify_within.as_ref())?,
+        order_roles: roles(&input.order_roles)?,
+        credential_days: narrow("credential_days", input.credential_days)?,
         cohorts: cohorts.collect::<Result<_, _>>()?,
-        routing: given.routing.as_ref().map_or_else(|| Ok(Routing::usual()), routing)?,
-        journal_days: JournalDays(small("journal_days", given.journal_days)?),
-        referral: referral_times::read(given.referral.as_ref())?.into(),
-        overdue_seconds: Added(match &given.overdue_within {
-            Some(given) => Some(seconds("overdue_within", Some(given))?),
+        routing: input.routing.as_ref().map_or_else(|| Ok(Routing::standard()), routing)?,
+        journal_days: JournalDays(narrow("journal_days", input.journal_days)?),
+        referral: referral_times::read(input.referral.as_ref())?.into(),
+        overdue_seconds: Since(match &input.overdue_within {
+            Some(input) => Some(seconds("overdue_within", Some(input))?),
             None => None,
         }),
-        evidence: Added(given.evidence.as_ref().map(evidence).transpose()?),
-        feeders: feeders(&given.affiliation_feeders)?,
+        evidence: Since(input.evidence.as_ref().map(evidence).transpose()?),
+        feeders: feeders(&input.affiliation_feeders)?,
     })
 }
 
-fn evidence(given: &v1::EvidenceRules) -> Result<EvidenceRules, FieldError> {
-    let purposes = |field, given: &[i32]| match given {
+fn evidence(input: &v1::EvidenceRules) -> Result<EvidenceRules, FieldError> {
+    let purposes = |field, input: &[i32]| match input {
         [] => Ok(Purposes::default()),
-        given => person::purposes(field, given).map_err(|error| error.within("evidence")),
+        input => person::purposes(field, input).map_err(|error| error.within("evidence")),
     };
     Ok(EvidenceRules {
-        staff_statement: purposes("staff_statement", &given.staff_statement)?,
-        countersigned: purposes("countersigned", &given.countersigned)?,
+        staff_statement: purposes("staff_statement", &input.staff_statement)?,
+        countersigned: purposes("countersigned", &input.countersigned)?,
     })
 }
 
-fn feeders(given: &[v1::Author]) -> Result<Added<Arc<Feeders>>, FieldError> {
-    bounded("affiliation_feeders", given.len(), FEEDERS_MAX)?;
-    let mut all = Vec::new();
-    for (at, author) in given.iter().enumerate() {
+fn feeders(input: &[v1::Author]) -> Result<Since<Arc<Feeders>>, FieldError> {
+    check_max_count("affiliation_feeders", input.len(), FEEDERS_MAX)?;
+    let mut authors = Vec::new();
+    for (index, author) in input.iter().enumerate() {
         let author = request::author(Some(author));
-        all.extend(author.map_err(|error| error.item("affiliation_feeders", at))?);
+        authors.extend(author.map_err(|error| error.item("affiliation_feeders", index))?);
     }
-    Ok(Added((!all.is_empty()).then(|| Arc::new(Feeders { all }))))
+    Ok(Since((!authors.is_empty()).then(|| Arc::new(Feeders { all: authors }))))
 }
 
-fn routing(given: &v1::Routing) -> Result<Routing, FieldError> {
+fn routing(input: &v1::Routing) -> Result<Routing, FieldError> {
     let read = || {
-        bounded("detours", given.detours.len(), STATES)?;
-        let detours = given.detours.iter().enumerate();
-        let detours =
-            detours.map(|(at, given)| detour(given).map_err(|error| error.item("detours", at)));
+        check_max_count("detours", input.detours.len(), STATES)?;
+        let detours = input.detours.iter().enumerate();
+        let detours = detours
+            .map(|(index, input)| detour(input).map_err(|error| error.item("detours", index)));
         Ok(Routing {
-            detour_permille: small("detour_permille", given.detour_permille)?,
+            detour_permille: narrow("detour_permille", input.detour_permille)?,
             detours: detours.collect::<Result<_, _>>()?,
-            town_kmh: small("town_kmh", given.town_kmh)?,
-            country_kmh: small("country_kmh", given.country_kmh)?,
-            highway_kmh: small("highway_kmh", given.highway_kmh)?,
-            night_permille: small("night_permille", given.night_permille)?,
-            wait_permille: small("wait_permille", given.wait_permille)?,
-            load_seconds: given.load_seconds,
-            age_permille: small("age_permille", given.age_permille)?,
-            refusal_seconds: given.refusal_seconds,
-            divergence_seconds: given.divergence_seconds,
-            crossing_seconds: given.crossing_seconds,
-            newcomer_seconds: given.newcomer_seconds,
+            town_kmh: narrow("town_kmh", input.town_kmh)?,
+            country_kmh: narrow("country_kmh", input.country_kmh)?,
+            highway_kmh: narrow("highway_kmh", input.highway_kmh)?,
+            night_permille: narrow("night_permille", input.night_permille)?,
+            wait_permille: narrow("wait_permille", input.wait_permille)?,
+            load_seconds: input.load_seconds,
+            age_permille: narrow("age_permille", input.age_permille)?,
+            decline_seconds: input.refusal_seconds,
+            divergence_seconds: input.divergence_seconds,
+            crossing_seconds: input.crossing_seconds,
+            newcomer_seconds: input.newcomer_seconds,
         })
     };
     read().map_err(|error: FieldError| error.within("routing"))
 }
 
-fn detour(given: &v1::Detour) -> Result<Detour, FieldError> {
-    let state = u8::try_from(given.state).map_err(|_| {
+fn detour(input: &v1::Detour) -> Result<Detour, FieldError> {
+    let state = u8::try_from(input.state).map_err(|_| {
         let max = STATES as i64;
-        FieldError::new("state", Problem::Range { given: given.state.into(), min: 1, max })
+        FieldError::new("state", Problem::Range { actual: input.state.into(), min: 1, max })
     });
-    Ok(Detour { state: state?, permille: small("permille", given.permille)? })
+    Ok(Detour { state: state?, permille: narrow("permille", input.permille)? })
 }
 
-fn bounded(field: &str, given: usize, max: usize) -> Result<(), FieldError> {
-    if given > max { Err(FieldError::new(field, Problem::Count { given, max })) } else { Ok(()) }
+fn check_max_count(field: &str, actual: usize, max: usize) -> Result<(), FieldError> {
+    if actual > max { Err(FieldError::new(field, Problem::Count { actual, max })) } else { Ok(()) }
 }
 
-fn rule(given: &v1::Rule) -> Result<Rule, FieldError> {
-    let deeds = given.deeds.iter().try_fold(Deeds::default(), |sum, number| {
-        let deed = u8::try_from(*number).ok().and_then(Deed::from_number);
-        let wrong = || FieldError::new("deeds", Problem::Choice { given: *number });
-        deed.map(|deed| Deeds(sum.0 | deed as u8)).ok_or_else(wrong)
+fn rule(input: &v1::Rule) -> Result<Rule, FieldError> {
+    let actions = input.deeds.iter().try_fold(Actions::default(), |set, number| {
+        let action = u8::try_from(*number).ok().and_then(Action::from_number);
+        let invalid = || FieldError::new("deeds", Problem::UndefinedEnumValue { actual: *number });
+        action.map(|action| Actions(set.0 | action as u8)).ok_or_else(invalid)
     });
-    let (basis, deeds) = (person::basis_kind("basis", given.basis)?, deeds?);
+    let (basis, actions) = (person::basis_kind("basis", input.basis)?, actions?);
     // The ledger never discloses data on an emergency basis, whatever the rules say, so reject a
     // rule that claims to allow it.
-    if basis == BasisKind::Emergency && deeds.has(Deed::Disclose) {
+    if basis == BasisKind::Emergency && actions.has(Action::Disclose) {
         return Err(FieldError::new("deeds", Problem::Emergency));
     }
     Ok(Rule {
         basis,
-        deeds,
-        purposes: person::purposes("purposes", &given.purposes)?,
-        from: moment("from_time", given.from_time.as_ref(), Moment::ZERO)?,
-        until: moment("until_time", given.until_time.as_ref(), Moment::MAX)?,
+        actions,
+        purposes: person::purposes("purposes", &input.purposes)?,
+        from: moment("from_time", input.from_time.as_ref(), Moment::ZERO)?,
+        until: moment("until_time", input.until_time.as_ref(), Moment::MAX)?,
     })
 }
 
-fn cohort(given: &v1::Cohort) -> Result<Cohort, FieldError> {
-    let opens = given.open_time.as_ref();
+fn cohort(input: &v1::Cohort) -> Result<Cohort, FieldError> {
+    let opens = input.open_time.as_ref();
     Ok(Cohort {
-        born_from: small("born_from", given.born_from)?,
-        born_through: small("born_through", given.born_through)?,
+        born_from: narrow("born_from", input.born_from)?,
+        born_through: narrow("born_through", input.born_through)?,
         opens: moment("open_time", opens, Moment::ZERO)?,
     })
 }
 
-fn roles(given: &[i32]) -> Result<Roles, FieldError> {
-    given.iter().try_fold(Roles::default(), |sum, number| {
+fn roles(input: &[i32]) -> Result<Roles, FieldError> {
+    input.iter().try_fold(Roles::default(), |set, number| {
         let role = u8::try_from(*number).ok().and_then(Role::from_number);
-        let wrong = || FieldError::new("order_roles", Problem::Choice { given: *number });
-        role.map(|role| Roles(sum.0 | 1 << role as u8)).ok_or_else(wrong)
+        let invalid =
+            || FieldError::new("order_roles", Problem::UndefinedEnumValue { actual: *number });
+        role.map(|role| Roles(set.0 | 1 << role as u8)).ok_or_else(invalid)
     })
 }
 
-fn small(field: &str, given: u32) -> Result<u16, FieldError> {
-    let wrong = || {
+fn narrow(field: &str, input: u32) -> Result<u16, FieldError> {
+    let invalid = || {
         let max = u16::MAX.into();
-        FieldError::new(field, Problem::Range { given: given.into(), min: 0, max })
+        FieldError::new(field, Problem::Range { actual: input.into(), min: 0, max })
     };
-    u16::try_from(given).map_err(|_| wrong())
+    u16::try_from(input).map_err(|_| invalid())
 }
 
-fn seconds(field: &str, given: Option<&Duration>) -> Result<u32, FieldError> {
-    let given = given.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
-    let length = time::length(field, given)?.as_secs();
-    u32::try_from(length).map_err(|_| FieldError::new(field, Problem::Length))
+fn seconds(field: &str, input: Option<&Duration>) -> Result<u32, FieldError> {
+    let input = input.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
+    let length = time::duration(field, input)?.as_secs();
+    u32::try_from(length).map_err(|_| FieldError::new(field, Problem::Duration))
 }
 
 fn moment(
     field: &str,
-    given: Option<&prost_types::Timestamp>,
-    absent: Moment,
+    input: Option<&prost_types::Timestamp>,
+    default: Moment,
 ) -> Result<Moment, FieldError> {
-    given.map_or(Ok(absent), |given| time::moment(field, given))
+    input.map_or(Ok(default), |input| time::moment(field, input))
 }
 
 /// Converts a policy to a message.
@@ -197,9 +199,9 @@ pub fn message(policy: &Policy) -> v1::Policy {
         emergency_triage: policy.emergency as i32,
         answer_within: length(policy.answer_seconds),
         decide_within: length(policy.decide_seconds),
-        undecided: match policy.undecided {
-            Disposal::Keep => v1::Disposal::Keep,
-            Disposal::Release => v1::Disposal::Release,
+        undecided: match policy.default_disposition {
+            Disposition::Keep => v1::Disposal::Keep,
+            Disposition::Release => v1::Disposal::Release,
         }
         .into(),
         justify_within: length(policy.justify_seconds),
@@ -237,7 +239,7 @@ fn routing_message(routing: &Routing) -> v1::Routing {
         wait_permille: routing.wait_permille.into(),
         load_seconds: routing.load_seconds,
         age_permille: routing.age_permille.into(),
-        refusal_seconds: routing.refusal_seconds,
+        refusal_seconds: routing.decline_seconds,
         divergence_seconds: routing.divergence_seconds,
         crossing_seconds: routing.crossing_seconds,
         newcomer_seconds: routing.newcomer_seconds,
@@ -245,11 +247,11 @@ fn routing_message(routing: &Routing) -> v1::Routing {
 }
 
 fn rule_message(rule: &Rule) -> v1::Rule {
-    let deeds = [Deed::Hold, Deed::Book, Deed::Receive, Deed::Disclose];
-    let deeds = deeds.into_iter().filter(|deed| rule.deeds.has(*deed));
+    let actions = [Action::Hold, Action::Book, Action::Receive, Action::Disclose];
+    let actions = actions.into_iter().filter(|action| rule.actions.has(*action));
     v1::Rule {
         basis: rule.basis as i32,
-        deeds: deeds.map(|deed| deed as i32).collect(),
+        deeds: actions.map(|action| action as i32).collect(),
         purposes: person::purposes_message(rule.purposes),
         from_time: time::timestamp(rule.from),
         until_time: time::timestamp(rule.until),

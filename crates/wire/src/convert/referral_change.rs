@@ -1,84 +1,87 @@
 //! Conversion of referral events to messages.
 
 use crate::convert::referral_message::{
-    answer as answer_message, decision, offered, stage, triage,
+    answer as answer_message, decision, offer_message, stage, triage,
 };
 use crate::convert::{commitment, findings, need, request};
 use crate::{names, time, v1};
 use ledger::model::{Moment, OfferAnswer, OfferKind, ServiceId, Status};
-use ledger::{Happening, Referred, View};
+use ledger::{EventKind, ReferralEvent, View};
 use v1::referral_change::Kind;
 
 /// Converts a referral event. Returns `None` for other events.
-pub(crate) fn message(view: &View, happening: &Happening) -> Option<v1::ReferralChange> {
-    let Happening::Referral { referral, person, step } = happening else {
+pub(crate) fn message(view: &View, event: &EventKind) -> Option<v1::ReferralChange> {
+    let EventKind::Referral { referral, person, event } = event else {
         return None;
     };
     Some(v1::ReferralChange {
         name: names::referral_name(*referral),
         id: referral.0,
         person: request::person_bytes(*person),
-        commitment_id: step.commitment().map_or(0, |id| id.0),
-        ..said(view, step)
+        commitment_id: event.commitment().map_or(0, |id| id.0),
+        ..change_details(view, event)
     })
 }
 
 /// Converts the fields that are specific to the kind of event.
-fn said(view: &View, step: &Referred) -> v1::ReferralChange {
-    match step {
-        Referred::Requested { origin, need } => v1::ReferralChange {
+fn change_details(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
+    match change {
+        ReferralEvent::Requested { origin, need } => v1::ReferralChange {
             origin: origin.map_or_else(String::new, |id| names::facility_name(view, id)),
             need: Some(need::message(need)),
-            ..of(Kind::Requested)
+            ..empty_change(Kind::Requested)
         },
-        Referred::Triaged { triage: level, suggested } => v1::ReferralChange {
+        ReferralEvent::Triaged { triage: level, suggested } => v1::ReferralChange {
             triage: triage(*level),
-            suggestion: suggested.map(findings::brief),
-            ..of(Kind::Triaged)
+            suggestion: suggested.map(findings::brief_message),
+            ..empty_change(Kind::Triaged)
         },
-        Referred::Decided { round, offers, widened, decision: why } => v1::ReferralChange {
-            round: *round,
-            offers: (*offers).into(),
-            widened: *widened,
-            decision: Some(decision(view, why)),
-            ..of(Kind::Decided)
-        },
-        Referred::Advanced { stage: to, announced, .. } => v1::ReferralChange {
+        ReferralEvent::Decided { round, offers, widened, decision: routing_decision } => {
+            v1::ReferralChange {
+                round: *round,
+                offers: (*offers).into(),
+                widened: *widened,
+                decision: Some(decision(view, routing_decision)),
+                ..empty_change(Kind::Decided)
+            }
+        }
+        ReferralEvent::Advanced { stage: to, announced, .. } => v1::ReferralChange {
             stage: stage(*to).into(),
             announced_time: time::timestamp(*announced),
-            ..of(Kind::Advanced)
+            ..empty_change(Kind::Advanced)
         },
-        Referred::Escalated { stage: at } => {
-            v1::ReferralChange { stage: stage(*at).into(), ..of(Kind::Escalated) }
-        }
-        Referred::Reopened { ending, .. } => v1::ReferralChange {
+        ReferralEvent::Escalated { stage: escalated_stage } => v1::ReferralChange {
+            stage: stage(*escalated_stage).into(),
+            ..empty_change(Kind::Escalated)
+        },
+        ReferralEvent::Reopened { ending, .. } => v1::ReferralChange {
             ending: commitment::status_message(Status::Ended(*ending)).into(),
-            ..of(Kind::Reopened)
+            ..empty_change(Kind::Reopened)
         },
-        Referred::ReturnOwed { origin, due } => v1::ReferralChange {
+        ReferralEvent::ReturnOwed { origin, due: answer_deadline } => v1::ReferralChange {
             origin: names::facility_name(view, *origin),
-            due_time: time::timestamp(*due),
-            ..of(Kind::ReturnOwed)
+            due_time: time::timestamp(*answer_deadline),
+            ..empty_change(Kind::ReturnOwed)
         },
-        Referred::Returned { reason, basis, .. } => v1::ReferralChange {
+        ReferralEvent::Returned { reason, basis, .. } => v1::ReferralChange {
             return_reason: reason.map_or(0, |reason| reason as i32),
             basis: basis.as_ref().map(request::basis_message),
-            ..of(Kind::Returned)
+            ..empty_change(Kind::Returned)
         },
-        Referred::Closed { reason } => {
-            v1::ReferralChange { close_reason: *reason as i32, ..of(Kind::Closed) }
+        ReferralEvent::Closed { reason } => {
+            v1::ReferralChange { close_reason: *reason as i32, ..empty_change(Kind::Closed) }
         }
-        Referred::Offered { .. }
-        | Referred::Agreed { .. }
-        | Referred::Accepted { .. }
-        | Referred::Refused { .. }
-        | Referred::OfferEnded { .. } => of_offer(view, step),
+        ReferralEvent::Offered { .. }
+        | ReferralEvent::Agreed { .. }
+        | ReferralEvent::Accepted { .. }
+        | ReferralEvent::Refused { .. }
+        | ReferralEvent::OfferEnded { .. } => offer_change(view, change),
     }
 }
 
 /// Converts an event about an offer.
-fn of_offer(view: &View, step: &Referred) -> v1::ReferralChange {
-    let about = |kind: Kind, number: u32, service: ServiceId, answer: OfferAnswer| {
+fn offer_change(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
+    let with_offer = |kind: Kind, number: u32, service: ServiceId, answer: OfferAnswer| {
         let refusal = match answer {
             OfferAnswer::Refused(reason) => reason as i32,
             _ => 0,
@@ -91,44 +94,50 @@ fn of_offer(view: &View, step: &Referred) -> v1::ReferralChange {
             refusal,
             ..Default::default()
         };
-        v1::ReferralChange { offer: Some(offer), ..of(kind) }
+        v1::ReferralChange { offer: Some(offer), ..empty_change(kind) }
     };
-    match *step {
-        Referred::Offered { offer, service, place, kind, deadline, basis } => {
+    match *change {
+        ReferralEvent::Offered { offer, service, place, kind, deadline, basis } => {
             let (answer, basis) = (OfferAnswer::Open, basis.as_ref().map(request::basis_message));
-            let made = offered(view, service, place, kind, due(kind, deadline), answer);
+            let offer_message =
+                offer_message(view, service, place, kind, answer_deadline(kind, deadline), answer);
             v1::ReferralChange {
-                offer: Some(v1::Offer { number: offer, basis, ..made }),
+                offer: Some(v1::Offer { number: offer, basis, ..offer_message }),
                 basis,
-                ..of(Kind::Offered)
+                ..empty_change(Kind::Offered)
             }
         }
-        Referred::Agreed { offer, service, .. } => {
-            about(Kind::Agreed, offer, service, OfferAnswer::Agreed)
+        ReferralEvent::Agreed { offer, service, .. } => {
+            with_offer(Kind::Agreed, offer, service, OfferAnswer::Agreed)
         }
-        Referred::Accepted { offer, service, basis, .. } => v1::ReferralChange {
+        ReferralEvent::Accepted { offer, service, basis, .. } => v1::ReferralChange {
             basis: basis.as_ref().map(request::basis_message),
-            ..about(Kind::Accepted, offer, service, OfferAnswer::Accepted)
+            ..with_offer(Kind::Accepted, offer, service, OfferAnswer::Accepted)
         },
-        Referred::Refused { offer, service, reason, broken } => v1::ReferralChange {
-            broken,
-            ..about(Kind::Refused, offer, service, OfferAnswer::Refused(reason))
-        },
-        Referred::OfferEnded { offer, service, answer, broken } => {
-            v1::ReferralChange { broken, ..about(Kind::OfferEnded, offer, service, answer) }
+        ReferralEvent::Refused { offer, service, reason, contradicts_report } => {
+            v1::ReferralChange {
+                broken: contradicts_report,
+                ..with_offer(Kind::Refused, offer, service, OfferAnswer::Refused(reason))
+            }
+        }
+        ReferralEvent::OfferEnded { offer, service, answer, contradicts_report } => {
+            v1::ReferralChange {
+                broken: contradicts_report,
+                ..with_offer(Kind::OfferEnded, offer, service, answer)
+            }
         }
         _ => v1::ReferralChange::default(),
     }
 }
 
 /// Returns the deadline for answering. A notified offer needs no answer, so it has none.
-const fn due(kind: OfferKind, deadline: Moment) -> Moment {
+const fn answer_deadline(kind: OfferKind, deadline: Moment) -> Moment {
     match kind {
         OfferKind::Notified(_) => Moment::MAX,
         OfferKind::Held(_) | OfferKind::Invited => deadline,
     }
 }
 
-fn of(kind: Kind) -> v1::ReferralChange {
+fn empty_change(kind: Kind) -> v1::ReferralChange {
     v1::ReferralChange { kind: kind.into(), ..Default::default() }
 }

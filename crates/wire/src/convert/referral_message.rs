@@ -5,81 +5,99 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::model::{
     CloseReason, CommitmentId, Decision, FacilityId, Moment, Offer, OfferAnswer, OfferKind, Place,
-    Referral, ReferralId, Row, ServiceClass, ServiceId, Stage, Status, Triage,
+    RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId, Stage, Status, Triage,
 };
 
 /// Converts a referral with all its details. Computing the queue position takes time linear in the
 /// number of referrals ahead.
 #[must_use]
-pub fn whole(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
-    let passed = found.passed.iter().map(|service| names::service_name(view, *service));
+pub fn full_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Referral {
+    let passed =
+        referral.skipped_services.iter().map(|service| names::service_name(view, *service));
     let position = view.queue_position(id);
     // In an emergency, a nearer placement replaces the other one. Until then, the patient keeps it.
-    let other = || view.placed_elsewhere(id, found).next().map(|(other, _)| other);
+    let other = || view.placed_elsewhere(id, referral).next().map(|(other, _)| other);
     let waits_for = position.and_then(|_| view.held_elsewhere(id).or_else(other));
     v1::Referral {
-        offers: found.offers.iter().map(|offered| offer(view, offered)).collect(),
+        offers: referral.offers.iter().map(|entry| offer(view, entry)).collect(),
         passed_services: passed.collect(),
         queue_position: position.map(|before| before as u64),
         waits_for: waits_for.map_or_else(String::new, names::referral_name),
-        in_the_way: in_the_way(view, id, found),
-        decision: found.decision.as_deref().map(|why| decision(view, why)),
-        suggestion: found.suggested.map(findings::explained),
-        ..brief(view, id, found)
+        in_the_way: conflicting_beds(view, id, referral),
+        decision: referral
+            .decision
+            .as_deref()
+            .map(|routing_decision| decision(view, routing_decision)),
+        suggestion: referral.suggested.map(findings::explained_message),
+        ..summary_message(view, id, referral)
     }
 }
 
 /// For a bed referral, returns the other beds held or booked for the patient. The bed they occupy
 /// is excluded, since it is the one they will leave.
 #[must_use]
-pub fn in_the_way(view: &View, id: ReferralId, found: &Referral) -> Vec<String> {
+pub fn conflicting_beds(view: &View, id: ReferralId, referral: &Referral) -> Vec<String> {
     let wants_bed =
-        found.stage.is_open() && matches!(found.need.kind.class(), ServiceClass::Bed(_));
-    let theirs = found.person.filter(|_| wants_bed).into_iter().flat_map(|one| view.owned_by(one));
-    let named = theirs.filter_map(|other| {
-        let known = view.commitment(other).filter(|known| known.referral() != Some(id))?;
-        let waits =
-            matches!((known.place, known.status), (Place::Bed(_), Status::Held | Status::Booked));
-        waits.then(|| names::commitment_name(known.status, other))
+        referral.stage.is_open() && matches!(referral.need.kind.class(), ServiceClass::Bed(_));
+    let owned = referral
+        .person
+        .filter(|_| wants_bed)
+        .into_iter()
+        .flat_map(|person_id| view.owned_by(person_id));
+    let resource_names = owned.filter_map(|other| {
+        let existing = view.commitment(other).filter(|existing| existing.referral() != Some(id))?;
+        let is_reserved_bed = matches!(
+            (existing.place, existing.status),
+            (Place::Bed(_), Status::Held | Status::Booked)
+        );
+        is_reserved_bed.then(|| names::commitment_name(existing.status, other))
     });
-    named.take(ledger::limits::NAMED_COMMITMENTS_MAX).collect()
+    resource_names.take(ledger::limits::LISTED_CONFLICTS_MAX).collect()
 }
 
 /// Converts a referral for lists, without the decision, ended offers or queue position.
 #[must_use]
-pub fn brief(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
-    let owner = owner(found.stage, found.escalated.is_some());
-    let whose = owner_facility(view, owner, found);
+pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::Referral {
+    let owner = owner(referral.stage, referral.escalated.is_some());
+    let owner_facility_id = owner_facility(view, owner, referral);
     let facility =
         |id: Option<FacilityId>| id.map_or_else(String::new, |id| names::facility_name(view, id));
-    let some = |moment: Moment| time::timestamp(moment);
-    let asked = found.offers.last().and_then(|offer| at(view, offer.service));
+    let to_timestamp = |moment: Moment| time::timestamp(moment);
+    let offered_facility =
+        referral.offers.last().and_then(|offer| facility_of(view, offer.service));
     v1::Referral {
         name: names::referral_name(id),
         id: id.0,
-        origin: facility(found.origin),
-        known_at: facility(found.known_at()),
-        person: request::person_bytes(found.person),
-        need: Some(need::message(&found.need)),
-        triage: triage(found.triage),
-        suggestion: found.suggested.map(findings::brief),
-        urgency: triage(found.urgency()),
-        author: Some(request::author_message(found.author)),
-        request_time: some(found.requested),
-        round: found.round,
-        stage: stage(found.stage).into(),
-        close_reason: over(found.stage),
+        origin: facility(referral.origin),
+        known_at: facility(referral.known_at()),
+        person: request::person_bytes(referral.person),
+        need: Some(need::message(&referral.need)),
+        triage: triage(referral.triage),
+        suggestion: referral.suggested.map(findings::brief_message),
+        urgency: triage(referral.urgency()),
+        author: Some(request::author_message(referral.author)),
+        request_time: to_timestamp(referral.requested),
+        round: referral.round,
+        stage: stage(referral.stage).into(),
+        close_reason: close_reason_number(referral.stage),
         owner: owner.into(),
-        owner_facility: facility(whose),
-        since_time: some(found.since),
-        deadline_time: found.stage.is_open().then(|| some(found.deadline)).flatten(),
-        escalate_time: found.escalated.and_then(some),
-        expected_time: some(found.expected),
-        announced_time: some(found.announced),
-        commitment: found.commitment.map_or_else(String::new, |id| lives_from(found.stage, id)),
-        offers: found.open_offers().map(|offered| offer(view, offered)).collect(),
-        time_zone: commitment::zone(view, found.origin.or_else(|| receiver(view, found)).or(asked)),
-        turn_time: (found.stage == Stage::Searching).then(|| some(found.turn().at)).flatten(),
+        owner_facility: facility(owner_facility_id),
+        since_time: to_timestamp(referral.since),
+        deadline_time: referral.stage.is_open().then(|| to_timestamp(referral.deadline)).flatten(),
+        escalate_time: referral.escalated.and_then(to_timestamp),
+        expected_time: to_timestamp(referral.expected_arrival),
+        announced_time: to_timestamp(referral.announced_arrival),
+        commitment: referral
+            .commitment
+            .map_or_else(String::new, |id| backing_commitment_name(referral.stage, id)),
+        offers: referral.open_offers().map(|entry| offer(view, entry)).collect(),
+        time_zone: commitment::zone(
+            view,
+            referral.origin.or_else(|| receiver(view, referral)).or(offered_facility),
+        ),
+        turn_time: (referral.stage == Stage::Searching)
+            .then(|| to_timestamp(referral.queue_priority().at))
+            .flatten(),
         ..Default::default()
     }
 }
@@ -87,22 +105,27 @@ pub fn brief(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
 /// Converts an open offer for the facility that must answer it. The result does not identify the
 /// patient.
 #[must_use]
-pub fn asked(view: &View, id: ReferralId, found: &Referral, offered: &Offer) -> v1::AskedOffer {
-    let origin = found.origin.map_or_else(String::new, |id| names::facility_name(view, id));
+pub fn pending_offer_message(
+    view: &View,
+    id: ReferralId,
+    referral: &Referral,
+    open_offer: &Offer,
+) -> v1::AskedOffer {
+    let origin = referral.origin.map_or_else(String::new, |id| names::facility_name(view, id));
     v1::AskedOffer {
         referral: names::referral_name(id),
         origin,
-        need: Some(need::message(&found.need)),
-        urgency: triage(found.urgency()),
-        request_time: time::timestamp(found.requested),
-        offer: Some(offer(view, offered)),
+        need: Some(need::message(&referral.need)),
+        urgency: triage(referral.urgency()),
+        request_time: time::timestamp(referral.requested),
+        offer: Some(offer(view, open_offer)),
     }
 }
 
 /// Returns the resource name of the hold or booking that backs a referral at a stage.
 #[must_use]
-pub fn lives_from(stage: Stage, id: CommitmentId) -> String {
-    names::commitment_name(stage.commitment().unwrap_or(Status::Booked), id)
+pub fn backing_commitment_name(stage: Stage, id: CommitmentId) -> String {
+    names::commitment_name(stage.commitment_status().unwrap_or(Status::Booked), id)
 }
 
 /// Converts a stage to its protobuf enum.
@@ -139,7 +162,7 @@ pub const fn close_reason(reason: CloseReason) -> v1::CloseReason {
     }
 }
 
-const fn over(stage: Stage) -> i32 {
+const fn close_reason_number(stage: Stage) -> i32 {
     match stage {
         Stage::Closed(reason) => close_reason(reason) as i32,
         _ => 0,
@@ -163,14 +186,19 @@ const fn owner(stage: Stage, escalated: bool) -> v1::ReferralOwner {
     }
 }
 
-fn owner_facility(view: &View, owner: v1::ReferralOwner, found: &Referral) -> Option<FacilityId> {
+fn owner_facility(
+    view: &View,
+    owner: v1::ReferralOwner,
+    referral: &Referral,
+) -> Option<FacilityId> {
     match owner {
-        v1::ReferralOwner::Sender | v1::ReferralOwner::Origin => found.origin,
-        v1::ReferralOwner::Receiver => receiver(view, found),
+        v1::ReferralOwner::Sender | v1::ReferralOwner::Origin => referral.origin,
+        v1::ReferralOwner::Receiver => receiver(view, referral),
         v1::ReferralOwner::Asked => {
-            let mut asked = found.open_offers().filter_map(|offer| at(view, offer.service));
-            let first = asked.next();
-            first.filter(|one| asked.all(|other| other == *one))
+            let mut offered_facilities =
+                referral.open_offers().filter_map(|offer| facility_of(view, offer.service));
+            let first = offered_facilities.next();
+            first.filter(|person_id| offered_facilities.all(|other| other == *person_id))
         }
         v1::ReferralOwner::Search | v1::ReferralOwner::Unspecified => None,
     }
@@ -179,15 +207,16 @@ fn owner_facility(view: &View, owner: v1::ReferralOwner, found: &Referral) -> Op
 /// Returns the receiving facility: that of the booking or, after the patient has left, the one that
 /// accepted.
 #[must_use]
-pub fn receiver(view: &View, found: &Referral) -> Option<FacilityId> {
-    let booked = found.commitment.and_then(|id| view.commitment(id));
-    let here = booked.and_then(|booking| view.service_of(booking.place));
-    let here = here.map(|(_, service)| service.facility);
+pub fn receiver(view: &View, referral: &Referral) -> Option<FacilityId> {
+    let booked = referral.commitment.and_then(|id| view.commitment(id));
+    let booked_facility = booked.and_then(|booking| view.service_of(booking.place));
+    let booked_facility = booked_facility.map(|(_, service)| service.facility);
     let accepted = |offer: &&Offer| offer.answer == OfferAnswer::Accepted;
-    here.or_else(|| at(view, found.offers.iter().rev().find(accepted)?.service))
+    booked_facility
+        .or_else(|| facility_of(view, referral.offers.iter().rev().find(accepted)?.service))
 }
 
-fn at(view: &View, service: ServiceId) -> Option<FacilityId> {
+fn facility_of(view: &View, service: ServiceId) -> Option<FacilityId> {
     view.service(service).map(|service| service.facility)
 }
 
@@ -200,12 +229,12 @@ fn offer(view: &View, offer: &Offer) -> v1::Offer {
         number: offer.number,
         arrival_seconds: offer.arrival_seconds,
         basis: offer.basis.0.as_ref().map(request::basis_message),
-        ..offered(view, offer.service, offer.place, offer.kind, offer.deadline, offer.answer)
+        ..offer_message(view, offer.service, offer.place, offer.kind, offer.deadline, offer.answer)
     }
 }
 
 /// Builds the message for an offer of a place.
-pub(crate) fn offered(
+pub(crate) fn offer_message(
     view: &View,
     service: ServiceId,
     place: Place,
@@ -213,7 +242,7 @@ pub(crate) fn offered(
     deadline: Moment,
     answer: OfferAnswer,
 ) -> v1::Offer {
-    let (kind, kept) = match kind {
+    let (kind, commitment_id) = match kind {
         OfferKind::Held(id) => (v1::OfferKind::Held, Some(id)),
         OfferKind::Invited => (v1::OfferKind::Invited, None),
         OfferKind::Notified(id) => (v1::OfferKind::Notified, Some(id)),
@@ -228,11 +257,11 @@ pub(crate) fn offered(
         place: names::place_name(view, place),
         place_number: place::number(place),
         kind: kind.into(),
-        commitment: kept.map_or_else(String::new, |id| names::commitment_name(status, id)),
+        commitment: commitment_id.map_or_else(String::new, |id| names::commitment_name(status, id)),
         deadline_time: time::timestamp(deadline),
         answer: self::answer(answer).into(),
-        refusal: refusal(answer),
-        time_zone: commitment::zone(view, at(view, service)),
+        refusal: decline_reason(answer),
+        time_zone: commitment::zone(view, facility_of(view, service)),
         ..Default::default()
     }
 }
@@ -252,7 +281,7 @@ pub const fn answer(answer: OfferAnswer) -> v1::OfferAnswer {
     }
 }
 
-const fn refusal(answer: OfferAnswer) -> i32 {
+const fn decline_reason(answer: OfferAnswer) -> i32 {
     match answer {
         OfferAnswer::Refused(reason) => reason as i32,
         _ => 0,
@@ -260,35 +289,35 @@ const fn refusal(answer: OfferAnswer) -> i32 {
 }
 
 /// Converts a routing decision, which explains why one place was offered over others.
-pub(crate) fn decision(view: &View, why: &Decision) -> v1::Decision {
-    let exclusions = why.excluded.iter();
+pub(crate) fn decision(view: &View, routing_decision: &Decision) -> v1::Decision {
+    let exclusions = routing_decision.excluded.iter();
     let exclusions = exclusions
         .map(|excluded| v1::Exclusion { reason: excluded.reason.into(), count: excluded.count });
     v1::Decision {
-        revision: why.revision.0,
-        time: time::timestamp(why.moment),
-        policy_version: why.policy.map(|version| version.0),
-        rows: why.rows.iter().map(|candidate| row(view, candidate)).collect(),
+        revision: routing_decision.revision.0,
+        time: time::timestamp(routing_decision.moment),
+        policy_version: routing_decision.policy.map(|version| version.0),
+        rows: routing_decision.rows.iter().map(|candidate| row(view, candidate)).collect(),
         exclusions: exclusions.collect(),
-        emergency: why.emergency,
+        emergency: routing_decision.emergency,
         check: v1::DecisionCheck::Unspecified.into(),
-        within_seconds: why.within_seconds.0,
+        within_seconds: routing_decision.radius_seconds.0,
     }
 }
 
-fn row(view: &View, row: &Row) -> v1::DecisionRow {
+fn row(view: &View, row: &RankedCandidate) -> v1::DecisionRow {
     v1::DecisionRow {
         service: names::service_name(view, row.service),
         service_number: row.service.0,
         distance_metres: row.metres,
-        way_seconds: row.way_seconds,
+        way_seconds: row.travel_seconds,
         wait_seconds: row.wait_seconds,
         load_permille: row.load_permille.into(),
-        heard_seconds: row.heard_seconds,
-        broken: row.broken.into(),
+        heard_seconds: row.report_age_seconds,
+        broken: row.unreliability.into(),
         divergence: row.divergence,
         crossing: row.crossing,
-        known: row.known,
+        known: row.patient_known,
         total_seconds: row.cost,
         cost: None,
     }

@@ -4,79 +4,80 @@ use crate::convert::{booking, person};
 use crate::input::{FieldError, Problem};
 use crate::v1;
 use ledger::limits::REFERRAL_INSTITUTIONS_MAX;
-use ledger::model::{Added, ByTriage, InstitutionTimes, Overcapacity, Reach, ReferralTimes};
+use ledger::model::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes, SearchRadius, Since};
 
 /// Parses the referral time limits, or returns the defaults if unset. The ledger checks whether
 /// they are feasible.
 ///
 /// # Errors
 /// Fails if a field is invalid.
-pub(crate) fn read(given: Option<&v1::ReferralTimes>) -> Result<ReferralTimes, FieldError> {
-    let Some(given) = given else {
-        return Ok(ReferralTimes::usual());
+pub(crate) fn read(input: Option<&v1::ReferralTimes>) -> Result<ReferralTimes, FieldError> {
+    let Some(input) = input else {
+        return Ok(ReferralTimes::standard());
     };
-    times(given).map_err(|error| error.within("referral"))
+    times(input).map_err(|error| error.within("referral"))
 }
 
-fn times(given: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
-    let count = given.institutions.len();
+fn times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
+    let count = input.institutions.len();
     if count > REFERRAL_INSTITUTIONS_MAX {
-        let problem = Problem::Count { given: count, max: REFERRAL_INSTITUTIONS_MAX };
+        let problem = Problem::Count { actual: count, max: REFERRAL_INSTITUTIONS_MAX };
         return Err(FieldError::new("institutions", problem));
     }
-    let institutions = given.institutions.iter().enumerate();
-    let institutions = institutions
-        .map(|(at, given)| institution(given).map_err(|error| error.item("institutions", at)));
-    let reach = given.reach.as_ref().map(reach).transpose();
-    let beyond = given.overcapacity.as_ref().map(overcapacity).transpose();
+    let institutions = input.institutions.iter().enumerate();
+    let institutions = institutions.map(|(index, input)| {
+        institution(input).map_err(|error| error.item("institutions", index))
+    });
+    let reach = input.reach.as_ref().map(reach).transpose();
+    let overcapacity_rule = input.overcapacity.as_ref().map(overcapacity).transpose();
     Ok(ReferralTimes {
-        within: by_triage("within", given.within.as_ref())?,
+        within: by_triage("within", input.within.as_ref())?,
         institutions: institutions.collect::<Result<_, _>>()?,
-        answer: by_triage("answer", given.answer.as_ref())?,
-        invitations: small("invitations", given.invitations)?,
-        triage_seconds: given.triage_seconds,
-        return_seconds: given.return_seconds,
-        expire_seconds: given.expire_seconds,
-        reach: Added(reach.map_err(|error| error.within("reach"))?),
-        overcapacity: Added(beyond.map_err(|error| error.within("overcapacity"))?),
+        answer: by_triage("answer", input.answer.as_ref())?,
+        invitations: narrow("invitations", input.invitations)?,
+        triage_seconds: input.triage_seconds,
+        return_seconds: input.return_seconds,
+        expire_seconds: input.expire_seconds,
+        search_radius: Since(reach.map_err(|error| error.within("reach"))?),
+        overcapacity: Since(overcapacity_rule.map_err(|error| error.within("overcapacity"))?),
     })
 }
 
-fn reach(given: &v1::Reach) -> Result<Reach, FieldError> {
-    Ok(Reach {
-        way: by_triage("way", given.way.as_ref())?,
-        stay: by_triage("stay", given.stay.as_ref())?,
-        growth: small("growth", given.growth)?,
+fn reach(input: &v1::Reach) -> Result<SearchRadius, FieldError> {
+    Ok(SearchRadius {
+        radius: by_triage("way", input.way.as_ref())?,
+        widen_after: by_triage("stay", input.stay.as_ref())?,
+        growth: narrow("growth", input.growth)?,
     })
 }
 
-fn overcapacity(given: &v1::Overcapacity) -> Result<Overcapacity, FieldError> {
-    let reason = booking::reason("reason", &given.reason)?;
-    Ok(Overcapacity { way_seconds: given.way_seconds, beds: given.beds, reason })
+fn overcapacity(input: &v1::Overcapacity) -> Result<Overcapacity, FieldError> {
+    let reason = booking::reason("reason", &input.reason)?;
+    Ok(Overcapacity { extra_travel_seconds: input.way_seconds, beds: input.beds, reason })
 }
 
-fn small(field: &str, given: u32) -> Result<u8, FieldError> {
-    u8::try_from(given).map_err(|_| {
-        let (given, max) = (given.into(), u8::MAX.into());
-        FieldError::new(field, Problem::Range { given, min: 0, max })
+fn narrow(field: &str, input: u32) -> Result<u8, FieldError> {
+    u8::try_from(input).map_err(|_| {
+        let (actual, max) = (input.into(), u8::MAX.into());
+        FieldError::new(field, Problem::Range { actual, min: 0, max })
     })
 }
 
-fn institution(given: &v1::InstitutionTimes) -> Result<InstitutionTimes, FieldError> {
+fn institution(input: &v1::InstitutionTimes) -> Result<InstitutionTimes, FieldError> {
     Ok(InstitutionTimes {
-        institution: person::institution("institution_code", &given.institution_code)?,
-        within: by_triage("within", given.within.as_ref())?,
+        institution: person::institution("institution_code", &input.institution_code)?,
+        within: by_triage("within", input.within.as_ref())?,
     })
 }
 
-fn by_triage(field: &str, given: Option<&v1::TriageSeconds>) -> Result<ByTriage, FieldError> {
-    let given = given.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
+fn by_triage(field: &str, input: Option<&v1::TriageSeconds>) -> Result<ByTriage, FieldError> {
+    let input = input.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
     Ok(ByTriage([
-        given.red_seconds,
-        given.orange_seconds,
-        given.yellow_seconds,
-        given.green_seconds,
-        given.blue_seconds,
+        input.red_seconds,
+        input.orange_seconds,
+        input.yellow_seconds,
+        input.green_seconds,
+        input.blue_seconds,
     ]))
 }
 
@@ -86,9 +87,9 @@ pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
     v1::ReferralTimes {
         within: Some(seconds(times.within)),
         institutions: institutions
-            .map(|own| v1::InstitutionTimes {
-                institution_code: own.institution.to_string(),
-                within: Some(seconds(own.within)),
+            .map(|entry| v1::InstitutionTimes {
+                institution_code: entry.institution.to_string(),
+                within: Some(seconds(entry.within)),
             })
             .collect(),
         answer: Some(seconds(times.answer)),
@@ -96,15 +97,15 @@ pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
         triage_seconds: times.triage_seconds,
         return_seconds: times.return_seconds,
         expire_seconds: times.expire_seconds,
-        reach: times.reach.0.map(|reach| v1::Reach {
-            way: Some(seconds(reach.way)),
-            stay: Some(seconds(reach.stay)),
+        reach: times.search_radius.0.map(|reach| v1::Reach {
+            way: Some(seconds(reach.radius)),
+            stay: Some(seconds(reach.widen_after)),
             growth: reach.growth.into(),
         }),
-        overcapacity: times.overcapacity.0.as_ref().map(|beyond| v1::Overcapacity {
-            way_seconds: beyond.way_seconds,
-            beds: beyond.beds,
-            reason: beyond.reason.to_string(),
+        overcapacity: times.overcapacity.0.as_ref().map(|overcapacity_rule| v1::Overcapacity {
+            way_seconds: overcapacity_rule.extra_travel_seconds,
+            beds: overcapacity_rule.beds,
+            reason: overcapacity_rule.reason.to_string(),
         }),
     }
 }

@@ -23,7 +23,7 @@ pub fn uuid(field: &str, text: &str) -> Result<u128, FieldError> {
 /// Returns a request's creation time from its UUIDv7. Using it as "now" gives every retry the same
 /// defaults.
 #[must_use]
-pub const fn made(uuid: u128) -> Moment {
+pub const fn creation_time(uuid: u128) -> Moment {
     Moment::from_micros(uuid_millis(uuid) * 1_000)
 }
 
@@ -40,12 +40,12 @@ pub const fn row_uuid(batch: u128, row: u32) -> u128 {
 ///
 /// # Errors
 /// Fails if the role is undefined.
-pub fn author(given: Option<&v1::Author>) -> Result<Option<Author>, FieldError> {
-    given
+pub fn author(input: Option<&v1::Author>) -> Result<Option<Author>, FieldError> {
+    input
         .map(|author| {
             let role = u8::try_from(author.role).ok().and_then(Role::from_number);
             let role = role.ok_or_else(|| {
-                FieldError::new("author.role", Problem::Choice { given: author.role })
+                FieldError::new("author.role", Problem::UndefinedEnumValue { actual: author.role })
             })?;
             Ok(Author { principal: author.principal, role })
         })
@@ -60,32 +60,32 @@ pub fn author_message(author: Author) -> v1::Author {
 
 /// Formats an author in its text form, such as `desk:17`.
 #[must_use]
-pub fn author_text(given: &v1::Author) -> String {
-    match author(Some(given)) {
+pub fn author_text(input: &v1::Author) -> String {
+    match author(Some(input)) {
         Ok(Some(author)) => author.to_string(),
-        _ => format!("unspecified:{}", given.principal),
+        _ => format!("unspecified:{}", input.principal),
     }
 }
 
 /// Converts the policy version that the caller expects.
 #[must_use]
-pub fn policy(given: Option<u32>) -> Option<PolicyVersion> {
-    given.map(PolicyVersion)
+pub fn policy(input: Option<u32>) -> Option<PolicyVersion> {
+    input.map(PolicyVersion)
 }
 
 /// Parses a person ID. Returns `None` if empty.
 ///
 /// # Errors
 /// Fails if it is not 16 bytes long or is all zeros.
-pub fn person(field: &str, given: &[u8]) -> Result<Option<PersonId>, FieldError> {
-    if given.is_empty() {
+pub fn person(field: &str, input: &[u8]) -> Result<Option<PersonId>, FieldError> {
+    if input.is_empty() {
         return Ok(None);
     }
-    let bytes: Result<[u8; PERSON_BYTES], _> = given.try_into();
+    let bytes: Result<[u8; PERSON_BYTES], _> = input.try_into();
     let number = bytes.ok().map(u128::from_be_bytes).and_then(NonZeroU128::new);
     number
         .map(|number| Some(PersonId(number)))
-        .ok_or_else(|| FieldError::new(field, Problem::Person { bytes: given.len() }))
+        .ok_or_else(|| FieldError::new(field, Problem::Person { bytes: input.len() }))
 }
 
 /// Converts a person ID to bytes, which are empty for `None`.
@@ -98,12 +98,12 @@ pub fn person_bytes(person: Option<PersonId>) -> Bytes {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn triage(field: &str, given: i32) -> Result<Option<Triage>, FieldError> {
-    if given == 0 {
+pub fn triage(field: &str, actual: i32) -> Result<Option<Triage>, FieldError> {
+    if actual == 0 {
         return Ok(None);
     }
-    let level = u8::try_from(given).ok().and_then(Triage::from_number);
-    level.map(Some).ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+    let level = u8::try_from(actual).ok().and_then(Triage::from_number);
+    level.map(Some).ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
 
 /// Converts a legal basis to a message.

@@ -10,10 +10,10 @@ use v1::service_kind::Kind;
 ///
 /// # Errors
 /// Fails if it is missing or has an undefined enum value.
-pub fn kind(field: &str, given: Option<&v1::ServiceKind>) -> Result<ServiceKind, FieldError> {
+pub fn kind(field: &str, input: Option<&v1::ServiceKind>) -> Result<ServiceKind, FieldError> {
     let missing = || FieldError::new(field, Problem::Missing);
-    let given = given.and_then(|kind| kind.kind.as_ref()).ok_or_else(missing)?;
-    let kind = match given {
+    let input = input.and_then(|kind| kind.kind.as_ref()).ok_or_else(missing)?;
+    let kind = match input {
         Kind::Bed(bed) => bed_type(bed).map(ServiceKind::Bed),
         Kind::Outpatient(number) => specialty("outpatient", *number).map(ServiceKind::Outpatient),
         Kind::Teleconsultation(number) => {
@@ -23,13 +23,13 @@ pub fn kind(field: &str, given: Option<&v1::ServiceKind>) -> Result<ServiceKind,
     kind.map_err(|error| error.within(field))
 }
 
-fn bed_type(given: &v1::BedType) -> Result<BedType, FieldError> {
+fn bed_type(input: &v1::BedType) -> Result<BedType, FieldError> {
     Ok(BedType {
-        area: area("bed.area", given.area)?,
-        age: age_group("bed.age_group", given.age_group)?,
-        isolation: given.isolation,
-        ventilator: given.ventilator,
-        censable: given.censable,
+        area: area("bed.area", input.area)?,
+        age: age_group("bed.age_group", input.age_group)?,
+        isolation: input.isolation,
+        ventilator: input.ventilator,
+        censable: input.censable,
     })
 }
 
@@ -37,29 +37,29 @@ fn bed_type(given: &v1::BedType) -> Result<BedType, FieldError> {
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn area(field: &str, given: i32) -> Result<BedArea, FieldError> {
-    let area = u8::try_from(given).ok().and_then(BedArea::from_number);
-    area.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+pub fn area(field: &str, actual: i32) -> Result<BedArea, FieldError> {
+    let area = u8::try_from(actual).ok().and_then(BedArea::from_number);
+    area.ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
 
 /// Parses an age group.
 ///
 /// # Errors
 /// Fails if the enum value is undefined.
-pub fn age_group(field: &str, given: i32) -> Result<AgeGroup, FieldError> {
-    let group = u8::try_from(given).ok().and_then(AgeGroup::from_number);
-    group.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+pub fn age_group(field: &str, actual: i32) -> Result<AgeGroup, FieldError> {
+    let group = u8::try_from(actual).ok().and_then(AgeGroup::from_number);
+    group.ok_or_else(|| FieldError::new(field, Problem::UndefinedEnumValue { actual }))
 }
 
 /// Parses a specialty.
 ///
 /// # Errors
 /// Fails if the enum value is unspecified or undefined.
-pub fn specialty(field: &str, given: i32) -> Result<Specialty, FieldError> {
-    let wrong = || FieldError::new(field, Problem::Choice { given });
-    match v1::Specialty::try_from(given) {
-        Ok(v1::Specialty::Unspecified) | Err(_) => Err(wrong()),
-        Ok(known) => u16::try_from(known as i32).map(Specialty).map_err(|_| wrong()),
+pub fn specialty(field: &str, actual: i32) -> Result<Specialty, FieldError> {
+    let invalid = || FieldError::new(field, Problem::UndefinedEnumValue { actual });
+    match v1::Specialty::try_from(actual) {
+        Ok(v1::Specialty::Unspecified) | Err(_) => Err(invalid()),
+        Ok(value) => u16::try_from(value as i32).map(Specialty).map_err(|_| invalid()),
     }
 }
 

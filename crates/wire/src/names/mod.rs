@@ -14,7 +14,7 @@ use ledger::model::{
     AgendaId, Clues, CommitmentId, FacilityId, InstitutionCode, Place, ReferralId, ServiceCode,
     ServiceId, SlotId, Status,
 };
-use ledger::{Refusal, View};
+use ledger::{Rejection, View};
 
 const FACILITY: &str = "facilities/{clues}";
 const SERVICE: &str = "facilities/{clues}/services/{code}";
@@ -41,7 +41,7 @@ pub fn clues(field: &str, name: &str) -> Result<Clues, FieldError> {
 /// Fails if the name is malformed or unknown.
 pub fn facility(view: &View, field: &str, name: &str) -> Result<FacilityId, InputError> {
     let clues = clues(field, name)?;
-    view.resolve(&clues).ok_or_else(|| InputError::unknown(field, name, Refusal::UnknownFacility))
+    view.resolve(&clues).ok_or_else(|| InputError::unknown(field, name, Rejection::UnknownFacility))
 }
 
 /// Resolves the name of a facility that is being, or has been, merged into `into`. After the merge
@@ -49,19 +49,19 @@ pub fn facility(view: &View, field: &str, name: &str) -> Result<FacilityId, Inpu
 ///
 /// # Errors
 /// Same as [`facility`].
-pub fn merged(
+pub fn merge_source(
     view: &View,
     field: &str,
     name: &str,
     into: FacilityId,
 ) -> Result<FacilityId, InputError> {
-    let (code, found) = (clues(field, name)?, facility(view, field, name)?);
-    if found != into {
-        return Ok(found);
+    let (code, resolved) = (clues(field, name)?, facility(view, field, name)?);
+    if resolved != into {
+        return Ok(resolved);
     }
-    let mut known = view.facilities_from(FacilityId(0));
-    let former = known.find(|(_, facility)| facility.clues == code);
-    Ok(former.map_or(found, |(id, _)| id))
+    let mut facilities = view.facilities_from(FacilityId(0));
+    let former = facilities.find(|(_, facility)| facility.clues == code);
+    Ok(former.map_or(resolved, |(id, _)| id))
 }
 
 /// Resolves a service name.
@@ -77,7 +77,7 @@ pub fn service(view: &View, field: &str, name: &str) -> Result<ServiceId, InputE
         ServiceCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::ServiceCode))?;
     view.facility(id)
         .and_then(|facility| facility.service(&code))
-        .ok_or_else(|| InputError::unknown(field, name, Refusal::UnknownService))
+        .ok_or_else(|| InputError::unknown(field, name, Rejection::UnknownService))
 }
 
 /// Resolves a place name: a bed of a service, or a slot.
@@ -98,18 +98,18 @@ pub fn place(view: &View, field: &str, name: &str) -> Result<Place, InputError> 
     // moves on to the next candidate.
     let service = view.agenda(slot.agenda).and_then(|agenda| view.service(agenda.service));
     if service.is_some_and(|service| service.facility != id) {
-        return Err(InputError::unknown(field, name, Refusal::UnknownAgenda));
+        return Err(InputError::unknown(field, name, Rejection::UnknownAgenda));
     }
     Ok(Place::Slot(slot))
 }
 
 fn slot_numbers(text: &str) -> Option<SlotId> {
     let (agenda, index) = text.split_once('-')?;
-    Some(SlotId { agenda: AgendaId(digits(agenda)?), index: digits(index)? })
+    Some(SlotId { agenda: AgendaId(parse_digits(agenda)?), index: parse_digits(index)? })
 }
 
 /// Parses a number that consists of digits only, without sign or spaces.
-fn digits<T: std::str::FromStr>(text: &str) -> Option<T> {
+fn parse_digits<T: std::str::FromStr>(text: &str) -> Option<T> {
     if !text.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
@@ -123,7 +123,7 @@ fn digits<T: std::str::FromStr>(text: &str) -> Option<T> {
 pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
     let number = name.strip_prefix("bookings/").or_else(|| name.strip_prefix("holds/"));
     number
-        .and_then(digits)
+        .and_then(parse_digits)
         .map(CommitmentId)
         .ok_or_else(|| FieldError::new(field, Problem::Name { pattern: COMMITMENT }))
 }
@@ -133,7 +133,7 @@ pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
 /// # Errors
 /// Fails if the name is malformed.
 pub fn referral(field: &str, name: &str) -> Result<ReferralId, FieldError> {
-    let number = name.strip_prefix("referrals/").and_then(digits).map(ReferralId);
+    let number = name.strip_prefix("referrals/").and_then(parse_digits).map(ReferralId);
     number.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: REFERRAL }))
 }
 

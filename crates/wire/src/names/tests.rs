@@ -8,7 +8,7 @@ use ledger::model::{
     InstitutionCode, Moment, Place, ServiceId, ServiceKind, SlotId, Specialty, Text,
 };
 use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService};
-use ledger::{Act, Command, Ledger, Outcome, Refusal};
+use ledger::{Command, Ledger, Operation, Outcome, Rejection};
 use proptest::prelude::*;
 
 /// Builds a ledger with two facilities. Facility 0 has a ward (service 0) and a consulting room
@@ -17,8 +17,8 @@ pub(crate) fn ledger() -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("valid institution code");
     let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
-    let both = vec![
-        PutService::new("ward", ServiceKind::Bed(BedType::usual(BedArea::General))),
+    let services = vec![
+        PutService::new("ward", ServiceKind::Bed(BedType::standard(BedArea::General))),
         PutService::new("room", ServiceKind::Outpatient(Specialty(8))),
     ];
     let shape = AgendaShape {
@@ -30,15 +30,18 @@ pub(crate) fn ledger() -> Ledger {
         rows: 1,
         capacity: 1,
     };
-    let acts = [
-        Act::PutInstitution(PutInstitution { code, institution }),
-        Act::PutFacility(PutFacility::example("OCIMB000010", both)),
-        Act::PutFacility(PutFacility::example("OCIMB000022", Vec::new())),
-        Act::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),
+    let operations = [
+        Operation::PutInstitution(PutInstitution { code, institution }),
+        Operation::PutFacility(PutFacility::example("OCIMB000010", services)),
+        Operation::PutFacility(PutFacility::example("OCIMB000022", Vec::new())),
+        Operation::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),
     ];
-    let commands = acts.map(Command::natural);
+    let commands = operations.map(Command::unkeyed);
     let outcomes = ledger.apply(Moment::from_seconds(1_000), &commands, &mut Vec::new());
-    assert!(outcomes.iter().all(|one| matches!(one.outcome, Outcome::Done(_))), "{outcomes:?}");
+    assert!(
+        outcomes.iter().all(|applied| matches!(applied.outcome, Outcome::Done(_))),
+        "{outcomes:?}"
+    );
     ledger
 }
 
@@ -61,7 +64,7 @@ fn place_names_round_trip() {
 #[test]
 fn invalid_place_names_give_specific_errors() {
     let view = ledger();
-    let unknown = |name: &str, refusal| InputError::unknown("name", name, refusal);
+    let unknown = |name: &str, rejection| InputError::unknown("name", name, rejection);
     let check = |name: &str, expected: InputError| {
         assert_eq!(names::place(&view, "name", name), Err(expected), "{name}");
     };
@@ -80,14 +83,14 @@ fn invalid_place_names_give_specific_errors() {
         check(&format!("facilities/OCIMB000010/slots/{numbers}"), pattern(slots));
     }
     let name = "facilities/OCIMB000034/services/ward";
-    check(name, unknown("facilities/OCIMB000034", Refusal::UnknownFacility));
+    check(name, unknown("facilities/OCIMB000034", Rejection::UnknownFacility));
     let name = "facilities/OCIMB000022/services/ward";
-    check(name, unknown(name, Refusal::UnknownService));
+    check(name, unknown(name, Rejection::UnknownService));
     // An agenda missing from the view is left for the ledger to check.
     let new = Place::Slot(SlotId { agenda: AgendaId(7), index: 0 });
     assert_eq!(names::place(&view, "name", "facilities/OCIMB000010/slots/7-0"), Ok(new));
     let name = "facilities/OCIMB000022/slots/0-0";
-    check(name, unknown(name, Refusal::UnknownAgenda));
+    check(name, unknown(name, Rejection::UnknownAgenda));
 }
 
 #[test]
@@ -108,7 +111,7 @@ fn commitment_parses_hold_and_booking_names() {
 fn echoed_name_is_truncated_and_sanitized() {
     let long = format!("facilities/{}\n\u{1b}[31m", "é".repeat(100));
     let InputError::Unknown { name, .. } =
-        InputError::unknown("name", &long, Refusal::UnknownFacility)
+        InputError::unknown("name", &long, Rejection::UnknownFacility)
     else {
         panic!("expected an unknown-name error")
     };

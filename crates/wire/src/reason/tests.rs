@@ -1,7 +1,7 @@
 //! Tests that every rejection has a public reason with the same number and an entry in the error
 //! catalogue.
 
-use crate::reason::{self, of};
+use crate::reason::{self, from_rejection};
 use crate::v1::ErrorReason;
 use errors::Reason;
 use i18n::Language;
@@ -10,7 +10,7 @@ use ledger::model::{
     InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
     ServiceId, Stage,
 };
-use ledger::{Bound, Refusal};
+use ledger::{Limit, Rejection};
 use std::collections::BTreeSet;
 
 /// Produces a sample value that differs for each field of a rejection.
@@ -30,7 +30,7 @@ samples! {
     u32: number => number.into();
     u64: number => number.into();
     AgendaId: number => Self(number.into());
-    Bound: _number => Self::Beds;
+    Limit: _number => Self::Beds;
     CloseReason: _number => Self::TakenElsewhere;
     Clues: number => Self::parse(&format!("OCIMB00000{number}")).expect("valid CLUES");
     CommitmentId: number => Self(number.into());
@@ -62,29 +62,30 @@ fn many<T: Clone>(value: T) -> Vec<T> {
 }
 
 macro_rules! every {
-    (pub enum Refusal { $($(#[$_about:meta])* $_number:literal $name:ident
+    (pub enum Rejection { $($(#[$_about:meta])* $_number:literal $name:ident
         $({ $($(#[$_which:meta])* $key:literal $mode:ident $field:ident: $type:ty,)* })?,
     )* }) => {
-        fn refusals() -> Vec<Refusal> {
-            vec![$(Refusal::$name $({ $($field: $mode(<$type>::sample($key)),)* })?),*]
+        fn sample_rejections() -> Vec<Rejection> {
+            vec![$(Rejection::$name $({ $($field: $mode(<$type>::sample($key)),)* })?),*]
         }
     };
 }
-ledger::refusals!(every);
+ledger::rejections!(every);
 
 #[test]
 fn rejections_reasons_and_entries_map_one_to_one() {
     let published = |numbers: std::ops::Range<i32>| -> BTreeSet<i32> {
         numbers.filter(|number| ErrorReason::try_from(*number).is_ok()).collect()
     };
-    let given: BTreeSet<i32> = refusals().iter().map(|refusal| of(refusal) as i32).collect();
-    assert_eq!(given, published(1..200));
-    assert_eq!(given.len(), refusals().len());
-    let rows: BTreeSet<i32> = Reason::all().map(|row| row.number).collect();
-    assert_eq!(rows, published(0..1_000));
-    for row in Reason::all() {
-        let reason = reason::from_name(row.name).expect("the reason is defined in the proto");
-        assert_eq!((reason as i32, reason::name(reason)), (row.number, row.name));
+    let rejection_numbers: BTreeSet<i32> =
+        sample_rejections().iter().map(|rejection| from_rejection(rejection) as i32).collect();
+    assert_eq!(rejection_numbers, published(1..200));
+    assert_eq!(rejection_numbers.len(), sample_rejections().len());
+    let entry_numbers: BTreeSet<i32> = Reason::all().map(|entry| entry.number).collect();
+    assert_eq!(entry_numbers, published(0..1_000));
+    for entry in Reason::all() {
+        let reason = reason::from_name(entry.name).expect("the reason is defined in the proto");
+        assert_eq!((reason as i32, reason::name(reason)), (entry.number, entry.name));
     }
     assert_eq!(reason::from_name("NO_SUCH_REASON"), None);
 }
@@ -92,33 +93,35 @@ fn rejections_reasons_and_entries_map_one_to_one() {
 /// Numbers, names, status codes and exit statuses of released reasons must not change.
 #[test]
 fn released_reasons_are_unchanged() {
-    let rows = Reason::all()
-        .map(|row| format!("{} {} {:?} {}", row.number, row.name, row.code, row.exit as u8));
-    insta::assert_snapshot!(rows.collect::<Vec<_>>().join("\n"));
+    let entry_numbers = Reason::all().map(|entry| {
+        format!("{} {} {:?} {}", entry.number, entry.name, entry.code, entry.exit as u8)
+    });
+    insta::assert_snapshot!(entry_numbers.collect::<Vec<_>>().join("\n"));
 }
 
 /// The metadata documented for each reason is present.
 #[test]
 fn metadata_matches_documented_keys() {
-    let with: Vec<_> = refusals()
+    let with_metadata: Vec<_> = sample_rejections()
         .iter()
-        .map(|refusal| (reason::name(of(refusal)), reason::metadata(refusal)))
+        .map(|rejection| (reason::name(from_rejection(rejection)), reason::metadata(rejection)))
         .filter(|(_, metadata)| !metadata.is_empty())
         .collect();
-    insta::assert_debug_snapshot!(with);
+    insta::assert_debug_snapshot!(with_metadata);
 }
 
 #[test]
 fn message_placeholders_exist_in_metadata() {
-    for refusal in refusals() {
-        let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));
+    for rejection in sample_rejections() {
+        let (entry, facts) =
+            (reason::catalogue_entry(from_rejection(&rejection)), reason::metadata(&rejection));
         for language in [Language::Es, Language::En] {
-            let keys = [row.what, row.remedy].map(|message| message.variables(language));
+            let keys = [entry.description, entry.hint].map(|message| message.variables(language));
             for key in keys.concat() {
                 assert!(
                     facts.contains_key(key),
                     "{}: {key} is missing from the metadata",
-                    row.name
+                    entry.name
                 );
             }
         }
@@ -127,10 +130,11 @@ fn message_placeholders_exist_in_metadata() {
 
 #[test]
 fn every_limit_has_a_description() {
-    for bound in &Bound::ALL {
-        let refusal = Refusal::OutOfBounds { bound: *bound };
-        let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));
-        let told = row.told(&facts, Language::En);
-        assert!(!told.contains(&format!("give {}.", facts["bound"])), "{told}");
+    for limit in &Limit::ALL {
+        let rejection = Rejection::OutOfBounds { bound: *limit };
+        let (entry, facts) =
+            (reason::catalogue_entry(from_rejection(&rejection)), reason::metadata(&rejection));
+        let message = entry.message(&facts, Language::En);
+        assert!(!message.contains(&format!("give {}.", facts["bound"])), "{message}");
     }
 }

@@ -19,24 +19,24 @@ static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
 });
 
 /// A seeded random generator (SplitMix64).
-struct Dice(u64);
+struct TestRng(u64);
 
-impl Dice {
-    fn roll(&mut self) -> u64 {
+impl TestRng {
+    fn next_u64(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         mixed ^ (mixed >> 31)
     }
 
-    fn below(&mut self, bound: u64) -> u64 {
-        self.roll() % bound
+    fn below(&mut self, limit: u64) -> u64 {
+        self.next_u64() % limit
     }
 
     /// Returns a number of random magnitude.
     fn number(&mut self) -> u64 {
         let shift = self.below(64);
-        self.roll() >> shift
+        self.next_u64() >> shift
     }
 
     fn text(&mut self) -> String {
@@ -108,14 +108,14 @@ fn random<T: Message + Default>(seed: u64) -> T {
     let name = std::any::type_name::<T>().rsplit("::").next().expect("a type has a name");
     let descriptor = POOL.get_message_by_name(&format!("cupo.v1.{name}"));
     let descriptor = descriptor.unwrap_or_else(|| panic!("unknown message {name}"));
-    let dynamic = Dice(seed).message(&descriptor, 4);
+    let dynamic = TestRng(seed).message(&descriptor, 4);
     T::decode(dynamic.encode_to_vec().as_slice())
         .expect("messages with the same descriptor are compatible")
 }
 
 /// Checks that an error names a field and has a message in both languages. Returns whether the
 /// conversion succeeded.
-fn judge<T>(result: Result<T, impl Into<InputError>>) -> bool {
+fn check_conversion<T>(result: Result<T, impl Into<InputError>>) -> bool {
     match result.map_err(Into::into) {
         Ok(_) => true,
         Err(InputError::Field(error)) => {
@@ -132,31 +132,31 @@ fn judge<T>(result: Result<T, impl Into<InputError>>) -> bool {
 
 /// Converts one random message of each request type and returns how many were accepted.
 fn convert(view: &View, seed: u64) -> usize {
-    let taken = [
-        judge(booking::hold(view, &random(seed))),
-        judge(booking::book(view, &random(seed))),
-        judge(booking::transfer(view, &random(seed))),
-        judge(bulk::act(&random(seed))),
-        judge(catalogue::put_facility(&random(seed))),
-        judge(catalogue::put_institution(Some(&random(seed)))),
-        judge(capacity::report(view, &random(seed))),
-        judge(capacity::acknowledge(view, &random(seed))),
-        judge(agenda::shape("shape", Some(&random(seed)))),
-        judge(agenda::block("block", Some(&random(seed)))),
-        judge(service::kind("kind", Some(&random(seed)))),
-        judge(request::author(Some(&random(seed)))),
-        judge(policy::read(Some(&random(seed)))),
-        judge(person::scope(Some(&random(seed)))),
-        judge(person::reference("person", Some(&random::<v1::PersonReference>(seed)))),
-        judge(referral::request(view, &random(seed), Moment::from_seconds(1_000))),
-        judge(referral::triage(&random(seed))),
-        judge(referral::answer(&random(seed))),
-        judge(referral::advance(&random(seed))),
-        judge(referral::close(&random(seed))),
-        judge(referral::returned(view, &random(seed))),
-        judge(referral::set_intake(view, &random(seed))),
+    let accepted = [
+        check_conversion(booking::hold(view, &random(seed))),
+        check_conversion(booking::book(view, &random(seed))),
+        check_conversion(booking::transfer(view, &random(seed))),
+        check_conversion(bulk::operation(&random(seed))),
+        check_conversion(catalogue::put_facility(&random(seed))),
+        check_conversion(catalogue::put_institution(Some(&random(seed)))),
+        check_conversion(capacity::report(view, &random(seed))),
+        check_conversion(capacity::acknowledge(view, &random(seed))),
+        check_conversion(agenda::shape("shape", Some(&random(seed)))),
+        check_conversion(agenda::block("block", Some(&random(seed)))),
+        check_conversion(service::kind("kind", Some(&random(seed)))),
+        check_conversion(request::author(Some(&random(seed)))),
+        check_conversion(policy::read(Some(&random(seed)))),
+        check_conversion(person::scope(Some(&random(seed)))),
+        check_conversion(person::reference("person", Some(&random::<v1::PersonReference>(seed)))),
+        check_conversion(referral::request(view, &random(seed), Moment::from_seconds(1_000))),
+        check_conversion(referral::triage(&random(seed))),
+        check_conversion(referral::answer(&random(seed))),
+        check_conversion(referral::advance(&random(seed))),
+        check_conversion(referral::close(&random(seed))),
+        check_conversion(referral::counter_referral(view, &random(seed))),
+        check_conversion(referral::set_intake(view, &random(seed))),
     ];
-    taken.into_iter().filter(|taken| *taken).count()
+    accepted.into_iter().filter(|accepted| *accepted).count()
 }
 
 proptest! {
@@ -169,29 +169,29 @@ proptest! {
     fn arbitrary_bytes_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
         if let Ok(message) = v1::StreamBookingsRequest::decode(bytes.as_slice()) {
             for operation in &message.operations {
-                judge(bulk::act(operation));
+                check_conversion(bulk::operation(operation));
             }
         }
         if let Ok(record) = v1::FacilityRecord::decode(bytes.as_slice()) {
-            judge(catalogue::put_facility(&record));
+            check_conversion(catalogue::put_facility(&record));
         }
     }
 
     #[test]
     fn timestamps_round_trip(micros in 1_u64..253_402_300_799_999_999) {
         let moment = Moment::from_micros(micros);
-        let given = time::timestamp(moment).expect("the time is neither zero nor the maximum");
-        prop_assert_eq!(time::moment("time", &given), Ok(moment));
+        let message = time::timestamp(moment).expect("the time is neither zero nor the maximum");
+        prop_assert_eq!(time::moment("time", &message), Ok(moment));
     }
 
     #[test]
     fn shapes_and_kinds_round_trip(seed: u64) {
-        let given: v1::AgendaShape = random(seed);
-        let shape: Result<AgendaShape, _> = agenda::shape("shape", Some(&given));
+        let message: v1::AgendaShape = random(seed);
+        let shape: Result<AgendaShape, _> = agenda::shape("shape", Some(&message));
         if let Ok(shape) = shape {
-            let again = agenda::shape_message(&shape);
+            let encoded = agenda::shape_message(&shape);
             if shape.start != Moment::ZERO {
-                prop_assert_eq!(agenda::shape("shape", Some(&again)), Ok(shape));
+                prop_assert_eq!(agenda::shape("shape", Some(&encoded)), Ok(shape));
             }
         }
         let kind: Result<ServiceKind, _> = service::kind("kind", Some(&random(seed)));
@@ -205,8 +205,8 @@ proptest! {
 #[test]
 fn many_random_messages_are_accepted() {
     let view = ledger();
-    let taken: usize = (0..2_000).map(|seed| convert(&view, seed)).sum();
-    assert!(taken > 2_000, "only {taken} of 44,000 were accepted");
+    let accepted: usize = (0..2_000).map(|seed| convert(&view, seed)).sum();
+    assert!(accepted > 2_000, "only {accepted} of 44,000 were accepted");
 }
 
 #[test]

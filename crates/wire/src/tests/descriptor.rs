@@ -25,7 +25,7 @@ fn messages() -> Vec<MessageDescriptor> {
 }
 
 fn enums() -> Vec<EnumDescriptor> {
-    pool().all_enums().filter(|one| one.package_name() == PACKAGE).collect()
+    pool().all_enums().filter(|enum_type| enum_type.package_name() == PACKAGE).collect()
 }
 
 fn is_read(method: &MethodDescriptor) -> bool {
@@ -44,18 +44,18 @@ fn is_pure(method: &MethodDescriptor) -> bool {
 
 /// Returns whether the method belongs to the cluster service, whose membership changes are
 /// naturally idempotent.
-fn is_of_cluster(method: &MethodDescriptor) -> bool {
+fn is_cluster_method(method: &MethodDescriptor) -> bool {
     method.parent_service().name() == "ClusterService"
 }
 
 #[test]
 fn mutating_requests_have_request_id_and_author() {
-    let changing: Vec<_> = methods()
+    let mutating: Vec<_> = methods()
         .into_iter()
-        .filter(|m| !is_read(m) && !is_pure(m) && !is_stream(m) && !is_of_cluster(m))
+        .filter(|m| !is_read(m) && !is_pure(m) && !is_stream(m) && !is_cluster_method(m))
         .collect();
-    assert_eq!(changing.len(), 73);
-    for method in changing {
+    assert_eq!(mutating.len(), 73);
+    for method in mutating {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
         let field = field.unwrap_or_else(|| panic!("{} has no request_id", request.name()));
@@ -109,12 +109,12 @@ fn every_read_response_has_a_revision() {
 
 #[test]
 fn names_follow_the_style_guide() {
-    for one in enums() {
-        let prefix = upper_snake(one.name());
-        for value in one.values() {
+    for enum_type in enums() {
+        let prefix = upper_snake(enum_type.name());
+        for value in enum_type.values() {
             assert!(value.name().starts_with(&format!("{prefix}_")), "{}", value.name());
         }
-        let zero = one.get_value(0).expect("every enum has a zero value");
+        let zero = enum_type.get_value(0).expect("every enum has a zero value");
         assert!(zero.name().ends_with("_UNSPECIFIED"), "{}", zero.name());
     }
     for message in messages() {
@@ -193,47 +193,55 @@ fn paths(file: &FileDescriptorProto) -> Vec<Vec<i32>> {
     const ENUM: i32 = 5;
     const SERVICE: i32 = 6;
     let mut paths = Vec::new();
-    for (at, message) in (0..).zip(&file.message_type) {
-        message_paths(&mut paths, vec![MESSAGE, at], message);
+    for (index, message) in (0..).zip(&file.message_type) {
+        message_paths(&mut paths, vec![MESSAGE, index], message);
     }
-    for (at, one) in (0..).zip(&file.enum_type) {
-        enum_paths(&mut paths, vec![ENUM, at], one);
+    for (index, enum_type) in (0..).zip(&file.enum_type) {
+        enum_paths(&mut paths, vec![ENUM, index], enum_type);
     }
-    for (at, service) in (0..).zip(&file.service) {
-        paths.push(vec![SERVICE, at]);
-        paths.extend((0..).zip(&service.method).map(|(method, _)| vec![SERVICE, at, 2, method]));
+    for (index, service) in (0..).zip(&file.service) {
+        paths.push(vec![SERVICE, index]);
+        paths.extend((0..).zip(&service.method).map(|(method, _)| vec![SERVICE, index, 2, method]));
     }
     paths
 }
 
-fn message_paths(paths: &mut Vec<Vec<i32>>, own: Vec<i32>, message: &prost_types::DescriptorProto) {
+fn message_paths(
+    paths: &mut Vec<Vec<i32>>,
+    path: Vec<i32>,
+    message: &prost_types::DescriptorProto,
+) {
     const FIELD: i32 = 2;
     const NESTED: i32 = 3;
     const ENUM: i32 = 4;
     const ONEOF: i32 = 8;
-    let under = |kind, at| [own.as_slice(), &[kind, at]].concat();
+    let child_path = |kind, index| [path.as_slice(), &[kind, index]].concat();
     if message.options.as_ref().is_some_and(|options| options.map_entry()) {
         return;
     }
-    paths.extend((0..).zip(&message.field).map(|(at, _)| under(FIELD, at)));
+    paths.extend((0..).zip(&message.field).map(|(index, _)| child_path(FIELD, index)));
     // Skip the synthetic oneof that protobuf generates for each optional field.
-    let written = |at: i32| {
-        let mut fields = message.field.iter().filter(|field| field.oneof_index == Some(at));
+    let is_declared = |index: i32| {
+        let mut fields = message.field.iter().filter(|field| field.oneof_index == Some(index));
         fields.any(|field| !field.proto3_optional())
     };
-    let oneofs = (0..).zip(&message.oneof_decl).filter(|(at, _)| written(*at));
-    paths.extend(oneofs.map(|(at, _)| under(ONEOF, at)));
-    for (at, nested) in (0..).zip(&message.nested_type) {
-        message_paths(paths, under(NESTED, at), nested);
+    let oneofs = (0..).zip(&message.oneof_decl).filter(|(index, _)| is_declared(*index));
+    paths.extend(oneofs.map(|(index, _)| child_path(ONEOF, index)));
+    for (index, nested) in (0..).zip(&message.nested_type) {
+        message_paths(paths, child_path(NESTED, index), nested);
     }
-    for (at, one) in (0..).zip(&message.enum_type) {
-        enum_paths(paths, under(ENUM, at), one);
+    for (index, enum_type) in (0..).zip(&message.enum_type) {
+        enum_paths(paths, child_path(ENUM, index), enum_type);
     }
-    paths.push(own);
+    paths.push(path);
 }
 
-fn enum_paths(paths: &mut Vec<Vec<i32>>, own: Vec<i32>, one: &prost_types::EnumDescriptorProto) {
-    let values = (0..).zip(&one.value);
-    paths.extend(values.map(|(at, _)| [own.as_slice(), &[2, at]].concat()));
-    paths.push(own);
+fn enum_paths(
+    paths: &mut Vec<Vec<i32>>,
+    path: Vec<i32>,
+    enum_type: &prost_types::EnumDescriptorProto,
+) {
+    let values = (0..).zip(&enum_type.value);
+    paths.extend(values.map(|(index, _)| [path.as_slice(), &[2, index]].concat()));
+    paths.push(path);
 }

@@ -19,26 +19,30 @@ const RELEASED: &[u8] = include_bytes!("released.bin");
 
 #[test]
 fn released_api_is_unchanged() {
-    let today = set(FILE_DESCRIPTOR_SET);
+    let current = set(FILE_DESCRIPTOR_SET);
     if std::env::var_os("CUPO_RELEASE").is_some() {
-        return release(today);
+        return release(current);
     }
-    let broken = broken(&set(RELEASED), &today);
-    assert!(broken.is_empty(), "breaking changes to the released API:\n{}", broken.join("\n"));
+    let breaking_changes = breaking_changes(&set(RELEASED), &current);
+    assert!(
+        breaking_changes.is_empty(),
+        "breaking changes to the released API:\n{}",
+        breaking_changes.join("\n")
+    );
 }
 
 fn set(bytes: &[u8]) -> FileDescriptorSet {
     FileDescriptorSet::decode(bytes).expect("the descriptor set is valid")
 }
 
-fn release(mut today: FileDescriptorSet) {
-    today.file.iter_mut().for_each(|file| file.source_code_info = None);
-    let kept = concat!(env!("CARGO_MANIFEST_DIR"), "/src/released.bin");
-    std::fs::write(kept, today.encode_to_vec()).expect("failed to write released.bin");
+fn release(mut current: FileDescriptorSet) {
+    current.file.iter_mut().for_each(|file| file.source_code_info = None);
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/released.bin");
+    std::fs::write(path, current.encode_to_vec()).expect("failed to write released.bin");
 }
 
 /// Returns one line for each released item that was removed or changed.
-fn broken(before: &FileDescriptorSet, now: &FileDescriptorSet) -> Vec<String> {
+fn breaking_changes(before: &FileDescriptorSet, now: &FileDescriptorSet) -> Vec<String> {
     let now = published(now);
     let differs = |(name, was): (String, String)| match now.get(&name) {
         None => Some(format!("{name} is gone: {was}")),
@@ -50,67 +54,67 @@ fn broken(before: &FileDescriptorSet, now: &FileDescriptorSet) -> Vec<String> {
 
 /// Returns every item that clients may rely on, keyed by its stable identity.
 fn published(set: &FileDescriptorSet) -> BTreeMap<String, String> {
-    let mut all = BTreeMap::new();
+    let mut items = BTreeMap::new();
     for file in set.file.iter().filter(|file| file.package() == PACKAGE) {
         for message in &file.message_type {
-            add_message(&mut all, PACKAGE, file.name(), message);
+            add_message(&mut items, PACKAGE, file.name(), message);
         }
-        for one in &file.enum_type {
-            add_enum(&mut all, PACKAGE, file.name(), one);
+        for enum_type in &file.enum_type {
+            add_enum(&mut items, PACKAGE, file.name(), enum_type);
         }
         for service in &file.service {
             let name = format!("{PACKAGE}.{}", service.name());
             for method in &service.method {
-                all.insert(format!("{name}/{}", method.name()), signature(method));
+                items.insert(format!("{name}/{}", method.name()), signature(method));
             }
-            all.insert(name, format!("a service in {}", file.name()));
+            items.insert(name, format!("a service in {}", file.name()));
         }
     }
-    all
+    items
 }
 
 fn add_message(
-    all: &mut BTreeMap<String, String>,
+    items: &mut BTreeMap<String, String>,
     parent: &str,
     file: &str,
     message: &DescriptorProto,
 ) {
     let name = format!("{parent}.{}", message.name());
     for field in &message.field {
-        all.insert(format!("{name} = {}", field.number()), described(message, field));
+        items.insert(format!("{name} = {}", field.number()), describe_field(message, field));
     }
     for reserved in &message.reserved_range {
         let range = format!("{name} reserves {}..{}", reserved.start(), reserved.end());
-        all.insert(range, "for nothing".to_owned());
+        items.insert(range, "for nothing".to_owned());
     }
     for nested in &message.nested_type {
-        add_message(all, &name, file, nested);
+        add_message(items, &name, file, nested);
     }
-    for one in &message.enum_type {
-        add_enum(all, &name, file, one);
+    for enum_type in &message.enum_type {
+        add_enum(items, &name, file, enum_type);
     }
-    all.insert(name, format!("a message in {file}"));
+    items.insert(name, format!("a message in {file}"));
 }
 
 fn add_enum(
-    all: &mut BTreeMap<String, String>,
+    items: &mut BTreeMap<String, String>,
     parent: &str,
     file: &str,
-    one: &EnumDescriptorProto,
+    enum_type: &EnumDescriptorProto,
 ) {
-    let name = format!("{parent}.{}", one.name());
-    for value in &one.value {
-        all.insert(format!("{name} = {}", value.number()), value.name().to_owned());
+    let name = format!("{parent}.{}", enum_type.name());
+    for value in &enum_type.value {
+        items.insert(format!("{name} = {}", value.number()), value.name().to_owned());
     }
-    for reserved in &one.reserved_range {
+    for reserved in &enum_type.reserved_range {
         let range = format!("{name} reserves {}..={}", reserved.start(), reserved.end());
-        all.insert(range, "for nothing".to_owned());
+        items.insert(range, "for nothing".to_owned());
     }
-    all.insert(name, format!("an enum in {file}"));
+    items.insert(name, format!("an enum in {file}"));
 }
 
 /// Describes a field: name, JSON name, type, cardinality and oneof.
-fn described(message: &DescriptorProto, field: &FieldDescriptorProto) -> String {
+fn describe_field(message: &DescriptorProto, field: &FieldDescriptorProto) -> String {
     let label = match field.label() {
         Label::Repeated => "repeated ",
         _ if field.proto3_optional() => "optional ",
@@ -130,7 +134,7 @@ fn described(message: &DescriptorProto, field: &FieldDescriptorProto) -> String 
 }
 
 fn signature(method: &MethodDescriptorProto) -> String {
-    let stream = |is: bool| if is { "stream " } else { "" };
+    let stream = |is_streaming: bool| if is_streaming { "stream " } else { "" };
     format!(
         "({}{}) {}{}",
         stream(method.client_streaming()),
@@ -169,7 +173,7 @@ fn every_breaking_change_is_detected() {
     for (at, (change, named)) in changes.into_iter().enumerate() {
         let mut changed = before.clone();
         change(&mut changed);
-        let found = broken(&before, &changed).join("\n");
+        let found = breaking_changes(&before, &changed).join("\n");
         assert!(found.contains(named), "change {at} should be reported as {named:?}: {found:?}");
     }
 }
@@ -177,17 +181,24 @@ fn every_breaking_change_is_detected() {
 #[test]
 fn additions_are_not_breaking() {
     let before = set(RELEASED);
-    let mut more = before.clone();
-    let added = FieldDescriptorProto { number: Some(99), ..message(&mut more).field[0].clone() };
-    message(&mut more).field.push(added);
-    let mut added = values(&mut more)[0].clone();
-    (added.name, added.number) = (Some("COMMITMENT_STATUS_NEW".to_owned()), Some(99));
-    values(&mut more).push(added);
+    let mut extended = before.clone();
     let added =
-        MethodDescriptorProto { name: Some("More".to_owned()), ..methods(&mut more)[0].clone() };
-    methods(&mut more).insert(0, added);
-    assert_eq!(broken(&before, &more), [""; 0]);
-    assert_eq!(broken(&more, &before).len(), 3, "removing each addition is a breaking change");
+        FieldDescriptorProto { number: Some(99), ..message(&mut extended).field[0].clone() };
+    message(&mut extended).field.push(added);
+    let mut added = values(&mut extended)[0].clone();
+    (added.name, added.number) = (Some("COMMITMENT_STATUS_NEW".to_owned()), Some(99));
+    values(&mut extended).push(added);
+    let added = MethodDescriptorProto {
+        name: Some("More".to_owned()),
+        ..methods(&mut extended)[0].clone()
+    };
+    methods(&mut extended).insert(0, added);
+    assert_eq!(breaking_changes(&before, &extended), [""; 0]);
+    assert_eq!(
+        breaking_changes(&extended, &before).len(),
+        3,
+        "removing each addition is a breaking change"
+    );
 }
 
 fn file<'a>(set: &'a mut FileDescriptorSet, name: &str) -> &'a mut FileDescriptorProto {
@@ -204,7 +215,7 @@ fn message(set: &mut FileDescriptorSet) -> &mut DescriptorProto {
 
 fn values(set: &mut FileDescriptorSet) -> &mut Vec<EnumValueDescriptorProto> {
     let enums = &mut file(set, "cupo/v1/commitment.proto").enum_type;
-    let status = enums.iter_mut().find(|one| one.name() == "CommitmentStatus");
+    let status = enums.iter_mut().find(|enum_type| enum_type.name() == "CommitmentStatus");
     &mut status.expect("the enum is in the release").value
 }
 

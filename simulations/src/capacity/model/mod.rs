@@ -4,13 +4,15 @@
 mod demand;
 mod shapes;
 
-use super::scenario::{Assumption, Closure, Former, Scenario, Surge, belongs_to, services};
+use super::scenario::{
+    Assumption, Closure, InitialPatient, Scenario, Surge, exchange_institutions, parent_institution,
+};
 use calendar::{LocalDate, LocalTime, Zone};
 use demand::Volumes;
 use geography::STATES;
 use ledger::model::{Moment, ServiceKind, Specialty};
 use std::collections::BTreeSet;
-use synthetic::{Chance, Establishment, Nation};
+use synthetic::{Establishment, SeededRng, SyntheticCountry};
 
 /// The parameters of a synthetic scenario.
 #[derive(Clone, Debug)]
@@ -34,10 +36,10 @@ pub struct Options {
 const WARM_UP_DAYS: u32 = 3;
 
 /// Beds occupied at the start, per thousand.
-const FORMER_PERMILLE: u32 = 520;
+const INITIAL_OCCUPANCY_PERMILLE: u32 = 520;
 
 /// The random stream for the initial occupancy. Streams from 0 up belong to the days.
-const FORMER_STREAM: u64 = u64::MAX;
+const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
 
 /// Returns Monday, 1 March 2027. Booking and exchange between institutions start in that year.
 fn first_day() -> LocalDate {
@@ -49,11 +51,13 @@ fn first_day() -> LocalDate {
 /// # Errors
 /// Fails if a closure names an unknown facility.
 pub fn scenario(options: &Options) -> Result<Scenario, String> {
-    let nation = Nation { seed: options.seed, facilities: options.facilities };
-    let establishments: Vec<Establishment> = nation.establishments().filter_map(within).collect();
+    let country = SyntheticCountry { seed: options.seed, facilities: options.facilities };
+    let establishments: Vec<Establishment> =
+        country.establishments().filter_map(assign_institution).collect();
     let closures = options.closures.iter().map(|(clues, day)| {
-        let found = establishments.iter().position(|one| one.record.clues.to_string() == *clues);
-        let establishment = found.ok_or_else(|| {
+        let position =
+            establishments.iter().position(|facility| facility.record.clues.to_string() == *clues);
+        let establishment = position.ok_or_else(|| {
             format!("facility {clues} does not exist in the three institutions of this country")
         })?;
         Ok(Closure { establishment, day: day + WARM_UP_DAYS })
@@ -76,12 +80,12 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
         start,
         days: options.days + WARM_UP_DAYS,
         warm_up: WARM_UP_DAYS,
-        institutions: services(),
-        former: former(options.seed, &establishments),
+        institutions: exchange_institutions(),
+        initial_patients: initial_patients(options.seed, &establishments),
         assumptions: assumptions(options, &volumes),
         establishments,
         closures: closures?,
-        silent: Box::new(|_, _| false),
+        is_silent: Box::new(|_, _| false),
         demand: Box::new(volumes),
     })
 }
@@ -89,44 +93,45 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
 /// Returns the INEGI number of the state with this two-letter code.
 #[must_use]
 pub fn state_of_letters(letters: &str) -> Option<u8> {
-    let found = STATES.iter().position(|state| state.letters == letters);
-    found.and_then(|found| u8::try_from(found + 1).ok())
+    let position = STATES.iter().position(|state| state.letters == letters);
+    position.and_then(|position| u8::try_from(position + 1).ok())
 }
 
 /// Assigns a facility to its parent institution. Returns `None` if that is not one of the three in
 /// the exchange.
-fn within(mut one: Establishment) -> Option<Establishment> {
-    let institution = belongs_to(one.record.profile.institution.as_str())?;
-    one.record.profile.institution = institution;
-    Some(one)
+fn assign_institution(mut facility: Establishment) -> Option<Establishment> {
+    let institution = parent_institution(facility.record.profile.institution.as_str())?;
+    facility.record.profile.institution = institution;
+    Some(facility)
 }
 
-fn former(seed: u64, establishments: &[Establishment]) -> Vec<Former> {
-    let mut chance = Chance::new(seed, FORMER_STREAM);
-    let mut former = Vec::new();
-    for (establishment, one) in establishments.iter().enumerate() {
-        for (service, put) in one.record.services.iter().enumerate() {
+fn initial_patients(seed: u64, establishments: &[Establishment]) -> Vec<InitialPatient> {
+    let mut rng = SeededRng::new(seed, INITIAL_OCCUPANCY_STREAM);
+    let mut initial_patients = Vec::new();
+    for (establishment, facility) in establishments.iter().enumerate() {
+        for (service, put) in facility.record.services.iter().enumerate() {
             let (ServiceKind::Bed(kind), Some(beds)) = (put.profile.kind, put.beds) else {
                 continue;
             };
             let stay = shapes::stay_seconds(kind.area);
-            let taken = (0..beds).filter(|_| chance.below(1_000) < FORMER_PERMILLE).count();
-            former.extend((0..taken).map(|_| Former {
+            let taken = (0..beds).filter(|_| rng.below(1_000) < INITIAL_OCCUPANCY_PERMILLE).count();
+            initial_patients.extend((0..taken).map(|_| InitialPatient {
                 establishment,
                 service,
-                seconds: chance.below(stay),
+                seconds: rng.below(stay),
             }));
         }
     }
-    former
+    initial_patients
 }
 
 /// Returns the outpatient specialties that the country's hospitals offer.
 fn specialties(establishments: &[Establishment]) -> Vec<Specialty> {
     let hospitals = establishments
         .iter()
-        .filter(|one| one.record.services.iter().any(|put| put.profile.kind.is_bed()));
-    let kinds = hospitals.flat_map(|one| one.record.services.iter().map(|put| put.profile.kind));
+        .filter(|facility| facility.record.services.iter().any(|put| put.profile.kind.is_bed()));
+    let kinds =
+        hospitals.flat_map(|facility| facility.record.services.iter().map(|put| put.profile.kind));
     let specialties = kinds.filter_map(|kind| match kind {
         ServiceKind::Outpatient(specialty) => Some(specialty),
         _ => None,
@@ -135,9 +140,9 @@ fn specialties(establishments: &[Establishment]) -> Vec<Specialty> {
 }
 
 fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
-    let told = |about, value: String, source| Assumption { about, value, source };
+    let assumption = |subject, value: String, source| Assumption { subject, value, source };
     let mut all = vec![
-        told(
+        assumption(
             "Admissions",
             format!(
                 "16,000 a day nationwide for 120,000 beds; here {} a day for {} beds",
@@ -146,7 +151,7 @@ fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
             ),
             "Ssa press release (16,000 a day); 120,000 beds assumed",
         ),
-        told(
+        assumption(
             "Specialist visits",
             format!(
                 "96,000 a day (IMSS 29.2 million and IMSS-Bienestar 6 million a year); here \
@@ -155,31 +160,35 @@ fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
             ),
             "IMSS and IMSS-Bienestar, 2025; ISSSTE not included",
         ),
-        told("Scale", format!("{} ‰ of both volumes", options.scale_permille), "chosen"),
-        told("Seed", options.seed.to_string(), "chosen"),
-        told(
+        assumption("Scale", format!("{} ‰ of both volumes", options.scale_permille), "chosen"),
+        assumption("Seed", options.seed.to_string(), "chosen"),
+        assumption(
             "Patients' institution",
             "that of the requesting facility; admissions in proportion to its beds, visits \
              equally for all facilities"
                 .into(),
             "assumed",
         ),
-        told(
+        assumption(
             "Initial occupancy",
-            format!("{FORMER_PERMILLE} ‰; {WARM_UP_DAYS} warm-up days are not counted"),
+            format!("{INITIAL_OCCUPANCY_PERMILLE} ‰; {WARM_UP_DAYS} warm-up days are not counted"),
             "assumed",
         ),
     ];
     all.extend(options.surges.iter().map(|Surge { state, permille, first, last }| {
         let state = STATES.get(usize::from(*state).wrapping_sub(1)).map_or("?", |state| state.name);
         let days = format!("from day {} to day {}", first + 1, last + 1);
-        told("Surge", format!("{permille} ‰ of the usual demand in {state}, {days}"), "chosen")
+        assumption(
+            "Surge",
+            format!("{permille} ‰ of the usual demand in {state}, {days}"),
+            "chosen",
+        )
     }));
     all.extend(options.closures.iter().map(|(clues, day)| {
-        told("Facility closure", format!("{clues}, on day {}", day + 1), "chosen")
+        assumption("Facility closure", format!("{clues}, on day {}", day + 1), "chosen")
     }));
     all.extend(shapes::assumptions());
-    all.extend(super::scenario::habits());
+    all.extend(super::scenario::behaviour_assumptions());
     all
 }
 

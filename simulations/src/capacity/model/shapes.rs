@@ -70,7 +70,7 @@ pub const fn stay_seconds(area: BedArea) -> u32 {
 /// Returns how long a patient waits for a bed before giving up, in seconds. No patient may stay in
 /// the emergency department over 12 hours for reasons attributable to the service
 /// (NOM-027-SSA3-2013, 5.6). Three days are assumed for planned admissions.
-pub const fn patience_seconds(triage: Triage) -> u32 {
+pub const fn max_wait_seconds(triage: Triage) -> u32 {
     match triage {
         Triage::Red | Triage::Orange | Triage::Yellow => 12 * 3_600,
         Triage::Green | Triage::Blue => 72 * 3_600,
@@ -78,37 +78,42 @@ pub const fn patience_seconds(triage: Triage) -> u32 {
 }
 
 /// How long a patient waits for a visit offer before going elsewhere, in seconds. Assumed.
-pub const VISIT_PATIENCE_SECONDS: u32 = 72 * 3_600;
+pub const VISIT_MAX_WAIT_SECONDS: u32 = 72 * 3_600;
 
 /// Returns these assumptions for the report.
 pub fn assumptions() -> Vec<Assumption> {
-    let told = |about, value: &str, source| Assumption { about, value: value.into(), source };
+    let assumption =
+        |subject, value: &str, source| Assumption { subject, value: value.into(), source };
     vec![
-        told("Admissions by hour", "most from 8 to 20 h, fewest from 2 to 5 h", "assumed"),
-        told(
+        assumption("Admissions by hour", "most from 8 to 20 h, fewest from 2 to 5 h", "assumed"),
+        assumption(
             "Visit requests by hour",
             "57 % in the morning shift, 36 % in the afternoon shift",
             "IMSS, specialist visits by shift, 2025",
         ),
-        told(
+        assumption(
             "Days of the week",
             "admissions 1.12 on Monday, 0.85 on Sunday; visits 1.6, 0.1",
             "assumed",
         ),
-        told("Urgency of admissions", "5 % red, 20 % orange, 45 % yellow, 30 % green", "assumed"),
-        told(
+        assumption(
+            "Urgency of admissions",
+            "5 % red, 20 % orange, 45 % yellow, 30 % green",
+            "assumed",
+        ),
+        assumption(
             "Kinds of admissions",
             "59 % general adult, 15 % paediatric, 18 % labour, 4.5 % intensive with ventilator, \
              1.8 % neonatal intensive, 0.7 % burns, 1 % psychiatric",
             "assumed",
         ),
-        told(
+        assumption(
             "Mean stays",
             "general 100 h, labour 36 h, intensive 168 h, neonatal intensive and burns 240 h, \
              psychiatric 400 h; each from half to one and a half times that",
             "assumed",
         ),
-        told(
+        assumption(
             "Patience",
             "12 hours for red to yellow; three days for green and for visits",
             "NOM-027-SSA3-2013, 5.6; three days assumed",
@@ -131,6 +136,6 @@ mod tests {
         assert_eq!(VISIT_HOURS[8..14].iter().sum::<u32>(), 570, "the morning shift");
         assert_eq!(VISIT_HOURS[14..20].iter().sum::<u32>(), 360, "the afternoon shift");
         assert_eq!(ADMISSION_TRIAGE.iter().map(|(_, permille)| permille).sum::<u32>(), 1_000);
-        assert_eq!(ADMISSIONS.iter().map(|one| one.permille).sum::<u32>(), 1_000);
+        assert_eq!(ADMISSIONS.iter().map(|kind| kind.permille).sum::<u32>(), 1_000);
     }
 }

@@ -2,10 +2,10 @@
 
 use super::Options;
 use super::hospitals::Hospital;
-use crate::capacity::patient::{Patient, Wants};
-use crate::capacity::scenario::Former;
+use crate::capacity::patient::{Patient, PatientNeed};
+use crate::capacity::scenario::InitialPatient;
 use ledger::model::{InstitutionCode, Moment, Triage};
-use synthetic::Chance;
+use synthetic::SeededRng;
 
 /// Occupancy from which a hospital counts as full. It then admits no one, so its data hides the
 /// real arrivals.
@@ -16,20 +16,20 @@ pub const UNCENSORED_DAYS: usize = 28;
 
 /// Maximum ratio of arrivals to discharges while a hospital is full. A small hospital may have
 /// filled in one day, but does not do so every day.
-pub const FULL_TIMES_MAX: i64 = 2;
+pub const FULL_ARRIVAL_RATIO_MAX: i64 = 2;
 
 /// How long a patient waits for a bed, in seconds. No patient may stay in the emergency department
 /// over 12 hours for reasons attributable to the service (NOM-027-SSA3-2013, 5.6).
-pub const PATIENCE_SECONDS: u32 = 12 * 3_600;
+pub const MAX_WAIT_SECONDS: u32 = 12 * 3_600;
 
 /// The random stream for the initial occupancy. Streams from 0 up belong to the days.
-const FORMER_STREAM: u64 = u64::MAX;
+const INITIAL_OCCUPANCY_STREAM: u64 = u64::MAX;
 
 /// The derived arrivals of all hospitals.
 pub struct Arrivals {
     seed: u64,
     start: Moment,
-    wants: Wants,
+    need: PatientNeed,
     stay_seconds: u32,
     emergencies_permille: u16,
     hospitals: Vec<Series>,
@@ -39,7 +39,7 @@ pub struct Arrivals {
 struct Series {
     home: InstitutionCode,
     /// Number of beds occupied at the start.
-    former: u32,
+    initial_patients: u32,
     /// Number of arrivals on each day.
     arrivals: Vec<u32>,
 }
@@ -48,20 +48,20 @@ impl Arrivals {
     pub fn of(hospitals: &[Hospital], options: &Options, start: Moment) -> Self {
         let kind = options.beds.kind();
         let stay_days = options.beds.stay_days();
-        let series = hospitals.iter().map(|one| Series {
-            home: one.institution,
-            former: one
+        let series = hospitals.iter().map(|hospital| Series {
+            home: hospital.institution,
+            initial_patients: hospital
                 .percent
                 .first()
                 .copied()
                 .flatten()
-                .map_or(0, |percent| (one.beds * u32::from(percent) + 50) / 100),
-            arrivals: arrivals(&one.percent, one.beds, stay_days),
+                .map_or(0, |percent| (hospital.beds * u32::from(percent) + 50) / 100),
+            arrivals: arrivals(&hospital.percent, hospital.beds, stay_days),
         });
         Self {
             seed: options.seed,
             start,
-            wants: Wants::Bed { area: kind.area, age: kind.age, ventilator: kind.ventilator },
+            need: PatientNeed::Bed { area: kind.area, age: kind.age, ventilator: kind.ventilator },
             stay_seconds: stay_days * 86_400,
             emergencies_permille: options.emergencies_permille,
             hospitals: series.collect(),
@@ -70,40 +70,40 @@ impl Arrivals {
 
     /// Generates the patients who are in beds at the start. Their remaining stay is uniform, up to
     /// twice the mean.
-    pub fn former(&self) -> Vec<Former> {
-        let mut chance = Chance::new(self.seed, FORMER_STREAM);
+    pub fn initial_patients(&self) -> Vec<InitialPatient> {
+        let mut rng = SeededRng::new(self.seed, INITIAL_OCCUPANCY_STREAM);
         let all = self.hospitals.iter().enumerate();
-        let all = all.flat_map(|(at, one)| (0..one.former).map(move |_| at));
-        let former = all.map(|establishment| {
-            let seconds = chance.below(2 * self.stay_seconds);
-            Former { establishment, service: 0, seconds }
+        let all = all.flat_map(|(at, hospital)| (0..hospital.initial_patients).map(move |_| at));
+        let initial_patients = all.map(|establishment| {
+            let seconds = rng.below(2 * self.stay_seconds);
+            InitialPatient { establishment, service: 0, seconds }
         });
-        former.collect()
+        initial_patients.collect()
     }
 
     /// Generates the patients who arrive on a day.
     pub fn patients(&self, day: u32) -> Vec<Patient> {
-        let mut chance = Chance::new(self.seed, day.into());
+        let mut rng = SeededRng::new(self.seed, day.into());
         let midnight = self.start.plus_seconds(u64::from(day) * 86_400);
         let mut patients = Vec::new();
-        for (origin, one) in self.hospitals.iter().enumerate() {
-            for _ in 0..one.arrivals.get(day as usize).copied().unwrap_or(0) {
-                let urgent = chance.below(1_000) < self.emergencies_permille.into();
+        for (origin, hospital) in self.hospitals.iter().enumerate() {
+            for _ in 0..hospital.arrivals.get(day as usize).copied().unwrap_or(0) {
+                let urgent = rng.below(1_000) < self.emergencies_permille.into();
                 patients.push(Patient {
-                    asked: midnight.plus_seconds(chance.below(86_400).into()),
+                    requested_at: midnight.plus_seconds(rng.below(86_400).into()),
                     origin: u32::try_from(origin).unwrap_or(0),
-                    home: one.home,
-                    wants: self.wants,
+                    home: hospital.home,
+                    need: self.need,
                     triage: if urgent { Triage::Orange } else { Triage::Yellow },
-                    permits_from: u16::try_from(chance.between(1, 1_000)).unwrap_or(1_000),
+                    consent_threshold: u16::try_from(rng.between(1, 1_000)).unwrap_or(1_000),
                     // Uniform from one third to five thirds of the mean.
-                    stay_seconds: self.stay_seconds / 3 + chance.below(self.stay_seconds / 3 * 4),
-                    patience_seconds: PATIENCE_SECONDS,
-                    chance: u64::try_from(chance.bits() >> 64).unwrap_or(0),
+                    stay_seconds: self.stay_seconds / 3 + rng.below(self.stay_seconds / 3 * 4),
+                    max_wait_seconds: MAX_WAIT_SECONDS,
+                    seed: u64::try_from(rng.bits() >> 64).unwrap_or(0),
                 });
             }
         }
-        patients.sort_by_key(|patient| patient.asked);
+        patients.sort_by_key(|patient| patient.requested_at);
         patients
     }
 }
@@ -111,11 +111,11 @@ impl Arrivals {
 /// Returns the arrivals on each day: the next day's occupancy minus the patients who stay.
 /// Fractions and negative values carry over to the next day, so that fluctuating data does not
 /// inflate the total. While a hospital is full, arrivals are at least the mean of the days before,
-/// up to `FULL_TIMES_MAX` times its discharges.
+/// up to `FULL_ARRIVAL_RATIO_MAX` times its discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
     const THOUSANDTHS: i64 = 1_000;
     let taken = |percent: u8| i64::from(beds) * i64::from(percent) * THOUSANDTHS / 100;
-    let (mut carried, mut seen) = (0, Vec::<i64>::new());
+    let (mut carried, mut uncensored) = (0, Vec::<i64>::new());
     let mut arrivals = Vec::with_capacity(percent.len());
     for (day, today) in percent.iter().enumerate() {
         let tomorrow = percent.get(day + 1).copied().flatten();
@@ -124,12 +124,12 @@ fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
                 let (now, next) = (taken(*today), taken(tomorrow.unwrap_or(*today)));
                 let derived = next - now + now / i64::from(stay_days.max(1));
                 if *today >= FULL_PERCENT {
-                    let last = &seen[seen.len().saturating_sub(UNCENSORED_DAYS)..];
+                    let last = &uncensored[uncensored.len().saturating_sub(UNCENSORED_DAYS)..];
                     let mean = last.iter().sum::<i64>().checked_div(last.len() as i64);
-                    let most = FULL_TIMES_MAX * now / i64::from(stay_days.max(1));
-                    derived.max(mean.unwrap_or(0).clamp(0, most))
+                    let cap = FULL_ARRIVAL_RATIO_MAX * now / i64::from(stay_days.max(1));
+                    derived.max(mean.unwrap_or(0).clamp(0, cap))
                 } else {
-                    seen.push(derived);
+                    uncensored.push(derived);
                     derived
                 }
             }

@@ -2,27 +2,28 @@
 
 use super::hospitals::{self, Hospital};
 use super::{Options, arrivals, series};
-use crate::capacity::scenario::{Assumption, habits};
+use crate::capacity::scenario::{Assumption, behaviour_assumptions};
 
 /// Returns all assumptions for the report.
 pub fn assumptions(
     options: &Options,
     hospitals: &[Hospital],
-    left_out: &[(&'static str, usize)],
+    excluded: &[(&'static str, usize)],
 ) -> Vec<Assumption> {
-    let told = |about, value: String, source| Assumption { about, value, source };
-    let beds: u32 = hospitals.iter().map(|one| one.beds).sum();
-    let real = hospitals.iter().filter(|one| one.position_is_real).count();
-    let banded = hospitals.iter().filter(|one| one.beds_are_banded).count();
-    let out = left_out.iter().map(|(why, count)| format!("{count} {why}")).collect::<Vec<_>>();
+    let assumption = |subject, value: String, source| Assumption { subject, value, source };
+    let beds: u32 = hospitals.iter().map(|hospital| hospital.beds).sum();
+    let real = hospitals.iter().filter(|hospital| hospital.position_is_real).count();
+    let banded = hospitals.iter().filter(|hospital| hospital.beds_are_banded).count();
+    let out =
+        excluded.iter().map(|(reason, count)| format!("{count} {reason}")).collect::<Vec<_>>();
     let kind = options.beds;
     let mut all = vec![
-        told(
+        assumption(
             "Hospitals",
             format!("{} of the three institutions; excluded: {}", hospitals.len(), out.join(", ")),
             "Red IRAG (UNAM, Secretaría de Salud), 2020 to 2021",
         ),
-        told(
+        assumption(
             "Beds",
             format!(
                 "only percentages were reported. {beds} {}: {} ‰ of a hospital's beds, at \
@@ -37,7 +38,7 @@ pub fn assumptions(
             "IMSS infrastructure 2022 (56,753 beds in 276 hospitals); size ranges of \
              IMSS-Bienestar; the rest assumed",
         ),
-        told(
+        assumption(
             "Positions",
             format!(
                 "{real} from the catalogue; {} synthetic: in a main town of their state, \
@@ -47,17 +48,17 @@ pub fn assumptions(
             "IMSS-Bienestar's catalogue; INEGI 2020",
         ),
     ];
-    all.extend(of_numbers(options));
-    all.extend(habits());
+    all.extend(data_assumptions(options));
+    all.extend(behaviour_assumptions());
     all
 }
 
 /// Returns the assumptions about cleaning and interpreting the data.
-fn of_numbers(options: &Options) -> Vec<Assumption> {
-    let told = |about, value: String, source| Assumption { about, value, source };
+fn data_assumptions(options: &Options) -> Vec<Assumption> {
+    let assumption = |subject, value: String, source| Assumption { subject, value, source };
     let kind = options.beds;
     vec![
-        told(
+        assumption(
             "Data cleaning",
             format!(
                 "values are clamped to 0–100; a missing day repeats the last value for at \
@@ -68,7 +69,7 @@ fn of_numbers(options: &Options) -> Vec<Assumption> {
             ),
             "assumed",
         ),
-        told(
+        assumption(
             "Arrivals",
             format!(
                 "the next day's occupancy minus the patients who stay, with a mean stay of \
@@ -77,11 +78,11 @@ fn of_numbers(options: &Options) -> Vec<Assumption> {
                 kind.stay_days(),
                 arrivals::FULL_PERCENT,
                 arrivals::UNCENSORED_DAYS,
-                arrivals::FULL_TIMES_MAX
+                arrivals::FULL_ARRIVAL_RATIO_MAX
             ),
             "assumed",
         ),
-        told(
+        assumption(
             "Urgency",
             format!(
                 "{} ‰ emergencies (orange); the others are stable enough to be moved (yellow)",
@@ -89,12 +90,12 @@ fn of_numbers(options: &Options) -> Vec<Assumption> {
             ),
             "assumed",
         ),
-        told(
+        assumption(
             "Patience",
-            format!("{} hours", arrivals::PATIENCE_SECONDS / 3_600),
+            format!("{} hours", arrivals::MAX_WAIT_SECONDS / 3_600),
             "NOM-027-SSA3-2013, 5.6",
         ),
-        told(
+        assumption(
             "Patients' institution",
             "that of the hospital where they arrive; state health services count as \
              IMSS-Bienestar, which treats everyone else"

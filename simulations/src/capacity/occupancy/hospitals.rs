@@ -1,15 +1,15 @@
 //! Estimates the beds and position of each hospital where they were not published.
 
 use super::Options;
-use super::reading::{Read, Reported};
+use super::reading::{OccupancyData, ReportedHospital};
 use calendar::{Zone, zone_of_municipality};
 use geography::STATES;
 use ledger::model::{
-    Added, Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text,
+    Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Since, Text,
 };
 use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
-use synthetic::{Chance, Establishment};
+use synthetic::{Establishment, SeededRng};
 
 /// Minimum number of beds of the simulated kind.
 pub const BEDS_MIN: u32 = 2;
@@ -25,7 +25,7 @@ pub const ISSSTE_BEDS: u32 = 100;
 const OTHER_BEDS: u32 = 60;
 
 /// Maximum distance of a hospital from its town centre, in micro-degrees: about 5 km.
-const TOWN_REACH: u32 = 45_000;
+const TOWN_RADIUS: u32 = 45_000;
 
 /// A hospital of the replay.
 pub struct Hospital {
@@ -42,40 +42,40 @@ pub struct Hospital {
 
 impl Hospital {
     /// Returns, for each day, whether the hospital did not report.
-    pub fn silent(&self) -> Vec<bool> {
+    pub fn missing_days(&self) -> Vec<bool> {
         self.percent.iter().map(Option::is_none).collect()
     }
 }
 
 /// Builds the hospitals from the data. Skips those whose code is not a valid CLUES.
-pub fn of(read: &Read, options: &Options) -> Vec<Hospital> {
-    let bands = read.hospitals.iter().filter_map(|one| one.band.map(middle));
+pub fn from_data(data: &OccupancyData, options: &Options) -> Vec<Hospital> {
+    let bands = data.hospitals.iter().filter_map(|reported| reported.band.map(midpoint));
     let (sum, count) = bands.fold((0_u32, 0), |(sum, count), beds| (sum + beds, count + 1));
     let mean = sum.checked_div(count).unwrap_or(OTHER_BEDS);
-    read.hospitals.iter().filter_map(|one| hospital(one, mean, options)).collect()
+    data.hospitals.iter().filter_map(|reported| hospital(reported, mean, options)).collect()
 }
 
-fn hospital(one: &Reported, mean: u32, options: &Options) -> Option<Hospital> {
-    let all = match (one.band, one.institution.as_str()) {
-        (Some(band), _) => middle(band),
+fn hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> Option<Hospital> {
+    let all = match (reported.band, reported.institution.as_str()) {
+        (Some(band), _) => midpoint(band),
         (None, "IMS") => IMSS_BEDS,
         (None, "IST") => ISSSTE_BEDS,
         (None, _) => mean,
     };
     let beds = (all * options.beds.permille() / 1_000).max(BEDS_MIN);
-    let (position, municipality) = place(one, options.seed)?;
+    let (position, municipality) = random_position(reported, options.seed)?;
     let profile = FacilityProfile {
-        institution: one.institution,
-        name: Text::new(&one.name).unwrap_or_default(),
+        institution: reported.institution,
+        name: Text::new(&reported.name).unwrap_or_default(),
         level: Level::Second,
-        position: one.position.and_then(real).unwrap_or(position),
+        position: reported.position.and_then(to_position).unwrap_or(position),
         municipality,
         zone: Text::new(zone_of_municipality(municipality).map_or("UTC", Zone::name)).ok()?,
-        telephone: Added(None),
-        address: Added(None),
+        telephone: Since(None),
+        address: Since(None),
     };
     let record = PutFacility {
-        clues: Clues::parse(&one.clues).ok()?,
+        clues: Clues::parse(&reported.clues).ok()?,
         aliases: Vec::new(),
         profile,
         services: vec![
@@ -85,37 +85,37 @@ fn hospital(one: &Reported, mean: u32, options: &Options) -> Option<Hospital> {
     let zone = zone_of_municipality(municipality)?;
     Some(Hospital {
         establishment: Establishment { record, patterns: Vec::new(), zone },
-        institution: one.institution,
+        institution: reported.institution,
         beds,
-        beds_are_banded: one.band.is_some(),
-        position_is_real: one.position.is_some(),
-        percent: one.series.filled(),
+        beds_are_banded: reported.band.is_some(),
+        position_is_real: reported.position.is_some(),
+        percent: reported.series.filled(),
     })
 }
 
 /// Returns the midpoint of a size range, or its start if it is open-ended.
-fn middle((least, most): (u32, Option<u32>)) -> u32 {
+fn midpoint((least, most): (u32, Option<u32>)) -> u32 {
     most.map_or(least, |most| u32::midpoint(least, most))
 }
 
-fn real((latitude, longitude): (f64, f64)) -> Option<Position> {
+fn to_position((latitude, longitude): (f64, f64)) -> Option<Position> {
     let micro = |degrees: f64| (degrees * 1e6).round() as i32;
     let position = Position { latitude_e6: micro(latitude), longitude_e6: micro(longitude) };
-    position.is_on_earth().then_some(position)
+    position.is_valid().then_some(position)
 }
 
 /// Picks a position in one of the state's main towns, weighted by population and seeded by the
 /// CLUES. Also returns the town's municipality, which determines the time zone.
-fn place(one: &Reported, seed: u64) -> Option<(Position, u16)> {
+fn random_position(reported: &ReportedHospital, seed: u64) -> Option<(Position, u16)> {
     const HUNDREDTH: i32 = 10_000;
-    let state = STATES.get(usize::from(one.state).checked_sub(1)?)?;
-    let digest = Sha256::digest(one.clues.as_bytes());
+    let state = STATES.get(usize::from(reported.state).checked_sub(1)?)?;
+    let digest = Sha256::digest(reported.clues.as_bytes());
     let stream = digest[..8].iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte));
-    let mut chance = Chance::new(seed, stream);
-    let town = &state.towns[chance.weighted(state.towns.iter().map(|town| town.thousands))];
+    let mut rng = SeededRng::new(seed, stream);
+    let town = &state.towns[rng.weighted(state.towns.iter().map(|town| town.population_thousands))];
     let position = Position {
-        latitude_e6: town.north_e2 * HUNDREDTH + chance.around(TOWN_REACH),
-        longitude_e6: -town.west_e2 * HUNDREDTH + chance.around(TOWN_REACH),
+        latitude_e6: town.north_e2 * HUNDREDTH + rng.around(TOWN_RADIUS),
+        longitude_e6: -town.west_e2 * HUNDREDTH + rng.around(TOWN_RADIUS),
     };
-    Some((position, u16::from(one.state) * 1_000 + town.municipality))
+    Some((position, u16::from(reported.state) * 1_000 + town.municipality))
 }

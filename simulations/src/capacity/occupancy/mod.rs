@@ -11,7 +11,7 @@ mod reading;
 mod series;
 
 use super::patient::Patient;
-use super::scenario::{Demand, Scenario, services};
+use super::scenario::{Demand, Scenario, exchange_institutions};
 use arrivals::Arrivals;
 use assumptions::assumptions;
 use calendar::{LocalDate, LocalTime, Zone};
@@ -95,8 +95,8 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
         return Err(format!("--from {} is after --until {}", options.from, options.until));
     }
     let days = u32::try_from(last - first + 1).map_err(|_| String::from("too many days"))?;
-    let read = reading::read(&options.data, options.beds, first, days)?;
-    let hospitals = hospitals::of(&read, options);
+    let data = reading::read(&options.data, options.beds, first, days)?;
+    let hospitals = hospitals::from_data(&data, options);
     if hospitals.is_empty() {
         return Err(format!(
             "no hospital of the three institutions reported {} from {} to {}",
@@ -107,7 +107,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     }
     let start = Moment::from_seconds(first * 86_400);
     let arrivals = Arrivals::of(&hospitals, options, start);
-    let silent: Vec<Vec<bool>> = hospitals.iter().map(Hospital::silent).collect();
+    let silent: Vec<Vec<bool>> = hospitals.iter().map(Hospital::missing_days).collect();
     Ok(Scenario {
         title: format!(
             "A replay of {} in {} hospitals, {} to {}",
@@ -119,14 +119,14 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
         start,
         days,
         warm_up: 0,
-        institutions: services(),
-        former: arrivals.former(),
+        institutions: exchange_institutions(),
+        initial_patients: arrivals.initial_patients(),
         closures: Vec::new(),
-        silent: Box::new(move |day, hospital| {
+        is_silent: Box::new(move |day, hospital| {
             silent[hospital].get(day as usize).copied().unwrap_or(false)
         }),
-        assumptions: assumptions(options, &hospitals, &read.left_out),
-        establishments: hospitals.into_iter().map(|one| one.establishment).collect(),
+        assumptions: assumptions(options, &hospitals, &data.excluded),
+        establishments: hospitals.into_iter().map(|hospital| hospital.establishment).collect(),
         demand: Box::new(arrivals),
     })
 }

@@ -2,7 +2,7 @@
 
 use super::Beds;
 use super::series::Series;
-use crate::capacity::scenario::belongs_to;
+use crate::capacity::scenario::parent_institution;
 use calendar::LocalDate;
 use flate2::read::GzDecoder;
 use ledger::model::InstitutionCode;
@@ -14,19 +14,19 @@ use std::io;
 use std::path::Path;
 
 /// The source of the files, for the error message when they are missing.
-const WHERE: &str = "the daily Red IRAG files in the GitHub repository \
+const DATA_SOURCE: &str = "the daily Red IRAG files in the GitHub repository \
      RodrigoZepeda/CapacidadHospitalariaMX, joined to the IMSS-Bienestar catalogue";
 
 /// The contents of the data files.
-pub struct Read {
+pub struct OccupancyData {
     /// Hospitals of the three institutions that reported enough data.
-    pub hospitals: Vec<Reported>,
+    pub hospitals: Vec<ReportedHospital>,
     /// The reasons for excluding other hospitals, each with a count.
-    pub left_out: Vec<(&'static str, usize)>,
+    pub excluded: Vec<(&'static str, usize)>,
 }
 
 /// A hospital and what it reported.
-pub struct Reported {
+pub struct ReportedHospital {
     pub clues: String,
     pub name: String,
     pub institution: InstitutionCode,
@@ -66,7 +66,7 @@ struct UnitRow {
 }
 
 /// Reads the three files from a directory.
-pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, String> {
+pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<OccupancyData, String> {
     let units: Vec<UnitRow> = rows(data, "clues_imss_bienestar.csv")?;
     let bands: BTreeMap<String, (u32, Option<u32>)> = units
         .into_iter()
@@ -84,20 +84,20 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, Stri
             Beds::General => row.pct_hosp,
         };
         if let Some(percent) = percent {
-            series.entry(row.clues).or_insert_with(|| Series::of(days)).put(day, percent);
+            series.entry(row.clues).or_insert_with(|| Series::new(days)).put(day, percent);
         }
     }
-    let (mut hospitals, mut others, mut quiet) = (Vec::new(), 0, 0);
+    let (mut hospitals, mut others, mut sparse) = (Vec::new(), 0, 0);
     for row in rows::<HospitalRow>(data, "red_irag_hospitals.csv")? {
-        let Some(institution) = service_of(&row.institucion) else {
+        let Some(institution) = institution_of(&row.institucion) else {
             others += 1;
             continue;
         };
-        let Some(series) = series.remove(&row.clues).filter(Series::is_told) else {
-            quiet += 1;
+        let Some(series) = series.remove(&row.clues).filter(Series::has_enough_data) else {
+            sparse += 1;
             continue;
         };
-        hospitals.push(Reported {
+        hospitals.push(ReportedHospital {
             name: row.unidad,
             institution,
             state: row.cve_ent,
@@ -107,22 +107,22 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, Stri
             clues: row.clues,
         });
     }
-    hospitals.sort_by(|one, other| one.clues.cmp(&other.clues));
-    let left_out = vec![
+    hospitals.sort_by(|left, right| left.clues.cmp(&right.clues));
+    let excluded = vec![
         ("of the armed forces, Pemex, universities and the private sector", others),
-        ("with too little data", quiet),
+        ("with too little data", sparse),
     ];
-    Ok(Read { hospitals, left_out })
+    Ok(OccupancyData { hospitals, excluded })
 }
 
 /// Maps a Red IRAG institution name to one of the three institutions.
-fn service_of(institution: &str) -> Option<InstitutionCode> {
-    belongs_to(match institution {
+fn institution_of(institution: &str) -> Option<InstitutionCode> {
+    parent_institution(match institution {
         "IMSS" => "IMS",
         "ISSSTE" => "IST",
         "IMSS-BIENESTAR" => "IMO",
         "SSA" | "SSA/CC" => "SSA",
-        other => other,
+        name => name,
     })
 }
 
@@ -134,7 +134,7 @@ fn rows<T: DeserializeOwned>(data: &Path, name: &str) -> Result<Vec<T>, String> 
         (_, Ok(file)) => Box::new(file),
         (Err(error), _) => {
             return Err(format!(
-                "{}: {error}. The replay needs {name} or {name}.gz, from {WHERE}: pass their \
+                "{}: {error}. The replay needs {name} or {name}.gz, from {DATA_SOURCE}: pass their \
                  directory with --data",
                 zipped.display()
             ));

@@ -12,7 +12,7 @@ pub struct Series(Vec<Option<u8>>);
 
 impl Series {
     /// Creates an empty series of `days` days.
-    pub fn of(days: u32) -> Self {
+    pub fn new(days: u32) -> Self {
         Self(vec![None; days as usize])
     }
 
@@ -25,9 +25,9 @@ impl Series {
 
     /// Returns whether there is enough data: `REPORTS_MIN` values, or one for every other day of a
     /// short replay. They must not all be zero, which is what hospitals without such beds reported.
-    pub fn is_told(&self) -> bool {
-        let wanted = REPORTS_MIN.min(self.0.len() / 2).max(1);
-        self.0.iter().flatten().count() >= wanted && self.0.iter().flatten().any(|day| *day > 0)
+    pub fn has_enough_data(&self) -> bool {
+        let required = REPORTS_MIN.min(self.0.len() / 2).max(1);
+        self.0.iter().flatten().count() >= required && self.0.iter().flatten().any(|day| *day > 0)
     }
 
     /// Returns the series with short gaps filled, and `None` for the remaining days. The first
@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn values_are_clamped_and_short_gaps_filled() {
-        let mut series = Series::of(40);
+        let mut series = Series::new(40);
         series.put(2, -400);
         series.put(3, 567);
         series.put(20, 50);
@@ -66,18 +66,18 @@ mod tests {
 
     #[test]
     fn hospital_with_too_few_reports_is_excluded() {
-        let mut series = Series::of(100);
+        let mut series = Series::new(100);
         (0..29).for_each(|day| series.put(day, 10));
-        assert!(!series.is_told());
+        assert!(!series.has_enough_data());
         series.put(50, 10);
-        assert!(series.is_told());
-        let mut nobody = Series::of(100);
-        (0..100).for_each(|day| nobody.put(day, 0));
-        assert!(!nobody.is_told(), "a hospital with only zeros has no such beds");
-        let mut short = Series::of(4);
+        assert!(series.has_enough_data());
+        let mut all_zero = Series::new(100);
+        (0..100).for_each(|day| all_zero.put(day, 0));
+        assert!(!all_zero.has_enough_data(), "a hospital with only zeros has no such beds");
+        let mut short = Series::new(4);
         short.put(0, 10);
-        assert!(!short.is_told());
+        assert!(!short.has_enough_data());
         short.put(1, 10);
-        assert!(short.is_told());
+        assert!(short.has_enough_data());
     }
 }

@@ -1,49 +1,50 @@
 //! Summarises the benefit of consent-based exchange in a few sentences, separately from the
 //! emergencies that the law already covers.
 
-use crate::capacity::{Exchange, Lane, Lived};
+use crate::capacity::{Category, ExchangeMode, ModeResult};
 
 /// The exchange mode that the headline quotes.
-const SPOKEN_OF: Exchange = Exchange::Consent(600);
+const HEADLINE_MODE: ExchangeMode = ExchangeMode::Consent(600);
 
 /// Returns the headline: the gain from 60 % consent for non-emergency beds and visits, followed by
 /// the results for emergencies.
 #[must_use]
-pub fn headline(lived: &[Lived]) -> String {
-    let of = |exchange| lived.iter().find(|one| one.exchange == exchange);
-    let (Some(alone), Some(some), Some(all)) =
-        (of(Exchange::Alone), of(SPOKEN_OF), of(Exchange::All))
+pub fn headline(results: &[ModeResult]) -> String {
+    let result_for = |exchange| results.iter().find(|baseline| baseline.exchange == exchange);
+    let (Some(alone), Some(partial), Some(all)) =
+        (result_for(ExchangeMode::Alone), result_for(HEADLINE_MODE), result_for(ExchangeMode::All))
     else {
         return String::new();
     };
     let mut sentences = Vec::new();
-    for (lane, who, what) in [
-        (Lane::Bed, "non-emergency patients who needed a bed", "bed"),
-        (Lane::Visit, "patients who requested a specialist visit", "visit"),
+    for (category, patients, place) in [
+        (Category::Bed, "non-emergency patients who needed a bed", "bed"),
+        (Category::Visit, "patients who requested a specialist visit", "visit"),
     ] {
-        let [one, two, three] = [alone, some, all].map(|one| one.tally.sum(lane, |_| true));
-        if one.asked == 0 {
+        let [baseline, with_partial, with_all] =
+            [alone, partial, all].map(|baseline| baseline.counters.sum(category, |_| true));
+        if baseline.requests == 0 {
             continue;
         }
-        let gained = |than: u64| i128::from(one.wanting()) - i128::from(than);
+        let gained = |than: u64| i128::from(baseline.unmet()) - i128::from(than);
         sentences.push(format!(
-            "Of {} {who}, {} got no timely, nearby {what} without exchange between \
+            "Of {} {patients}, {} got no timely, nearby {place} without exchange between \
              institutions. With 60 % consent, {} of them get one ({}); with full consent, {} \
              ({}).",
-            grouped(one.asked),
-            grouped(one.wanting()),
-            signed(gained(two.wanting())),
-            percent(gained(two.wanting()), one.wanting()),
-            signed(gained(three.wanting())),
-            percent(gained(three.wanting()), one.wanting()),
+            grouped(baseline.requests),
+            grouped(baseline.unmet()),
+            signed(gained(with_partial.unmet())),
+            percent(gained(with_partial.unmet()), baseline.unmet()),
+            signed(gained(with_all.unmet())),
+            percent(gained(with_all.unmet()), baseline.unmet()),
         ));
     }
-    let urgent = alone.tally.sum(Lane::Emergency, |_| true);
-    if urgent.asked > 0 {
+    let urgent = alone.counters.sum(Category::Emergency, |_| true);
+    if urgent.requests > 0 {
         sentences.push(format!(
             "Emergencies need no consent (LGS art. 55): of {}, {} got a timely, nearby bed \
              even without exchange, and {} in total were treated at another institution.",
-            grouped(urgent.asked),
+            grouped(urgent.requests),
             grouped(urgent.near),
             grouped(urgent.crossed),
         ));

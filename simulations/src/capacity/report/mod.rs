@@ -10,7 +10,7 @@ mod plots;
 
 pub use headline::headline;
 
-use super::Lived;
+use super::ModeResult;
 use super::scenario::Scenario;
 use std::fs;
 use std::path::Path;
@@ -19,19 +19,19 @@ use std::path::Path;
 ///
 /// # Errors
 /// Fails if a file cannot be generated or written.
-pub fn write(to: &Path, scenario: &Scenario, lived: &[Lived]) -> Result<(), String> {
-    fs::create_dir_all(to).map_err(|error| format!("{}: {error}", to.display()))?;
+pub fn write(directory: &Path, scenario: &Scenario, results: &[ModeResult]) -> Result<(), String> {
+    fs::create_dir_all(directory).map_err(|error| format!("{}: {error}", directory.display()))?;
     let files = [
-        ("report.md", markdown::report(scenario, lived)),
-        ("places.csv", data::places(lived)?),
-        ("days.csv", data::days(scenario, lived)?),
-        ("balance.csv", data::balance(scenario, lived)?),
-        ("days.svg", plots::days(scenario, lived)?),
-        ("states.svg", plots::states(lived)?),
-        ("kilometres.svg", plots::kilometres(lived)?),
+        ("report.md", markdown::report(scenario, results)),
+        ("places.csv", data::places(results)?),
+        ("days.csv", data::days(scenario, results)?),
+        ("balance.csv", data::balance(scenario, results)?),
+        ("days.svg", plots::days(scenario, results)?),
+        ("states.svg", plots::states(results)?),
+        ("kilometres.svg", plots::kilometres(results)?),
     ];
     for (name, text) in files {
-        let path = to.join(name);
+        let path = directory.join(name);
         fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
     }
     Ok(())

@@ -2,7 +2,7 @@
 //! 2008).
 
 use super::state_name;
-use crate::capacity::{Exchange, Lane, Lived, Scenario};
+use crate::capacity::{Category, ExchangeMode, ModeResult, Scenario};
 use plotters::coord::Shift;
 use plotters::prelude::*;
 use std::collections::BTreeSet;
@@ -18,17 +18,17 @@ const GRID: RGBColor = RGBColor(225, 225, 225);
 type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
 
 /// Returns the colour of an exchange mode.
-const fn colour(exchange: Exchange) -> RGBColor {
+const fn colour(exchange: ExchangeMode) -> RGBColor {
     match exchange {
-        Exchange::Alone => RGBColor(213, 94, 0),
-        Exchange::Consent(300) => RGBColor(230, 159, 0),
-        Exchange::Consent(600) => RGBColor(0, 158, 115),
-        Exchange::Consent(_) => RGBColor(86, 180, 233),
-        Exchange::All => RGBColor(0, 114, 178),
+        ExchangeMode::Alone => RGBColor(213, 94, 0),
+        ExchangeMode::Consent(300) => RGBColor(230, 159, 0),
+        ExchangeMode::Consent(600) => RGBColor(0, 158, 115),
+        ExchangeMode::Consent(_) => RGBColor(86, 180, 233),
+        ExchangeMode::All => RGBColor(0, 114, 178),
     }
 }
 
-fn drawn(
+fn render_svg(
     height: u32,
     draw: impl FnOnce(&Area<'_>) -> Result<(), String>,
 ) -> Result<String, String> {
@@ -47,36 +47,39 @@ fn failed(error: impl std::fmt::Display) -> String {
 }
 
 /// Returns the category to plot: beds, or visits if no bed was requested.
-fn lane(lived: &[Lived]) -> Lane {
-    let beds = lived.iter().any(|one| one.tally.sum(Lane::Bed, |_| true).asked > 0);
-    if beds { Lane::Bed } else { Lane::Visit }
+fn category(results: &[ModeResult]) -> Category {
+    let beds =
+        results.iter().any(|result| result.counters.sum(Category::Bed, |_| true).requests > 0);
+    if beds { Category::Bed } else { Category::Visit }
 }
 
-const fn whom(lane: Lane) -> &'static str {
-    match lane {
-        Lane::Emergency => "emergencies",
-        Lane::Bed => "non-emergency bed requests",
-        Lane::Visit => "visit requests",
+const fn category_label(category: Category) -> &'static str {
+    match category {
+        Category::Emergency => "emergencies",
+        Category::Bed => "non-emergency bed requests",
+        Category::Visit => "visit requests",
     }
 }
 
 /// Plots the daily number of patients without a timely, nearby place.
-pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
-    let lane = lane(lived);
+pub fn days(scenario: &Scenario, results: &[ModeResult]) -> Result<String, String> {
+    let category = category(results);
     let days: Vec<u32> = (scenario.warm_up..scenario.days).collect();
-    let most = lived.iter().flat_map(|one| days.iter().map(|day| one.tally.day(lane, *day)[1]));
-    let most = most.max().unwrap_or(0).max(1);
+    let max_count = results
+        .iter()
+        .flat_map(|result| days.iter().map(|day| result.counters.day(category, *day)[1]));
+    let max_count = max_count.max().unwrap_or(0).max(1);
     let last = u32::try_from(days.len()).unwrap_or(u32::MAX);
     // A single day makes no line, so draw it as a point.
     let point = if last == 1 { 4 } else { 0 };
-    drawn(HEIGHT, |area| {
-        let title = format!("Without a timely, nearby place, by day: {}", whom(lane));
+    render_svg(HEIGHT, |area| {
+        let title = format!("Without a timely, nearby place, by day: {}", category_label(category));
         let mut chart = ChartBuilder::on(area)
             .caption(title, (FONT, 20, &INK))
             .margin(14)
             .x_label_area_size(44)
             .y_label_area_size(64)
-            .build_cartesian_2d(1..last.max(2), 0..most + most / 10 + 1)
+            .build_cartesian_2d(1..last.max(2), 0..max_count + max_count / 10 + 1)
             .map_err(failed)?;
         chart
             .configure_mesh()
@@ -88,15 +91,17 @@ pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
             .bold_line_style(GRID)
             .draw()
             .map_err(failed)?;
-        for one in lived {
-            let ink = colour(one.exchange);
-            let points =
-                days.iter().zip(1..).map(|(day, shown)| (shown, one.tally.day(lane, *day)[1]));
+        for result in results {
+            let ink = colour(result.exchange);
+            let points = days
+                .iter()
+                .zip(1..)
+                .map(|(day, shown)| (shown, result.counters.day(category, *day)[1]));
             let line = LineSeries::new(points, ink.stroke_width(2));
             chart
                 .draw_series(line.point_size(point))
                 .map_err(failed)?
-                .label(one.exchange.to_string())
+                .label(result.exchange.to_string())
                 .legend(move |(x, y)| PathElement::new([(x, y), (x + 18, y)], ink.stroke_width(3)));
         }
         chart
@@ -112,47 +117,50 @@ pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
 
 /// Plots each state's share of patients without a timely, nearby place, without exchange and with
 /// 60 % consent.
-pub fn states(lived: &[Lived]) -> Result<String, String> {
-    let lane = lane(lived);
-    let shown = [Exchange::Alone, Exchange::Consent(600)];
-    let shown: Vec<&Lived> =
-        shown.iter().filter_map(|it| lived.iter().find(|one| one.exchange == *it)).collect();
-    let groups = lived.iter().flat_map(|one| one.tally.groups().keys());
+pub fn states(results: &[ModeResult]) -> Result<String, String> {
+    let category = category(results);
+    let shown = [ExchangeMode::Alone, ExchangeMode::Consent(600)];
+    let shown: Vec<&ModeResult> = shown
+        .iter()
+        .filter_map(|mode| results.iter().find(|result| result.exchange == *mode))
+        .collect();
+    let groups = results.iter().flat_map(|result| result.counters.groups().keys());
     let states: BTreeSet<u8> =
-        groups.filter(|group| group.lane == lane).map(|group| group.state).collect();
-    let share = |one: &Lived, state: u8| {
-        let counts = one.tally.sum(lane, |group| group.state == state);
-        100.0 * counts.wanting() as f64 / counts.asked.max(1) as f64
+        groups.filter(|group| group.category == category).map(|group| group.state).collect();
+    let share = |result: &ModeResult, state: u8| {
+        let counts = result.counters.sum(category, |group| group.state == state);
+        100.0 * counts.unmet() as f64 / counts.requests.max(1) as f64
     };
     let mut states: Vec<u8> = states.into_iter().collect();
-    states.sort_by(|one, other| {
+    states.sort_by(|result, other| {
         let of = |state| shown.first().map_or(0.0, |alone| share(alone, state));
-        of(*other).total_cmp(&of(*one))
+        of(*other).total_cmp(&of(*result))
     });
     let count = u32::try_from(states.len()).unwrap_or(u32::MAX);
-    drawn(110 + STATE_HEIGHT * count, |area| {
-        let title = format!("Without a timely, nearby place, by state: {}", whom(lane));
+    render_svg(110 + STATE_HEIGHT * count, |area| {
+        let title =
+            format!("Without a timely, nearby place, by state: {}", category_label(category));
         let area = area.titled(&title, (FONT, 20).into_font().color(&INK)).map_err(failed)?;
         let (legend, area) = area.split_vertically(26);
-        let across = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
+        let bar_end = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
         let text = (FONT, 14, &INK).into_text_style(&area);
-        for (index, one) in shown.iter().enumerate() {
+        for (index, result) in shown.iter().enumerate() {
             let x = 200 + 150 * index as i32;
-            let ink = colour(one.exchange).filled();
+            let ink = colour(result.exchange).filled();
             legend.draw(&Rectangle::new([(x, 6), (x + 14, 18)], ink)).map_err(failed)?;
-            let label = one.exchange.to_string();
+            let label = result.exchange.to_string();
             legend.draw(&Text::new(label, (x + 20, 5), text.clone())).map_err(failed)?;
         }
         for (row, state) in states.iter().enumerate() {
             let y = 4 + row as i32 * STATE_HEIGHT as i32;
             area.draw(&Text::new(state_name(*state), (14, y + 5), text.clone())).map_err(failed)?;
-            for (index, one) in shown.iter().enumerate() {
-                let (percent, y) = (share(one, *state), y + 12 * index as i32);
-                let ink = colour(one.exchange).filled();
-                let bar = [(200, y), (across(percent), y + 10)];
+            for (index, result) in shown.iter().enumerate() {
+                let (percent, y) = (share(result, *state), y + 12 * index as i32);
+                let ink = colour(result.exchange).filled();
+                let bar = [(200, y), (bar_end(percent), y + 10)];
                 area.draw(&Rectangle::new(bar, ink)).map_err(failed)?;
                 let small = (FONT, 11, &INK).into_text_style(&area);
-                let label = Text::new(format!("{percent:.1} %"), (across(percent) + 5, y), small);
+                let label = Text::new(format!("{percent:.1} %"), (bar_end(percent) + 5, y), small);
                 area.draw(&label).map_err(failed)?;
             }
         }
@@ -161,11 +169,11 @@ pub fn states(lived: &[Lived]) -> Result<String, String> {
 }
 
 /// Plots the cumulative distribution of distances to the place.
-pub fn kilometres(lived: &[Lived]) -> Result<String, String> {
+pub fn kilometres(results: &[ModeResult]) -> Result<String, String> {
     const FARTHEST: u32 = 500;
-    let lane = lane(lived);
-    drawn(HEIGHT, |area| {
-        let title = format!("Straight-line distance to the place: {}", whom(lane));
+    let category = category(results);
+    render_svg(HEIGHT, |area| {
+        let title = format!("Straight-line distance to the place: {}", category_label(category));
         let mut chart = ChartBuilder::on(area)
             .caption(title, (FONT, 20, &INK))
             .margin(14)
@@ -183,20 +191,20 @@ pub fn kilometres(lived: &[Lived]) -> Result<String, String> {
             .bold_line_style(GRID)
             .draw()
             .map_err(failed)?;
-        for one in lived {
-            let ink = colour(one.exchange);
-            let counts = one.tally.sum(lane, |_| true);
-            let asked = counts.asked.max(1) as f64;
+        for result in results {
+            let ink = colour(result.exchange);
+            let counts = result.counters.sum(category, |_| true);
+            let requests = counts.requests.max(1) as f64;
             let points: Vec<(u32, f64)> = counts
                 .kilometres
-                .cumulated()
+                .cumulative()
                 .filter(|(km, _)| *km <= FARTHEST)
-                .map(|(km, seen)| (km, 100.0 * seen as f64 / asked))
+                .map(|(km, seen)| (km, 100.0 * seen as f64 / requests))
                 .collect();
             chart
                 .draw_series(LineSeries::new(points, ink.stroke_width(2)))
                 .map_err(failed)?
-                .label(one.exchange.to_string())
+                .label(result.exchange.to_string())
                 .legend(move |(x, y)| PathElement::new([(x, y), (x + 18, y)], ink.stroke_width(3)));
         }
         chart

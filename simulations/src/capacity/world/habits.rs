@@ -5,13 +5,13 @@
 
 use crate::capacity::Patient;
 use ledger::model::ServiceId;
-use synthetic::Chance;
+use synthetic::SeededRng;
 
 /// Offers accepted, per thousand.
 pub const ACCEPTED_PERMILLE: u32 = 940;
 
 /// Offers declined, per thousand. The rest are not answered.
-pub const REFUSED_PERMILLE: u32 = 40;
+pub const DECLINED_PERMILLE: u32 = 40;
 
 /// Minimum time to answer an offer, in seconds.
 pub const ANSWER_SECONDS_MIN: u32 = 120;
@@ -27,7 +27,7 @@ pub const NO_SHOW_PERMILLE: u32 = 100;
 
 /// The purpose of a random sample.
 #[derive(Clone, Copy)]
-enum Draw {
+enum Purpose {
     Answer = 1,
     Show = 2,
 }
@@ -43,12 +43,12 @@ pub struct Answer {
 
 /// Returns a service's answer to an offer for a patient, or `None` if it does not answer.
 pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
-    let mut chance = chance(patient, Draw::Answer, service.0);
-    let drawn = chance.below(1_000);
-    let seconds = chance.between(ANSWER_SECONDS_MIN, ANSWER_SECONDS_MAX).into();
-    match drawn {
-        _ if drawn < ACCEPTED_PERMILLE => Some(Answer { seconds, accepts: true }),
-        _ if drawn < ACCEPTED_PERMILLE + REFUSED_PERMILLE => {
+    let mut rng = patient_rng(patient, Purpose::Answer, service.0);
+    let roll = rng.below(1_000);
+    let seconds = rng.between(ANSWER_SECONDS_MIN, ANSWER_SECONDS_MAX).into();
+    match roll {
+        _ if roll < ACCEPTED_PERMILLE => Some(Answer { seconds, accepts: true }),
+        _ if roll < ACCEPTED_PERMILLE + DECLINED_PERMILLE => {
             Some(Answer { seconds, accepts: false })
         }
         _ => None,
@@ -57,9 +57,9 @@ pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
 
 /// Returns whether a patient attends a visit.
 pub fn shows_up(patient: &Patient) -> bool {
-    chance(patient, Draw::Show, 0).below(1_000) >= NO_SHOW_PERMILLE
+    patient_rng(patient, Purpose::Show, 0).below(1_000) >= NO_SHOW_PERMILLE
 }
 
-fn chance(patient: &Patient, draw: Draw, service: u32) -> Chance {
-    Chance::new(patient.chance, u64::from(service) << 8 | draw as u64)
+fn patient_rng(patient: &Patient, purpose: Purpose, service: u32) -> SeededRng {
+    SeededRng::new(patient.seed, u64::from(service) << 8 | purpose as u64)
 }

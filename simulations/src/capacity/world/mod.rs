@@ -1,7 +1,7 @@
 //! A discrete-event simulation on one node: the real ledger and router, with simulated patients,
 //! facilities and wards.
 //!
-//! Start at [`live`]. Time jumps to the next scheduled event. Each ledger event goes first to a
+//! Start at [`simulate`]. Time jumps to the next scheduled event. Each ledger event goes first to a
 //! listener and then to the simulated actors.
 
 mod founding;
@@ -12,25 +12,25 @@ mod ward;
 mod wards;
 mod worker;
 
-use super::exchange::Exchange;
+use super::exchange::ExchangeMode;
 use super::patient::Patient;
 use super::scenario::Scenario;
 use ledger::model::{
     Author, CommitmentId, FacilityId, InstitutionCode, Moment, ReferralId, Role, ServiceId,
 };
-use ledger::{Act, Applied, Command, Digest, Event, Happening, Ledger, Outcome, View};
-use queue::{Due, Queue};
-use router::{Atlas, Turns};
+use ledger::{Applied, Command, Digest, Event, EventKind, Ledger, Operation, Outcome, View};
+use queue::{EventQueue, SimEvent};
+use router::{DispatchQueue, ServiceIndex};
 use std::collections::{BTreeMap, BTreeSet};
 use ward::Ward;
 
 /// How long the simulation continues after the last day, in seconds, so that every patient gets a
 /// place or gives up.
-const AFTER_SECONDS: u64 = 4 * 86_400;
+const DRAIN_SECONDS: u64 = 4 * 86_400;
 
 /// The ledger's state at the end of a simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ended {
+pub struct FinalState {
     /// Number of commands, whether applied or rejected.
     pub commands: u64,
     /// The ledger's digest. Equal scenarios give equal digests.
@@ -43,13 +43,13 @@ pub type Listener<'a> = dyn FnMut(&Event, &View) + 'a;
 /// The state of a running simulation.
 struct World<'a> {
     scenario: &'a Scenario,
-    exchange: Exchange,
+    exchange: ExchangeMode,
     ledger: Ledger,
-    atlas: Atlas,
-    turns: Turns,
+    atlas: ServiceIndex,
+    dispatch_queue: DispatchQueue,
     /// The time of the dispatcher's next planning pass.
-    looks: Option<Moment>,
-    queue: Queue,
+    next_planning: Option<Moment>,
+    queue: EventQueue,
     listener: &'a mut Listener<'a>,
     /// The ledger IDs of facilities and services, by their index in the scenario.
     facilities: Vec<FacilityId>,
@@ -60,61 +60,63 @@ struct World<'a> {
     changed: BTreeSet<ServiceId>,
     today: Vec<Patient>,
     day: u32,
-    patients: BTreeMap<ReferralId, Life>,
+    patients: BTreeMap<ReferralId, ActivePatient>,
     feeds: BTreeMap<InstitutionCode, u64>,
     people: u64,
 }
 
 /// The state of a patient with an open referral.
 #[derive(Clone, Copy, Debug)]
-struct Life {
+struct ActivePatient {
     patient: Patient,
     /// The booking, once there is one.
     booking: Option<CommitmentId>,
     /// Travel time to the place, in seconds.
-    way_seconds: u64,
+    travel_seconds: u64,
 }
 
 /// Simulates a scenario under one exchange mode, and passes every journal event to the listener.
-pub fn live<'a>(
+pub fn simulate<'a>(
     scenario: &'a Scenario,
-    exchange: Exchange,
+    exchange: ExchangeMode,
     listener: &'a mut Listener<'a>,
-) -> Ended {
-    let mut world = World::found(scenario, exchange, listener);
-    let end = scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + AFTER_SECONDS);
+) -> FinalState {
+    let mut world = World::new(scenario, exchange, listener);
+    let end = scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + DRAIN_SECONDS);
     while let Some(now) = world.next().filter(|now| *now <= end) {
         // Fire the ledger's timers first, so that actors react no earlier than these.
         if world.ledger.next_due().is_some_and(|due| due <= now) {
-            world.apply(now, &[Command::natural(Act::Tick)]);
-        } else if let Some(due) = world.queue.take() {
-            world.happens(now, due);
+            world.apply(now, &[Command::unkeyed(Operation::Tick)]);
+        } else if let Some(due) = world.queue.pop() {
+            world.handle(now, due);
         }
-        world.wards_speak(now);
+        world.send_reports(now);
     }
-    Ended { commands: world.ledger.revision().0, digest: world.ledger.digest() }
+    FinalState { commands: world.ledger.revision().0, digest: world.ledger.digest() }
 }
 
 impl World<'_> {
-    fn happens(&mut self, now: Moment, due: Due) {
+    fn handle(&mut self, now: Moment, due: SimEvent) {
         match due {
-            Due::Day(day) => self.day_begins(now, day),
-            Due::Hour => self.hour_begins(now),
-            Due::Patient(number) => self.somebody_asks(now, number),
-            Due::Look => self.look(now),
-            Due::Answer { referral, offer, accepts } => self.answer(now, referral, offer, accepts),
-            Due::Depart(referral) => self.depart(now, referral),
-            Due::Arrive(referral) => self.arrive(now, referral),
-            Due::Leave(referral) => self.leave(now, referral),
-            Due::GiveUp(referral) => self.give_up(now, referral),
-            Due::FormerLeaves(service) => self.former_leaves(service),
+            SimEvent::Day(day) => self.start_day(now, day),
+            SimEvent::Hour => self.start_hour(now),
+            SimEvent::Patient(number) => self.on_patient_request(now, number),
+            SimEvent::Plan => self.run_planning(now),
+            SimEvent::Answer { referral, offer, accepts } => {
+                self.answer(now, referral, offer, accepts)
+            }
+            SimEvent::Depart(referral) => self.depart(now, referral),
+            SimEvent::Arrive(referral) => self.arrive(now, referral),
+            SimEvent::Leave(referral) => self.leave(now, referral),
+            SimEvent::GiveUp(referral) => self.give_up(now, referral),
+            SimEvent::InitialPatientLeaves(service) => self.discharge_initial_patient(service),
         }
     }
 
     /// Returns the time of the next event.
     fn next(&self) -> Option<Moment> {
         let due = self.ledger.next_due().map(|due| due.max(self.ledger.moment()));
-        [due, self.queue.next()].into_iter().flatten().min()
+        [due, self.queue.next_time()].into_iter().flatten().min()
     }
 
     /// Applies one log entry and dispatches its events.
@@ -123,30 +125,30 @@ impl World<'_> {
         let applied = self.ledger.apply(now, commands, &mut events);
         for event in events {
             (self.listener)(&event, &self.ledger);
-            self.hear(&event);
+            self.on_event(&event);
         }
         applied
     }
 
     /// Applies one operation as `role`. Returns whether it succeeded.
-    fn act(&mut self, now: Moment, role: Role, act: Act) -> bool {
-        let applied = self.apply(now, &[by(role, act)]);
-        applied.iter().all(|one| matches!(one.outcome, Outcome::Done(_)))
+    fn execute(&mut self, now: Moment, role: Role, operation: Operation) -> bool {
+        let applied = self.apply(now, &[command_as(role, operation)]);
+        applied.iter().all(|result| matches!(result.outcome, Outcome::Done(_)))
     }
 
-    fn hear(&mut self, event: &Event) {
-        match &event.happening {
-            Happening::Referral { referral, step, .. } => {
-                self.hear_of_referral(event.moment, *referral, step);
+    fn on_event(&mut self, event: &Event) {
+        match &event.kind {
+            EventKind::Referral { referral, event: referral_event, .. } => {
+                self.on_referral_event(event.moment, *referral, referral_event);
             }
-            Happening::Ended { place, .. } => self.place_ended(*place),
+            EventKind::Ended { place, .. } => self.on_commitment_ended(*place),
             _ => {}
         }
     }
 }
 
 /// Builds a command authored by `role`. Each role has a single principal.
-fn by(role: Role, act: Act) -> Command {
+fn command_as(role: Role, operation: Operation) -> Command {
     let author = Author { principal: role as u64, role };
-    Command { author: Some(author), ..Command::natural(act) }
+    Command { author: Some(author), ..Command::unkeyed(operation) }
 }

@@ -1,20 +1,19 @@
 //! The simulated patient's path, from request to discharge.
 
-use super::queue::Due;
-use super::worker::ASKED_SECONDS;
-use super::{Life, World, by, habits};
-use crate::capacity::patient::{Patient, Wants};
+use super::queue::SimEvent;
+use super::worker::REQUEST_PLAN_SECONDS;
+use super::{ActivePatient, World, command_as, habits};
+use crate::capacity::patient::{Patient, PatientNeed};
 use ledger::model::{
-    Added, Channel, CommitmentId, Coverage, Day, Level, Moment, Need, OfferKind, PersonId,
-    Purposes, ReferralId, RefusalReason, ReturnReason, Role, Scope, ServiceId, Sex, Stage,
-    Standing,
+    Channel, CommitmentId, Coverage, Day, DeclineReason, Level, Moment, Need, OfferKind, PersonId,
+    PersonStatus, Purposes, ReferralId, ReturnReason, Role, Scope, ServiceId, Sex, Since, Stage,
 };
 use ledger::operations::{
-    AdvanceReferral, Advice, AffiliationLine, AnswerOffer, Arrive, CloseReferral, Discharge, Exit,
-    FeedAffiliations, Fulfil, GrantConsent, NoShow, OfferReply, Progress, RegisterPerson,
-    RequestReferral, Return, ReturnReferral,
+    AdvanceReferral, AffiliationLine, AnswerOffer, Arrive, CloseReferral, Discharge,
+    EarlyCloseReason, FeedAffiliations, Fulfil, GrantConsent, InitialOffering, NoShow, OfferReply,
+    Progress, RegisterPerson, RequestReferral, Return, ReturnReferral,
 };
-use ledger::{Act, Command, Done, Outcome, Referred};
+use ledger::{Command, Done, Operation, Outcome, ReferralEvent};
 use std::num::NonZeroU128;
 
 /// The witness of consents given at a counter.
@@ -26,29 +25,29 @@ const VISIT_SECONDS: u64 = 1_800;
 impl World<'_> {
     /// Registers the day's next patient, records their consent if they give it, and requests a
     /// referral.
-    pub(super) fn somebody_asks(&mut self, now: Moment, number: u32) {
+    pub(super) fn on_patient_request(&mut self, now: Moment, number: u32) {
         let patient = self.today[number as usize];
         if let Some(next) = self.today.get(number as usize + 1) {
-            self.queue.plan(next.asked.max(now), Due::Patient(number + 1));
+            self.queue.schedule(next.requested_at.max(now), SimEvent::Patient(number + 1));
         }
-        let commands = self.introduce(&patient);
+        let commands = self.admission_commands(&patient);
         let applied = self.apply(now, &commands);
         let Some(Outcome::Done(Done::Referral { referral, .. })) =
-            applied.last().map(|one| &one.outcome)
+            applied.last().map(|result| &result.outcome)
         else {
             unreachable!("a valid referral request succeeds: {applied:?}")
         };
-        let life = Life { patient, booking: None, way_seconds: 0 };
-        self.patients.insert(*referral, life);
-        let gives_up = now.plus_seconds(patient.patience_seconds.into());
-        self.queue.plan(gives_up, Due::GiveUp(*referral));
-        self.look_by(now, ASKED_SECONDS);
+        let state = ActivePatient { patient, booking: None, travel_seconds: 0 };
+        self.patients.insert(*referral, state);
+        let gives_up = now.plus_seconds(patient.max_wait_seconds.into());
+        self.queue.schedule(gives_up, SimEvent::GiveUp(*referral));
+        self.schedule_planning(now, REQUEST_PLAN_SECONDS);
     }
 
-    fn introduce(&mut self, patient: &Patient) -> Vec<Command> {
+    fn admission_commands(&mut self, patient: &Patient) -> Vec<Command> {
         self.people += 1;
         // Real person numbers are random, and the registry relies on their even distribution.
-        let number = u128::from(patient.chance) << 64 | u128::from(self.people);
+        let number = u128::from(patient.seed) << 64 | u128::from(self.people);
         let person = PersonId(NonZeroU128::MIN.saturating_add(number));
         let sequence = self.feeds.entry(patient.home).or_default();
         *sequence += 1;
@@ -59,21 +58,22 @@ impl World<'_> {
             from: Day(0),
             until: Day::MAX,
         };
-        let register = RegisterPerson { person, standing: Standing::Registered, link: None };
+        let register = RegisterPerson { person, status: PersonStatus::Registered, link: None };
         let feed =
             FeedAffiliations { institution: patient.home, sequence: *sequence, lines: vec![line] };
-        let consent = (patient.permits_from <= self.exchange.permille()).then(|| GrantConsent {
-            person,
-            scope: Scope {
-                purposes: Purposes::ALL,
-                institutions: Vec::new(),
-                from: Moment::ZERO,
-                until: Moment::MAX,
-            },
-            channel: Channel::Counter,
-            witness: Some(WITNESS),
-            evidence: Added(None),
-        });
+        let consent =
+            (patient.consent_threshold <= self.exchange.permille()).then(|| GrantConsent {
+                person,
+                scope: Scope {
+                    purposes: Purposes::ALL,
+                    institutions: Vec::new(),
+                    from: Moment::ZERO,
+                    until: Moment::MAX,
+                },
+                channel: Channel::Counter,
+                witness: Some(WITNESS),
+                evidence: Since(None),
+            });
         let origin = patient.origin as usize;
         let open = !self.closed.contains(&origin);
         let request = RequestReferral {
@@ -87,130 +87,160 @@ impl World<'_> {
             },
             triage: Some(patient.triage),
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         };
-        let acts = [Act::RegisterPerson(register), Act::FeedAffiliations(feed)].into_iter();
-        let acts = acts.chain(consent.map(Act::GrantConsent));
-        acts.chain([Act::RequestReferral(request)]).map(|act| by(Role::Desk, act)).collect()
+        let operations =
+            [Operation::RegisterPerson(register), Operation::FeedAffiliations(feed)].into_iter();
+        let operations = operations.chain(consent.map(Operation::GrantConsent));
+        operations
+            .chain([Operation::RequestReferral(request)])
+            .map(|operation| command_as(Role::Desk, operation))
+            .collect()
     }
 
-    pub(super) fn hear_of_referral(&mut self, now: Moment, id: ReferralId, step: &Referred) {
-        match step {
+    pub(super) fn on_referral_event(&mut self, now: Moment, id: ReferralId, event: &ReferralEvent) {
+        match event {
             // A notification needs no answer.
-            Referred::Offered { kind: OfferKind::Notified(_), .. } => {}
-            Referred::Offered { offer, service, .. } => self.offered(now, id, *offer, *service),
-            Referred::Accepted { service, commitment, .. } => {
-                self.accepted(now, id, *service, *commitment);
+            ReferralEvent::Offered { kind: OfferKind::Notified(_), .. } => {}
+            ReferralEvent::Offered { offer, service, .. } => {
+                self.on_offer(now, id, *offer, *service)
             }
-            Referred::Refused { .. } | Referred::OfferEnded { .. } => {
-                self.look_by(now, ASKED_SECONDS);
+            ReferralEvent::Accepted { service, commitment, .. } => {
+                self.on_accepted(now, id, *service, *commitment);
             }
-            Referred::Reopened { .. } => {
+            ReferralEvent::Refused { .. } | ReferralEvent::OfferEnded { .. } => {
+                self.schedule_planning(now, REQUEST_PLAN_SECONDS);
+            }
+            ReferralEvent::Reopened { .. } => {
                 // The booking was lost, together with its facility.
-                if let Some(life) = self.patients.get_mut(&id) {
-                    life.booking = None;
+                if let Some(state) = self.patients.get_mut(&id) {
+                    state.booking = None;
                 }
-                self.look_by(now, ASKED_SECONDS);
+                self.schedule_planning(now, REQUEST_PLAN_SECONDS);
             }
-            Referred::Closed { .. } => drop(self.patients.remove(&id)),
+            ReferralEvent::Closed { .. } => drop(self.patients.remove(&id)),
             _ => {}
         }
     }
 
     /// Schedules a facility's answer to an offer, if it gives one.
-    fn offered(&mut self, now: Moment, referral: ReferralId, offer: u32, service: ServiceId) {
-        let Some(life) = self.patients.get(&referral) else { return };
-        if let Some(answer) = habits::answer(&life.patient, service) {
-            let due = Due::Answer { referral, offer, accepts: answer.accepts };
-            self.queue.plan(now.plus_seconds(answer.seconds), due);
+    fn on_offer(&mut self, now: Moment, referral: ReferralId, offer: u32, service: ServiceId) {
+        let Some(state) = self.patients.get(&referral) else { return };
+        if let Some(answer) = habits::answer(&state.patient, service) {
+            let due = SimEvent::Answer { referral, offer, accepts: answer.accepts };
+            self.queue.schedule(now.plus_seconds(answer.seconds), due);
         }
     }
 
     pub(super) fn answer(&mut self, now: Moment, referral: ReferralId, offer: u32, accepts: bool) {
         // Another facility may have accepted first, or the patient may have given up.
-        let known = self.ledger.referral(referral).and_then(|referral| referral.offer(offer));
-        if !known.is_some_and(|offer| offer.answer.is_open()) {
+        let record = self.ledger.referral(referral).and_then(|referral| referral.offer(offer));
+        if !record.is_some_and(|offer| offer.answer.is_open()) {
             return;
         }
-        let no = OfferReply::Refuse(RefusalReason::NoStaff);
-        let answer = if accepts { OfferReply::Accept } else { no };
+        let decline = OfferReply::Decline(DeclineReason::NoStaff);
+        let answer = if accepts { OfferReply::Accept } else { decline };
         // If the last bed was taken meanwhile, the acceptance is rejected and the offer stays open.
-        self.act(now, Role::Facility, Act::AnswerOffer(AnswerOffer { referral, offer, answer }));
+        self.execute(
+            now,
+            Role::Facility,
+            Operation::AnswerOffer(AnswerOffer { referral, offer, answer }),
+        );
     }
 
-    fn accepted(&mut self, now: Moment, id: ReferralId, at: ServiceId, booking: CommitmentId) {
-        let known = self.ledger.referral(id).and_then(|referral| referral.decision.as_ref());
-        let row = known.and_then(|decision| decision.rows.iter().find(|row| row.service == at));
-        let way_seconds = row.map_or(0, |row| u64::from(row.way_seconds));
-        let Some(life) = self.patients.get_mut(&id) else { return };
-        (life.booking, life.way_seconds) = (Some(booking), way_seconds);
-        let kept = self.ledger.commitment(booking).map(|booking| booking.place);
-        match life.patient.wants {
-            Wants::Bed { .. } => {
+    fn on_accepted(
+        &mut self,
+        now: Moment,
+        id: ReferralId,
+        service: ServiceId,
+        booking: CommitmentId,
+    ) {
+        let record = self.ledger.referral(id).and_then(|referral| referral.decision.as_ref());
+        let row =
+            record.and_then(|decision| decision.rows.iter().find(|row| row.service == service));
+        let travel_seconds = row.map_or(0, |row| u64::from(row.travel_seconds));
+        let Some(state) = self.patients.get_mut(&id) else { return };
+        (state.booking, state.travel_seconds) = (Some(booking), travel_seconds);
+        let booked_place = self.ledger.commitment(booking).map(|booking| booking.place);
+        match state.patient.need {
+            PatientNeed::Bed { .. } => {
                 // A patient who is already at the facility needs no transport.
-                let prepares = if way_seconds > 0 { habits::DEPARTURE_SECONDS } else { 0 };
-                self.queue.plan(now.plus_seconds(prepares), Due::Depart(id));
+                let preparation_seconds =
+                    if travel_seconds > 0 { habits::DEPARTURE_SECONDS } else { 0 };
+                self.queue.schedule(now.plus_seconds(preparation_seconds), SimEvent::Depart(id));
             }
-            Wants::Visit(_) => {
-                let begins = kept.map_or(now, |place| self.ledger.start_of(place));
-                self.queue.plan(begins, Due::Arrive(id));
+            PatientNeed::Visit(_) => {
+                let begins = booked_place.map_or(now, |place| self.ledger.start_of(place));
+                self.queue.schedule(begins, SimEvent::Arrive(id));
             }
         }
     }
 
     pub(super) fn depart(&mut self, now: Moment, id: ReferralId) {
-        let Some(life) = self.living(id) else { return };
-        let expected = now.plus_seconds(life.way_seconds);
+        let Some(state) = self.active_patient(id) else { return };
+        let expected = now.plus_seconds(state.travel_seconds);
         let progress = Progress::Departed { expected };
-        self.act(now, Role::Desk, Act::AdvanceReferral(AdvanceReferral { referral: id, progress }));
-        self.queue.plan(expected, Due::Arrive(id));
+        self.execute(
+            now,
+            Role::Desk,
+            Operation::AdvanceReferral(AdvanceReferral { referral: id, progress }),
+        );
+        self.queue.schedule(expected, SimEvent::Arrive(id));
     }
 
     pub(super) fn arrive(&mut self, now: Moment, id: ReferralId) {
-        let Some(Life { patient, booking: Some(commitment), .. }) = self.living(id) else { return };
-        let visit = matches!(patient.wants, Wants::Visit(_));
+        let Some(ActivePatient { patient, booking: Some(commitment), .. }) =
+            self.active_patient(id)
+        else {
+            return;
+        };
+        let visit = matches!(patient.need, PatientNeed::Visit(_));
         if visit && !habits::shows_up(&patient) {
-            self.act(now, Role::Facility, Act::NoShow(NoShow { commitment }));
+            self.execute(now, Role::Facility, Operation::NoShow(NoShow { commitment }));
             return;
         }
-        if !self.act(now, Role::Facility, Act::Arrive(Arrive { commitment })) {
+        if !self.execute(now, Role::Facility, Operation::Arrive(Arrive { commitment })) {
             return;
         }
         let progress = Progress::Admitted;
         let admitted = AdvanceReferral { referral: id, progress };
-        self.act(now, Role::Facility, Act::AdvanceReferral(admitted));
+        self.execute(now, Role::Facility, Operation::AdvanceReferral(admitted));
         let stays = if visit { VISIT_SECONDS } else { patient.stay_seconds.into() };
-        self.queue.plan(now.plus_seconds(stays), Due::Leave(id));
+        self.queue.schedule(now.plus_seconds(stays), SimEvent::Leave(id));
     }
 
     pub(super) fn leave(&mut self, now: Moment, id: ReferralId) {
-        let Some(Life { patient, booking: Some(commitment), .. }) = self.living(id) else { return };
-        let over = match patient.wants {
-            Wants::Bed { .. } => Act::Discharge(Discharge { commitment }),
-            Wants::Visit(_) => Act::Fulfil(Fulfil { commitment }),
+        let Some(ActivePatient { patient, booking: Some(commitment), .. }) =
+            self.active_patient(id)
+        else {
+            return;
         };
-        self.act(now, Role::Facility, over);
-        if self.ledger.referral(id).is_some_and(|known| known.stage == Stage::ReturnOwed) {
-            let how = Return::Stated(ReturnReason::NotNeeded);
-            let returned = Act::ReturnReferral(ReturnReferral { referral: id, how });
-            self.act(now, Role::Facility, returned);
+        let ending = match patient.need {
+            PatientNeed::Bed { .. } => Operation::Discharge(Discharge { commitment }),
+            PatientNeed::Visit(_) => Operation::Fulfil(Fulfil { commitment }),
+        };
+        self.execute(now, Role::Facility, ending);
+        if self.ledger.referral(id).is_some_and(|record| record.stage == Stage::ReturnOwed) {
+            let method = Return::Waived(ReturnReason::NotNeeded);
+            let returned = Operation::ReturnReferral(ReturnReferral { referral: id, method });
+            self.execute(now, Role::Facility, returned);
         }
     }
 
     /// Closes the referral of a patient who still has no place. They are treated outside the
     /// system.
     pub(super) fn give_up(&mut self, now: Moment, id: ReferralId) {
-        if self.living(id).is_some_and(|life| life.booking.is_none()) {
-            self.close(now, id, Exit::TakenElsewhere);
+        if self.active_patient(id).is_some_and(|state| state.booking.is_none()) {
+            self.close(now, id, EarlyCloseReason::TakenElsewhere);
         }
     }
 
-    fn close(&mut self, now: Moment, referral: ReferralId, exit: Exit) {
-        self.act(now, Role::Desk, Act::CloseReferral(CloseReferral { referral, exit }));
+    fn close(&mut self, now: Moment, referral: ReferralId, exit: EarlyCloseReason) {
+        self.execute(now, Role::Desk, Operation::CloseReferral(CloseReferral { referral, exit }));
     }
 
-    fn living(&self, id: ReferralId) -> Option<Life> {
+    fn active_patient(&self, id: ReferralId) -> Option<ActivePatient> {
         self.patients.get(&id).copied()
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BinaryHeap;
 
 /// A scheduled simulation event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Due {
+pub enum SimEvent {
     /// A day starts, counted from the scenario's first.
     Day(u32),
     /// An hour starts, and facilities send heartbeats.
@@ -14,7 +14,7 @@ pub enum Due {
     /// The day's patient with this index requests a place.
     Patient(u32),
     /// The dispatcher runs a planning pass.
-    Look,
+    Plan,
     /// A facility answers an offer.
     Answer {
         /// The referral.
@@ -33,30 +33,30 @@ pub enum Due {
     /// A patient gives up waiting.
     GiveUp(ReferralId),
     /// One of this service's initial patients is discharged.
-    FormerLeaves(ServiceId),
+    InitialPatientLeaves(ServiceId),
 }
 
 /// A priority queue of scheduled events.
 #[derive(Debug, Default)]
-pub struct Queue {
-    heap: BinaryHeap<Reverse<(Moment, u64, Due)>>,
-    planned: u64,
+pub struct EventQueue {
+    heap: BinaryHeap<Reverse<(Moment, u64, SimEvent)>>,
+    sequence: u64,
 }
 
-impl Queue {
+impl EventQueue {
     /// Schedules an event.
-    pub fn plan(&mut self, at: Moment, due: Due) {
-        self.planned += 1;
-        self.heap.push(Reverse((at, self.planned, due)));
+    pub fn schedule(&mut self, at: Moment, event: SimEvent) {
+        self.sequence += 1;
+        self.heap.push(Reverse((at, self.sequence, event)));
     }
 
     /// Returns the time of the next event.
-    pub fn next(&self) -> Option<Moment> {
+    pub fn next_time(&self) -> Option<Moment> {
         self.heap.peek().map(|Reverse((at, ..))| *at)
     }
 
     /// Removes and returns the next event.
-    pub fn take(&mut self) -> Option<Due> {
-        self.heap.pop().map(|Reverse((_, _, due))| due)
+    pub fn pop(&mut self) -> Option<SimEvent> {
+        self.heap.pop().map(|Reverse((_, _, event))| event)
     }
 }

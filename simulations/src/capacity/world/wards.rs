@@ -1,10 +1,10 @@
 //! The facilities' periodic activity: daily setup, hourly heartbeats and ward reports.
 
-use super::queue::Due;
-use super::{World, by};
+use super::queue::SimEvent;
+use super::{World, command_as};
 use crate::capacity::patient::VISIT_LATEST_SECONDS;
 use calendar::LocalDate;
-use ledger::Act;
+use ledger::Operation;
 use ledger::model::{AgendaId, Moment, Place, Role, ServiceId};
 use ledger::operations::{BlockSlots, Heartbeat, PublishAgenda};
 
@@ -13,10 +13,10 @@ const WEEK: u16 = 7;
 
 /// After a bed is freed, the dispatcher plans at the next multiple of this many seconds. That is
 /// soon enough, because patients wait for hours.
-pub const FREED_SECONDS: u64 = 600;
+pub const FREED_BED_PLAN_SECONDS: u64 = 600;
 
 impl World<'_> {
-    pub(super) fn day_begins(&mut self, now: Moment, day: u32) {
+    pub(super) fn start_day(&mut self, now: Moment, day: u32) {
         self.day = day;
         self.close_facilities(now, day);
         if day.is_multiple_of(WEEK.into()) {
@@ -24,10 +24,10 @@ impl World<'_> {
         }
         self.today = self.scenario.demand.day(day);
         if let Some(first) = self.today.first() {
-            self.queue.plan(first.asked.max(now), Due::Patient(0));
+            self.queue.schedule(first.requested_at.max(now), SimEvent::Patient(0));
         }
         if day + 1 < self.scenario.days {
-            self.queue.plan(now.plus_seconds(86_400), Due::Day(day + 1));
+            self.queue.schedule(now.plus_seconds(86_400), SimEvent::Day(day + 1));
         }
     }
 
@@ -45,21 +45,21 @@ impl World<'_> {
                 }
                 let agendas = self.ledger.service(*service).map(|service| &service.agendas);
                 let agendas = agendas.into_iter().flat_map(|agendas| agendas.iter());
-                blocked.extend(agendas.filter_map(|agenda| self.blocked(*agenda)));
+                blocked.extend(agendas.filter_map(|agenda| self.block_agenda(*agenda)));
             }
-            self.all_done(now, blocked);
+            self.apply_all(now, blocked);
         }
     }
 
-    fn blocked(&self, agenda: AgendaId) -> Option<Act> {
+    fn block_agenda(&self, agenda: AgendaId) -> Option<Operation> {
         let count = u16::try_from(self.ledger.agenda(agenda)?.shape.slots()).ok()?;
-        Some(Act::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
+        Some(Operation::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
     }
 
     /// Publishes the next week of agendas or, on the first day, the whole horizon.
     fn publish(&mut self, now: Moment) {
         let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK) + WEEK;
-        let mut acts = Vec::new();
+        let mut operations = Vec::new();
         let all = self.scenario.establishments.iter().zip(&self.services).enumerate();
         for (index, (establishment, services)) in all {
             if self.closed.contains(&index) || establishment.patterns.is_empty() {
@@ -74,65 +74,71 @@ impl World<'_> {
                 let put = establishment.record.services.iter().zip(services);
                 let service = put.filter(|(put, _)| put.code == pattern.service);
                 let service = service.map(|(_, service)| *service).next();
-                acts.extend(published(service, first, days, pattern, establishment.zone));
+                operations.extend(publish_operations(
+                    service,
+                    first,
+                    days,
+                    pattern,
+                    establishment.zone,
+                ));
             }
         }
-        self.all_done(now, acts);
+        self.apply_all(now, operations);
     }
 
-    pub(super) fn hour_begins(&mut self, now: Moment) {
+    pub(super) fn start_hour(&mut self, now: Moment) {
         let incarnation = self.ledger.incarnation();
         let all = self.scenario.establishments.iter().enumerate();
-        let speaking = all.filter(|(index, establishment)| {
+        let reporting = all.filter(|(index, establishment)| {
             let beds = establishment.record.services.iter().any(|put| put.profile.kind.is_bed());
-            beds && !self.closed.contains(index) && !(self.scenario.silent)(self.day, *index)
+            beds && !self.closed.contains(index) && !(self.scenario.is_silent)(self.day, *index)
         });
-        let beats = speaking.map(|(index, _)| {
+        let heartbeats = reporting.map(|(index, _)| {
             let facility = self.facilities[index];
-            by(Role::Facility, Act::Heartbeat(Heartbeat { facility, incarnation }))
+            command_as(Role::Facility, Operation::Heartbeat(Heartbeat { facility, incarnation }))
         });
-        let beats: Vec<_> = beats.collect();
-        if !beats.is_empty() {
-            self.apply(now, &beats);
+        let heartbeats: Vec<_> = heartbeats.collect();
+        if !heartbeats.is_empty() {
+            self.apply(now, &heartbeats);
         }
-        self.queue.plan(now.plus_seconds(3_600), Due::Hour);
+        self.queue.schedule(now.plus_seconds(3_600), SimEvent::Hour);
     }
 
-    pub(super) fn former_leaves(&mut self, service: ServiceId) {
+    pub(super) fn discharge_initial_patient(&mut self, service: ServiceId) {
         if let Some(ward) = self.wards.get_mut(&service) {
-            ward.former -= 1;
+            ward.initial_patients -= 1;
             self.changed.insert(service);
         }
     }
 
-    pub(super) fn place_ended(&mut self, place: Place) {
+    pub(super) fn on_commitment_ended(&mut self, place: Place) {
         if let Place::Bed(service) = place {
             self.changed.insert(service);
         }
     }
 
     /// Sends a report for each ward whose beds changed.
-    pub(super) fn wards_speak(&mut self, now: Moment) {
+    pub(super) fn send_reports(&mut self, now: Moment) {
         while let Some(service) = self.changed.pop_first() {
             let Some(ward) = self.wards.get_mut(&service) else { continue };
             let report = ward.report(service, &self.ledger);
-            self.all_done(now, vec![Act::Report(report)]);
-            self.look_by(now, FREED_SECONDS);
+            self.apply_all(now, vec![Operation::Report(report)]);
+            self.schedule_planning(now, FREED_BED_PLAN_SECONDS);
         }
     }
 }
 
 /// Returns the operations that publish the agendas for one service's schedule.
-fn published(
+fn publish_operations(
     service: Option<ServiceId>,
     first: Option<LocalDate>,
     days: u16,
     pattern: &synthetic::Pattern,
     zone: calendar::Zone,
-) -> Vec<Act> {
+) -> Vec<Operation> {
     let (Some(service), Some(first)) = (service, first) else { return Vec::new() };
     let shapes = pattern.weekly.agendas(zone, first, days);
     let shapes = shapes.expect("a facility's schedule is valid");
-    let acts = shapes.into_iter().map(|shape| PublishAgenda { service, shape });
-    acts.map(Act::PublishAgenda).collect()
+    let operations = shapes.into_iter().map(|shape| PublishAgenda { service, shape });
+    operations.map(Operation::PublishAgenda).collect()
 }

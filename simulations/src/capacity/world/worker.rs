@@ -2,53 +2,53 @@
 //! slower clock.
 
 use super::World;
-use super::queue::Due;
+use super::queue::SimEvent;
 use ledger::model::{Moment, Stage};
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use std::time::Duration;
 
 /// After a request, the dispatcher plans at the next multiple of this many seconds.
-pub const ASKED_SECONDS: u64 = 10;
+pub const REQUEST_PLAN_SECONDS: u64 = 10;
 
 /// Maximum interval between planning passes while a patient is waiting, in seconds.
-const WAITING_SECONDS: u64 = 900;
+const REPLAN_SECONDS: u64 = 900;
 
 /// How much slower the dispatcher's clock runs than simulated time. A cluster replans after five
 /// seconds; here that becomes 15 minutes, because patients wait for hours and months are simulated
 /// in minutes.
-const SLOWER: u64 = 180;
+const CLOCK_SLOWDOWN: u64 = 180;
 
 impl World<'_> {
     /// Schedules a planning pass no later than the next multiple of `seconds`.
-    pub(super) fn look_by(&mut self, now: Moment, seconds: u64) {
+    pub(super) fn schedule_planning(&mut self, now: Moment, seconds: u64) {
         let next = (now.seconds() / seconds + 1) * seconds;
         let next = Moment::from_seconds(next);
-        if self.looks.is_none_or(|planned| planned > next) {
-            self.looks = Some(next);
-            self.queue.plan(next, Due::Look);
+        if self.next_planning.is_none_or(|planned| planned > next) {
+            self.next_planning = Some(next);
+            self.queue.schedule(next, SimEvent::Plan);
         }
     }
 
-    pub(super) fn look(&mut self, now: Moment) {
-        if self.looks != Some(now) {
+    pub(super) fn run_planning(&mut self, now: Moment) {
+        if self.next_planning != Some(now) {
             return; // This pass was superseded by an earlier one.
         }
-        self.looks = None;
-        let clock = Duration::from_micros(now.micros() / SLOWER);
+        self.next_planning = None;
+        let clock = Duration::from_micros(now.micros() / CLOCK_SLOWDOWN);
         loop {
             let view = self.ledger.clone();
-            let planned = self.turns.plan(&self.atlas, &view, now, clock);
-            let commands = planned.proposals.into_iter().map(Act::MakeOffers);
-            let commands: Vec<Command> = commands.map(Command::natural).collect();
+            let planned = self.dispatch_queue.plan(&self.atlas, &view, now, clock);
+            let commands = planned.proposals.into_iter().map(Operation::MakeOffers);
+            let commands: Vec<Command> = commands.map(Command::unkeyed).collect();
             if !commands.is_empty() {
                 self.apply(now, &commands);
             }
-            if !planned.more {
+            if !planned.has_more {
                 break;
             }
         }
         if self.ledger.referrals_at(Stage::Searching).next().is_some() {
-            self.look_by(now, WAITING_SECONDS);
+            self.schedule_planning(now, REPLAN_SECONDS);
         }
     }
 }

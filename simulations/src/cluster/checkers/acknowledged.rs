@@ -2,39 +2,39 @@
 //! writes had no effect; that nothing was granted without a request; and that duplicate requests
 //! got the same response.
 
-use crate::cluster::record::{Asked, Notes};
+use crate::cluster::record::{ClientHistory, RecordedRequest};
 use ledger::model::{CommitmentId, ConsentId, Ending};
-use ledger::{Act, Done, Event, Happening, Outcome, Refusal, Scheduled};
+use ledger::{Done, Event, EventKind, Operation, Outcome, Rejection, ScheduleEvent};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
+pub fn check(events: &[Event], history: &ClientHistory) -> Vec<String> {
     let mut grants: BTreeMap<u64, Vec<(u64, CommitmentId)>> = BTreeMap::new();
     let (mut changes, mut consents) = (BTreeSet::new(), BTreeSet::new());
     let (mut offers, mut releases) = (BTreeSet::new(), BTreeSet::new());
     for event in events {
-        match event.happening {
-            Happening::Granted { commitment, .. } => {
+        match event.kind {
+            EventKind::Granted { commitment, .. } => {
                 let principal = event.author.map_or(0, |author| author.principal);
                 let grants = grants.entry(principal).or_default();
                 grants.push((event.revision.0, commitment));
             }
-            Happening::Booked { commitment, .. } => {
+            EventKind::Booked { commitment, .. } => {
                 changes.insert((event.revision.0, commitment, Change::Booked));
             }
-            Happening::Arrived { commitment, .. } => {
+            EventKind::Arrived { commitment, .. } => {
                 changes.insert((event.revision.0, commitment, Change::Arrived));
             }
-            Happening::Ended { commitment, ending, .. } => {
+            EventKind::Ended { commitment, ending, .. } => {
                 changes.insert((event.revision.0, commitment, Change::Ended(ending as u8)));
                 releases.extend((ending == Ending::Released).then_some(event.revision.0));
             }
-            Happening::Scheduled(Scheduled::PlaceOffered { ref waiter, .. }) => {
-                offers.extend(waiter.hold.map(|hold| (event.revision.0, hold)));
+            EventKind::Schedule(ScheduleEvent::PlaceOffered { ref entry, .. }) => {
+                offers.extend(entry.hold.map(|hold| (event.revision.0, hold)));
             }
-            Happening::ConsentGranted { consent, .. } => {
+            EventKind::ConsentGranted { consent, .. } => {
                 consents.insert((event.revision.0, consent, true));
             }
-            Happening::ConsentRevoked { consent, .. } => {
+            EventKind::ConsentRevoked { consent, .. } => {
                 consents.insert((event.revision.0, consent, false));
             }
             _ => {}
@@ -42,42 +42,43 @@ pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
     }
     // A booking can release the patient's waiting-list offer, which then goes to the next patient.
     offers.retain(|(revision, _)| releases.contains(revision));
-    let mut found = notes.contradicted.clone();
+    let mut violations = history.contradicted.clone();
     let mut clinics = BTreeMap::new();
-    for one in &notes.asked {
-        match &one.act {
-            Act::Hold(_) => {
-                let granted = grants.remove(&one.principal);
-                found.extend(judge_grant(one, &granted.unwrap_or_default()));
+    for entry in &history.requests {
+        match &entry.operation {
+            Operation::Hold(_) => {
+                let granted = grants.remove(&entry.principal);
+                violations.extend(check_grant(entry, &granted.unwrap_or_default()));
             }
-            Act::BookSeries(_) | Act::Exchange(_) | Act::OfferPlace(_) => {
-                let all = || grants.remove(&one.principal).unwrap_or_default();
-                let mut granted: Vec<_> = clinics.entry(one.principal).or_insert_with(all).clone();
-                if matches!(one.act, Act::BookSeries(_)) {
+            Operation::BookSeries(_) | Operation::Exchange(_) | Operation::OfferPlace(_) => {
+                let all = || grants.remove(&entry.principal).unwrap_or_default();
+                let mut granted: Vec<_> =
+                    clinics.entry(entry.principal).or_insert_with(all).clone();
+                if matches!(entry.operation, Operation::BookSeries(_)) {
                     granted.retain(|grant| !offers.contains(grant));
                 }
-                found.extend(judge_visits(one, &granted));
+                violations.extend(check_visits(entry, &granted));
             }
             // Grants for a referral carry the principal that requested the referral.
-            Act::RequestReferral(_) => drop(grants.remove(&one.principal)),
-            Act::GrantConsent(_) | Act::RevokeConsent(_) => {
-                found.extend(judge_consent(one, &consents));
+            Operation::RequestReferral(_) => drop(grants.remove(&entry.principal)),
+            Operation::GrantConsent(_) | Operation::RevokeConsent(_) => {
+                violations.extend(check_consent(entry, &consents));
             }
-            Act::Confirm(_)
-            | Act::Arrive(_)
-            | Act::Release(_)
-            | Act::Cancel(_)
-            | Act::Discharge(_) => found.extend(judge_change(one, &changes)),
+            Operation::Confirm(_)
+            | Operation::Arrive(_)
+            | Operation::Release(_)
+            | Operation::Cancel(_)
+            | Operation::Discharge(_) => violations.extend(check_change(entry, &changes)),
             // Other operations on people are validated by the legal-basis checker.
             _ => {}
         }
     }
-    found.extend(
-        grants
-            .keys()
-            .map(|asker| format!("principal {asker} was granted a place without a request")),
+    violations.extend(
+        grants.keys().map(|requester| {
+            format!("principal {requester} was granted a place without a request")
+        }),
     );
-    found
+    violations
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,88 +89,103 @@ enum Change {
     Ended(u8),
 }
 
-fn judge_grant(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String> {
+fn check_grant(request: &RecordedRequest, granted: &[(u64, CommitmentId)]) -> Option<String> {
     let revisions: BTreeSet<u64> = granted.iter().map(|(revision, _)| *revision).collect();
     if revisions.len() > 1 {
-        return Some(format!("{:?} was granted more than once: {granted:?}", asked.act));
+        return Some(format!("{:?} was granted more than once: {granted:?}", request.operation));
     }
-    if asked.denied && !granted.is_empty() {
+    if request.failed && !granted.is_empty() {
         return Some(format!(
             "client {} got a definite failure, but has {granted:?}",
-            asked.client
+            request.client
         ));
     }
-    let (_, applied) = asked.answer.as_ref()?;
-    let told = applied.revision.0;
+    let (_, applied) = request.response.as_ref()?;
+    let returned = applied.revision.0;
     match &applied.outcome {
         Outcome::Done(Done::Granted(grant)) => {
-            let promised = (0..u64::from(grant.legs)).map(|leg| CommitmentId(grant.first.0 + leg));
-            let promised: Vec<_> = promised.map(|one| (told, one)).collect();
-            (promised != granted).then(|| {
-                format!("client {} was granted {promised:?}, but has {granted:?}", asked.client)
+            let expected =
+                (0..u64::from(grant.items)).map(|item| CommitmentId(grant.first.0 + item));
+            let expected: Vec<_> = expected.map(|entry| (returned, entry)).collect();
+            (expected != granted).then(|| {
+                format!("client {} was granted {expected:?}, but has {granted:?}", request.client)
             })
         }
         Outcome::Done(done) => Some(format!("unexpected response to a hold: {done:?}")),
         // This rejection means that the request was evicted, so it may have been applied.
-        Outcome::Refused(Refusal::RequestTooOld) => None,
-        Outcome::Refused(refusal) => (!granted.is_empty())
-            .then(|| format!("rejected with {refusal:?} but granted {granted:?}: {:?}", asked.act)),
+        Outcome::Rejected(Rejection::RequestTooOld) => None,
+        Outcome::Rejected(rejection) => (!granted.is_empty()).then(|| {
+            format!("rejected with {rejection:?} but granted {granted:?}: {:?}", request.operation)
+        }),
     }
 }
 
 /// A clinic sends many requests as one principal, so check the grants at the revision of each
 /// response.
-fn judge_visits(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String> {
-    let (_, applied) = asked.answer.as_ref()?;
+fn check_visits(request: &RecordedRequest, granted: &[(u64, CommitmentId)]) -> Option<String> {
+    let (_, applied) = request.response.as_ref()?;
     let (first, count) = match &applied.outcome {
-        Outcome::Done(Done::Granted(grant)) => (grant.first.0, grant.legs.into()),
+        Outcome::Done(Done::Granted(grant)) => (grant.first.0, grant.items.into()),
         Outcome::Done(Done::Series { first, booked }) => (first.0, booked.count_ones()),
         _ => (0, 0),
     };
-    let then = granted.iter().filter(|(at, _)| *at == applied.revision.0).map(|(_, id)| id.0);
-    let so = then.eq(first..first + u64::from(count));
-    (!so).then(|| format!("{:?} returned {applied:?}, but has {granted:?}", asked.act))
+    let at_revision =
+        granted.iter().filter(|(at, _)| *at == applied.revision.0).map(|(_, id)| id.0);
+    let consistent = at_revision.eq(first..first + u64::from(count));
+    (!consistent)
+        .then(|| format!("{:?} returned {applied:?}, but has {granted:?}", request.operation))
 }
 
 /// Checks that a consent was granted or revoked if and only if the response says so.
-fn judge_consent(asked: &Asked, consents: &BTreeSet<(u64, ConsentId, bool)>) -> Option<String> {
-    let (_, applied) = asked.answer.as_ref()?;
+fn check_consent(
+    request: &RecordedRequest,
+    consents: &BTreeSet<(u64, ConsentId, bool)>,
+) -> Option<String> {
+    let (_, applied) = request.response.as_ref()?;
     let (revision, outcome) = (applied.revision.0, &applied.outcome);
-    let happened = |consent, stands| consents.contains(&(revision, consent, stands));
-    let so = match (&asked.act, outcome) {
+    let happened = |consent, is_grant| consents.contains(&(revision, consent, is_grant));
+    let consistent = match (&request.operation, outcome) {
         (_, Outcome::Done(Done::Consent(consent))) => happened(*consent, true),
-        (Act::RevokeConsent(revoke), outcome) => {
+        (Operation::RevokeConsent(revoke), outcome) => {
             happened(revoke.consent, false) == matches!(outcome, Outcome::Done(_))
         }
         _ => consents.range((revision, ConsentId(0), false)..).all(|(at, ..)| *at > revision),
     };
-    (!so).then(|| format!("{:?} returned {outcome:?} at {revision}", asked.act))
+    (!consistent).then(|| format!("{:?} returned {outcome:?} at {revision}", request.operation))
 }
 
-fn judge_change(asked: &Asked, changes: &BTreeSet<(u64, CommitmentId, Change)>) -> Option<String> {
-    let act = &asked.act;
-    let (commitment, change) = match act {
-        Act::Confirm(confirm) => (confirm.commitment, Change::Booked),
-        Act::Arrive(arrive) => (arrive.commitment, Change::Arrived),
-        Act::Release(release) => (release.commitment, Change::Ended(Ending::Released as u8)),
-        Act::Cancel(cancel) => (cancel.commitment, Change::Ended(Ending::Cancelled as u8)),
-        Act::Discharge(gone) => (gone.commitment, Change::Ended(Ending::Fulfilled as u8)),
+fn check_change(
+    request: &RecordedRequest,
+    changes: &BTreeSet<(u64, CommitmentId, Change)>,
+) -> Option<String> {
+    let operation = &request.operation;
+    let (commitment, change) = match operation {
+        Operation::Confirm(confirm) => (confirm.commitment, Change::Booked),
+        Operation::Arrive(arrive) => (arrive.commitment, Change::Arrived),
+        Operation::Release(release) => (release.commitment, Change::Ended(Ending::Released as u8)),
+        Operation::Cancel(cancel) => (cancel.commitment, Change::Ended(Ending::Cancelled as u8)),
+        Operation::Discharge(discharge) => {
+            (discharge.commitment, Change::Ended(Ending::Fulfilled as u8))
+        }
         _ => return None,
     };
-    let (_, applied) = asked.answer.as_ref()?;
-    if applied.outcome == Outcome::Refused(Refusal::RequestTooOld) {
+    let (_, applied) = request.response.as_ref()?;
+    if applied.outcome == Outcome::Rejected(Rejection::RequestTooOld) {
         return None;
     }
     let done = matches!(applied.outcome, Outcome::Done(_));
     let happened = changes.contains(&(applied.revision.0, commitment, change));
     // Arrivals and discharges are idempotent, so the change may have happened earlier.
-    let before = |(at, one, what): &(u64, CommitmentId, Change)| {
-        *at < applied.revision.0 && *one == commitment && *what == change
+    let before = |(at, entry, earlier_change): &(u64, CommitmentId, Change)| {
+        *at < applied.revision.0 && *entry == commitment && *earlier_change == change
     };
-    let again = matches!(act, Act::Arrive(_) | Act::Discharge(_));
-    let again = done && !happened && again && changes.iter().any(before);
-    (done != happened && !again).then(|| {
-        let told = (applied.revision.0, &applied.outcome);
-        format!("client {} got {told:?} for {act:?}; took effect: {happened}", asked.client)
+    let repeated = matches!(operation, Operation::Arrive(_) | Operation::Discharge(_));
+    let repeated = done && !happened && repeated && changes.iter().any(before);
+    (done != happened && !repeated).then(|| {
+        let returned = (applied.revision.0, &applied.outcome);
+        format!(
+            "client {} got {returned:?} for {operation:?}; took effect: {happened}",
+            request.client
+        )
     })
 }

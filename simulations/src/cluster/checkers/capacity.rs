@@ -3,87 +3,89 @@
 //! the policy's limit, until the ward has free beds again. A service's slots with the same start
 //! time count as one place, whichever agenda they are in.
 
-use crate::cluster::clients::people::BEYOND;
+use crate::cluster::clients::people::OVERCAPACITY_MAX;
 use crate::cluster::nation::SLOT_CAPACITY;
 use ledger::model::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceId};
-use ledger::{Event, Happening};
+use ledger::{Event, EventKind};
 use std::collections::BTreeMap;
 
 /// A service, and the start time of a slot (`None` for beds).
-type Spot = (ServiceId, Option<Moment>);
+type PlaceKey = (ServiceId, Option<Moment>);
 
-pub fn judge(events: &[Event]) -> Vec<String> {
-    let mut live: BTreeMap<CommitmentId, Spot> = BTreeMap::new();
-    let mut taken: BTreeMap<Spot, u32> = BTreeMap::new();
+pub fn check(events: &[Event]) -> Vec<String> {
+    let mut live: BTreeMap<CommitmentId, PlaceKey> = BTreeMap::new();
+    let mut taken: BTreeMap<PlaceKey, u32> = BTreeMap::new();
     let mut agendas: BTreeMap<AgendaId, (ServiceId, AgendaShape)> = BTreeMap::new();
     let mut beds: BTreeMap<ServiceId, u32> = BTreeMap::new();
-    let mut beyond: BTreeMap<CommitmentId, Place> = BTreeMap::new();
-    let mut found = Vec::new();
+    let mut over_capacity: BTreeMap<CommitmentId, Place> = BTreeMap::new();
+    let mut violations = Vec::new();
     for event in events {
         let revision = event.revision.0;
-        match event.happening {
-            Happening::CapacityConfirmed { service, beds: registered } => {
+        match event.kind {
+            EventKind::CapacityConfirmed { service, beds: registered } => {
                 beds.insert(service, registered);
             }
-            Happening::AgendaPublished { service, agenda, shape, .. } => {
+            EventKind::AgendaPublished { service, agenda, shape, .. } => {
                 agendas.insert(agenda, (service, shape));
             }
-            Happening::Granted { commitment, place, overcapacity, .. } => {
-                let spot = match place {
+            EventKind::Granted { commitment, place, overcapacity, .. } => {
+                let key = match place {
                     Place::Bed(service) => Some((service, None)),
                     Place::Slot(slot) => agendas.get(&slot.agenda).and_then(|(service, shape)| {
-                        let is_there = u32::from(slot.index) < shape.slots();
-                        is_there.then(|| (*service, Some(shape.slot_start(slot.index))))
+                        let exists = u32::from(slot.index) < shape.slots();
+                        exists.then(|| (*service, Some(shape.slot_start(slot.index))))
                     }),
                 };
-                let Some(spot) = spot else {
-                    found.push(format!(
+                let Some(key) = key else {
+                    violations.push(format!(
                         "revision {revision} grants {place:?}, which was never published"
                     ));
                     continue;
                 };
-                if live.insert(commitment, spot).is_some() {
-                    found.push(format!("revision {revision} grants {commitment:?} again"));
+                if live.insert(commitment, key).is_some() {
+                    violations.push(format!("revision {revision} grants {commitment:?} again"));
                 }
-                let taken = taken.entry(spot).or_default();
+                let taken = taken.entry(key).or_default();
                 *taken += 1;
-                let room = match place {
+                let capacity = match place {
                     Place::Bed(service) => beds.get(&service).copied().unwrap_or(0),
                     Place::Slot(_) => u32::from(SLOT_CAPACITY),
                 };
                 if overcapacity {
-                    beyond.insert(commitment, place);
-                    let sent = beyond.values().filter(|other| **other == place).count();
-                    if sent > BEYOND as usize {
-                        found.push(format!(
+                    over_capacity.insert(commitment, place);
+                    let sent = over_capacity.values().filter(|other| **other == place).count();
+                    if sent > OVERCAPACITY_MAX as usize {
+                        violations.push(format!(
                             "revision {revision}: {sent} over capacity at {place:?}"
                         ));
                     }
-                } else if *taken > room {
-                    found.push(format!(
+                } else if *taken > capacity {
+                    violations.push(format!(
                         "revision {revision}: {taken} commitments at {place:?} with capacity \
-                         {room}"
+                         {capacity}"
                     ));
                 }
             }
-            Happening::BedsChanged { service, available: 1.., .. } => {
-                beyond.retain(|_, place| *place != Place::Bed(service));
+            EventKind::BedsChanged { service, available: 1.., .. } => {
+                over_capacity.retain(|_, place| *place != Place::Bed(service));
             }
-            Happening::Ended { commitment, .. } => {
-                beyond.remove(&commitment);
+            EventKind::Ended { commitment, .. } => {
+                over_capacity.remove(&commitment);
                 match live.remove(&commitment) {
-                    Some(spot) => *taken.entry(spot).or_default() -= 1,
-                    None => found.push(format!("revision {revision} ends {commitment:?} again")),
+                    Some(key) => *taken.entry(key).or_default() -= 1,
+                    None => {
+                        violations.push(format!("revision {revision} ends {commitment:?} again"))
+                    }
                 }
             }
-            Happening::Booked { commitment, .. } | Happening::Arrived { commitment, .. }
+            EventKind::Booked { commitment, .. } | EventKind::Arrived { commitment, .. }
                 if !live.contains_key(&commitment) =>
             {
-                found
+                violations
                     .push(format!("revision {revision} changes {commitment:?}, which is not live"));
             }
             _ => {}
         }
     }
-    found
+    violations
 }

@@ -3,49 +3,49 @@
 
 use crate::cluster::run::History;
 use ledger::model::{CommitmentId, Ending, Moment};
-use ledger::{Event, Happening};
+use ledger::{Event, EventKind};
 use std::collections::BTreeMap;
 
-pub fn judge(agreed: &History) -> Vec<String> {
+pub fn check(history: &History) -> Vec<String> {
     let mut held: BTreeMap<CommitmentId, Moment> = BTreeMap::new();
-    let mut found = Vec::new();
-    for events in agreed.events.chunk_by(|one, other| one.moment == other.moment) {
+    let mut violations = Vec::new();
+    for events in history.events.chunk_by(|first, other| first.moment == other.moment) {
         for event in events {
-            found.extend(note(event, &mut held));
+            violations.extend(apply(event, &mut held));
         }
         // Entries without events are invisible here, so an overdue hold is detected at the next
         // event.
         if let Some(event) = events.last() {
-            found.extend(overdue(&held, event.moment, event.revision.0));
+            violations.extend(overdue(&held, event.moment, event.revision.0));
         }
     }
-    found.extend(overdue(&held, agreed.moment, agreed.revision));
-    found
+    violations.extend(overdue(&held, history.moment, history.revision));
+    violations
 }
 
 /// Applies an event to the set of holds, and returns a violation if there is one.
-fn note(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<String> {
+fn apply(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<String> {
     let (revision, moment) = (event.revision.0, event.moment);
-    match event.happening {
-        Happening::Granted { commitment, booked: false, deadline, .. } => {
+    match event.kind {
+        EventKind::Granted { commitment, booked: false, deadline, .. } => {
             held.insert(commitment, deadline);
             None
         }
-        Happening::Extended { commitment, deadline } => {
+        EventKind::Extended { commitment, deadline } => {
             // Bookings are extended too, when the patient has departed. They are not in `held`.
-            if let Some(known) = held.get_mut(&commitment) {
-                *known = deadline;
+            if let Some(stored) = held.get_mut(&commitment) {
+                *stored = deadline;
             }
             None
         }
-        Happening::Booked { commitment, .. } => {
+        EventKind::Booked { commitment, .. } => {
             held.remove(&commitment).filter(|deadline| *deadline <= moment).map(|deadline| {
                 format!(
                     "revision {revision} at {moment} confirms a hold that expired at {deadline}"
                 )
             })
         }
-        Happening::Ended { commitment, ending, .. } => held
+        EventKind::Ended { commitment, ending, .. } => held
             .remove(&commitment)
             .filter(|deadline| ending == Ending::Expired && *deadline > moment)
             .map(|deadline| {

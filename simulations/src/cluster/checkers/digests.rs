@@ -1,21 +1,21 @@
 //! Checks that all reads of one revision returned the same state, at any node and any time.
 
-use crate::cluster::record::Seen;
+use crate::cluster::record::RecordedRead;
 use crate::cluster::run::History;
 use std::collections::BTreeMap;
 
-pub fn judge(agreed: &History, seen: &[Seen]) -> Vec<String> {
-    let mut states = BTreeMap::from([(agreed.revision, (agreed.digest, agreed.node))]);
-    let mut found = Vec::new();
-    for one in seen {
-        let (digest, node) = *states.entry(one.revision).or_insert((one.digest, one.node));
-        if digest != one.digest {
-            let revision = one.revision;
-            found.push(format!(
+pub fn check(history: &History, reads: &[RecordedRead]) -> Vec<String> {
+    let mut states = BTreeMap::from([(history.revision, (history.digest, history.node))]);
+    let mut violations = Vec::new();
+    for read in reads {
+        let (digest, node) = *states.entry(read.revision).or_insert((read.digest, read.node));
+        if digest != read.digest {
+            let revision = read.revision;
+            violations.push(format!(
                 "nodes {node} and {} returned different states for revision {revision}",
-                one.node
+                read.node
             ));
         }
     }
-    found
+    violations
 }

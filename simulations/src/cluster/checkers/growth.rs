@@ -6,36 +6,37 @@ use store::limits::CHECKPOINTS_KEPT;
 
 /// Allowance for entries that do not count towards a checkpoint: elections, membership changes, and
 /// entries written while one is taken.
-const BESIDE: u64 = 60;
+const UNCOVERED_SLACK: u64 = 60;
 /// Allowance for entries that are purged late.
-const LINGERING: u64 = 2;
+const PURGE_SLACK: u64 = 2;
 
-pub fn judge(evidence: &Evidence) -> Vec<String> {
-    let mut found = Vec::new();
+pub fn check(evidence: &Evidence) -> Vec<String> {
+    let mut violations = Vec::new();
     for history in &evidence.histories {
         let (node, now, policy) = (history.node, history.log, history.checkpoint);
         // The recovery check already reports a node that never became idle.
-        let Some(rested) = evidence.rested.get(&node).copied() else { continue };
-        let bare = rested.last.saturating_sub(rested.covered);
-        if bare > policy.log_entries + BESIDE {
-            let after = policy.log_entries;
-            found.push(format!(
-                "node {node} should take a checkpoint every {after} entries, but {bare} are \
+        let Some(idle) = evidence.idle_logs.get(&node).copied() else { continue };
+        let uncovered = idle.last.saturating_sub(idle.checkpointed);
+        if uncovered > policy.log_entries + UNCOVERED_SLACK {
+            let interval = policy.log_entries;
+            violations.push(format!(
+                "node {node} should take a checkpoint every {interval} entries, but {uncovered} are \
                  not covered"
             ));
         }
         // A restarted node may have missed a purge, so check only after its next checkpoint.
-        let kept = now.covered.saturating_sub(now.purged);
-        if now.covered > rested.covered && kept > policy.entries_kept + LINGERING {
-            let most = policy.entries_kept;
-            found.push(format!("node {node} retains {kept} covered entries instead of {most}"));
+        let retained = now.checkpointed.saturating_sub(now.purged);
+        if now.checkpointed > idle.checkpointed && retained > policy.entries_kept + PURGE_SLACK {
+            let limit = policy.entries_kept;
+            violations
+                .push(format!("node {node} retains {retained} covered entries instead of {limit}"));
         }
-        let kept = history.checkpoints;
-        if now.covered > rested.covered && kept > CHECKPOINTS_KEPT {
-            found.push(format!(
-                "node {node} retains {kept} checkpoints instead of {CHECKPOINTS_KEPT}"
+        let retained = history.checkpoints;
+        if now.checkpointed > idle.checkpointed && retained > CHECKPOINTS_KEPT {
+            violations.push(format!(
+                "node {node} retains {retained} checkpoints instead of {CHECKPOINTS_KEPT}"
             ));
         }
     }
-    found
+    violations
 }

@@ -3,16 +3,16 @@
 //! from them.
 
 use crate::cluster::run::History;
-use ledger::Happening;
+use ledger::EventKind;
 
 /// Maximum number of leaks to report.
-const TOLD_MAX: usize = 3;
+const REPORTED_MAX: usize = 3;
 
-pub fn judge(agreed: &History, leaks: &[String]) -> Vec<String> {
-    let mut found: Vec<_> = leaks.iter().take(TOLD_MAX).cloned().collect();
-    let linked = |happening: &Happening| matches!(happening, Happening::PersonLinked { .. });
-    if !agreed.events.iter().any(|event| linked(&event.happening)) {
-        found.push(String::from("no person was linked, so nothing could have leaked"));
+pub fn check(history: &History, leaks: &[String]) -> Vec<String> {
+    let mut violations: Vec<_> = leaks.iter().take(REPORTED_MAX).cloned().collect();
+    let linked = |kind: &EventKind| matches!(kind, EventKind::PersonLinked { .. });
+    if !history.events.iter().any(|event| linked(&event.kind)) {
+        violations.push(String::from("no person was linked, so nothing could have leaked"));
     }
-    found
+    violations
 }

@@ -3,16 +3,16 @@
 
 use super::Evidence;
 
-pub fn judge(evidence: &Evidence) -> Vec<String> {
+pub fn check(evidence: &Evidence) -> Vec<String> {
     // The recovery check already reports an unfinished replacement.
     if !evidence.healed {
         return Vec::new();
     }
     let machines = &evidence.machines;
-    let others = evidence.histories.iter().filter(|history| history.voters != *machines);
-    let found = others.map(|history| {
+    let mismatched = evidence.histories.iter().filter(|history| history.voters != *machines);
+    let violations = mismatched.map(|history| {
         let (node, voters) = (history.node, &history.voters);
         format!("node {node} has voters {voters:?}, but the machines are {machines:?}")
     });
-    found.collect()
+    violations.collect()
 }

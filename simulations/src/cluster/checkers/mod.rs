@@ -16,7 +16,7 @@ mod sameness;
 mod time;
 mod watchers;
 
-use super::record::Notes;
+use super::record::ClientHistory;
 use super::run::History;
 use ledger::Event;
 use replica::LogStatus;
@@ -25,7 +25,7 @@ use std::fmt;
 
 /// The checker that found a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
-pub enum Judge {
+pub enum Checker {
     /// The cluster bootstraps and loads the initial data.
     Founding,
     /// A node restarts from whatever a fault left on disk.
@@ -77,12 +77,12 @@ pub enum Judge {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     /// The checker that found it.
-    pub judge: Judge,
+    pub checker: Checker,
     /// A description of the violation.
-    pub what: String,
+    pub message: String,
 }
 
-impl fmt::Display for Judge {
+impl fmt::Display for Checker {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&format!("{self:?}").to_lowercase())
     }
@@ -90,14 +90,14 @@ impl fmt::Display for Judge {
 
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.judge, self.what)
+        write!(f, "{}: {}", self.checker, self.message)
     }
 }
 
-impl Judge {
+impl Checker {
     /// Creates a violation found by this checker.
-    pub const fn finds(self, what: String) -> Violation {
-        Violation { judge: self, what }
+    pub const fn violation(self, message: String) -> Violation {
+        Violation { checker: self, message }
     }
 }
 
@@ -106,46 +106,55 @@ pub struct Evidence {
     /// Every node's journal.
     pub histories: Vec<History>,
     /// Each watcher's log: the events it saw, and the revision it reached.
-    pub diaries: Vec<(Vec<Event>, u64)>,
+    pub watch_logs: Vec<(Vec<Event>, u64)>,
     /// The places where a canary was found.
     pub leaks: Vec<String>,
     /// The IDs of the existing machines.
     pub machines: Vec<u64>,
     /// Each node's log status once the cluster was idle, before a checkpoint was requested. Empty
     /// if it never became idle.
-    pub rested: BTreeMap<u64, LogStatus>,
+    pub idle_logs: BTreeMap<u64, LogStatus>,
     /// Whether the cluster recovered and became idle.
     pub healed: bool,
     /// Whether so many clocks were far ahead that the log's time may have followed them.
-    pub misled: bool,
+    pub clocks_skewed: bool,
 }
 
 /// Runs all checkers and returns the violations.
-pub fn judge(evidence: &Evidence, notes: &Notes) -> Vec<Violation> {
+pub fn check(evidence: &Evidence, client_history: &ClientHistory) -> Vec<Violation> {
     // Check against the longest history, so that a lagging node is reported once and not for every
     // event it lacks.
     let longest = evidence.histories.iter().max_by_key(|history| history.revision);
-    let Some(agreed) = longest else {
-        let nobody = String::from("no node has a history");
-        return vec![Judge::Sameness.finds(nobody)];
+    let Some(committed) = longest else {
+        let no_history = String::from("no node has a history");
+        return vec![Checker::Sameness.violation(no_history)];
     };
-    let judgements = [
-        (Judge::Sameness, sameness::judge(&evidence.histories)),
-        (Judge::Capacity, capacity::judge(&agreed.events)),
-        (Judge::Reports, reports::judge(&agreed.events)),
-        (Judge::Acknowledged, acknowledged::judge(&agreed.events, notes)),
-        (Judge::Refusals, refusals::judge(&agreed.events, &notes.asked, evidence.misled)),
-        (Judge::Order, order::judge(&notes.asked, &notes.seen)),
-        (Judge::Digests, digests::judge(agreed, &notes.seen)),
-        (Judge::Watchers, watchers::judge(agreed, &evidence.diaries, evidence.healed)),
-        (Judge::Membership, membership::judge(evidence)),
-        (Judge::Time, time::judge(&agreed.events, &notes.asked, evidence.misled)),
-        (Judge::Deadlines, deadlines::judge(agreed)),
-        (Judge::Growth, growth::judge(evidence)),
-        (Judge::Permission, permission::judge(agreed)),
-        (Judge::Referral, referral::judge(agreed, &notes.asked)),
-        (Judge::Identity, identity::judge(agreed, &evidence.leaks)),
+    let results = [
+        (Checker::Sameness, sameness::check(&evidence.histories)),
+        (Checker::Capacity, capacity::check(&committed.events)),
+        (Checker::Reports, reports::check(&committed.events)),
+        (Checker::Acknowledged, acknowledged::check(&committed.events, client_history)),
+        (
+            Checker::Refusals,
+            refusals::check(&committed.events, &client_history.requests, evidence.clocks_skewed),
+        ),
+        (Checker::Order, order::check(&client_history.requests, &client_history.reads)),
+        (Checker::Digests, digests::check(committed, &client_history.reads)),
+        (Checker::Watchers, watchers::check(committed, &evidence.watch_logs, evidence.healed)),
+        (Checker::Membership, membership::check(evidence)),
+        (
+            Checker::Time,
+            time::check(&committed.events, &client_history.requests, evidence.clocks_skewed),
+        ),
+        (Checker::Deadlines, deadlines::check(committed)),
+        (Checker::Growth, growth::check(evidence)),
+        (Checker::Permission, permission::check(committed)),
+        (Checker::Referral, referral::check(committed, &client_history.requests)),
+        (Checker::Identity, identity::check(committed, &evidence.leaks)),
     ];
-    let each = judgements.into_iter();
-    each.flat_map(|(judge, found)| found.into_iter().map(move |what| judge.finds(what))).collect()
+    let each = results.into_iter();
+    each.flat_map(|(check, messages)| {
+        messages.into_iter().map(move |message| check.violation(message))
+    })
+    .collect()
 }

@@ -7,60 +7,60 @@
 //! revision, so the order only has to be verified. That takes `n log n` for a history of any
 //! length. If this order fails the check, the run fails even if another order would pass.
 
-use crate::cluster::record::{Asked, Seen};
+use crate::cluster::record::{RecordedRead, RecordedRequest};
 use replica::Consistency;
 
-pub fn judge(asked: &[Asked], seen: &[Seen]) -> Vec<String> {
-    let mut told: Vec<(u64, u64)> = asked
+pub fn check(requests: &[RecordedRequest], reads: &[RecordedRead]) -> Vec<String> {
+    let mut acknowledgements: Vec<(u64, u64)> = requests
         .iter()
-        .filter_map(|one| one.answer.as_ref())
+        .filter_map(|entry| entry.response.as_ref())
         .map(|(at, a)| (*at, a.revision.0))
         .collect();
-    told.sort_unstable();
+    acknowledgements.sort_unstable();
     // For each acknowledgement, the highest revision acknowledged so far.
     let mut greatest = 0;
-    let known: Vec<(u64, u64)> = told
+    let running_max: Vec<(u64, u64)> = acknowledgements
         .into_iter()
         .map(|(at, revision)| {
             greatest = greatest.max(revision);
             (at, greatest)
         })
         .collect();
-    let before = |begun: u64| {
-        let count = known.partition_point(|(at, _)| *at < begun);
-        count.checked_sub(1).map_or(0, |last| known[last].1)
+    let acknowledged_before = |started: u64| {
+        let count = running_max.partition_point(|(at, _)| *at < started);
+        count.checked_sub(1).map_or(0, |last| running_max[last].1)
     };
-    let mut found = Vec::new();
-    for one in asked {
-        let Some((_, applied)) = &one.answer else { continue };
-        let (revision, floor) = (applied.revision.0, before(one.begun));
+    let mut violations = Vec::new();
+    for entry in requests {
+        let Some((_, applied)) = &entry.response else { continue };
+        let (revision, floor) = (applied.revision.0, acknowledged_before(entry.started));
         if revision <= floor {
-            found.push(format!(
+            violations.push(format!(
                 "{:?} was sent after revision {floor} was acknowledged, but took effect at \
                  {revision}",
-                one.act
+                entry.operation
             ));
         }
     }
-    for one in seen {
+    for entry in reads {
         let (revision, floor) = (
-            one.revision,
-            match one.want {
-                Consistency::Linearizable => before(one.begun),
+            entry.revision,
+            match entry.consistency {
+                Consistency::Linearizable => acknowledged_before(entry.started),
                 Consistency::AtLeast(wanted) => wanted.0,
                 Consistency::Stale { age_max } => {
                     let age = u64::try_from(age_max.as_micros()).unwrap_or(u64::MAX);
-                    before(one.begun.saturating_sub(age))
+                    acknowledged_before(entry.started.saturating_sub(age))
                 }
             },
         );
         if revision < floor {
-            found.push(format!(
+            violations.push(format!(
                 "node {} returned revision {revision} for a {:?} read that required at least \
                  {floor}",
-                one.node, one.want
+                entry.node, entry.consistency
             ));
         }
     }
-    found
+    violations
 }

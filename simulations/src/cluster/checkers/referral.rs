@@ -3,54 +3,58 @@
 //! referral is released when that ends. A lost place reopens the search. Rounds never go backwards.
 //! Each request is applied once. Without further input, every referral eventually ends.
 
-use crate::cluster::record::Asked;
+use crate::cluster::record::RecordedRequest;
 use crate::cluster::run::History;
 use ledger::model::{CommitmentId, OfferKind, ReferralId, Stage};
-use ledger::{Act, Command, Done, Event, Happening, Outcome, Referred, View};
+use ledger::{Command, Done, Event, EventKind, Operation, Outcome, ReferralEvent, View};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of deadlines to run through when checking that everything ends. Each referral has
 /// about ten.
-const DEADLINES: usize = 4_000;
+const DEADLINES_MAX: usize = 4_000;
 
-pub fn judge(agreed: &History, asked: &[Asked]) -> Vec<String> {
-    let mut desk = Desk::default();
-    let mut found = Vec::new();
-    for events in agreed.events.chunk_by(|one, other| one.revision == other.revision) {
+pub fn check(history: &History, sent: &[RecordedRequest]) -> Vec<String> {
+    let mut tracker = Tracker::default();
+    let mut violations = Vec::new();
+    for events in history.events.chunk_by(|request, other| request.revision == other.revision) {
         for event in events {
-            let said = desk.note(event);
-            found.extend(said.map(|what| format!("revision {}: {what}", event.revision.0)));
+            let violation = tracker.apply(event);
+            violations.extend(
+                violation.map(|message| format!("revision {}: {message}", event.revision.0)),
+            );
         }
         let revision = events.first().map_or(0, |event| event.revision.0);
-        found.extend(desk.left_behind().map(|what| format!("revision {revision}: {what}")));
+        violations.extend(
+            tracker.check_leftovers().map(|message| format!("revision {revision}: {message}")),
+        );
     }
-    found.extend(requests(asked, &desk.requested));
-    found.extend(never_ends(&agreed.view));
-    found
+    violations.extend(check_requests(sent, &tracker.requested));
+    violations.extend(check_termination(&history.view));
+    violations
 }
 
 /// The state of all referrals, rebuilt from the journal.
 #[derive(Default)]
-struct Desk {
-    known: BTreeMap<ReferralId, Known>,
+struct Tracker {
+    referrals: BTreeMap<ReferralId, ReferralState>,
     /// Live commitments.
     live: BTreeSet<CommitmentId>,
     /// The referral that each commitment belongs to.
-    taken_for: BTreeMap<CommitmentId, ReferralId>,
+    referral_of: BTreeMap<CommitmentId, ReferralId>,
     /// Referrals that changed in the current revision.
-    touched: BTreeSet<ReferralId>,
+    changed: BTreeSet<ReferralId>,
     /// The referral created by each request, keyed by principal and revision.
     requested: BTreeMap<(u64, u64), ReferralId>,
 }
 
 #[derive(Default)]
-struct Known {
+struct ReferralState {
     /// The round of the last decision.
     round: Option<u32>,
     /// Open offers, each with the commitment that holds its place.
     open: BTreeMap<u32, Option<CommitmentId>>,
     /// The referral's current commitment.
-    lives_from: Option<CommitmentId>,
+    current: Option<CommitmentId>,
     /// The referral's commitment, if it ended in the current revision.
     lost: Option<CommitmentId>,
     /// Whether the patient has arrived.
@@ -58,180 +62,191 @@ struct Known {
     closed: bool,
 }
 
-impl Desk {
+impl Tracker {
     /// Applies an event, and returns a violation if there is one.
-    fn note(&mut self, event: &Event) -> Option<String> {
-        match &event.happening {
-            Happening::Granted { commitment, .. } => {
+    fn apply(&mut self, event: &Event) -> Option<String> {
+        match &event.kind {
+            EventKind::Granted { commitment, .. } => {
                 self.live.insert(*commitment);
                 None
             }
-            Happening::Arrived { commitment, .. } => {
-                let whose = self.taken_for.get(commitment)?;
-                let known = self.known.get_mut(whose)?;
-                known.arrived = known.lives_from == Some(*commitment);
+            EventKind::Arrived { commitment, .. } => {
+                let owner = self.referral_of.get(commitment)?;
+                let state = self.referrals.get_mut(owner)?;
+                state.arrived = state.current == Some(*commitment);
                 None
             }
-            Happening::Ended { commitment, .. } => {
+            EventKind::Ended { commitment, .. } => {
                 self.live.remove(commitment);
-                let whose = self.taken_for.remove(commitment)?;
-                self.touched.insert(whose);
-                let known = self.known.get_mut(&whose)?;
-                known.lost = known.lives_from.take_if(|lives| lives == commitment);
+                let owner = self.referral_of.remove(commitment)?;
+                self.changed.insert(owner);
+                let state = self.referrals.get_mut(&owner)?;
+                state.lost = state.current.take_if(|current_id| current_id == commitment);
                 None
             }
-            Happening::Referral { referral, step, .. } => {
-                self.touched.insert(*referral);
-                if let Referred::Requested { .. } = step {
+            EventKind::Referral { referral, event: referral_event, .. } => {
+                self.changed.insert(*referral);
+                if let ReferralEvent::Requested { .. } = referral_event {
                     let author = event.author.map_or(0, |author| author.principal);
                     self.requested.insert((author, event.revision.0), *referral);
-                    let twice = self.known.insert(*referral, Known::default()).is_some();
+                    let twice =
+                        self.referrals.insert(*referral, ReferralState::default()).is_some();
                     return twice.then(|| format!("{referral:?} was requested twice"));
                 }
-                self.step(*referral, step)
+                self.apply_referral_event(*referral, referral_event)
             }
             _ => None,
         }
     }
 
-    fn step(&mut self, id: ReferralId, step: &Referred) -> Option<String> {
-        let Some(known) = self.known.get_mut(&id) else {
+    fn apply_referral_event(&mut self, id: ReferralId, event: &ReferralEvent) -> Option<String> {
+        let Some(state) = self.referrals.get_mut(&id) else {
             return Some(format!("{id:?} was never requested"));
         };
-        let was_closed = known.closed;
-        let found = match *step {
-            Referred::Decided { round, .. } => {
-                let back = known.round.is_some_and(|last| round <= last);
-                known.round = Some(round);
-                back.then(|| format!("{id:?} has a second decision for round {round}"))
+        let was_closed = state.closed;
+        let violation = match *event {
+            ReferralEvent::Decided { round, .. } => {
+                let went_back = state.round.is_some_and(|last| round <= last);
+                state.round = Some(round);
+                went_back.then(|| format!("{id:?} has a second decision for round {round}"))
             }
-            Referred::Offered { offer, kind, .. } => {
-                let kept = match kind {
+            ReferralEvent::Offered { offer, kind, .. } => {
+                let held = match kind {
                     OfferKind::Held(hold) | OfferKind::Notified(hold) => Some(hold),
                     OfferKind::Invited => None,
                 };
-                known.open.insert(offer, kept);
-                kept.and_then(|kept| self.take(id, kept))
+                state.open.insert(offer, held);
+                held.and_then(|held| self.assign(id, held))
             }
-            Referred::Agreed { offer, commitment, .. } => {
-                known.open.insert(offer, Some(commitment));
-                self.take(id, commitment)
+            ReferralEvent::Agreed { offer, commitment, .. } => {
+                state.open.insert(offer, Some(commitment));
+                self.assign(id, commitment)
             }
-            Referred::Accepted { offer, commitment, .. } => {
-                let there = known.open.remove(&offer).is_some();
-                let before = known.lives_from.replace(commitment).filter(|b| *b != commitment);
+            ReferralEvent::Accepted { offer, commitment, .. } => {
+                let was_open = state.open.remove(&offer).is_some();
+                let before = state.current.replace(commitment).filter(|b| *b != commitment);
                 let second = before.map(|before| {
                     format!("{id:?} accepts {commitment:?} but already has {before:?}")
                 });
-                let late = (!there).then(|| format!("{id:?}: offer {offer} was not open"));
-                let taken = self.take(id, commitment);
+                let late = (!was_open).then(|| format!("{id:?}: offer {offer} was not open"));
+                let taken = self.assign(id, commitment);
                 second.or(late).or(taken)
             }
-            Referred::Refused { offer, .. } | Referred::OfferEnded { offer, .. } => {
-                known.open.remove(&offer);
+            ReferralEvent::Refused { offer, .. } | ReferralEvent::OfferEnded { offer, .. } => {
+                state.open.remove(&offer);
                 None
             }
-            Referred::Advanced { stage, commitment, .. } => {
-                known.arrived = matches!(stage, Stage::Arrived | Stage::Admitted);
-                known.lives_from = Some(commitment);
-                self.take(id, commitment)
+            ReferralEvent::Advanced { stage, commitment, .. } => {
+                state.arrived = matches!(stage, Stage::Arrived | Stage::Admitted);
+                state.current = Some(commitment);
+                self.assign(id, commitment)
             }
-            Referred::Returned { commitment: Some(visit), .. } => {
-                (known.lives_from, known.arrived) = (Some(visit), false);
-                self.take(id, visit)
+            ReferralEvent::Returned { commitment: Some(visit), .. } => {
+                (state.current, state.arrived) = (Some(visit), false);
+                self.assign(id, visit)
             }
-            Referred::Reopened { .. } | Referred::ReturnOwed { .. } => {
-                (known.lives_from, known.lost) = (None, None);
+            ReferralEvent::Reopened { .. } | ReferralEvent::ReturnOwed { .. } => {
+                (state.current, state.lost) = (None, None);
                 None
             }
-            Referred::Closed { .. } => {
-                (known.closed, known.lost) = (true, None);
+            ReferralEvent::Closed { .. } => {
+                (state.closed, state.lost) = (true, None);
                 None
             }
             _ => None,
         };
-        let after_the_end = || format!("{id:?} has {step:?} after it was closed");
-        found.or_else(|| was_closed.then(after_the_end))
+        let after_the_end = || format!("{id:?} has {event:?} after it was closed");
+        violation.or_else(|| was_closed.then(after_the_end))
     }
 
     /// Assigns a commitment to a referral. Returns a violation if it belongs to another one.
-    fn take(&mut self, id: ReferralId, commitment: CommitmentId) -> Option<String> {
-        let other = self.taken_for.insert(commitment, id).filter(|other| *other != id);
+    fn assign(&mut self, id: ReferralId, commitment: CommitmentId) -> Option<String> {
+        let other = self.referral_of.insert(commitment, id).filter(|other| *other != id);
         other.map(|other| format!("{commitment:?} belongs to both {other:?} and {id:?}"))
     }
 
     /// Checks the referrals that changed in this revision for leftover offers and commitments.
-    fn left_behind(&mut self) -> std::vec::IntoIter<String> {
-        let mut found = Vec::new();
-        for id in std::mem::take(&mut self.touched) {
-            let Some(known) = self.known.get_mut(&id) else { continue };
-            if let Some(lost) = known.lost.take().filter(|_| !known.closed) {
-                found.push(format!("{id:?} lost {lost:?}, but its search was not reopened"));
+    fn check_leftovers(&mut self) -> std::vec::IntoIter<String> {
+        let mut violations = Vec::new();
+        for id in std::mem::take(&mut self.changed) {
+            let Some(state) = self.referrals.get_mut(&id) else { continue };
+            if let Some(lost) = state.lost.take().filter(|_| !state.closed) {
+                violations.push(format!("{id:?} lost {lost:?}, but its search was not reopened"));
             }
-            if known.lives_from.is_some() && !known.open.is_empty() {
-                let open = &known.open;
-                found.push(format!("{id:?} has a place, but its offers {open:?} are still open"));
+            if state.current.is_some() && !state.open.is_empty() {
+                let open = &state.open;
+                violations
+                    .push(format!("{id:?} has a place, but its offers {open:?} are still open"));
             }
-            let kept: BTreeSet<_> =
-                known.open.values().flatten().chain(&known.lives_from).copied().collect();
-            let own = self.taken_for.iter().filter(|(_, whose)| **whose == id);
+            let held: BTreeSet<_> =
+                state.open.values().flatten().chain(&state.current).copied().collect();
+            let own = self.referral_of.iter().filter(|(_, owner)| **owner == id);
             let own = own.map(|(commitment, _)| *commitment).filter(|c| self.live.contains(c));
             // A patient who has arrived keeps the bed, whatever happens to the referral.
             let left = own.filter(|own| {
-                let there = known.arrived && known.lives_from == Some(*own);
-                !there && (known.closed || !kept.contains(own))
+                let is_occupied = state.arrived && state.current == Some(*own);
+                !is_occupied && (state.closed || !held.contains(own))
             });
             let left: Vec<_> = left.collect();
             if !left.is_empty() {
-                found.push(format!("{left:?} is still live for {id:?}, which does not use it"));
+                violations
+                    .push(format!("{left:?} is still live for {id:?}, which does not use it"));
             }
         }
-        found.into_iter()
+        violations.into_iter()
     }
 }
 
 /// Checks that each acknowledged request created exactly one referral, and each rejected one none.
-fn requests(asked: &[Asked], requested: &BTreeMap<(u64, u64), ReferralId>) -> Vec<String> {
-    let mut found = Vec::new();
-    for one in asked.iter().filter(|one| matches!(one.act, Act::RequestReferral(_))) {
-        let own = requested.range((one.principal, 0)..=(one.principal, u64::MAX));
+fn check_requests(
+    sent: &[RecordedRequest],
+    requested: &BTreeMap<(u64, u64), ReferralId>,
+) -> Vec<String> {
+    let mut violations = Vec::new();
+    for request in
+        sent.iter().filter(|request| matches!(request.operation, Operation::RequestReferral(_)))
+    {
+        let own = requested.range((request.principal, 0)..=(request.principal, u64::MAX));
         let own: Vec<_> = own.map(|((_, revision), id)| (*revision, *id)).collect();
         if own.len() > 1 {
-            found.push(format!("{:?} was applied more than once: {own:?}", one.act));
+            violations.push(format!("{:?} was applied more than once: {own:?}", request.operation));
         }
-        let Some((_, applied)) = &one.answer else { continue };
-        let told = match &applied.outcome {
+        let Some((_, applied)) = &request.response else { continue };
+        let returned = match &applied.outcome {
             Outcome::Done(Done::Referral { referral, .. }) => {
                 vec![(applied.revision.0, *referral)]
             }
             // This rejection means that the request was evicted, so it may have been applied.
-            Outcome::Refused(ledger::Refusal::RequestTooOld) => continue,
+            Outcome::Rejected(ledger::Rejection::RequestTooOld) => continue,
             _ => Vec::new(),
         };
-        if told != own {
-            let client = one.client;
-            found.push(format!("client {client} got {told:?}, but the journal has {own:?}"));
+        if returned != own {
+            let client = request.client;
+            violations
+                .push(format!("client {client} got {returned:?}, but the journal has {own:?}"));
         }
     }
-    found
+    violations
 }
 
 /// Advances time without further input. Referrals whose patient has arrived may remain; all others
 /// must end and release their commitments.
-fn never_ends(view: &View) -> Vec<String> {
+fn check_termination(view: &View) -> Vec<String> {
     let mut ledger = view.clone();
-    let waits = |ledger: &View| {
+    let unfinished = |ledger: &View| {
         let all = ledger.referrals_from(ReferralId(0));
-        let waits =
+        let unfinished =
             all.filter(|(_, referral)| !matches!(referral.stage, Stage::Arrived | Stage::Admitted));
-        waits.map(|(id, referral)| (id, referral.stage)).collect::<Vec<_>>()
+        unfinished.map(|(id, referral)| (id, referral.stage)).collect::<Vec<_>>()
     };
-    for _ in 0..DEADLINES {
-        let Some(due) = ledger.next_due().filter(|_| !waits(&ledger).is_empty()) else { break };
+    for _ in 0..DEADLINES_MAX {
+        let Some(due) = ledger.next_due().filter(|_| !unfinished(&ledger).is_empty()) else {
+            break;
+        };
         let moment = due.max(ledger.moment());
-        ledger.apply(moment, &[Command::natural(Act::Tick)], &mut Vec::new());
+        ledger.apply(moment, &[Command::unkeyed(Operation::Tick)], &mut Vec::new());
     }
-    let mut found: Vec<String> = waits(&ledger)
+    let mut violations: Vec<String> = unfinished(&ledger)
         .into_iter()
         .map(|(id, stage)| format!("{id:?} is stuck in stage {stage:?}"))
         .collect();
@@ -240,7 +255,7 @@ fn never_ends(view: &View) -> Vec<String> {
         commitment.status.is_live()
             && commitment.referral().is_some_and(|id| ledger.referral(id).is_none())
     });
-    found
+    violations
         .extend(left.map(|(id, _)| format!("{id:?} is live for a referral that no longer exists")));
-    found
+    violations
 }

@@ -4,46 +4,46 @@
 //! have begun.
 
 use crate::cluster::nation::SLOT_CAPACITY;
-use crate::cluster::record::Asked;
+use crate::cluster::record::RecordedRequest;
 use ledger::model::{CommitmentId, OfferKind, Place, ReferralId, SlotId};
-use ledger::{Act, Event, Happening, Outcome, Referred, Refusal};
+use ledger::{Event, EventKind, Operation, Outcome, ReferralEvent, Rejection};
 use std::collections::BTreeMap;
 
-pub fn judge(events: &[Event], asked: &[Asked], misled: bool) -> Vec<String> {
-    if misled {
+pub fn check(events: &[Event], requests: &[RecordedRequest], clocks_skewed: bool) -> Vec<String> {
+    if clocks_skewed {
         return Vec::new();
     }
-    let mut refused: Vec<(u64, &Asked)> = asked
+    let mut rejected: Vec<(u64, &RecordedRequest)> = requests
         .iter()
-        .filter_map(|one| {
-            let (_, applied) = one.answer.as_ref()?;
-            let taken = applied.outcome == Outcome::Refused(Refusal::Taken);
-            taken.then_some((applied.revision.0, one))
+        .filter_map(|request| {
+            let (_, applied) = request.response.as_ref()?;
+            let taken = applied.outcome == Outcome::Rejected(Rejection::Taken);
+            taken.then_some((applied.revision.0, request))
         })
         .collect();
-    refused.sort_unstable_by_key(|(revision, _)| *revision);
+    rejected.sort_unstable_by_key(|(revision, _)| *revision);
     let mut slots = Slots::default();
     let mut events = events.iter().peekable();
-    let mut found = Vec::new();
-    for (revision, one) in refused {
+    let mut violations = Vec::new();
+    for (revision, request) in rejected {
         // Expirations at the same revision happened before the request was evaluated.
         while let Some(event) = events.next_if(|event| event.revision.0 <= revision) {
-            slots.note(event);
+            slots.apply(event);
         }
-        let Act::Hold(hold) = &one.act else { continue };
-        let legs = u32::try_from(hold.legs.len()).unwrap_or(u32::MAX);
-        let has_room = |place: &Place| match place {
-            Place::Slot(slot) => slots.taken(*slot) + legs <= u32::from(SLOT_CAPACITY),
+        let Operation::Hold(hold) = &request.operation else { continue };
+        let items = u32::try_from(hold.items.len()).unwrap_or(u32::MAX);
+        let has_capacity = |place: &Place| match place {
+            Place::Slot(slot) => slots.taken(*slot) + items <= u32::from(SLOT_CAPACITY),
             Place::Bed(_) => false,
         };
-        if hold.legs.iter().all(|leg| leg.candidates.iter().any(has_room)) {
-            let client = one.client;
-            found.push(format!(
+        if hold.items.iter().all(|item| item.candidates.iter().any(has_capacity)) {
+            let client = request.client;
+            violations.push(format!(
                 "client {client} got Taken at revision {revision} despite free capacity: {hold:?}"
             ));
         }
     }
-    found
+    violations
 }
 
 /// The number of commitments and pending invitations for each slot.
@@ -60,10 +60,10 @@ impl Slots {
         self.taken.get(&slot).copied().unwrap_or(0) + invited.sum::<u32>()
     }
 
-    fn note(&mut self, event: &Event) {
-        match event.happening {
-            Happening::Referral { referral, ref step, .. } => match *step {
-                Referred::Offered {
+    fn apply(&mut self, event: &Event) {
+        match event.kind {
+            EventKind::Referral { referral, ref event, .. } => match *event {
+                ReferralEvent::Offered {
                     offer,
                     place: Place::Slot(slot),
                     kind: OfferKind::Invited,
@@ -71,18 +71,18 @@ impl Slots {
                 } => {
                     self.invited.insert((referral, offer), slot);
                 }
-                Referred::Refused { offer, .. }
-                | Referred::Accepted { offer, .. }
-                | Referred::OfferEnded { offer, .. } => {
+                ReferralEvent::Refused { offer, .. }
+                | ReferralEvent::Accepted { offer, .. }
+                | ReferralEvent::OfferEnded { offer, .. } => {
                     self.invited.remove(&(referral, offer));
                 }
                 _ => {}
             },
-            Happening::Granted { commitment, place: Place::Slot(slot), .. } => {
+            EventKind::Granted { commitment, place: Place::Slot(slot), .. } => {
                 self.live.insert(commitment, slot);
                 *self.taken.entry(slot).or_default() += 1;
             }
-            Happening::Ended { commitment, .. } => {
+            EventKind::Ended { commitment, .. } => {
                 if let Some(slot) = self.live.remove(&commitment) {
                     self.taken.entry(slot).and_modify(|taken| *taken = taken.saturating_sub(1));
                 }

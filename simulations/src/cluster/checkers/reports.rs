@@ -5,22 +5,22 @@
 //! its next report shows that.
 
 use ledger::model::ServiceId;
-use ledger::{Event, Happening};
+use ledger::{Event, EventKind};
 use std::collections::BTreeMap;
 
-pub fn judge(events: &[Event]) -> Vec<String> {
+pub fn check(events: &[Event]) -> Vec<String> {
     let mut last: BTreeMap<ServiceId, u64> = BTreeMap::new();
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     for event in events {
         let revision = event.revision.0;
-        if let Happening::BedsChanged { service, sequence, .. } = event.happening {
-            let before = last.insert(service, sequence).unwrap_or(0);
-            if sequence < before {
-                found.push(format!(
-                    "revision {revision}: {service:?} goes back from report {before} to {sequence}"
+        if let EventKind::BedsChanged { service, sequence, .. } = event.kind {
+            let previous = last.insert(service, sequence).unwrap_or(0);
+            if sequence < previous {
+                violations.push(format!(
+                    "revision {revision}: {service:?} goes back from report {previous} to {sequence}"
                 ));
             }
         }
     }
-    found
+    violations
 }

@@ -3,28 +3,30 @@
 
 use crate::cluster::run::History;
 
-pub fn judge(histories: &[History]) -> Vec<String> {
-    let mut found = Vec::new();
+pub fn check(histories: &[History]) -> Vec<String> {
+    let mut violations = Vec::new();
     for history in histories {
-        let History { node, violation, unsound, .. } = history;
-        found.extend(
-            unsound.iter().map(|what| format!("node {node} fails the integrity check: {what:?}")),
+        let History { node, violation, corruption, .. } = history;
+        violations.extend(
+            corruption
+                .iter()
+                .map(|problem| format!("node {node} fails the integrity check: {problem:?}")),
         );
-        found.extend(violation.iter().map(|rule| format!("node {node} violates {rule}")));
+        violations.extend(violation.iter().map(|rule| format!("node {node} violates {rule}")));
     }
     for pair in histories.windows(2) {
-        let (one, other) = (&pair[0], &pair[1]);
-        let whose = format!("nodes {} and {}", one.node, other.node);
-        let shared = one.revision.min(other.revision);
+        let (first, second) = (&pair[0], &pair[1]);
+        let nodes = format!("nodes {} and {}", first.node, second.node);
+        let shared = first.revision.min(second.revision);
         let upto = |history: &History| {
             history.events.iter().take_while(|event| event.revision.0 <= shared).count()
         };
-        if one.events[..upto(one)] != other.events[..upto(other)] {
-            found.push(format!("{whose} have different histories up to revision {shared}"));
+        if first.events[..upto(first)] != second.events[..upto(second)] {
+            violations.push(format!("{nodes} have different histories up to revision {shared}"));
         }
-        if one.revision == other.revision && one.digest != other.digest {
-            found.push(format!("{whose} have different states at revision {shared}"));
+        if first.revision == second.revision && first.digest != second.digest {
+            violations.push(format!("{nodes} have different states at revision {shared}"));
         }
     }
-    found
+    violations
 }

@@ -1,17 +1,17 @@
 //! A generic simulated client that sends one generated operation after another, each to a random
 //! node.
 
-use super::desk::Counter;
-use crate::cluster::tally::Fate;
+use super::desk::ClientContext;
+use crate::cluster::tally::CallResult;
 use ledger::model::Author;
-use ledger::{Act, Command, View};
+use ledger::{Command, Operation, View};
 use rand::Rng;
 use rand_chacha::ChaCha8Rng;
 use replica::{Instant, ProposeError};
 use std::time::Duration;
 
 /// Timeout of one request.
-const PATIENCE: Duration = Duration::from_millis(800);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
 /// The identity and behaviour of a group of callers.
 pub struct Callers {
@@ -22,38 +22,45 @@ pub struct Callers {
     /// Maximum pause between two requests, in milliseconds.
     pub pause_millis_max: u64,
     /// Generates the next operation and its author.
-    pub wish: fn(&View, &mut ChaCha8Rng) -> Option<(Author, Act)>,
+    pub generate: fn(&View, &mut ChaCha8Rng) -> Option<(Author, Operation)>,
 }
 
 impl Callers {
     /// Sends requests one after another until `until`.
-    pub async fn call(self, counter: Counter, mut chance: ChaCha8Rng, until: Instant) {
+    pub async fn run(self, context: ClientContext, mut rng: ChaCha8Rng, until: Instant) {
         while Instant::now() < until {
-            let pause = chance.random_range(20..=self.pause_millis_max);
+            let pause = rng.random_range(20..=self.pause_millis_max);
             tokio::time::sleep(Duration::from_millis(pause)).await;
-            let Some((_, replica)) = counter.mesh.somebody(&mut chance) else { continue };
+            let Some((_, replica)) = context.mesh.random_node(&mut rng) else { continue };
             // The view that the operation is based on may be stale.
-            let Some((author, act)) = (self.wish)(&replica.view(), &mut chance) else { continue };
-            let Some((node, replica)) = counter.mesh.somebody(&mut chance) else { continue };
-            let Counter { record, trace, mesh, .. } = &counter;
-            let number = record.ask(self.client, author.principal, act.clone(), trace.micros());
-            let command = Command { author: Some(author), ..Command::natural(act.clone()) };
-            let answer = replica.propose(vec![command], Instant::now() + PATIENCE).await;
-            trace.line(format_args!("{} {act:?} at {node}: {answer:?}", self.name));
-            let fate = match answer {
+            let Some((author, operation)) = (self.generate)(&replica.view(), &mut rng) else {
+                continue;
+            };
+            let Some((node, replica)) = context.mesh.random_node(&mut rng) else { continue };
+            let ClientContext { record, trace, mesh, .. } = &context;
+            let number = record.record_request(
+                self.client,
+                author.principal,
+                operation.clone(),
+                trace.micros(),
+            );
+            let command = Command { author: Some(author), ..Command::unkeyed(operation.clone()) };
+            let response = replica.propose(vec![command], Instant::now() + REQUEST_TIMEOUT).await;
+            trace.line(format_args!("{} {operation:?} at {node}: {response:?}", self.name));
+            let result = match response {
                 Ok(mut applied) => {
                     let applied = applied.remove(0);
-                    let fate = Fate::of(&applied.outcome);
-                    record.told(number, trace.micros(), applied);
-                    fate
+                    let result = CallResult::of(&applied.outcome);
+                    record.record_response(number, trace.micros(), applied);
+                    result
                 }
-                Err(ProposeError::OutcomeUnknown) => Fate::Unknown,
+                Err(ProposeError::OutcomeUnknown) => CallResult::Unknown,
                 Err(_) => {
-                    record.denied(number);
-                    Fate::Unknown
+                    record.record_failure(number);
+                    CallResult::Unknown
                 }
             };
-            mesh.tally.wrote(&act, fate);
+            mesh.counters.count_write(&operation, result);
         }
     }
 }

@@ -3,51 +3,51 @@
 //! them.
 
 use super::callers::Callers;
-use super::people::{changed, institution, ordered, policy, scope, somebody};
+use super::people::{coverage_change, institution, order_scope, policy, random_person, scope};
 use crate::cluster::nation::operator;
 use ledger::model::{
-    Added, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposal,
-    JustificationId, JustificationReason, Moment, OrderId, PolicyVersion, Role, Text,
+    Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
+    JustificationId, JustificationReason, Moment, OrderId, PolicyVersion, Role, Since, Text,
 };
 use ledger::operations::{
-    Answer, AnswerConsentRequest, CountersignOrder, DecideBooking, EndOrder, EnterOrder,
+    AnswerConsentRequest, ConsentAnswer, CountersignOrder, DecideBooking, EndOrder, EnterOrder,
     GrantConsent, Justify, PutPolicy, RevokeConsent,
 };
-use ledger::{Act, View};
+use ledger::{Operation, View};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
 /// A revocation picks from this many of the newest consents.
-const REMEMBERED: u64 = 24;
+const RECENT_CONSENTS: u64 = 24;
 
 /// The callers that grant, revoke and answer consents and enter orders.
 pub const CITIZENS: Callers =
-    Callers { client: 2_000, name: "citizen", pause_millis_max: 160, wish };
+    Callers { client: 2_000, name: "citizen", pause_millis_max: 160, generate };
 
 /// Generates the next operation and its author.
-fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
+fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     let citizen = Author { principal: 500, role: Role::Citizen };
     let officer = |principal| Author { principal, role: Role::Operator };
-    Some(match chance.random_range(0..34) {
-        0..10 => (citizen, grant(view, chance)),
-        10..17 => (citizen, revoke(view, chance)?),
-        17..21 => (citizen, answer(view, chance)?),
-        21..23 => (citizen, decide(view, chance)?),
-        23..25 => (officer(700), order(chance)),
+    Some(match rng.random_range(0..34) {
+        0..10 => (citizen, grant(view, rng)),
+        10..17 => (citizen, revoke(view, rng)?),
+        17..21 => (citizen, answer(view, rng)?),
+        21..23 => (citizen, decide(view, rng)?),
+        23..25 => (officer(700), order(rng)),
         25..28 => {
             let unsigned = view.orders_from(OrderId(0));
-            let unsigned = unsigned.filter(|(_, order)| order.countersigned.is_none());
+            let unsigned = unsigned.filter(|(_, order)| order.countersigned_by.is_none());
             let orders: Vec<_> = unsigned.map(|(id, _)| id).collect();
-            let order = *orders.choose(chance)?;
+            let order = *orders.choose(rng)?;
             // A countersignature by the first officer is rejected.
-            let second = officer(if chance.random_ratio(1, 6) { 700 } else { 701 });
-            (second, Act::CountersignOrder(CountersignOrder { order }))
+            let second = officer(if rng.random_ratio(1, 6) { 700 } else { 701 });
+            (second, Operation::CountersignOrder(CountersignOrder { order }))
         }
         28 => {
             let orders: Vec<_> = view.orders_from(OrderId(0)).map(|(id, _)| id).collect();
-            let order = *orders.choose(chance)?;
-            (officer(700), Act::EndOrder(EndOrder { order }))
+            let order = *orders.choose(rng)?;
+            (officer(700), Operation::EndOrder(EndOrder { order }))
         }
         29 => {
             let (justification, _) = view.justifications_from(JustificationId(0)).next()?;
@@ -56,85 +56,87 @@ fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
                 0 => JustificationReason::LifeInDanger,
                 _ => JustificationReason::DeclaredInError,
             };
-            (officer(702), Act::Justify(Justify { justification, reason }))
+            (officer(702), Operation::Justify(Justify { justification, reason }))
         }
         30 | 31 => {
             let (version, _) = view.policy()?;
             let next = policy(PolicyVersion(version.0 + 1));
-            (operator(), Act::PutPolicy(PutPolicy { replaces: Some(version), policy: next }))
+            (operator(), Operation::PutPolicy(PutPolicy { replaces: Some(version), policy: next }))
         }
         _ => {
-            let whose = chance.random_range(0..2);
-            let feed = view.feeds().find(|(code, _)| *code == institution(whose));
+            let institution_index = rng.random_range(0..2);
+            let feed = view.feeds().find(|(code, _)| *code == institution(institution_index));
             let sequence = feed.map_or(0, |(_, feed)| feed.sequence) + 1;
-            (officer(703), changed(chance, whose, sequence))
+            (officer(703), coverage_change(rng, institution_index, sequence))
         }
     })
 }
 
-fn grant(view: &View, chance: &mut ChaCha8Rng) -> Act {
-    let (person, scope) = (somebody(chance), scope(chance, view.moment()));
-    Act::GrantConsent(GrantConsent {
+fn grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
+    let (person, scope) = (random_person(rng), scope(rng, view.moment()));
+    Operation::GrantConsent(GrantConsent {
         person,
         scope,
         channel: Channel::App,
         witness: None,
-        evidence: Added(None),
+        evidence: Since(None),
     })
 }
 
-fn revoke(view: &View, chance: &mut ChaCha8Rng) -> Option<Act> {
-    let newest = ConsentId(view.meta().next_consent.saturating_sub(REMEMBERED));
-    let standing = view.consents_from(newest).filter(|(_, c)| c.revoked == Moment::ZERO);
-    let standing: Vec<_> = standing.map(|(id, _)| id).collect();
+fn revoke(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
+    let newest = ConsentId(view.meta().next_consent.saturating_sub(RECENT_CONSENTS));
+    let active = view.consents_from(newest).filter(|(_, c)| c.revoked == Moment::ZERO);
+    let active: Vec<_> = active.map(|(id, _)| id).collect();
     // Prefer a consent that a commitment depends on.
-    let rests = |id: &ConsentId| view.resting_on(BasisKind::Consent, id.0).next().is_some();
-    let resting: Vec<_> = standing.iter().copied().filter(rests).collect();
-    let about = if chance.random_ratio(2, 3) { &resting } else { &standing };
-    let bookings = [None, None, Some(Disposal::Keep), Some(Disposal::Release)];
-    Some(Act::RevokeConsent(RevokeConsent {
-        consent: *about.choose(chance)?,
-        bookings: bookings[chance.random_range(0..bookings.len())],
+    let has_dependants =
+        |id: &ConsentId| view.dependents_of(BasisKind::Consent, id.0).next().is_some();
+    let with_dependants: Vec<_> = active.iter().copied().filter(has_dependants).collect();
+    let pool = if rng.random_ratio(2, 3) { &with_dependants } else { &active };
+    let bookings = [None, None, Some(Disposition::Keep), Some(Disposition::Release)];
+    Some(Operation::RevokeConsent(RevokeConsent {
+        consent: *pool.choose(rng)?,
+        bookings: bookings[rng.random_range(0..bookings.len())],
         channel: Channel::App,
         witness: None,
     }))
 }
 
-fn answer(view: &View, chance: &mut ChaCha8Rng) -> Option<Act> {
-    let asked: Vec<_> = view.consent_requests_from(ConsentRequestId(0)).collect();
-    let (request, asked) = asked.choose(chance)?;
-    let until = asked.through.plus_seconds(3_600);
-    let answer = if chance.random_ratio(1, 4) { Answer::No } else { Answer::Yes { until } };
-    Some(Act::AnswerConsentRequest(AnswerConsentRequest {
+fn answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
+    let pending: Vec<_> = view.consent_requests_from(ConsentRequestId(0)).collect();
+    let (request, pending) = pending.choose(rng)?;
+    let until = pending.through.plus_seconds(3_600);
+    let answer =
+        if rng.random_ratio(1, 4) { ConsentAnswer::No } else { ConsentAnswer::Yes { until } };
+    Some(Operation::AnswerConsentRequest(AnswerConsentRequest {
         request: *request,
         answer,
         channel: Channel::App,
         witness: None,
-        evidence: Added(None),
+        evidence: Since(None),
     }))
 }
 
 /// Generates a decision for a booking that awaits one.
-fn decide(view: &View, chance: &mut ChaCha8Rng) -> Option<Act> {
+fn decide(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation> {
     let all = view.commitments_from(CommitmentId(0));
     let waiting = all.filter(|(_, commitment)| {
-        commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some())
+        commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some())
     });
     let waiting: Vec<_> = waiting.map(|(id, _)| id).collect();
-    let disposal = if chance.random_ratio(1, 2) { Disposal::Keep } else { Disposal::Release };
-    Some(Act::DecideBooking(DecideBooking {
-        commitment: *waiting.choose(chance)?,
-        disposal,
+    let disposition = if rng.random_ratio(1, 2) { Disposition::Keep } else { Disposition::Release };
+    Some(Operation::DecideBooking(DecideBooking {
+        commitment: *waiting.choose(rng)?,
+        disposition,
         channel: Channel::App,
         witness: None,
     }))
 }
 
-fn order(chance: &mut ChaCha8Rng) -> Act {
+fn order(rng: &mut ChaCha8Rng) -> Operation {
     let [issuer, case] = ["Juzgado 3", "118/2027"].map(Text::new);
-    Act::EnterOrder(EnterOrder {
-        person: somebody(chance),
-        scope: ordered(),
+    Operation::EnterOrder(EnterOrder {
+        person: random_person(rng),
+        scope: order_scope(),
         issuer: issuer.expect("a short text"),
         case: case.expect("a short text"),
     })

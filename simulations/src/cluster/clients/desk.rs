@@ -1,39 +1,39 @@
 //! A simulated desk that holds, books and releases places, and retries with the same request ID
 //! until it gets a response.
 
-use super::people::somebody;
+use super::people::random_person;
 use super::referrals::request;
 use crate::cluster::clock::START_SECONDS;
 use crate::cluster::edge::envelope;
 use crate::cluster::mesh::Mesh;
 use crate::cluster::mutant::Mutant;
 use crate::cluster::nation::places;
-use crate::cluster::record::{Record, Seen};
-use crate::cluster::tally::{Deed, Fate, Freshness};
+use crate::cluster::record::{RecordedRead, Recorder};
+use crate::cluster::tally::{Activity, CallResult, Freshness};
 use crate::cluster::trace::Trace;
-use ledger::model::{Added, Author, CommitmentId, Place, RequestId, Revision, Role, Triage};
+use ledger::model::{Author, CommitmentId, Place, RequestId, Revision, Role, Since, Triage};
 use ledger::operations::{
-    Arrive, AttachEnvelope, Cancel, Confirm, Discharge, Hold, Leg, Release, Terms,
+    Arrive, AttachEnvelope, Cancel, Confirm, Discharge, Hold, HoldItem, Release, Terms,
 };
-use ledger::{Act, Applied, Command, Done, Outcome, Refusal, View};
+use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant, ProposeError, ReadError, Replica};
-use router::Atlas;
+use router::ServiceIndex;
 use std::sync::Arc;
 use std::time::Duration;
 
 /// The shared resources of a simulated client.
 #[derive(Clone)]
-pub struct Counter {
+pub struct ClientContext {
     pub mesh: Arc<Mesh>,
-    pub record: Record,
+    pub record: Recorder,
     pub trace: Trace,
     pub mutant: Option<Mutant>,
 }
 
-impl Counter {
+impl ClientContext {
     /// Reads from a node and records the result.
     ///
     /// # Errors
@@ -42,16 +42,22 @@ impl Counter {
         &self,
         replica: &Replica,
         node: u64,
-        want: Consistency,
-        patience: Duration,
+        consistency: Consistency,
+        timeout: Duration,
     ) -> Result<Arc<View>, ReadError> {
-        let begun = self.trace.micros();
-        let read = replica.read(want, Instant::now() + patience).await;
-        let fate = if read.is_ok() { Fate::Done } else { Fate::Refused };
-        self.mesh.tally.count(Deed::Read(Freshness::of(want), fate));
+        let started = self.trace.micros();
+        let read = replica.read(consistency, Instant::now() + timeout).await;
+        let result = if read.is_ok() { CallResult::Done } else { CallResult::Rejected };
+        self.mesh.counters.count(Activity::Read(Freshness::of(consistency), result));
         if let Ok(view) = &read {
             let (revision, digest) = (view.revision().0, view.digest());
-            self.record.notes().seen.push(Seen { begun, want, revision, digest, node });
+            self.record.history().reads.push(RecordedRead {
+                started,
+                consistency,
+                revision,
+                digest,
+                node,
+            });
         }
         read
     }
@@ -60,21 +66,21 @@ impl Counter {
 /// A simulated booking desk.
 pub struct Desk {
     number: u32,
-    counter: Counter,
-    chance: ChaCha8Rng,
-    asked: u64,
-    mine: Vec<Mine>,
+    context: ClientContext,
+    rng: ChaCha8Rng,
+    request_count: u64,
+    owned: Vec<OwnedCommitment>,
     /// Commitments that it recently gave up.
-    gone: Vec<Mine>,
+    given_up: Vec<OwnedCommitment>,
     /// The highest revision in any response.
-    told: Revision,
+    last_revision: Revision,
     /// Requests without a response: their index in the history, and the command.
-    open: Vec<(usize, Command)>,
+    unanswered: Vec<(usize, Command)>,
 }
 
 /// A commitment that was granted to the desk.
 #[derive(Clone, Copy)]
-struct Mine {
+struct OwnedCommitment {
     commitment: CommitmentId,
     fencing: Revision,
     stage: Stage,
@@ -91,288 +97,296 @@ enum Stage {
 }
 
 /// Maximum staleness of a stale read.
-const STALE: Duration = Duration::from_millis(1_000);
+const MAX_STALENESS: Duration = Duration::from_millis(1_000);
 /// Timeout of one attempt.
-const TRY: Duration = Duration::from_millis(1_500);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// Number of given-up commitments that a desk remembers.
-const GONE_MAX: usize = 8;
+const GIVEN_UP_MAX: usize = 8;
 
 impl Desk {
     /// Creates a desk without any requests.
-    pub fn new(number: u32, counter: Counter, chance: ChaCha8Rng) -> Self {
+    pub fn new(number: u32, context: ClientContext, rng: ChaCha8Rng) -> Self {
         Self {
             number,
-            counter,
-            chance,
-            asked: 0,
-            mine: Vec::new(),
-            gone: Vec::new(),
-            told: Revision(0),
-            open: Vec::new(),
+            context,
+            rng,
+            request_count: 0,
+            owned: Vec::new(),
+            given_up: Vec::new(),
+            last_revision: Revision(0),
+            unanswered: Vec::new(),
         }
     }
 
     /// Sends requests until `until`, then retries until every open request has a response.
-    pub async fn work(mut self, until: Instant) {
+    pub async fn run(mut self, until: Instant) {
         while Instant::now() < until {
-            let pause = self.chance.random_range(1..=60);
+            let pause = self.rng.random_range(1..=60);
             tokio::time::sleep(Duration::from_millis(pause)).await;
-            if self.chance.random_ratio(1, 4) {
-                self.look().await;
+            if self.rng.random_ratio(1, 4) {
+                self.random_read().await;
             } else {
-                self.act().await;
+                self.random_write().await;
             }
         }
-        while let Some((number, command)) = self.open.pop() {
-            while !self.ask_once(number, &command).await {}
+        while let Some((number, command)) = self.unanswered.pop() {
+            while !self.attempt(number, &command).await {}
         }
     }
 
     /// Reads from a random node: usually linearizably, sometimes at its last known revision or with
     /// bounded staleness.
-    async fn look(&mut self) {
-        let Some((node, replica)) = self.counter.mesh.somebody(&mut self.chance) else {
+    async fn random_read(&mut self) {
+        let Some((node, replica)) = self.context.mesh.random_node(&mut self.rng) else {
             return;
         };
-        let want = match self.chance.random_range(0..8) {
-            0 => Consistency::AtLeast(self.told),
-            1 => Consistency::Stale { age_max: STALE },
+        let consistency = match self.rng.random_range(0..8) {
+            0 => Consistency::AtLeast(self.last_revision),
+            1 => Consistency::Stale { age_max: MAX_STALENESS },
             _ => Consistency::Linearizable,
         };
-        let Ok(view) = self.counter.read(&replica, node, want, TRY).await else {
+        let Ok(view) = self.context.read(&replica, node, consistency, ATTEMPT_TIMEOUT).await else {
             return;
         };
         let (revision, digest) = (view.revision().0, view.digest());
-        let trace = &self.counter.trace;
+        let trace = &self.context.trace;
         trace.line(format_args!("desk {} sees {revision} {digest:?} at {node}", self.number));
     }
 
     /// Sends one random write request.
-    async fn act(&mut self) {
-        if self.chance.random_ratio(1, 16) {
-            return self.come_back().await;
+    async fn random_write(&mut self) {
+        if self.rng.random_ratio(1, 16) {
+            return self.send_outdated().await;
         }
-        let index = (!self.mine.is_empty()).then(|| self.chance.random_range(0..self.mine.len()));
-        let mine = index.map(|index| self.mine[index]).filter(|_| self.chance.random_ratio(3, 5));
-        let (Some(index), Some(mine)) = (index, mine) else {
+        let index = (!self.owned.is_empty()).then(|| self.rng.random_range(0..self.owned.len()));
+        let chosen = index.map(|index| self.owned[index]).filter(|_| self.rng.random_ratio(3, 5));
+        let (Some(index), Some(chosen)) = (index, chosen) else {
             self.book().await;
             return;
         };
-        let Mine { commitment, fencing, stage, bed, principal } = mine;
-        let (act, then) = match (stage, self.chance.random_range(0..3)) {
-            (Stage::Held, 0) => (Act::Release(Release { commitment, fencing }), None),
+        let OwnedCommitment { commitment, fencing, stage, bed, principal } = chosen;
+        let (operation, next_stage) = match (stage, self.rng.random_range(0..3)) {
+            (Stage::Held, 0) => (Operation::Release(Release { commitment, fencing }), None),
             (Stage::Held, _) => {
-                (Act::Confirm(Confirm { commitment, fencing }), Some(Stage::Booked))
+                (Operation::Confirm(Confirm { commitment, fencing }), Some(Stage::Booked))
             }
-            (Stage::Booked, 1) if self.chance.random_ratio(1, 3) => {
+            (Stage::Booked, 1) if self.rng.random_ratio(1, 3) => {
                 let (sealed, hash) = envelope();
-                let attach = AttachEnvelope { commitment, hash, sealed, sealed_to: Added(None) };
-                (Act::AttachEnvelope(attach), Some(Stage::Booked))
+                let attach = AttachEnvelope { commitment, hash, sealed, sealed_to: Since(None) };
+                (Operation::AttachEnvelope(attach), Some(Stage::Booked))
             }
-            (Stage::Booked, 0) if bed => (Act::Arrive(Arrive { commitment }), Some(Stage::Arrived)),
-            (Stage::Booked, _) => (Act::Cancel(Cancel { commitment }), None),
-            (Stage::Arrived, _) => (Act::Discharge(Discharge { commitment }), None),
+            (Stage::Booked, 0) if bed => {
+                (Operation::Arrive(Arrive { commitment }), Some(Stage::Arrived))
+            }
+            (Stage::Booked, _) => (Operation::Cancel(Cancel { commitment }), None),
+            (Stage::Arrived, _) => (Operation::Discharge(Discharge { commitment }), None),
         };
-        match self.ask(principal, act).await {
-            Some(Applied { outcome: Outcome::Done(_), .. }) if then.is_some() => {
-                self.mine[index].stage = then.unwrap_or(stage);
+        match self.send(principal, operation).await {
+            Some(Applied { outcome: Outcome::Done(_), .. }) if next_stage.is_some() => {
+                self.owned[index].stage = next_stage.unwrap_or(stage);
             }
             // Rejected for lack of a legal basis. The commitment is still live, and consent may be
             // granted later.
-            Some(Applied { outcome: Outcome::Refused(refusal), .. })
-                if refusal.denial().is_some() || refusal == Refusal::PersonMissing => {}
+            Some(Applied { outcome: Outcome::Rejected(rejection), .. })
+                if rejection.denial().is_some() || rejection == Rejection::PersonMissing => {}
             // The commitment ended or was finally rejected. The desk also gives it up if the
             // outcome is unknown.
             _ => {
-                let gone = self.mine.swap_remove(index);
-                self.gone.truncate(GONE_MAX - 1);
-                self.gone.insert(0, gone);
+                let removed = self.owned.swap_remove(index);
+                self.given_up.truncate(GIVEN_UP_MAX - 1);
+                self.given_up.insert(0, removed);
             }
         }
     }
 
     /// Sends an operation for a commitment that it has given up, like a user with an outdated page.
-    async fn come_back(&mut self) {
-        let Some(Mine { commitment, fencing, principal, .. }) =
-            self.gone.choose(&mut self.chance).copied()
+    async fn send_outdated(&mut self) {
+        let Some(OwnedCommitment { commitment, fencing, principal, .. }) =
+            self.given_up.choose(&mut self.rng).copied()
         else {
             return;
         };
-        let act = match self.chance.random_range(0..5) {
-            0 => Act::Release(Release { commitment, fencing }),
-            1 => Act::Confirm(Confirm { commitment, fencing }),
-            2 => Act::Arrive(Arrive { commitment }),
-            3 => Act::Cancel(Cancel { commitment }),
-            _ => Act::Discharge(Discharge { commitment }),
+        let operation = match self.rng.random_range(0..5) {
+            0 => Operation::Release(Release { commitment, fencing }),
+            1 => Operation::Confirm(Confirm { commitment, fencing }),
+            2 => Operation::Arrive(Arrive { commitment }),
+            3 => Operation::Cancel(Cancel { commitment }),
+            _ => Operation::Discharge(Discharge { commitment }),
         };
-        self.ask(principal, act).await;
+        self.send(principal, operation).await;
     }
 
     async fn book(&mut self) {
-        if self.chance.random_ratio(1, 10) {
+        if self.rng.random_ratio(1, 10) {
             // The desk does not track its referrals.
             let principal = self.next_principal();
-            let mut asked = request(&mut self.chance);
+            let mut referral = request(&mut self.rng);
             // Half of the referrals leave the search to the dispatcher.
-            let advised = self.chance.random_ratio(1, 2);
-            let found = self.counter.mesh.somebody(&mut self.chance).filter(|_| advised);
+            let advised = self.rng.random_ratio(1, 2);
+            let found = self.context.mesh.random_node(&mut self.rng).filter(|_| advised);
             if let Some((_, replica)) = found {
                 // This advice may be stale, in which case the search is repeated.
                 let (view, author) = (replica.view(), Author { principal, role: Role::Desk });
-                let atlas = Atlas::draw(&view);
-                asked.advice = router::advise(&atlas, &view, &asked, author, view.moment());
+                let atlas = ServiceIndex::build(&view);
+                referral.initial_offering =
+                    router::advise(&atlas, &view, &referral, author, view.moment());
             }
-            self.ask(principal, Act::RequestReferral(asked)).await;
+            self.send(principal, Operation::RequestReferral(referral)).await;
             return;
         }
-        let legs = if self.chance.random_ratio(1, 6) { 2 } else { 1 };
-        let legs = (0..legs).map(|_| {
-            let count = self.chance.random_range(1..=3);
+        let items = if self.rng.random_ratio(1, 6) { 2 } else { 1 };
+        let items = (0..items).map(|_| {
+            let count = self.rng.random_range(1..=3);
             let all = places();
-            Leg { candidates: all.choose_multiple(&mut self.chance, count).copied().collect() }
+            HoldItem { candidates: all.choose_multiple(&mut self.rng, count).copied().collect() }
         });
-        let legs: Vec<_> = legs.collect();
-        let held = self.chance.random_ratio(1, 2);
+        let items: Vec<_> = items.collect();
+        let held = self.rng.random_ratio(1, 2);
         let terms = if held { Terms::Hold { seconds: 10 } } else { Terms::Book };
-        let known = !self.chance.random_ratio(1, 8);
-        let person = known.then(|| somebody(&mut self.chance));
-        let urgent = self.chance.random_ratio(1, 24);
-        let asks = self.chance.random_ratio(1, 3);
+        let has_person = !self.rng.random_ratio(1, 8);
+        let person = has_person.then(|| random_person(&mut self.rng));
+        let urgent = self.rng.random_ratio(1, 24);
+        let request_consent = self.rng.random_ratio(1, 3);
         let principal = self.next_principal();
         let hold = Hold {
-            legs: legs.clone(),
+            items: items.clone(),
             terms,
             arrival_seconds: 0,
             person,
             triage: urgent.then_some(Triage::Red),
-            asks,
-            another: Added(None),
+            request_consent,
+            allow_conflict: Since(None),
             overcapacity: None,
         };
-        let Some(applied) = self.ask(principal, Act::Hold(hold)).await else {
+        let Some(applied) = self.send(principal, Operation::Hold(hold)).await else {
             return;
         };
         if let Outcome::Done(Done::Granted(granted)) = applied.outcome {
             // Places granted together end together, so track only the first. Record an arrival only
             // if it was granted alone.
             let choice = usize::from(granted.choices[0]);
-            let bed = matches!(legs[0].candidates[choice], Place::Bed(_)) && granted.legs == 1;
+            let bed = matches!(items[0].candidates[choice], Place::Bed(_)) && granted.items == 1;
             let stage = if held { Stage::Held } else { Stage::Booked };
             let (commitment, fencing) = (granted.first, granted.fencing);
-            self.mine.push(Mine { commitment, fencing, stage, bed, principal });
+            self.owned.push(OwnedCommitment { commitment, fencing, stage, bed, principal });
         }
     }
 
     /// Returns a new principal, so that each request for a place has its own.
     fn next_principal(&self) -> u64 {
-        (u64::from(self.number) + 1) << 32 | (self.asked + 1)
+        (u64::from(self.number) + 1) << 32 | (self.request_count + 1)
     }
 
     /// Sends a request with up to three attempts. If it stays without a response, it is retried at
     /// the end of the run.
-    async fn ask(&mut self, principal: u64, act: Act) -> Option<Applied> {
-        let begun = self.counter.trace.micros();
-        let number = self.counter.record.ask(self.number, principal, act.clone(), begun);
-        let mut command = self.command(principal, act);
+    async fn send(&mut self, principal: u64, operation: Operation) -> Option<Applied> {
+        let started = self.context.trace.micros();
+        let number =
+            self.context.record.record_request(self.number, principal, operation.clone(), started);
+        let mut command = self.command(principal, operation);
         for _ in 0..3 {
-            if self.ask_once(number, &command).await {
-                let notes = self.counter.record.notes();
-                return notes.asked[number].answer.as_ref().map(|(_, applied)| applied.clone());
+            if self.attempt(number, &command).await {
+                let history = self.context.record.history();
+                return history.requests[number]
+                    .response
+                    .as_ref()
+                    .map(|(_, applied)| applied.clone());
             }
-            if self.counter.mutant == Some(Mutant::RetriesUnderAnotherId) {
-                command = self.command(principal, command.act);
+            if self.context.mutant == Some(Mutant::RetriesUnderAnotherId) {
+                command = self.command(principal, command.operation);
             }
         }
-        if self.counter.mutant == Some(Mutant::LostAnswersAreRefusals) {
-            let refused = Outcome::Refused(Refusal::Taken);
-            let applied = Applied { revision: Revision(u64::MAX), outcome: refused };
-            self.counter.record.told(number, u64::MAX, applied);
+        if self.context.mutant == Some(Mutant::LostAnswersAreRefusals) {
+            let rejected = Outcome::Rejected(Rejection::Taken);
+            let applied = Applied { revision: Revision(u64::MAX), outcome: rejected };
+            self.context.record.record_response(number, u64::MAX, applied);
             return None;
         }
-        self.open.push((number, command));
+        self.unanswered.push((number, command));
         None
     }
 
     /// Sends the same request to two nodes at once. Both must return the same outcome, or
     /// `RequestTooOld`.
-    async fn ask_twice(
+    async fn send_twice(
         &mut self,
         replica: &Replica,
         command: &Command,
     ) -> Result<Vec<Applied>, ProposeError> {
-        let until = Instant::now() + TRY;
-        let Some((_, other)) = self.counter.mesh.somebody(&mut self.chance) else {
+        let until = Instant::now() + ATTEMPT_TIMEOUT;
+        let Some((_, second)) = self.context.mesh.random_node(&mut self.rng) else {
             return replica.propose(vec![command.clone()], until).await;
         };
-        self.counter.mesh.tally.count(Deed::AskedTwice);
-        let (one, other) = tokio::join!(
+        self.context.mesh.counters.count(Activity::SentTwice);
+        let (first, second) = tokio::join!(
             replica.propose(vec![command.clone()], until),
-            other.propose(vec![command.clone()], until),
+            second.propose(vec![command.clone()], until),
         );
-        let forgotten =
-            |answer: &Vec<Applied>| answer[0].outcome == Outcome::Refused(Refusal::RequestTooOld);
-        match (one, other) {
-            (Ok(one), Ok(other)) if forgotten(&one) => Ok(other),
-            (Ok(one), Ok(other)) => {
-                if one != other && !forgotten(&other) {
-                    let what = format!(
-                        "{:?} got two different responses: {one:?} and {other:?}",
-                        command.act
+        let is_too_old = |response: &Vec<Applied>| {
+            response[0].outcome == Outcome::Rejected(Rejection::RequestTooOld)
+        };
+        match (first, second) {
+            (Ok(first), Ok(second)) if is_too_old(&first) => Ok(second),
+            (Ok(first), Ok(second)) => {
+                if first != second && !is_too_old(&second) {
+                    let message = format!(
+                        "{:?} got two different responses: {first:?} and {second:?}",
+                        command.operation
                     );
-                    self.counter.record.notes().contradicted.push(what);
+                    self.context.record.history().contradicted.push(message);
                 }
-                Ok(one)
+                Ok(first)
             }
-            (Ok(told), Err(_)) | (Err(_), Ok(told)) => Ok(told),
+            (Ok(applied), Err(_)) | (Err(_), Ok(applied)) => Ok(applied),
             // If either attempt may have been applied, the outcome is unknown whatever the other
             // returned.
             (Err(ProposeError::OutcomeUnknown), Err(_)) => Err(ProposeError::OutcomeUnknown),
-            (Err(_), Err(other)) => Err(other),
+            (Err(_), Err(second)) => Err(second),
         }
     }
 
-    fn command(&mut self, principal: u64, act: Act) -> Command {
-        self.asked += 1;
-        let millis = u128::from(START_SECONDS * 1_000 + self.counter.trace.micros() / 1_000);
-        let own = u128::from(self.number) << 32 | u128::from(self.asked);
-        let request = RequestId::Unique(millis << 80 | 0x7 << 76 | 0b10 << 62 | own);
+    fn command(&mut self, principal: u64, operation: Operation) -> Command {
+        self.request_count += 1;
+        let millis = u128::from(START_SECONDS * 1_000 + self.context.trace.micros() / 1_000);
+        let unique = u128::from(self.number) << 32 | u128::from(self.request_count);
+        let request = RequestId::Unique(millis << 80 | 0x7 << 76 | 0b10 << 62 | unique);
         let author = Some(Author { principal, role: Role::Desk });
-        Command { request, author, ..Command::natural(act) }
+        Command { request, author, ..Command::unkeyed(operation) }
     }
 
     /// Makes one attempt at a random node. Returns whether it got a response.
-    async fn ask_once(&mut self, number: usize, command: &Command) -> bool {
-        let Some((node, replica)) = self.counter.mesh.somebody(&mut self.chance) else {
+    async fn attempt(&mut self, number: usize, command: &Command) -> bool {
+        let Some((node, replica)) = self.context.mesh.random_node(&mut self.rng) else {
             tokio::time::sleep(Duration::from_millis(200)).await;
             return false;
         };
-        let answer = match self.chance.random_ratio(1, 16) {
-            true => self.ask_twice(&replica, command).await,
-            false => replica.propose(vec![command.clone()], Instant::now() + TRY).await,
+        let response = match self.rng.random_ratio(1, 16) {
+            true => self.send_twice(&replica, command).await,
+            false => replica.propose(vec![command.clone()], Instant::now() + ATTEMPT_TIMEOUT).await,
         };
-        let fate = |answer: &Vec<Applied>| Fate::of(&answer[0].outcome);
-        let fate = answer.as_ref().map_or(Fate::Unknown, fate);
-        self.counter.mesh.tally.wrote(&command.act, fate);
+        let result = |response: &Vec<Applied>| CallResult::of(&response[0].outcome);
+        let result = response.as_ref().map_or(CallResult::Unknown, result);
+        self.context.mesh.counters.count_write(&command.operation, result);
         let desk = self.number;
-        match answer {
+        match response {
             Ok(mut applied) => {
                 let mut applied = applied.remove(0);
-                self.told = self.told.max(applied.revision);
+                self.last_revision = self.last_revision.max(applied.revision);
                 let (revision, outcome) = (applied.revision.0, &applied.outcome);
-                let trace = &self.counter.trace;
+                let trace = &self.context.trace;
                 trace.line(format_args!("desk {desk} {number} at {node}: {revision} {outcome:?}"));
-                if self.counter.mutant == Some(Mutant::AnswersInvented) {
+                if self.context.mutant == Some(Mutant::AnswersInvented) {
                     applied.revision = Revision(revision + 1);
                 }
-                self.counter.record.told(number, trace.micros(), applied);
+                self.context.record.record_response(number, trace.micros(), applied);
                 true
             }
             Err(error) => {
-                let trace = &self.counter.trace;
+                let trace = &self.context.trace;
                 trace.line(format_args!("desk {desk} {number} at {node}: {error}"));
                 let pause = match error {
                     ProposeError::OutcomeUnknown => 10,
-                    _ => self.chance.random_range(20..=200),
+                    _ => self.rng.random_range(20..=200),
                 };
                 tokio::time::sleep(Duration::from_millis(pause)).await;
                 false

@@ -1,38 +1,39 @@
 //! Decodes the messages that forward commands between nodes, for the simulated network.
 
-use ledger::Act;
+use ledger::Operation;
 use ledger::model::RequestId;
 use prost::encoding::decode_varint;
 use replica::codec;
 
 /// Size of the header of every peer message: format, cluster, configuration, sender and data
 /// identity.
-const HEADING: usize = 1 + 16 + 32 + 8 + 16;
+const HEADER_BYTES: usize = 1 + 16 + 32 + 8 + 16;
 /// The protobuf tag of a command: field 1, length-delimited.
-const COMMAND: u64 = 1 << 3 | 2;
+const COMMAND_TAG: u64 = 1 << 3 | 2;
 
 /// Returns whether the network may duplicate this message: every command has a request ID, or is a
 /// report with a sequence number. A command without an ID is sent once, and a real connection
 /// delivers it at most once.
-pub fn may_come_twice(body: &[u8]) -> bool {
-    let Some(mut words) = body.get(HEADING..) else { return false };
+pub fn may_be_duplicated(body: &[u8]) -> bool {
+    let Some(mut input) = body.get(HEADER_BYTES..) else { return false };
     let mut commands = 0;
-    while let Ok(tag) = decode_varint(&mut words) {
-        let Ok(length) = decode_varint(&mut words) else { return false };
-        if tag != COMMAND {
+    while let Ok(tag) = decode_varint(&mut input) {
+        let Ok(length) = decode_varint(&mut input) else { return false };
+        if tag != COMMAND_TAG {
             continue;
         }
         let Some((command, rest)) =
-            usize::try_from(length).ok().and_then(|length| words.split_at_checked(length))
+            usize::try_from(length).ok().and_then(|length| input.split_at_checked(length))
         else {
             return false;
         };
-        words = rest;
+        input = rest;
         commands += 1;
-        let known = codec::decode_command(command).is_ok_and(|command| {
-            command.request != RequestId::Natural || matches!(command.act, Act::Report(_))
+        let is_idempotent = codec::decode_command(command).is_ok_and(|command| {
+            command.request != RequestId::Natural
+                || matches!(command.operation, Operation::Report(_))
         });
-        if !known {
+        if !is_idempotent {
             return false;
         }
     }
@@ -43,12 +44,12 @@ pub fn may_come_twice(body: &[u8]) -> bool {
 mod tests {
     use super::*;
     use ledger::Command;
-    use ledger::model::{Added, BedCount, CommitmentId, ServiceId};
+    use ledger::model::{BedCount, CommitmentId, ServiceId, Since};
     use ledger::operations::{Cancel, Report};
 
     /// Encodes a forwarding message as a node does.
     fn call(commands: &[Command]) -> Vec<u8> {
-        let mut body = vec![2; HEADING];
+        let mut body = vec![2; HEADER_BYTES];
         for command in codec::encode_commands(commands) {
             let length = u8::try_from(command.len()).expect("the command is short");
             assert!(length < 0x80, "the length fits in one varint byte");
@@ -61,9 +62,9 @@ mod tests {
 
     #[test]
     fn only_idempotent_commands_may_be_duplicated() {
-        let cancel = Command::natural(Act::Cancel(Cancel { commitment: CommitmentId(1) }));
+        let cancel = Command::unkeyed(Operation::Cancel(Cancel { commitment: CommitmentId(1) }));
         let unique = Command { request: RequestId::Unique(7 << 76 | 2 << 62), ..cancel.clone() };
-        let report = Command::natural(Act::Report(Report {
+        let report = Command::unkeyed(Operation::Report(Report {
             service: ServiceId(1),
             sequence: 1,
             incarnation: 1,
@@ -71,7 +72,7 @@ mod tests {
             available: 0,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Added(None),
+            counted: Since(None),
         }));
         let rows: [(&[Command], bool); 5] = [
             (&[], false),
@@ -81,11 +82,11 @@ mod tests {
             (&[cancel], false),
         ];
         for (commands, expected) in rows {
-            assert_eq!(may_come_twice(&call(commands)), expected, "{commands:?}");
+            assert_eq!(may_be_duplicated(&call(commands)), expected, "{commands:?}");
         }
         let whole = call(&[unique]);
         assert!(
-            (0..whole.len() - 3).all(|end| !may_come_twice(&whole[..end])),
+            (0..whole.len() - 3).all(|end| !may_be_duplicated(&whole[..end])),
             "a truncated message may not be duplicated"
         );
     }

@@ -9,14 +9,14 @@ use tokio::task::JoinHandle;
 
 /// Requests a replacement at random nodes until it succeeds.
 pub struct Operator {
-    chance: ChaCha8Rng,
+    rng: ChaCha8Rng,
     /// The pending replacement: the IDs of the lost node and the new one.
-    wanted: Option<(u64, u64)>,
+    pending: Option<(u64, u64)>,
     attempt: Option<JoinHandle<bool>>,
 }
 
 /// Timeout of one attempt.
-const PATIENCE: Duration = Duration::from_secs(6);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Returns the membership entry of a node.
 pub fn member(id: u64) -> Member {
@@ -25,35 +25,35 @@ pub fn member(id: u64) -> Member {
 
 impl Operator {
     /// Creates an idle operator.
-    pub const fn new(chance: ChaCha8Rng) -> Self {
-        Self { chance, wanted: None, attempt: None }
+    pub const fn new(rng: ChaCha8Rng) -> Self {
+        Self { rng, pending: None, attempt: None }
     }
 
     /// Returns whether a replacement is in progress.
     pub const fn is_busy(&self) -> bool {
-        self.wanted.is_some()
+        self.pending.is_some()
     }
 
     /// Schedules the replacement of a node.
     pub fn replace(&mut self, dead: u64, new: u64) {
-        self.wanted = Some((dead, new));
+        self.pending = Some((dead, new));
     }
 
     /// Checks whether the replacement has succeeded, and retries if not.
-    pub async fn work(&mut self, mesh: &Arc<Mesh>) {
-        let Some((dead, new)) = self.wanted else { return };
+    pub async fn poll(&mut self, mesh: &Arc<Mesh>) {
+        let Some((dead, new)) = self.pending else { return };
         if let Some(attempt) = self.attempt.take_if(|attempt| attempt.is_finished())
             && attempt.await.unwrap_or(false)
         {
-            self.wanted = None;
+            self.pending = None;
             return;
         }
         if self.attempt.is_none()
-            && let Some((_, replica)) = mesh.somebody(&mut self.chance)
+            && let Some((_, replica)) = mesh.random_node(&mut self.rng)
         {
             self.attempt = Some(tokio::spawn(async move {
                 let replaced = replica.replace(NodeId(dead), member(new));
-                tokio::time::timeout(PATIENCE, replaced).await.is_ok_and(|done| done.is_ok())
+                tokio::time::timeout(ATTEMPT_TIMEOUT, replaced).await.is_ok_and(|done| done.is_ok())
             }));
         }
     }

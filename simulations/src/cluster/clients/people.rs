@@ -2,16 +2,16 @@
 //! institutions, so that half of all bookings cross institutions. Each policy version is derived
 //! from its number alone, so that a checker can rebuild it from the journal.
 
-use crate::cluster::clock::right;
+use crate::cluster::clock::true_time;
 use crate::cluster::edge::link;
 use crate::cluster::nation::operator;
 use ledger::model::{
-    Added, BasisKind, Coverage, Day, Deed, Deeds, Disposal, InstitutionCode, JournalDays, Moment,
+    Action, Actions, BasisKind, Coverage, Day, Disposition, InstitutionCode, JournalDays, Moment,
     Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,
-    Routing, Rule, Scope, Text, Triage,
+    Routing, Rule, Scope, Since, Text, Triage,
 };
 use ledger::operations::{AffiliationLine, FeedAffiliations, PutPolicy};
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use rand::Rng;
 use rand_chacha::ChaCha8Rng;
 use std::num::NonZeroU128;
@@ -30,8 +30,8 @@ pub fn institution(number: u32) -> InstitutionCode {
 }
 
 /// Picks a random person.
-pub fn somebody(chance: &mut ChaCha8Rng) -> PersonId {
-    person(chance.random_range(0..PEOPLE))
+pub fn random_person(rng: &mut ChaCha8Rng) -> PersonId {
+    person(rng.random_range(0..PEOPLE))
 }
 
 fn person(number: u32) -> PersonId {
@@ -40,30 +40,31 @@ fn person(number: u32) -> PersonId {
 }
 
 /// Returns the commands that register everyone and install the first policy.
-pub fn founding() -> Vec<Command> {
+pub fn bootstrap_commands() -> Vec<Command> {
     let feeds = (0..2).map(|institution| {
-        let theirs = (0..PEOPLE).filter(|number| number % 2 == institution);
-        let lines = theirs.map(|number| line(number, Coverage::Active)).collect();
+        let members = (0..PEOPLE).filter(|number| number % 2 == institution);
+        let lines = members.map(|number| line(number, Coverage::Active)).collect();
         feed(institution, 1, lines)
     });
-    let mut commands: Vec<_> = feeds.map(Command::natural).collect();
+    let mut commands: Vec<_> = feeds.map(Command::unkeyed).collect();
     let put = PutPolicy { replaces: None, policy: policy(PolicyVersion(1)) };
-    commands.push(Command { author: Some(operator()), ..Command::natural(Act::PutPolicy(put)) });
+    commands
+        .push(Command { author: Some(operator()), ..Command::unkeyed(Operation::PutPolicy(put)) });
     commands
 }
 
 /// Generates a feed part that activates or suspends the coverage of one of the institution's
 /// people.
-pub fn changed(chance: &mut ChaCha8Rng, institution: u32, sequence: u64) -> Act {
-    let number = 2 * chance.random_range(0..PEOPLE / 2) + institution;
-    let suspended = chance.random_ratio(1, 3);
+pub fn coverage_change(rng: &mut ChaCha8Rng, institution: u32, sequence: u64) -> Operation {
+    let number = 2 * rng.random_range(0..PEOPLE / 2) + institution;
+    let suspended = rng.random_ratio(1, 3);
     let coverage = if suspended { Coverage::Suspended } else { Coverage::Active };
     feed(institution, sequence, vec![line(number, coverage)])
 }
 
-fn feed(institution: u32, sequence: u64, lines: Vec<AffiliationLine>) -> Act {
+fn feed(institution: u32, sequence: u64, lines: Vec<AffiliationLine>) -> Operation {
     let institution = self::institution(institution);
-    Act::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
+    Operation::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
 }
 
 fn line(number: u32, coverage: Coverage) -> AffiliationLine {
@@ -77,19 +78,19 @@ fn line(number: u32, coverage: Coverage) -> AffiliationLine {
 }
 
 /// Generates a consent scope: all purposes or only viewing, at all institutions or only the first.
-pub fn scope(chance: &mut ChaCha8Rng, now: Moment) -> Scope {
-    let shown = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
+pub fn scope(rng: &mut ChaCha8Rng, now: Moment) -> Scope {
+    let view_only = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
     let seconds = [3, 10, 3_600, 90_000, 200_000, 200_000];
     Scope {
-        purposes: if chance.random_ratio(1, 6) { shown } else { Purposes::ALL },
-        institutions: if chance.random_ratio(1, 3) { vec![institution(0)] } else { Vec::new() },
+        purposes: if rng.random_ratio(1, 6) { view_only } else { Purposes::ALL },
+        institutions: if rng.random_ratio(1, 3) { vec![institution(0)] } else { Vec::new() },
         from: Moment::ZERO,
-        until: now.plus_seconds(seconds[chance.random_range(0..seconds.len())]),
+        until: now.plus_seconds(seconds[rng.random_range(0..seconds.len())]),
     }
 }
 
 /// Returns the scope of every judicial order: all purposes, without expiry.
-pub fn ordered() -> Scope {
+pub fn order_scope() -> Scope {
     Scope {
         purposes: Purposes::ALL,
         institutions: Vec::new(),
@@ -99,43 +100,46 @@ pub fn ordered() -> Scope {
 }
 
 /// Maximum number of patients sent to a full ward.
-pub const BEYOND: u32 = 2;
+pub const OVERCAPACITY_MAX: u32 = 2;
 
 /// Returns a policy version. Consent is always a valid basis, or from the version's start time.
 /// Orders, emergencies and consent requests are valid only in some versions.
 pub fn policy(version: PolicyVersion) -> Policy {
     let number = version.0;
-    let own = right(u64::from(number) * STEP_MICROS);
-    let in_person = Deeds(Deed::Hold as u8 | Deed::Book as u8 | Deed::Receive as u8);
-    let rule = |basis, deeds| Rule {
+    let start_time = true_time(u64::from(number) * STEP_MICROS);
+    let in_person = Actions(Action::Hold as u8 | Action::Book as u8 | Action::Receive as u8);
+    let rule = |basis, actions| Rule {
         basis,
-        deeds,
+        actions,
         purposes: Purposes::ALL,
         from: Moment::ZERO,
         until: Moment::MAX,
     };
-    let consent = rule(BasisKind::Consent, Deeds::ALL);
-    let begins = if number % 3 == 2 { own } else { Moment::ZERO };
+    let consent = rule(BasisKind::Consent, Actions::ALL);
+    let begins = if number % 3 == 2 { start_time } else { Moment::ZERO };
     let mut rules = vec![Rule { from: begins, ..consent }];
     if number % 4 != 3 {
-        rules.push(rule(BasisKind::JudicialOrder, Deeds::ALL));
+        rules.push(rule(BasisKind::JudicialOrder, Actions::ALL));
     }
     if number % 2 == 1 {
         rules.push(rule(BasisKind::Emergency, in_person));
     }
     if number % 5 != 4 {
-        rules.push(rule(BasisKind::ConsentRequest, Deeds(Deed::Hold as u8)));
+        rules.push(rule(BasisKind::ConsentRequest, Actions(Action::Hold as u8)));
     }
     let reason = Text::new("lleno").expect("a short text");
-    let beyond = Overcapacity { way_seconds: 3_600, beds: BEYOND, reason };
+    let overcapacity = Overcapacity { extra_travel_seconds: 3_600, beds: OVERCAPACITY_MAX, reason };
     Policy {
         journal_days: JournalDays(0),
-        overdue_seconds: Added(None),
-        evidence: Added(None),
-        feeders: Added(None),
-        routing: Routing::usual(),
-        referral: ReferralTimes { overcapacity: Added(Some(beyond)), ..ReferralTimes::usual() }
-            .into(),
+        overdue_seconds: Since(None),
+        evidence: Since(None),
+        feeders: Since(None),
+        routing: Routing::standard(),
+        referral: ReferralTimes {
+            overcapacity: Since(Some(overcapacity)),
+            ..ReferralTimes::standard()
+        }
+        .into(),
         source: Text::new("Acuerdo").expect("a short text"),
         rules,
         unaffiliated: None,
@@ -143,7 +147,11 @@ pub fn policy(version: PolicyVersion) -> Policy {
         emergency: Triage::Orange,
         answer_seconds: 60,
         decide_seconds: 60,
-        undecided: if number.is_multiple_of(2) { Disposal::Keep } else { Disposal::Release },
+        default_disposition: if number.is_multiple_of(2) {
+            Disposition::Keep
+        } else {
+            Disposition::Release
+        },
         justify_seconds: 60,
         order_roles: Roles(1 << Role::Operator as u8),
         credential_days: 10,

@@ -2,151 +2,179 @@
 //! counter-refer patients, each at a random node. The referrals themselves are requested by desks.
 
 use super::callers::Callers;
-use super::people::somebody;
+use super::people::random_person;
 use crate::cluster::nation::{FACILITIES, SLOTS, facility_of, ward};
 use ledger::model::{
-    Acceptance, Added, AgeGroup, AgendaId, Author, BedArea, FacilityId, Intake, Level, Need,
-    NeedKind, Place, Position, Referral, ReferralId, RefusalReason, ReturnReason, Role, Sex,
-    SlotId, Specialty, Stage, Triage,
+    Acceptance, AgeGroup, AgendaId, Author, BedArea, DeclineReason, FacilityId, Intake, Level,
+    Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason, Role, Sex, Since, SlotId,
+    Specialty, Stage, Triage,
 };
 use ledger::operations::{
-    AdvanceReferral, Advice, AnswerOffer, Arrive, CloseReferral, Discharge, Exit, OfferReply,
-    Progress, RequestReferral, Return, ReturnReferral, SetIntake, TriageReferral,
+    AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason,
+    InitialOffering, OfferReply, Progress, RequestReferral, Return, ReturnReferral, SetIntake,
+    TriageReferral,
 };
-use ledger::{Act, View};
+use ledger::{Operation, View};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
 /// Generates a referral request: usually for a bed, with or without a registered patient.
-pub fn request(chance: &mut ChaCha8Rng) -> RequestReferral {
+pub fn request(rng: &mut ChaCha8Rng) -> RequestReferral {
     let near = Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 });
-    let kind = if chance.random_ratio(1, 4) {
-        let (earliest, latest) =
-            (crate::cluster::clock::right(0), crate::cluster::clock::right(4 * 86_400_000_000));
+    let kind = if rng.random_ratio(1, 4) {
+        let (earliest, latest) = (
+            crate::cluster::clock::true_time(0),
+            crate::cluster::clock::true_time(4 * 86_400_000_000),
+        );
         NeedKind::Slot { specialty: Specialty(1), remote: false, earliest, latest }
     } else {
         let (area, age) = (BedArea::General, AgeGroup::Any);
         NeedKind::Bed { area, age, isolation: false, ventilator: false }
     };
-    let sex = if chance.random_ratio(1, 2) { Sex::Female } else { Sex::Male };
-    let origin = chance.random_ratio(3, 4).then(|| FacilityId(chance.random_range(0..FACILITIES)));
-    let person = chance.random_ratio(1, 2).then(|| somebody(chance));
-    let triage = chance.random_ratio(3, 4).then(|| urgency(chance));
+    let sex = if rng.random_ratio(1, 2) { Sex::Female } else { Sex::Male };
+    let origin = rng.random_ratio(3, 4).then(|| FacilityId(rng.random_range(0..FACILITIES)));
+    let person = rng.random_ratio(1, 2).then(|| random_person(rng));
+    let triage = rng.random_ratio(3, 4).then(|| urgency(rng));
     let need = Need { kind, near, level: Level::NotApplicable, sex };
-    let (suggested, known_at, advice) = (None, Added(None), Advice::default());
-    RequestReferral { origin, person, need, triage, suggested, known_at, advice }
+    let (suggested, known_at, initial_offering) = (None, Since(None), InitialOffering::default());
+    RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering }
 }
 
-fn urgency(chance: &mut ChaCha8Rng) -> Triage {
+fn urgency(rng: &mut ChaCha8Rng) -> Triage {
     use Triage::{Blue, Green, Orange, Red, Yellow};
     let all = [Red, Orange, Yellow, Yellow, Green, Green, Blue, Blue];
-    all[chance.random_range(0..all.len())]
+    all[rng.random_range(0..all.len())]
 }
 
 /// The callers that refer, receive and transport patients.
 pub const REFERRERS: Callers =
-    Callers { client: 3_000, name: "referrer", pause_millis_max: 120, wish };
+    Callers { client: 3_000, name: "referrer", pause_millis_max: 120, generate };
 
 /// Generates the next operation and its author.
-fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
-    let ward_of = Author { principal: 801, role: Role::Facility };
-    if chance.random_ratio(1, 16) {
-        return Some((ward_of, intake(chance)));
+fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
+    let receiver = Author { principal: 801, role: Role::Facility };
+    if rng.random_ratio(1, 16) {
+        return Some((receiver, intake(rng)));
     }
     let open = view.referrals_from(ReferralId(0));
     let open: Vec<_> =
         open.filter(|(_, referral)| !matches!(referral.stage, Stage::Closed(_))).collect();
-    let (id, referral) = *open.choose(chance)?;
-    if chance.random_ratio(1, 24) {
-        let exits = [Exit::Withdrawn, Exit::Died, Exit::Improved, Exit::TakenElsewhere];
-        let exit = exits[chance.random_range(0..exits.len())];
-        let own = referral.author;
-        return Some((own, Act::CloseReferral(CloseReferral { referral: id, exit })));
+    let (id, referral) = *open.choose(rng)?;
+    if rng.random_ratio(1, 24) {
+        let exits = [
+            EarlyCloseReason::Withdrawn,
+            EarlyCloseReason::Died,
+            EarlyCloseReason::Improved,
+            EarlyCloseReason::TakenElsewhere,
+        ];
+        let exit = exits[rng.random_range(0..exits.len())];
+        let referrer = referral.author;
+        return Some((referrer, Operation::CloseReferral(CloseReferral { referral: id, exit })));
     }
-    step(view, chance, id, referral).map(|act| {
+    next_operation(view, rng, id, referral).map(|operation| {
         // The referrer reports triage and transport. The receiving facility does the rest.
-        let sends = matches!(
-            act,
-            Act::TriageReferral(_)
-                | Act::AdvanceReferral(AdvanceReferral {
+        let by_referrer = matches!(
+            operation,
+            Operation::TriageReferral(_)
+                | Operation::AdvanceReferral(AdvanceReferral {
                     progress: Progress::TransportArranged { .. } | Progress::Departed { .. },
                     ..
                 })
         );
-        (if sends { referral.author } else { ward_of }, act)
+        (if by_referrer { referral.author } else { receiver }, operation)
     })
 }
 
-fn intake(chance: &mut ChaCha8Rng) -> Act {
+fn intake(rng: &mut ChaCha8Rng) -> Operation {
     let intake = Intake {
-        sex: if chance.random_ratio(1, 6) { Sex::Female } else { Sex::Any },
-        reserved: u16::from(chance.random_ratio(1, 4)),
-        accepts: if chance.random_ratio(1, 3) { Acceptance::Automatic } else { Acceptance::Asked },
+        sex: if rng.random_ratio(1, 6) { Sex::Female } else { Sex::Any },
+        reserved: u16::from(rng.random_ratio(1, 4)),
+        accepts: if rng.random_ratio(1, 3) { Acceptance::Automatic } else { Acceptance::Manual },
     };
-    let service = ward(chance.random_range(0..FACILITIES));
-    Act::SetIntake(SetIntake { service, intake })
+    let service = ward(rng.random_range(0..FACILITIES));
+    Operation::SetIntake(SetIntake { service, intake })
 }
 
 /// Generates the next operation for a referral, according to its stage.
-fn step(view: &View, chance: &mut ChaCha8Rng, id: ReferralId, referral: &Referral) -> Option<Act> {
-    let expected = view.moment().plus_seconds(chance.random_range(5..=60));
+fn next_operation(
+    view: &View,
+    rng: &mut ChaCha8Rng,
+    id: ReferralId,
+    referral: &Referral,
+) -> Option<Operation> {
+    let expected = view.moment().plus_seconds(rng.random_range(5..=60));
     Some(match referral.stage {
         Stage::Requested => {
-            let (triage, suggested) = (Some(urgency(chance)), None);
-            let advice = Advice::default();
-            Act::TriageReferral(TriageReferral { referral: id, triage, suggested, advice })
+            let (triage, suggested) = (Some(urgency(rng)), None);
+            let initial_offering = InitialOffering::default();
+            Operation::TriageReferral(TriageReferral {
+                referral: id,
+                triage,
+                suggested,
+                initial_offering,
+            })
         }
         // Some patients are triaged again while an offer is open.
-        Stage::Offered if chance.random_ratio(1, 8) => {
-            let (triage, suggested, advice) = (Some(urgency(chance)), None, Advice::default());
-            Act::TriageReferral(TriageReferral { referral: id, triage, suggested, advice })
+        Stage::Offered if rng.random_ratio(1, 8) => {
+            let (triage, suggested, initial_offering) =
+                (Some(urgency(rng)), None, InitialOffering::default());
+            Operation::TriageReferral(TriageReferral {
+                referral: id,
+                triage,
+                suggested,
+                initial_offering,
+            })
         }
         Stage::Offered | Stage::Searching => {
             // Sometimes answer an offer that has already ended.
             let offers = &referral.offers;
             let open: Vec<_> = referral.open_offers().map(|offer| offer.number).collect();
-            let any = offers.choose(chance).map(|offer| offer.number);
-            let late = open.is_empty() || chance.random_ratio(1, 8);
-            let offer = if late { any? } else { *open.choose(chance)? };
-            let reasons = [RefusalReason::NoBed, RefusalReason::NoStaff, RefusalReason::Other];
-            let answer = match chance.random_range(0..6) {
+            let any = offers.choose(rng).map(|offer| offer.number);
+            let late = open.is_empty() || rng.random_ratio(1, 8);
+            let offer = if late { any? } else { *open.choose(rng)? };
+            let reasons = [DeclineReason::NoBed, DeclineReason::NoStaff, DeclineReason::Other];
+            let answer = match rng.random_range(0..6) {
                 0 => return None,
-                1 => OfferReply::Refuse(reasons[chance.random_range(0..reasons.len())]),
+                1 => OfferReply::Decline(reasons[rng.random_range(0..reasons.len())]),
                 _ => OfferReply::Accept,
             };
-            Act::AnswerOffer(AnswerOffer { referral: id, offer, answer })
+            Operation::AnswerOffer(AnswerOffer { referral: id, offer, answer })
         }
-        Stage::Accepted if chance.random_ratio(1, 3) => {
+        Stage::Accepted if rng.random_ratio(1, 3) => {
             let progress = Progress::TransportArranged { expected };
-            Act::AdvanceReferral(AdvanceReferral { referral: id, progress })
+            Operation::AdvanceReferral(AdvanceReferral { referral: id, progress })
         }
-        Stage::TransportArranged if chance.random_ratio(1, 2) => {
+        Stage::TransportArranged if rng.random_ratio(1, 2) => {
             let progress = Progress::Departed { expected };
-            Act::AdvanceReferral(AdvanceReferral { referral: id, progress })
+            Operation::AdvanceReferral(AdvanceReferral { referral: id, progress })
         }
         Stage::Accepted | Stage::TransportArranged | Stage::Departed => {
-            Act::Arrive(Arrive { commitment: referral.commitment? })
+            Operation::Arrive(Arrive { commitment: referral.commitment? })
         }
         Stage::Arrived => {
             let progress = Progress::Admitted;
-            Act::AdvanceReferral(AdvanceReferral { referral: id, progress })
+            Operation::AdvanceReferral(AdvanceReferral { referral: id, progress })
         }
-        Stage::Admitted => Act::Discharge(Discharge { commitment: referral.commitment? }),
-        Stage::ReturnOwed => Act::ReturnReferral(back(chance, id, referral)?),
+        Stage::Admitted => Operation::Discharge(Discharge { commitment: referral.commitment? }),
+        Stage::ReturnOwed => Operation::ReturnReferral(counter_referral(rng, id, referral)?),
         Stage::Returned | Stage::Closed(_) => return None,
     })
 }
 
 /// Generates a counter-referral: a visit at the origin, or a reason why there is none.
-fn back(chance: &mut ChaCha8Rng, referral: ReferralId, known: &Referral) -> Option<ReturnReferral> {
-    let at = facility_of(known.origin?);
-    let how = if chance.random_ratio(1, 2) {
-        Return::Stated(ReturnReason::FollowedHere)
+fn counter_referral(
+    rng: &mut ChaCha8Rng,
+    referral: ReferralId,
+    record: &Referral,
+) -> Option<ReturnReferral> {
+    let origin = facility_of(record.origin?);
+    let method = if rng.random_ratio(1, 2) {
+        Return::Waived(ReturnReason::FollowedHere)
     } else {
-        let index = chance.random_range(0..SLOTS);
-        let candidates = vec![Place::Slot(SlotId { agenda: AgendaId(at), index })];
+        let index = rng.random_range(0..SLOTS);
+        let candidates = vec![Place::Slot(SlotId { agenda: AgendaId(origin), index })];
         Return::Visit { candidates }
     };
-    Some(ReturnReferral { referral, how })
+    Some(ReturnReferral { referral, method })
 }

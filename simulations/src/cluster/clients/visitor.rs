@@ -1,12 +1,12 @@
 //! A simulated client that requests one place without a request ID, never retries, and trusts the
 //! response.
 
-use super::desk::Counter;
+use super::desk::ClientContext;
 use crate::cluster::nation::places;
-use crate::cluster::tally::Fate;
+use crate::cluster::tally::CallResult;
 use ledger::model::{Author, Revision, Role};
-use ledger::operations::{Hold, Leg, Terms};
-use ledger::{Act, Command};
+use ledger::operations::{Hold, HoldItem, Terms};
+use ledger::{Command, Operation};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
@@ -16,76 +16,76 @@ use std::time::Duration;
 /// The visitors' client number.
 const CLIENT: u32 = 1_000;
 /// Timeout of one request.
-const PATIENCE: Duration = Duration::from_millis(800);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 
 /// Sends one visitor's request after another until `until`.
-pub async fn visit(counter: Counter, chance: ChaCha8Rng, until: Instant) {
-    let mut visitor = Visitor::new(counter, chance);
+pub async fn run_visitors(context: ClientContext, rng: ChaCha8Rng, until: Instant) {
+    let mut visitor = Visitor::new(context, rng);
     while Instant::now() < until {
-        let pause = visitor.chance.random_range(50..=400);
+        let pause = visitor.rng.random_range(50..=400);
         tokio::time::sleep(Duration::from_millis(pause)).await;
-        let somebody = visitor.counter.mesh.somebody(&mut visitor.chance);
-        if let Some((_, replica)) = somebody {
-            visitor.ask(&replica, PATIENCE).await;
+        let node = visitor.context.mesh.random_node(&mut visitor.rng);
+        if let Some((_, replica)) = node {
+            visitor.send(&replica, REQUEST_TIMEOUT).await;
         }
     }
 }
 
 /// Generates the requests of successive visitors.
 pub struct Visitor {
-    counter: Counter,
-    chance: ChaCha8Rng,
+    context: ClientContext,
+    rng: ChaCha8Rng,
     /// The last visitor's unique principal.
     number: u64,
 }
 
 impl Visitor {
     /// Creates a generator that has sent no request yet.
-    pub fn new(counter: Counter, mut chance: ChaCha8Rng) -> Self {
-        let number = u64::from(CLIENT) << 48 | u64::from(chance.random::<u16>()) << 24;
-        Self { counter, chance, number }
+    pub fn new(context: ClientContext, mut rng: ChaCha8Rng) -> Self {
+        let number = u64::from(CLIENT) << 48 | u64::from(rng.random::<u16>()) << 24;
+        Self { context, rng, number }
     }
 
     /// Sends the next visitor's request to a node. Returns the response's revision, or `None` if
     /// there was no response.
-    pub async fn ask(&mut self, replica: &Replica, patience: Duration) -> Option<Revision> {
+    pub async fn send(&mut self, replica: &Replica, timeout: Duration) -> Option<Revision> {
         self.number += 1;
         let visitor = self.number;
-        let act = Act::Hold(wish(&mut self.chance));
-        let Counter { record, trace, mesh, .. } = &self.counter;
+        let operation = Operation::Hold(random_hold(&mut self.rng));
+        let ClientContext { record, trace, mesh, .. } = &self.context;
         let author = Author { principal: visitor, role: Role::Citizen };
-        let number = record.ask(CLIENT, visitor, act.clone(), trace.micros());
-        let command = Command { author: Some(author), ..Command::natural(act.clone()) };
-        let answer = replica.propose(vec![command], Instant::now() + patience).await;
-        trace.line(format_args!("visitor {visitor} {answer:?}"));
-        match answer {
+        let number = record.record_request(CLIENT, visitor, operation.clone(), trace.micros());
+        let command = Command { author: Some(author), ..Command::unkeyed(operation.clone()) };
+        let response = replica.propose(vec![command], Instant::now() + timeout).await;
+        trace.line(format_args!("visitor {visitor} {response:?}"));
+        match response {
             Ok(mut applied) => {
                 let applied = applied.remove(0);
                 let revision = applied.revision;
-                mesh.tally.wrote(&act, Fate::of(&applied.outcome));
-                record.told(number, trace.micros(), applied);
+                mesh.counters.count_write(&operation, CallResult::of(&applied.outcome));
+                record.record_response(number, trace.micros(), applied);
                 return Some(revision);
             }
             Err(ProposeError::OutcomeUnknown) => {}
             // Any other error means that the command was not applied and never will be.
-            Err(_) => record.denied(number),
+            Err(_) => record.record_failure(number),
         }
-        mesh.tally.wrote(&act, Fate::Unknown);
+        mesh.counters.count_write(&operation, CallResult::Unknown);
         None
     }
 }
 
 /// Generates a short anonymous hold with two random candidates.
-fn wish(chance: &mut ChaCha8Rng) -> Hold {
-    let candidates = places().choose_multiple(chance, 2).copied().collect();
+fn random_hold(rng: &mut ChaCha8Rng) -> Hold {
+    let candidates = places().choose_multiple(rng, 2).copied().collect();
     Hold {
-        legs: vec![Leg { candidates }],
+        items: vec![HoldItem { candidates }],
         terms: Terms::Hold { seconds: 10 },
         arrival_seconds: 0,
         person: None,
         triage: None,
-        asks: false,
-        another: ledger::model::Added(None),
+        request_consent: false,
+        allow_conflict: ledger::model::Since(None),
         overcapacity: None,
     }
 }

@@ -1,12 +1,12 @@
 //! A simulated ward that reads its commitments and reports the remaining beds.
 
-use super::desk::Counter;
+use super::desk::ClientContext;
 use crate::cluster::mutant::Mutant;
 use crate::cluster::nation::ward;
-use crate::cluster::tally::Fate;
-use ledger::model::{Added, BedCount, Registered, RequestId};
+use crate::cluster::tally::CallResult;
+use ledger::model::{BedCount, Registered, RequestId, Since};
 use ledger::operations::Report;
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use rand::Rng;
 use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant};
@@ -16,8 +16,8 @@ use std::time::Duration;
 /// newer report replaces it.
 pub struct Ward {
     facility: u32,
-    counter: Counter,
-    chance: ChaCha8Rng,
+    context: ClientContext,
+    rng: ChaCha8Rng,
     sequence: u64,
     accounted: u64,
 }
@@ -27,30 +27,32 @@ const AGE_MAX: Duration = Duration::from_secs(30);
 
 impl Ward {
     /// Creates a ward that has not reported yet.
-    pub fn new(facility: u32, counter: Counter, chance: ChaCha8Rng) -> Self {
-        Self { facility, counter, chance, sequence: 0, accounted: 0 }
+    pub fn new(facility: u32, context: ClientContext, rng: ChaCha8Rng) -> Self {
+        Self { facility, context, rng, sequence: 0, accounted: 0 }
     }
 
     /// Sends reports until the task is aborted.
-    pub async fn work(mut self) {
+    pub async fn run(mut self) {
         loop {
-            let Some(report) = self.look().await else {
+            let Some(report) = self.next_report().await else {
                 self.pause().await;
                 continue;
             };
-            self.counter.trace.line(format_args!("ward {} reports {report:?}", self.facility));
-            let act = Act::Report(report);
-            let command = Command { request: RequestId::Natural, ..Command::natural(act.clone()) };
+            self.context.trace.line(format_args!("ward {} reports {report:?}", self.facility));
+            let operation = Operation::Report(report);
+            let command =
+                Command { request: RequestId::Natural, ..Command::unkeyed(operation.clone()) };
             for _ in 0..4 {
                 let until = Instant::now() + Duration::from_millis(800);
-                let Some((_, replica)) = self.counter.mesh.somebody(&mut self.chance) else {
+                let Some((_, replica)) = self.context.mesh.random_node(&mut self.rng) else {
                     break;
                 };
-                let answer = replica.propose(vec![command.clone()], until).await;
-                let told = answer.is_ok();
-                let fate = answer.map_or(Fate::Unknown, |applied| Fate::of(&applied[0].outcome));
-                self.counter.mesh.tally.wrote(&act, fate);
-                if told {
+                let response = replica.propose(vec![command.clone()], until).await;
+                let responded = response.is_ok();
+                let result = response
+                    .map_or(CallResult::Unknown, |applied| CallResult::of(&applied[0].outcome));
+                self.context.mesh.counters.count_write(&operation, result);
+                if responded {
                     break;
                 }
             }
@@ -59,15 +61,15 @@ impl Ward {
     }
 
     async fn pause(&mut self) {
-        let millis = self.chance.random_range(100..=900);
+        let millis = self.rng.random_range(100..=900);
         tokio::time::sleep(Duration::from_millis(millis)).await;
     }
 
     /// Reads the ward's state from a random node and builds the next report.
-    async fn look(&mut self) -> Option<Report> {
-        let (_, replica) = self.counter.mesh.somebody(&mut self.chance)?;
-        let want = Consistency::Stale { age_max: AGE_MAX };
-        let view = replica.read(want, Instant::now() + Duration::from_secs(1)).await.ok()?;
+    async fn next_report(&mut self) -> Option<Report> {
+        let (_, replica) = self.context.mesh.random_node(&mut self.rng)?;
+        let consistency = Consistency::Stale { age_max: AGE_MAX };
+        let view = replica.read(consistency, Instant::now() + Duration::from_secs(1)).await.ok()?;
         let service = ward(self.facility);
         let state = view.service(service)?.ward.as_ref()?.clone();
         if state.last_number < self.accounted {
@@ -80,10 +82,10 @@ impl Ward {
         self.sequence += 1;
         let live = u32::try_from(state.live.len()).unwrap_or(u32::MAX);
         let Registered::Confirmed(beds) = state.registered else { return None };
-        let overlooked = self.counter.mutant == Some(Mutant::WardsOverlookCommitments);
+        let overlooked = self.context.mutant == Some(Mutant::WardsOverlookCommitments);
         let free = if overlooked { beds } else { beds.saturating_sub(live) };
         // Occasionally lower the watermark, so that the report is rejected.
-        let slip = u64::from(self.chance.random_ratio(1, 16));
+        let slip = u64::from(self.rng.random_ratio(1, 16));
         Some(Report {
             service,
             sequence: self.sequence,
@@ -92,7 +94,7 @@ impl Ward {
             available: free,
             accounted_through: self.accounted.saturating_sub(slip),
             exceptions: Vec::new(),
-            counted: Added(None),
+            counted: Since(None),
         })
     }
 }

@@ -10,9 +10,9 @@ mod seams;
 mod switches;
 mod workshop;
 
-use super::bounds::Bounds;
-use super::{exit, say};
-use planted::{Planted, planted};
+use super::bounds::Limits;
+use super::{exit_code, outln};
+use planted::{SourceMutant, load_mutants};
 use std::fmt;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -32,7 +32,7 @@ pub struct Arguments {
     #[arg(long, default_value_t = 0)]
     turn: u64,
     #[command(flatten)]
-    bounds: Bounds,
+    bounds: Limits,
 }
 
 /// Where a mutant is injected.
@@ -45,28 +45,28 @@ enum Kind {
 }
 
 /// The result for one mutant.
-struct Row {
+struct MutantResult {
     name: String,
     /// The crate that it is in, or `(seam)`.
-    room: String,
+    crate_name: String,
     /// Number of seeds within which it must be caught.
     within: u64,
     took: Duration,
-    end: End,
+    outcome: MutantOutcome,
 }
 
 /// The outcome of running a mutant.
-enum End {
+enum MutantOutcome {
     /// It was caught after this many seeds, with this violation.
     Caught(u64, String),
     /// It survived. Holds the description of what it breaks.
     Missed(String),
     /// It could not be run.
-    Broken(String),
+    Failed(String),
 }
 
 /// The command that reruns one mutant.
-const REPEATED_BY: &str = "repeat: cargo run -p simulations -- mutants";
+const REPEAT_COMMAND: &str = "repeat: cargo run -p simulations -- mutants";
 /// Maximum width of a shown violation: enough to identify the invariant.
 const COLUMNS_MAX: usize = 160;
 
@@ -74,71 +74,74 @@ const COLUMNS_MAX: usize = 160;
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { names, only, every, turn, bounds } = arguments;
     let wanted = |name: &str| names.is_empty() || names.iter().any(|named| named == name);
-    let bugs = match planted() {
-        Ok(bugs) => bugs,
+    let mutants = match load_mutants() {
+        Ok(mutants) => mutants,
         Err(error) => return fail(&error),
     };
     let unknown =
-        names.iter().find(|name| !bugs.iter().any(|b| b.name == **name) && !seams::is_one(name));
+        names.iter().find(|name| !mutants.iter().any(|b| b.name == **name) && !seams::exists(name));
     if let Some(unknown) = unknown {
-        return fail(&strange(unknown, &bugs));
+        return fail(&unknown_name_error(unknown, &mutants));
     }
-    let began = Instant::now();
-    let mut sum = Sum { bugs: 0, missed: 0 };
+    let started = Instant::now();
+    let mut totals = Totals { mutants: 0, missed: 0 };
     if *only != Some(Kind::Source) {
         let seams = seams::all().filter(|(mutant, ..)| wanted(&seams::name(*mutant)));
-        let seams = seams.take_while(|_| bounds.leave_time(began));
-        seams.for_each(|seam| sum.add(&seams::look_for(seam)));
+        let seams = seams.take_while(|_| bounds.has_time_left(started));
+        seams.for_each(|seam| totals.add(&seams::run_mutant(seam)));
     }
-    let bugs = bugs.into_iter().filter(|bug| wanted(&bug.name)).zip(*turn..);
-    let bugs = bugs.filter(|(_, place)| place.is_multiple_of(*every)).map(|(bug, _)| bug);
-    let mut bugs: Vec<Planted> = bugs.collect();
-    if *only != Some(Kind::Seams) && !bugs.is_empty() {
-        let first = turn % bugs.len() as u64;
-        bugs.rotate_left(first as usize);
-        if let Err(error) = workshop::look_for(bugs, bounds, |row| sum.add(&row)) {
+    let mutants =
+        mutants.into_iter().filter(|source_mutant| wanted(&source_mutant.name)).zip(*turn..);
+    let mutants = mutants
+        .filter(|(_, position)| position.is_multiple_of(*every))
+        .map(|(source_mutant, _)| source_mutant);
+    let mut mutants: Vec<SourceMutant> = mutants.collect();
+    if *only != Some(Kind::Seams) && !mutants.is_empty() {
+        let first = turn % mutants.len() as u64;
+        mutants.rotate_left(first as usize);
+        if let Err(error) = workshop::run_mutants(mutants, bounds, |row| totals.add(&row)) {
             return fail(&error);
         }
     }
-    let Sum { bugs, missed } = sum;
-    say!("{bugs} mutants, {missed} not caught, {:.0} s", began.elapsed().as_secs_f64());
-    exit(bounds.are_met(bugs, "bugs") && missed == 0)
+    let Totals { mutants, missed } = totals;
+    outln!("{mutants} mutants, {missed} not caught, {:.0} s", started.elapsed().as_secs_f64());
+    exit_code(bounds.are_met(mutants, "bugs") && missed == 0)
 }
 
-struct Sum {
-    bugs: u64,
+struct Totals {
+    mutants: u64,
     missed: u64,
 }
 
-impl Sum {
-    fn add(&mut self, row: &Row) {
-        say!("{row}");
-        self.bugs += 1;
-        self.missed += u64::from(!matches!(row.end, End::Caught(..)));
+impl Totals {
+    fn add(&mut self, row: &MutantResult) {
+        outln!("{row}");
+        self.mutants += 1;
+        self.missed += u64::from(!matches!(row.outcome, MutantOutcome::Caught(..)));
     }
 }
 
-impl fmt::Display for Row {
+impl fmt::Display for MutantResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { name, room, within, took, end } = self;
-        write!(f, "{name:<44} {room:<8} {:>5.1} s  ", took.as_secs_f64())?;
-        match end {
-            End::Caught(seeds, by) => {
-                let by: String = by.chars().take(COLUMNS_MAX).collect();
-                write!(f, "seed {seeds} of {within}  {by}")
+        let Self { name, crate_name, within, took, outcome } = self;
+        write!(f, "{name:<44} {crate_name:<8} {:>5.1} s  ", took.as_secs_f64())?;
+        match outcome {
+            MutantOutcome::Caught(seeds, violation) => {
+                let violation: String = violation.chars().take(COLUMNS_MAX).collect();
+                write!(f, "seed {seeds} of {within}  {violation}")
             }
-            End::Missed(breaks) => write!(f, "NOT CAUGHT in {within} seeds: {breaks}"),
-            End::Broken(why) => write!(f, "NOT RUN: {why}"),
+            MutantOutcome::Missed(breaks) => write!(f, "NOT CAUGHT in {within} seeds: {breaks}"),
+            MutantOutcome::Failed(error) => write!(f, "NOT RUN: {error}"),
         }?;
-        let caught = matches!(end, End::Caught(..));
-        if caught { Ok(()) } else { write!(f, "  {REPEATED_BY} {name}") }
+        let caught = matches!(outcome, MutantOutcome::Caught(..));
+        if caught { Ok(()) } else { write!(f, "  {REPEAT_COMMAND} {name}") }
     }
 }
 
 /// Returns the error for an unknown mutant name, with the list of valid names.
-fn strange(name: &str, bugs: &[Planted]) -> String {
+fn unknown_name_error(name: &str, mutants: &[SourceMutant]) -> String {
     let mut names: Vec<String> = seams::all().map(|(mutant, ..)| seams::name(mutant)).collect();
-    names.extend(bugs.iter().map(|bug| bug.name.clone()));
+    names.extend(mutants.iter().map(|source_mutant| source_mutant.name.clone()));
     names.sort_unstable();
     format!("unknown mutant {name}; the mutants are:\n  {}", names.join("\n  "))
 }

@@ -1,7 +1,7 @@
 //! Source mutants: text replacements in the product's source, one file each in
 //! `simulations/mutants`.
 
-use crate::cluster::Judge;
+use crate::cluster::Checker;
 use clap::ValueEnum;
 use std::fs;
 use std::ops::Range;
@@ -9,7 +9,7 @@ use std::path::Path;
 
 /// A bug that is injected into a copy of the source.
 #[derive(Debug)]
-pub struct Planted {
+pub struct SourceMutant {
     /// Its position among all source mutants, starting at 1.
     pub number: usize,
     /// Its file name without the extension.
@@ -34,7 +34,7 @@ pub enum Tier {
     Model,
     /// The cluster simulation, by one of these checkers. Other violations do not count: a node that
     /// fails to start does not show that a lost booking would be detected.
-    Cluster(Vec<Judge>),
+    Cluster(Vec<Checker>),
 }
 
 /// A text replacement.
@@ -56,7 +56,7 @@ pub struct Edit {
 /// The format of a mutant file.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct MutantFile {
     breaks: String,
     tier: String,
     #[serde(default = "first")]
@@ -82,27 +82,27 @@ pub fn root() -> &'static Path {
 ///
 /// # Errors
 /// Fails if a file cannot be read or is invalid.
-pub fn planted() -> Result<Vec<Planted>, String> {
+pub fn load_mutants() -> Result<Vec<SourceMutant>, String> {
     let folder = root().join("simulations/mutants");
     let failed = |error| format!("{}: {error}", folder.display());
-    let mut bugs = Vec::new();
+    let mut mutants = Vec::new();
     for entry in fs::read_dir(&folder).map_err(failed)? {
-        bugs.push(read(&entry.map_err(failed)?.path())?);
+        mutants.push(read(&entry.map_err(failed)?.path())?);
     }
-    bugs.sort_by(|one: &Planted, other| one.name.cmp(&other.name));
-    for (bug, number) in bugs.iter_mut().zip(1..) {
-        bug.number = number;
+    mutants.sort_by(|left: &SourceMutant, right| left.name.cmp(&right.name));
+    for (mutant, number) in mutants.iter_mut().zip(1..) {
+        mutant.number = number;
     }
-    Ok(bugs)
+    Ok(mutants)
 }
 
-fn read(path: &Path) -> Result<Planted, String> {
+fn read(path: &Path) -> Result<SourceMutant, String> {
     let failed = |error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
     let text = fs::read_to_string(path).map_err(|error| failed(&error))?;
-    let written: Written = toml::from_str(&text).map_err(|error| failed(&error))?;
-    let Written { breaks, tier, from, within, judges, edit: edits } = written;
-    let judges = judges.iter().map(|name| Judge::from_str(name, false));
-    let judges: Vec<Judge> = judges.collect::<Result<_, _>>().map_err(|error| failed(&error))?;
+    let file: MutantFile = toml::from_str(&text).map_err(|error| failed(&error))?;
+    let MutantFile { breaks, tier, from, within, judges, edit: edits } = file;
+    let judges = judges.iter().map(|name| Checker::from_str(name, false));
+    let judges: Vec<Checker> = judges.collect::<Result<_, _>>().map_err(|error| failed(&error))?;
     let tier = match (tier.as_str(), judges.is_empty()) {
         ("model", true) => Tier::Model,
         ("cluster", false) => Tier::Cluster(judges),
@@ -112,12 +112,12 @@ fn read(path: &Path) -> Result<Planted, String> {
     if edits.is_empty() || within == 0 || from == 0 {
         return Err(failed(&"at least one edit is required, and from and within must be positive"));
     }
-    Ok(Planted { number: 0, name, breaks, tier, from, within, edits })
+    Ok(SourceMutant { number: 0, name, breaks, tier, from, within, edits })
 }
 
-impl Planted {
+impl SourceMutant {
     /// Returns the crate that the mutant is in.
-    pub fn room(&self) -> &str {
+    pub fn crate_name(&self) -> &str {
         self.edits[0].file.split('/').nth(1).unwrap_or_default()
     }
 }
@@ -127,10 +127,10 @@ impl Edit {
     ///
     /// # Errors
     /// Fails unless it occurs exactly once.
-    pub fn place(&self, text: &str) -> Result<Range<usize>, String> {
+    pub fn locate(&self, text: &str) -> Result<Range<usize>, String> {
         let Self { before, after, .. } = self;
-        let mut places = text.match_indices(before.as_str());
-        match (places.next(), places.count()) {
+        let mut matches = text.match_indices(before.as_str());
+        match (matches.next(), matches.count()) {
             (Some((at, _)), 0) if before != after => Ok(at..at + before.len()),
             (first, more) => {
                 let times = more + usize::from(first.is_some());
@@ -144,7 +144,7 @@ impl Edit {
     /// # Errors
     /// Fails unless the text to replace occurs exactly once.
     pub fn replace(&self, text: &str) -> Result<String, String> {
-        let Range { start, end } = self.place(text)?;
+        let Range { start, end } = self.locate(text)?;
         Ok([&text[..start], &self.after, &text[end..]].concat())
     }
 }

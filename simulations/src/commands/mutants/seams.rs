@@ -1,12 +1,12 @@
 //! Mutants in the simulated disk, network and clients, which are switched on in this binary.
 
-use super::{End, Row};
-use crate::cluster::{Judge, Mutant, Plan, run as live};
-use crate::commands::run::nodes_of;
+use super::{MutantOutcome, MutantResult};
+use crate::cluster::{Checker, Mutant, RunConfig, run as live};
+use crate::commands::run::node_count;
 use std::time::Instant;
 
 /// Returns all of them, each with its seed limit and the checkers that must catch it.
-pub fn all() -> impl Iterator<Item = (Mutant, u64, &'static [Judge])> {
+pub fn all() -> impl Iterator<Item = (Mutant, u64, &'static [Checker])> {
     Mutant::ALL.into_iter()
 }
 
@@ -17,31 +17,32 @@ pub fn name(mutant: Mutant) -> String {
 }
 
 /// Returns a mutant's description.
-fn breaks(mutant: Mutant) -> String {
+fn description(mutant: Mutant) -> String {
     let value = clap::ValueEnum::to_possible_value(&mutant);
     value.and_then(|value| value.get_help().map(ToString::to_string)).unwrap_or_default()
 }
 
 /// Returns whether one of these mutants has this name.
-pub fn is_one(called: &str) -> bool {
-    all().any(|(mutant, ..)| name(mutant) == called)
+pub fn exists(wanted: &str) -> bool {
+    all().any(|(mutant, ..)| name(mutant) == wanted)
 }
 
 /// Runs seeds with a mutant switched on until one of its checkers catches it.
-pub fn look_for((mutant, within, judges): (Mutant, u64, &[Judge])) -> Row {
-    let began = Instant::now();
-    let seen = (1..=within).find_map(|seed| {
-        let nodes = nodes_of(seed, 0);
-        let plan = Plan { seed, nodes, seconds: 20, mutant: Some(mutant), show: false };
-        let mut violations = live(plan).violations.into_iter();
-        let seen = violations.find(|seen| judges.contains(&seen.judge));
-        seen.map(|seen| End::Caught(seed, seen.to_string()))
+pub fn run_mutant((mutant, within, checkers): (Mutant, u64, &[Checker])) -> MutantResult {
+    let started = Instant::now();
+    let caught = (1..=within).find_map(|seed| {
+        let nodes = node_count(seed, 0);
+        let config =
+            RunConfig { seed, nodes, seconds: 20, mutant: Some(mutant), show_trace: false };
+        let mut violations = live(config).violations.into_iter();
+        let caught = violations.find(|caught| checkers.contains(&caught.checker));
+        caught.map(|caught| MutantOutcome::Caught(seed, caught.to_string()))
     });
-    Row {
+    MutantResult {
         name: name(mutant),
-        room: String::from("(seam)"),
+        crate_name: String::from("(seam)"),
         within,
-        took: began.elapsed(),
-        end: seen.unwrap_or_else(|| End::Missed(breaks(mutant))),
+        took: started.elapsed(),
+        outcome: caught.unwrap_or_else(|| MutantOutcome::Missed(description(mutant))),
     }
 }

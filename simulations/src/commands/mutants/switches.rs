@@ -4,7 +4,7 @@
 //! A mutated function gets one extra body per mutant and selects one on each call. [`VARIABLE`]
 //! selects the mutant of a process. The original source has no switches.
 
-use super::planted::{Edit, Planted, root};
+use super::planted::{Edit, SourceMutant, root};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -15,7 +15,7 @@ pub const VARIABLE: &str = "SIMULATIONS_BUG";
 
 /// Source of the function that reads the variable once per process. It is appended to every mutated
 /// crate, some of which are otherwise `no_std`.
-const ASKED: &str = r#"
+const SELECTOR_SOURCE: &str = r#"
 fn planted() -> usize {
     extern crate std;
     static NUMBER: std::sync::LazyLock<usize> = std::sync::LazyLock::new(|| {
@@ -30,50 +30,52 @@ fn planted() -> usize {
 ///
 /// # Errors
 /// Fails unless the text of each edit occurs exactly once, inside a function.
-pub fn with_all(bugs: &[Planted]) -> Result<BTreeMap<PathBuf, String>, String> {
+pub fn apply_all(mutants: &[SourceMutant]) -> Result<BTreeMap<PathBuf, String>, String> {
     let mut changes: BTreeMap<&Path, Vec<(usize, &Edit)>> = BTreeMap::new();
-    for bug in bugs {
-        for edit in &bug.edits {
-            changes.entry(Path::new(&edit.file)).or_default().push((bug.number, edit));
+    for mutant in mutants {
+        for edit in &mutant.edits {
+            changes.entry(Path::new(&edit.file)).or_default().push((mutant.number, edit));
         }
     }
     let mut files = BTreeMap::new();
     for (file, edits) in changes {
-        let text = switched(read(file)?, &edits);
-        files.insert(file.to_owned(), text.map_err(|why| format!("{}: {why}", file.display()))?);
+        let text = add_switches(read(file)?, &edits);
+        files
+            .insert(file.to_owned(), text.map_err(|error| format!("{}: {error}", file.display()))?);
     }
     let libraries: BTreeSet<PathBuf> = files.keys().map(|file| library(file)).collect();
     for library in libraries {
         let text = files.remove(&library).map_or_else(|| read(&library), Ok)?;
-        files.insert(library, text + ASKED);
+        files.insert(library, text + SELECTOR_SOURCE);
     }
     Ok(files)
 }
 
 /// Returns a file's text with a function body for each of its mutants.
-fn switched(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
+fn add_switches(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
     let (always, edits): (Vec<_>, Vec<_>) = edits.iter().partition(|(_, edit)| edit.always);
     for (_, edit) in always {
         text = edit.replace(&text)?;
     }
     let bodies = bodies(&text);
-    let mut others: BTreeMap<usize, BTreeMap<usize, String>> = BTreeMap::new();
-    for (bug, edit) in edits {
-        let place = edit.place(&text)?;
-        let around = |body: &Range<usize>| body.start <= place.start && place.end <= body.end;
-        let Some(nth) = bodies.iter().position(around) else {
+    let mut variants: BTreeMap<usize, BTreeMap<usize, String>> = BTreeMap::new();
+    for (mutant, edit) in edits {
+        let range = edit.locate(&text)?;
+        let contains_edit =
+            |body: &Range<usize>| body.start <= range.start && range.end <= body.end;
+        let Some(nth) = bodies.iter().position(contains_edit) else {
             return Err(format!(
                 "this edit is outside any function, so it needs `always = true`:\n{edit:?}"
             ));
         };
         let body = || text[bodies[nth].clone()].to_owned();
-        let other = others.entry(nth).or_default().entry(bug).or_insert_with(body);
-        *other = edit.replace(other)?;
+        let variant = variants.entry(nth).or_default().entry(mutant).or_insert_with(body);
+        *variant = edit.replace(variant)?;
     }
     // Replace from the end, so that earlier offsets stay valid.
-    for (nth, others) in others.into_iter().rev() {
+    for (nth, variants) in variants.into_iter().rev() {
         let body = bodies[nth].clone();
-        let arms = others.iter().map(|(bug, other)| format!("{bug} => {{{other}}}\n"));
+        let arms = variants.iter().map(|(mutant, variant)| format!("{mutant} => {{{variant}}}\n"));
         let arms: String = arms.collect();
         let all = format!("match crate::planted() {{\n{arms}_ => {{{}}}\n}}", &text[body.clone()]);
         text.replace_range(body, &all);
@@ -116,24 +118,24 @@ fn read(file: &Path) -> Result<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{ASKED, VARIABLE, switched, with_all};
-    use crate::commands::mutants::planted::{Edit, planted};
+    use super::{SELECTOR_SOURCE, VARIABLE, add_switches, apply_all};
+    use crate::commands::mutants::planted::{Edit, load_mutants};
     use std::path::Path;
 
     #[test]
     fn every_mutant_still_applies_to_the_source() {
-        let bugs = planted().unwrap();
-        assert!(bugs.len() >= 18, "only {} mutants", bugs.len());
-        let files = with_all(&bugs).unwrap();
+        let mutants = load_mutants().unwrap();
+        assert!(mutants.len() >= 18, "only {} mutants", mutants.len());
+        let files = apply_all(&mutants).unwrap();
         assert!(files.contains_key(Path::new("crates/ledger/src/lib.rs")));
-        assert!(ASKED.contains(VARIABLE));
-        for bug in bugs {
-            let (name, arm) = (&bug.name, format!("\n{} => {{", bug.number));
-            for Edit { file, always, .. } in &bug.edits {
+        assert!(SELECTOR_SOURCE.contains(VARIABLE));
+        for mutant in mutants {
+            let (name, arm) = (&mutant.name, format!("\n{} => {{", mutant.number));
+            for Edit { file, always, .. } in &mutant.edits {
                 assert!(file.starts_with("crates/"), "{name}");
                 assert!(*always || files[Path::new(file)].contains(&arm), "{name}");
             }
-            assert!(bug.breaks.ends_with('.'), "the description of {name} must be a sentence");
+            assert!(mutant.breaks.ends_with('.'), "the description of {name} must be a sentence");
         }
     }
 
@@ -146,13 +148,14 @@ mod tests {
         let text = "pub(crate) fn one(\n    a: u8,\n) -> u8 {\n    a + 1\n}\n\nconst B: u8 = 2;\n";
         let (two, three) = (edit("a + 1", "a + 2", false), edit("+ 1", "+ 3", false));
         let always = edit("const B: u8 = 2;", "const B: u8 = 3;", true);
-        let told = switched(text.to_owned(), &[(7, &two), (9, &three), (9, &always)]).unwrap();
+        let actual =
+            add_switches(text.to_owned(), &[(7, &two), (9, &three), (9, &always)]).unwrap();
         let expected = "pub(crate) fn one(\n    a: u8,\n) -> u8 {match crate::planted() {\n\
                         7 => {\n    a + 2\n}\n9 => {\n    a + 3\n}\n_ => {\n    a + 1\n}\n}}\n\n\
                         const B: u8 = 3;\n";
-        assert_eq!(told, expected);
+        assert_eq!(actual, expected);
         for wrong in [edit("const B", "const C", false), edit("a", "b", false)] {
-            assert!(switched(text.to_owned(), &[(1, &wrong)]).is_err(), "{wrong:?}");
+            assert!(add_switches(text.to_owned(), &[(1, &wrong)]).is_err(), "{wrong:?}");
         }
     }
 }

@@ -4,11 +4,11 @@
 //! is rewritten only if its content changed, so that incremental builds stay valid. Compiled
 //! dependencies are shared with this binary's build.
 
-use super::planted::{Planted, planted, root};
-use super::switches::{VARIABLE, with_all};
-use super::{End, Row};
-use crate::commands::bounds::{Bounds, processors};
-use crate::commands::say;
+use super::planted::{SourceMutant, load_mutants, root};
+use super::switches::{VARIABLE, apply_all};
+use super::{MutantOutcome, MutantResult};
+use crate::commands::bounds::{Limits, processors};
+use crate::commands::outln;
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Read;
@@ -21,22 +21,22 @@ use std::time::{Duration, Instant};
 const OPTIMIZED: [&str; 3] = ["ledger", "replica", "store"];
 /// Number of seeds of the control run without a mutant, which shows that the checkers do not always
 /// fail. Other commands run many more.
-const CONTROL: &str = "60";
+const CONTROL_SEEDS: &str = "60";
 /// Timeout for one mutant. Beyond it, a run is considered hung.
-const PATIENCE: Duration = Duration::from_secs(600);
+const MUTANT_TIMEOUT: Duration = Duration::from_secs(600);
 /// Interval for polling the child processes.
-const GLANCE: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The binary built from the copy.
-struct Workshop {
+struct MutantBuild {
     program: PathBuf,
 }
 
 /// A running process for one mutant.
-struct Search {
+struct MutantRun {
     child: Child,
-    began: Instant,
-    bug: Planted,
+    started: Instant,
+    mutant: SourceMutant,
 }
 
 /// Runs the mutants, one per processor at a time. A control run without a mutant comes first,
@@ -44,62 +44,66 @@ struct Search {
 ///
 /// # Errors
 /// Fails if the copy cannot be created or built, or if the control run finds a violation.
-pub fn look_for(
-    bugs: Vec<Planted>,
-    bounds: &Bounds,
-    mut told: impl FnMut(Row),
+pub fn run_mutants(
+    mutants: Vec<SourceMutant>,
+    limits: &Limits,
+    mut on_result: impl FnMut(MutantResult),
 ) -> Result<(), String> {
-    let began = Instant::now();
-    let workshop = Workshop::open()?;
-    say!("{:<53} {:>5.1} s  built", "(all mutants in one binary)", began.elapsed().as_secs_f64());
-    let began = Instant::now();
-    let clean = workshop.control()?;
-    say!(
+    let started = Instant::now();
+    let build = MutantBuild::open()?;
+    outln!(
+        "{:<53} {:>5.1} s  built",
+        "(all mutants in one binary)",
+        started.elapsed().as_secs_f64()
+    );
+    let started = Instant::now();
+    let clean = build.control()?;
+    outln!(
         "{:<53} {:>5.1} s  {clean}",
         "(control run without a mutant)",
-        began.elapsed().as_secs_f64()
+        started.elapsed().as_secs_f64()
     );
-    let (began, mut bugs) = (Instant::now(), bugs.into_iter());
-    let mut searches: Vec<Search> = Vec::new();
+    let (started, mut mutants) = (Instant::now(), mutants.into_iter());
+    let mut runs: Vec<MutantRun> = Vec::new();
     loop {
-        while searches.len() < processors()
-            && bounds.leave_time(began)
-            && let Some(bug) = bugs.next()
+        while runs.len() < processors()
+            && limits.has_time_left(started)
+            && let Some(mutant) = mutants.next()
         {
-            searches.push(workshop.search(bug)?);
+            runs.push(build.spawn_mutant(mutant)?);
         }
-        if searches.is_empty() {
+        if runs.is_empty() {
             return Ok(());
         }
-        std::thread::sleep(GLANCE);
-        for at in (0..searches.len()).rev() {
-            if let Some(end) = searches[at].ended() {
-                told(searches.swap_remove(at).row(end));
+        std::thread::sleep(POLL_INTERVAL);
+        for at in (0..runs.len()).rev() {
+            if let Some(outcome) = runs[at].poll() {
+                on_result(runs.swap_remove(at).into_result(outcome));
             }
         }
     }
 }
 
-impl Workshop {
+impl MutantBuild {
     /// Creates the copy with all mutants and builds it.
     fn open() -> Result<Self, String> {
         let program = std::env::current_exe().map_err(|error| error.to_string())?;
         // The binary is in `target/PROFILE`, so its grandparent is the target directory.
-        let parts = program.ancestors().nth(2).unwrap_or(root());
-        let (source, built) = (parts.join("mutants/source"), parts.join("mutants/built"));
-        plant(&source)?;
-        build(&source, &built, parts)?;
+        let target_dir = program.ancestors().nth(2).unwrap_or(root());
+        let (source, built) = (target_dir.join("mutants/source"), target_dir.join("mutants/built"));
+        sync_copy(&source)?;
+        build(&source, &built, target_dir)?;
         Ok(Self { program: built.join("debug/simulations") })
     }
 
     /// Spawns the copy's binary with the mutant of this number, or with none.
-    fn start(&self, bug: Option<usize>, arguments: &[&str]) -> Result<Child, String> {
+    fn start(&self, mutant: Option<usize>, arguments: &[&str]) -> Result<Child, String> {
         let mut command = Command::new(&self.program);
         command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::null());
         // Some mutants panic in every seed, and symbolising a backtrace takes longer than running a
         // seed.
         command.env("RUST_BACKTRACE", "0").env_remove(VARIABLE);
-        command.envs(bug.map(|number| (VARIABLE, number.to_string())));
+        command.envs(mutant.map(|number| (VARIABLE, number.to_string())));
         command.spawn().map_err(|error| format!("{}: {error}", self.program.display()))
     }
 
@@ -108,68 +112,77 @@ impl Workshop {
     /// # Errors
     /// Returns the output if a run fails.
     fn control(&self) -> Result<String, String> {
-        let run = self.start(None, &["run", "--seeds", CONTROL])?;
-        let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL];
-        let mut said = Vec::new();
+        let run = self.start(None, &["run", "--seeds", CONTROL_SEEDS])?;
+        let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL_SEEDS];
+        let mut summaries = Vec::new();
         for child in [run, self.start(None, &model)?] {
             let output = child.wait_with_output().map_err(|error| error.to_string())?;
             let text = String::from_utf8_lossy(&output.stdout).into_owned();
             if !output.status.success() {
                 return Err(format!("the control run failed without a mutant:\n{text}"));
             }
-            said.extend(text.lines().find(|line| line.contains(" seeds, ")).map(str::to_owned));
+            summaries
+                .extend(text.lines().find(|line| line.contains(" seeds, ")).map(str::to_owned));
         }
-        Ok(said.join("; "))
+        Ok(summaries.join("; "))
     }
 
-    fn search(&self, bug: Planted) -> Result<Search, String> {
-        let child = self.start(Some(bug.number), &["hunt", &bug.name])?;
-        Ok(Search { child, began: Instant::now(), bug })
+    fn spawn_mutant(&self, mutant: SourceMutant) -> Result<MutantRun, String> {
+        let child = self.start(Some(mutant.number), &["hunt", &mutant.name])?;
+        Ok(MutantRun { child, started: Instant::now(), mutant })
     }
 }
 
-impl Search {
+impl MutantRun {
     /// Returns the outcome once the process has exited or timed out.
-    fn ended(&mut self) -> Option<End> {
+    fn poll(&mut self) -> Option<MutantOutcome> {
         match self.child.try_wait() {
-            Ok(Some(_)) => Some(self.said()),
-            Ok(None) if self.began.elapsed() < PATIENCE => None,
+            Ok(Some(_)) => Some(self.parse_output()),
+            Ok(None) if self.started.elapsed() < MUTANT_TIMEOUT => None,
             Ok(None) => {
                 let killed = self.child.kill().and_then(|()| self.child.wait());
-                let end = format!("a run did not finish within {PATIENCE:?}");
-                Some(End::Broken(killed.map_or_else(|error| error.to_string(), |_| end)))
+                let outcome = format!("a run did not finish within {MUTANT_TIMEOUT:?}");
+                Some(MutantOutcome::Failed(
+                    killed.map_or_else(|error| error.to_string(), |_| outcome),
+                ))
             }
-            Err(error) => Some(End::Broken(error.to_string())),
+            Err(error) => Some(MutantOutcome::Failed(error.to_string())),
         }
     }
 
     /// Parses the output of a finished process: a number of seeds and a violation, or `nothing`.
-    fn said(&mut self) -> End {
+    fn parse_output(&mut self) -> MutantOutcome {
         let mut text = String::new();
         if let Some(stdout) = &mut self.child.stdout
             && let Err(error) = stdout.read_to_string(&mut text)
         {
-            return End::Broken(error.to_string());
+            return MutantOutcome::Failed(error.to_string());
         }
         let text = text.trim();
-        match text.split_once(' ').map(|(seeds, seen)| (seeds.parse(), seen)) {
-            Some((Ok(seeds), seen)) => End::Caught(seeds, seen.to_owned()),
-            _ if text == "nothing" => End::Missed(self.bug.breaks.clone()),
-            _ => End::Broken(format!("unexpected output: {text:?}")),
+        match text.split_once(' ').map(|(seeds, violation)| (seeds.parse(), violation)) {
+            Some((Ok(seeds), violation)) => MutantOutcome::Caught(seeds, violation.to_owned()),
+            _ if text == "nothing" => MutantOutcome::Missed(self.mutant.breaks.clone()),
+            _ => MutantOutcome::Failed(format!("unexpected output: {text:?}")),
         }
     }
 
-    fn row(self, end: End) -> Row {
-        let (took, room) = (self.began.elapsed(), self.bug.room().to_owned());
-        Row { name: self.bug.name, room, within: self.bug.within, took, end }
+    fn into_result(self, outcome: MutantOutcome) -> MutantResult {
+        let (took, crate_name) = (self.started.elapsed(), self.mutant.crate_name().to_owned());
+        MutantResult {
+            name: self.mutant.name,
+            crate_name,
+            within: self.mutant.within,
+            took,
+            outcome,
+        }
     }
 }
 
 /// Updates the copy to the current source with all mutants applied.
-fn plant(copy: &Path) -> Result<(), String> {
+fn sync_copy(copy: &Path) -> Result<(), String> {
     let failed = |path: &Path, error| format!("{}: {error}", path.display());
-    let changed = with_all(&planted()?)?;
-    let mut known = BTreeSet::new();
+    let changed = apply_all(&load_mutants()?)?;
+    let mut expected = BTreeSet::new();
     for name in sources()? {
         let from = root().join(&name);
         let text = match changed.get(&name) {
@@ -181,7 +194,7 @@ fn plant(copy: &Path) -> Result<(), String> {
             },
         };
         let to = copy.join(&name);
-        known.insert(to.clone());
+        expected.insert(to.clone());
         if fs::read(&to).is_ok_and(|before| before == text) {
             continue;
         }
@@ -189,20 +202,20 @@ fn plant(copy: &Path) -> Result<(), String> {
         fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
         fs::write(&to, text).map_err(|error| failed(&to, error))?;
     }
-    for path in files(copy).into_iter().filter(|path| !known.contains(path)) {
+    for path in files(copy).into_iter().filter(|path| !expected.contains(path)) {
         fs::remove_file(&path).map_err(|error| failed(&path, error))?;
     }
     Ok(())
 }
 
-/// Builds the copy's `simulations` binary, reusing the dependencies compiled in `parts`.
-fn build(copy: &Path, built: &Path, parts: &Path) -> Result<(), String> {
+/// Builds the copy's `simulations` binary, reusing the dependencies compiled in `target_dir`.
+fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| String::from("cargo"));
     let mut command = Command::new(cargo);
     // Select the whole workspace, so that dependency features match the existing build.
     let wanted = ["--workspace", "--bin", "simulations"];
     command.current_dir(copy).args(["build", "--locked", "--quiet"]).args(wanted);
-    command.env("CARGO_TARGET_DIR", built).env("CARGO_BUILD_BUILD_DIR", parts);
+    command.env("CARGO_TARGET_DIR", built).env("CARGO_BUILD_BUILD_DIR", target_dir);
     // Give every crate of the copy different profile settings, or its artefacts would overwrite the
     // original's.
     let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
@@ -216,8 +229,8 @@ fn build(copy: &Path, built: &Path, parts: &Path) -> Result<(), String> {
     if output.status.success() {
         return Ok(());
     }
-    let said = String::from_utf8_lossy(&output.stderr);
-    Err(format!("the mutated source in {} does not build:\n{said}", copy.display()))
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    Err(format!("the mutated source in {} does not build:\n{stderr}", copy.display()))
 }
 
 /// Lists the project's files, except for cargo settings, which the copy inherits from its parent

@@ -1,59 +1,64 @@
 //! The lifecycle of a booking: cancellation, arrival, completion and disputes.
 
-use crate::model::{Commitment, Mistake, Model};
-use ledger::model::{Added, CommitmentId, Deed, Ending, Moment, Place, Revision, Role, Status};
+use crate::model::{Commitment, Model, ModelMutant};
+use ledger::model::{Action, CommitmentId, Ending, Moment, Place, Revision, Role, Since, Status};
 use ledger::operations::{Arrive, Cancel, Discharge, Dispute, Fulfil, NoShow};
-use ledger::{Done, Refusal};
+use ledger::{Done, Rejection};
 
 impl Model {
     /// Returns a commitment if the caller may act on it.
-    pub(crate) fn theirs(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
-        let commitment = known(self, id)?;
-        self.judge_named(commitment.person)?;
+    pub(crate) fn authorised_commitment(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
+        let commitment = find_commitment(self, id)?;
+        self.check_named_person(commitment.person)?;
         let Some(owner) = commitment.author else { return Ok(commitment.clone()) };
         // A caller who names a facility may not act on another facility's patients.
         let service = self.service_of(commitment.place).and_then(|id| self.services.get(&id));
         let here = service.map(|service| service.facility);
-        let elsewhere = self.presence.facility.0.is_some_and(|office| Some(office) != here);
-        let may = self.is_own(commitment.person)
+        let elsewhere =
+            self.caller.facility.0.is_some_and(|caller_facility| Some(caller_facility) != here);
+        let is_allowed = self.is_self_request(commitment.person)
             || self.is_at_own_desk(commitment.person)
-            || self.author.is_some_and(|asker| {
-                asker.principal == owner.principal
-                    || asker.role == Role::Facility && !elsewhere
-                    || asker.role == Role::Operator
-                    || asker.role == Role::Desk
+            || self.author.is_some_and(|caller| {
+                caller.principal == owner.principal
+                    || caller.role == Role::Facility && !elsewhere
+                    || caller.role == Role::Operator
+                    || caller.role == Role::Desk
                         && owner.role == Role::Citizen
-                        && commitment.rare.referral.is_some()
+                        && commitment.extras.referral.is_some()
             });
-        if may { Ok(commitment.clone()) } else { Err(Refusal::NotYours) }
+        if is_allowed { Ok(commitment.clone()) } else { Err(Rejection::NotYours) }
     }
 
     /// Returns a hold that can still be confirmed, released or extended.
-    pub(crate) fn held(&self, id: CommitmentId, fencing: Revision) -> Result<Commitment, Refusal> {
-        let hold = self.theirs(id)?;
+    pub(crate) fn live_hold(
+        &self,
+        id: CommitmentId,
+        fencing: Revision,
+    ) -> Result<Commitment, Rejection> {
+        let hold = self.authorised_commitment(id)?;
         if hold.fencing != fencing {
-            return Err(Refusal::FencingMismatch { fencing: hold.fencing });
+            return Err(Rejection::FencingMismatch { fencing: hold.fencing });
         }
         match hold.status {
-            Status::Held if hold.deadline <= self.moment => Err(Refusal::Expired),
-            Status::Held => match hold.rare.referral {
-                Some(referral) => Err(Refusal::OfReferral { referral }),
+            Status::Held if hold.deadline <= self.moment => Err(Rejection::Expired),
+            Status::Held => match hold.extras.referral {
+                Some(referral) => Err(Rejection::OfReferral { referral }),
                 None => Ok(hold),
             },
-            Status::Booked => Err(Refusal::AlreadyBooked),
-            Status::Arrived => Err(Refusal::AlreadyArrived),
-            Status::Ended(ending) => Err(over(ending)),
+            Status::Booked => Err(Rejection::AlreadyBooked),
+            Status::Arrived => Err(Rejection::AlreadyArrived),
+            Status::Ended(ending) => Err(ended_rejection(ending)),
         }
     }
 
     /// Returns a booking that has not ended.
-    pub(crate) fn booked(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
-        let booking = self.theirs(id)?;
+    pub(crate) fn live_booking(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
+        let booking = self.authorised_commitment(id)?;
         match booking.status {
-            Status::Held if booking.deadline <= self.moment => Err(Refusal::Expired),
-            Status::Held => Err(Refusal::NotBooked),
+            Status::Held if booking.deadline <= self.moment => Err(Rejection::Expired),
+            Status::Held => Err(Rejection::NotBooked),
             Status::Booked | Status::Arrived => Ok(booking),
-            Status::Ended(ending) => Err(over(ending)),
+            Status::Ended(ending) => Err(ended_rejection(ending)),
         }
     }
 
@@ -63,125 +68,133 @@ impl Model {
         }
     }
 
-    pub(crate) fn cancel(&mut self, act: &Cancel) -> Result<Done, Refusal> {
-        let booking = self.booked(act.commitment)?;
+    pub(crate) fn cancel(&mut self, operation: &Cancel) -> Result<Done, Rejection> {
+        let booking = self.live_booking(operation.commitment)?;
         let status = |id: &CommitmentId| self.commitments.get(id).map(|c| c.status);
-        let mut together = booking.together(act.commitment);
-        if self.errs(Mistake::CancelledAlone) {
-            together = vec![act.commitment];
+        let mut together = booking.group(operation.commitment);
+        if self.has_mutant(ModelMutant::CancelledAlone) {
+            together = vec![operation.commitment];
         }
-        if together.iter().any(|one| status(one) == Some(Status::Arrived)) {
-            return Err(Refusal::AlreadyArrived);
+        if together.iter().any(|member| status(member) == Some(Status::Arrived)) {
+            return Err(Rejection::AlreadyArrived);
         }
-        together.retain(|one| status(one).is_some_and(Status::is_live));
-        for one in together {
-            let place = self.commitments[&one].place;
-            self.end(one, Ending::Cancelled);
+        together.retain(|member| status(member).is_some_and(Status::is_live));
+        for member in together {
+            let place = self.commitments[&member].place;
+            self.end(member, Ending::Cancelled);
             self.offer_freed(place);
         }
         Ok(Done::Plain)
     }
 
-    pub(crate) fn arrive(&mut self, act: &Arrive) -> Result<Done, Refusal> {
-        let booking = self.booked(act.commitment)?;
+    pub(crate) fn arrive(&mut self, operation: &Arrive) -> Result<Done, Rejection> {
+        let booking = self.live_booking(operation.commitment)?;
         if booking.status == Status::Arrived {
             return Ok(Done::Plain);
         }
-        self.is_near(booking.place)?;
-        let basis = self.goes_on(act.commitment, Deed::Receive)?;
+        self.check_not_too_early(booking.place)?;
+        let basis = self.recheck_basis(operation.commitment, Action::Receive)?;
 
-        self.rest(act.commitment, basis);
-        let (is_kept, now) = (self.level.0 >= 3, self.moment);
-        self.change(act.commitment, |booking| {
+        self.set_basis(operation.commitment, basis);
+        let (records_arrival, now) = (self.level.0 >= 3, self.moment);
+        self.change(operation.commitment, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
             booking.deadline = Moment::MAX;
-            if is_kept && matches!(booking.place, Place::Bed(_)) {
-                booking.rare.arrived = Added(Some(now));
+            if records_arrival && matches!(booking.place, Place::Bed(_)) {
+                booking.extras.arrived = Since(Some(now));
             }
         });
-        self.reached(act.commitment);
-        self.has_a_bed(act.commitment);
-        self.notes_settled(act.commitment);
+        self.on_arrival(operation.commitment);
+        self.on_admitted(operation.commitment);
+        self.record_settled(operation.commitment);
         Ok(Done::Plain)
     }
 
-    pub(crate) fn discharge(&mut self, act: &Discharge) -> Result<Done, Refusal> {
-        self.over(act.commitment, |place| matches!(place, Place::Bed(_)))
+    pub(crate) fn discharge(&mut self, operation: &Discharge) -> Result<Done, Rejection> {
+        self.complete_booking(operation.commitment, |place| matches!(place, Place::Bed(_)))
     }
 
-    pub(crate) fn fulfil(&mut self, act: &Fulfil) -> Result<Done, Refusal> {
-        self.over(act.commitment, |place| matches!(place, Place::Slot(_)))
+    pub(crate) fn fulfil(&mut self, operation: &Fulfil) -> Result<Done, Rejection> {
+        self.complete_booking(operation.commitment, |place| matches!(place, Place::Slot(_)))
     }
 
-    fn over(&mut self, id: CommitmentId, fits: fn(Place) -> bool) -> Result<Done, Refusal> {
-        let known = self.theirs(id)?;
-        if known.status == Status::Ended(Ending::Fulfilled) && fits(known.place) {
+    fn complete_booking(
+        &mut self,
+        id: CommitmentId,
+        is_right_kind: fn(Place) -> bool,
+    ) -> Result<Done, Rejection> {
+        let commitment = self.authorised_commitment(id)?;
+        if commitment.status == Status::Ended(Ending::Fulfilled) && is_right_kind(commitment.place)
+        {
             return Ok(Done::Plain);
         }
-        let booking = self.booked(id)?;
-        if !fits(booking.place) {
-            return Err(Refusal::WrongKind);
+        let booking = self.live_booking(id)?;
+        if !is_right_kind(booking.place) {
+            return Err(Rejection::WrongKind);
         }
-        self.is_near(booking.place)?;
+        self.check_not_too_early(booking.place)?;
         if booking.status != Status::Arrived {
-            return Err(Refusal::NotArrived);
+            return Err(Rejection::NotArrived);
         }
         self.end(id, Ending::Fulfilled);
         Ok(Done::Plain)
     }
 
     /// Rejects an arrival more than a day and a half before the appointment.
-    fn is_near(&self, place: Place) -> Result<(), Refusal> {
+    fn check_not_too_early(&self, place: Place) -> Result<(), Rejection> {
         let Place::Slot(slot) = place else { return Ok(()) };
-        let starts = self.agendas[&slot.agenda].begins(slot.index);
+        let starts = self.agendas[&slot.agenda].slot_start(slot.index);
         let far = starts.micros() - starts.micros().min(self.moment.micros()) > 129_600_000_000;
-        let judged = self.level.0 >= 2 && !self.errs(Mistake::ArrivedBeforeTheDay);
-        if far && judged { Err(Refusal::TooEarly { starts }) } else { Ok(()) }
+        let enforced = self.level.0 >= 2 && !self.has_mutant(ModelMutant::ArrivedBeforeTheDay);
+        if far && enforced { Err(Rejection::TooEarly { starts }) } else { Ok(()) }
     }
 
-    pub(crate) fn no_show(&mut self, act: &NoShow) -> Result<Done, Refusal> {
-        if self.theirs(act.commitment)?.status == Status::Ended(Ending::NoShow) {
+    pub(crate) fn no_show(&mut self, operation: &NoShow) -> Result<Done, Rejection> {
+        if self.authorised_commitment(operation.commitment)?.status == Status::Ended(Ending::NoShow)
+        {
             return Ok(Done::Plain);
         }
-        let booking = self.booked(act.commitment)?;
+        let booking = self.live_booking(operation.commitment)?;
         if booking.status == Status::Arrived {
-            return Err(Refusal::AlreadyArrived);
+            return Err(Rejection::AlreadyArrived);
         }
         if let Place::Slot(slot) = booking.place {
             let agenda = self.agendas.get(&slot.agenda);
-            if agenda.is_some_and(|agenda| self.moment < agenda.begins(slot.index)) {
-                return Err(Refusal::SlotNotBegun);
+            if agenda.is_some_and(|agenda| self.moment < agenda.slot_start(slot.index)) {
+                return Err(Rejection::SlotNotBegun);
             }
         }
-        self.end(act.commitment, Ending::NoShow);
+        self.end(operation.commitment, Ending::NoShow);
         Ok(Done::Plain)
     }
 
-    pub(crate) fn dispute(&mut self, act: &Dispute) -> Result<Done, Refusal> {
-        self.booked(act.commitment)?;
-        self.change(act.commitment, |booking| booking.rare.dispute = Some(act.reason.clone()));
+    pub(crate) fn dispute(&mut self, operation: &Dispute) -> Result<Done, Rejection> {
+        self.live_booking(operation.commitment)?;
+        self.change(operation.commitment, |booking| {
+            booking.extras.dispute = Some(operation.reason.clone())
+        });
         Ok(Done::Plain)
     }
 }
 
 /// Returns a commitment that exists and has not been evicted.
-pub(crate) fn known(model: &Model, id: CommitmentId) -> Result<&Commitment, Refusal> {
+pub(crate) fn find_commitment(model: &Model, id: CommitmentId) -> Result<&Commitment, Rejection> {
     let granted = id.0 < model.next_commitment;
-    let unknown = if granted { Refusal::Forgotten } else { Refusal::UnknownCommitment };
+    let unknown = if granted { Rejection::Forgotten } else { Rejection::UnknownCommitment };
     model.commitments.get(&id).ok_or(unknown)
 }
 
 /// Returns the rejection for an operation on an ended commitment.
-pub(crate) const fn over(ending: Ending) -> Refusal {
+pub(crate) const fn ended_rejection(ending: Ending) -> Rejection {
     match ending {
-        Ending::Released => Refusal::AlreadyReleased,
-        Ending::Expired => Refusal::Expired,
-        Ending::Cancelled => Refusal::AlreadyCancelled,
+        Ending::Released => Rejection::AlreadyReleased,
+        Ending::Expired => Rejection::Expired,
+        Ending::Cancelled => Rejection::AlreadyCancelled,
         Ending::Fulfilled
         | Ending::NoShow
         | Ending::Transferred
         | Ending::Unreported
-        | Ending::Withdrawn => Refusal::AlreadyEnded,
+        | Ending::Withdrawn => Rejection::AlreadyEnded,
     }
 }

@@ -1,112 +1,127 @@
 //! Swapping the beds or appointment times of two patients.
 
-use crate::model::consent::law::Wish;
+use crate::model::consent::law::AccessRequest;
 use crate::model::{Commitment, Model};
 use ledger::model::{
-    Added, Basis, BasisKind, CommitmentId, Deed, Ending, OfferAnswer, Place, Rare, Status,
+    Action, Basis, BasisKind, CommitmentExtras, CommitmentId, Ending, OfferAnswer, Place, Since,
+    Status,
 };
 use ledger::operations::Exchange;
-use ledger::{Done, Granted, Refusal};
+use ledger::{Done, Granted, Rejection};
 
 impl Model {
-    pub(crate) fn exchange(&mut self, act: Exchange) -> Result<Done, Refusal> {
-        if self.level.0 >= 6 && matches!(self.booked(act.one)?.place, Place::Slot(_)) {
-            return self.exchange_hours(act);
+    pub(crate) fn exchange(&mut self, operation: Exchange) -> Result<Done, Rejection> {
+        if self.level.0 >= 6 && matches!(self.live_booking(operation.one)?.place, Place::Slot(_)) {
+            return self.exchange_appointments(operation);
         }
-        let (one, other) = (self.lying(act.one)?, self.lying(act.other)?);
-        if one.place == other.place {
-            return Err(Refusal::SameWard);
+        let (first_booking, other) =
+            (self.admitted_booking(operation.one)?, self.admitted_booking(operation.other)?);
+        if first_booking.place == other.place {
+            return Err(Rejection::SameWard);
         }
-        let bases = [self.may_go(&one, other.place)?, self.may_go(&other, one.place)?];
+        let bases = [
+            self.basis_for_move(&first_booking, other.place)?,
+            self.basis_for_move(&other, first_booking.place)?,
+        ];
 
-        for (id, there) in [(act.one, &other), (act.other, &one)] {
+        for (id, target) in [(operation.one, &other), (operation.other, &first_booking)] {
             self.envelopes.remove(&id);
             self.change(id, |booking| {
-                (booking.place, booking.number) = (there.place, there.number);
+                (booking.place, booking.number) = (target.place, target.number);
             });
         }
-        for (id, basis) in [act.one, act.other].into_iter().zip(bases) {
-            self.rest(id, basis);
-            self.taken_over(id);
-            self.has_a_bed(id);
+        for (id, basis) in [operation.one, operation.other].into_iter().zip(bases) {
+            self.set_basis(id, basis);
+            self.update_accepted_offer(id);
+            self.on_admitted(id);
         }
         Ok(Done::Plain)
     }
 
-    fn exchange_hours(&mut self, act: Exchange) -> Result<Done, Refusal> {
+    fn exchange_appointments(&mut self, operation: Exchange) -> Result<Done, Rejection> {
         let alone = |id| {
-            Some(self.upcoming(id)?)
-                .filter(|one| one.joint.count == 1)
-                .ok_or(Refusal::GrantedTogether)
+            Some(self.upcoming_booking(id)?)
+                .filter(|first_booking| first_booking.joint.count == 1)
+                .ok_or(Rejection::GrantedTogether)
         };
-        let (one, other) = (alone(act.one)?, alone(act.other)?);
-        if self.service_of(one.place) != self.service_of(other.place)
-            || self.begins(one.place) == self.begins(other.place)
+        let (first_booking, other) = (alone(operation.one)?, alone(operation.other)?);
+        if self.service_of(first_booking.place) != self.service_of(other.place)
+            || self.start_of(first_booking.place) == self.start_of(other.place)
         {
-            return Err(Refusal::NotExchangeable);
+            return Err(Rejection::NotExchangeable);
         }
         let (mut after, first) = (self.clone(), CommitmentId(self.next_commitment));
-        for (id, was, there) in [(act.one, &one, &other), (act.other, &other, &one)] {
-            let (place, overcapacity) = (there.place, there.rare.overcapacity.clone());
-            let basis = self.may_go(was, place)?;
-            self.comes_once(was.person, place, &[])?;
-            let new = after.take(Commitment {
+        for (id, was, target) in
+            [(operation.one, &first_booking, &other), (operation.other, &other, &first_booking)]
+        {
+            let (place, overcapacity) = (target.place, target.extras.overcapacity.clone());
+            let basis = self.basis_for_move(was, place)?;
+            self.check_not_in_slot(was.person, place, &[])?;
+            let new = after.insert_commitment(Commitment {
                 place,
                 fencing: self.revision,
                 granted: self.moment,
                 arrival_seconds: 0,
                 person: self.patient(was.person)?.or(was.person),
-                author: self.heir(was),
-                rare: Rare { basis, overcapacity, transferred_from: Some(id), ..Rare::default() },
+                author: self.transfer_author(was),
+                extras: CommitmentExtras {
+                    basis,
+                    overcapacity,
+                    transferred_from: Some(id),
+                    ..CommitmentExtras::default()
+                },
                 ..was.clone()
             });
-            after.moved(id, new);
+            after.on_transferred(id, new);
             after.end(id, Ending::Transferred);
-            after.link(id, new);
+            after.link_successor(id, new);
         }
         *self = after;
-        Ok(Done::Granted(Granted { first, fencing: self.revision, legs: 2, choices: [0; _] }))
+        Ok(Done::Granted(Granted { first, fencing: self.revision, items: 2, choices: [0; _] }))
     }
 
-    fn lying(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
-        let booking = self.booked(id)?;
+    fn admitted_booking(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
+        let booking = self.live_booking(id)?;
         if matches!(booking.place, Place::Slot(_)) {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
-        if booking.status == Status::Arrived { Ok(booking) } else { Err(Refusal::NotArrived) }
+        if booking.status == Status::Arrived { Ok(booking) } else { Err(Rejection::NotArrived) }
     }
 
     /// Returns the legal basis on which a booking may move to `place`.
-    pub(crate) fn may_go(
+    pub(crate) fn basis_for_move(
         &self,
         booking: &Commitment,
         place: Place,
-    ) -> Result<Option<Basis>, Refusal> {
+    ) -> Result<Option<Basis>, Rejection> {
         let patient = self.patient(booking.person)?;
-        self.is_alive(booking.person)?;
+        self.check_alive(booking.person)?;
         let Some(person) = patient else { return Ok(None) };
         let carries =
             |basis: &Basis| [BasisKind::Emergency, BasisKind::Consent].contains(&basis.kind);
-        let current = booking.rare.basis.filter(carries);
-        let current = current.filter(|_| booking.rare.undecided.is_none());
-        let basis = self.permit(person, &Wish { current, ..self.wish(place, Deed::Book, 0) })?;
+        let current = booking.extras.basis.filter(carries);
+        let current = current.filter(|_| booking.extras.decision_deadline.is_none());
+        let basis = self.authorise(
+            person,
+            &AccessRequest { current, ..self.access_request(place, Action::Book, 0) },
+        )?;
         if basis.is_some() && self.author.is_none() {
-            return Err(Refusal::RoleMissing);
+            return Err(Rejection::RoleMissing);
         }
-        self.room_beside(booking.rare.basis, basis)?;
+        self.check_basis_change(booking.extras.basis, basis)?;
         Ok(basis)
     }
 
     /// Updates the referral's accepted offer as if the new place had been offered.
-    fn taken_over(&mut self, id: CommitmentId) {
+    fn update_accepted_offer(&mut self, id: CommitmentId) {
         let booking = self.commitments[&id].clone();
-        let Some(referral) = booking.rare.referral else { return };
+        let Some(referral) = booking.extras.referral else { return };
         let service = self.service_of(booking.place);
         self.change_referral(referral, |referral| {
             let offers = referral.offers.iter_mut();
             for offer in offers.filter(|offer| offer.answer == OfferAnswer::Accepted) {
                 offer.service = service.unwrap_or(offer.service);
-                (offer.place, offer.basis) = (booking.place, Added(booking.rare.basis));
+                (offer.place, offer.basis) = (booking.place, Since(booking.extras.basis));
             }
         });
     }

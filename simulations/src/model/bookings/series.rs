@@ -3,60 +3,66 @@
 use crate::model::Model;
 use ledger::model::{Booker, CommitmentId, Ending, Moment, Place, ServiceId, Status};
 use ledger::operations::{CancelSeries, Transfer, TransferSeries};
-use ledger::{Done, Refusal};
+use ledger::{Done, Rejection};
 
 impl Model {
     /// Returns a slot's start time, or zero for a bed or a slot that no longer exists.
     pub(crate) fn start_or_zero(&self, place: Place) -> Moment {
         let Place::Slot(slot) = place else { return Moment::ZERO };
-        let agenda = self.agendas.get(&slot.agenda).filter(|one| one.has(slot.index));
-        agenda.map_or(Moment::ZERO, |agenda| agenda.begins(slot.index))
+        let agenda = self.agendas.get(&slot.agenda).filter(|item| item.has_slot(slot.index));
+        agenda.map_or(Moment::ZERO, |agenda| agenda.slot_start(slot.index))
     }
 
     /// Returns a visit and the later ones of its series with the same status, ordered by time.
-    pub(crate) fn rest_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
+    pub(crate) fn rest_of_series(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let own = &self.commitments[&id];
         let mut all: Vec<_> = self.commitments.keys().copied().collect();
         all.retain(|other| {
             let other = &self.commitments[other];
-            own.rare.series.0.is_some()
-                && (other.rare.series, other.status) == (own.rare.series, own.status)
+            own.extras.series.0.is_some()
+                && (other.extras.series, other.status) == (own.extras.series, own.status)
         });
-        all.sort_by_key(|one| self.start_or_zero(self.commitments[one].place));
-        all.into_iter().skip_while(|one| *one != id).collect()
+        all.sort_by_key(|item| self.start_or_zero(self.commitments[item].place));
+        all.into_iter().skip_while(|item| *item != id).collect()
     }
 
-    fn changeable_rest(&self, id: CommitmentId) -> Result<Vec<(CommitmentId, Place)>, Refusal> {
-        let booking = self.booked(id)?;
-        if booking.rare.series.0.is_none() {
-            return Err(Refusal::NotInSeries);
+    fn changeable_rest(&self, id: CommitmentId) -> Result<Vec<(CommitmentId, Place)>, Rejection> {
+        let booking = self.live_booking(id)?;
+        if booking.extras.series.0.is_none() {
+            return Err(Rejection::NotInSeries);
         } else if booking.status == Status::Arrived {
-            return Err(Refusal::AlreadyArrived);
+            return Err(Rejection::AlreadyArrived);
         }
-        self.rest_of(id).into_iter().map(|one| Ok((one, self.theirs(one)?.place))).collect()
+        self.rest_of_series(id)
+            .into_iter()
+            .map(|item| Ok((item, self.authorised_commitment(item)?.place)))
+            .collect()
     }
 
-    pub(crate) fn cancel_series(&mut self, act: &CancelSeries) -> Result<Done, Refusal> {
-        let visits = self.changeable_rest(act.commitment)?;
+    pub(crate) fn cancel_series(&mut self, operation: &CancelSeries) -> Result<Done, Rejection> {
+        let visits = self.changeable_rest(operation.commitment)?;
         visits.iter().for_each(|(id, _)| self.end(*id, Ending::Cancelled));
         visits.iter().for_each(|(_, place)| self.offer_freed(*place));
         Ok(Done::Plain)
     }
 
-    pub(crate) fn transfer_series(&mut self, act: &TransferSeries) -> Result<Done, Refusal> {
-        let visits = self.changeable_rest(act.commitment)?;
-        if let Err(unknown @ (Refusal::UnknownAgenda | Refusal::UnknownSlot)) =
-            self.room(act.place, &[], true)
+    pub(crate) fn transfer_series(
+        &mut self,
+        operation: &TransferSeries,
+    ) -> Result<Done, Rejection> {
+        let visits = self.changeable_rest(operation.commitment)?;
+        if let Err(unknown @ (Rejection::UnknownAgenda | Rejection::UnknownSlot)) =
+            self.check_capacity(operation.place, &[], true)
         {
             return Err(unknown);
         }
-        let service = self.service_of(act.place).ok_or(Refusal::UnknownAgenda)?;
-        self.clinic(service)?;
+        let service = self.service_of(operation.place).ok_or(Rejection::UnknownAgenda)?;
+        self.appointment_service(service)?;
         let local = |place| {
             let start = self.start_or_zero(place).micros().cast_signed();
-            start + self.offset(service, start)
+            start + self.utc_offset(service, start)
         };
-        let shift = local(act.place) - local(visits[0].1);
+        let shift = local(operation.place) - local(visits[0].1);
         let mut order: Vec<_> = visits.iter().copied().enumerate().collect();
         if shift > 0 {
             order.reverse();
@@ -64,25 +70,25 @@ impl Model {
         let mut after = self.clone();
         for (index, (commitment, place)) in order {
             let wanted = local(place) + shift;
-            let utc = wanted - self.offset(service, wanted - self.offset(service, wanted));
+            let utc = wanted - self.utc_offset(service, wanted - self.utc_offset(service, wanted));
             let starts = Moment::from_micros(utc.max(0).cast_unsigned());
             let candidates = match index {
-                0 => vec![act.place],
-                _ => after.untaken_at(service, starts, self.practitioner(act.place)),
+                0 => vec![operation.place],
+                _ => after.free_slots_at(service, starts, self.practitioner(operation.place)),
             };
             let (booker, booking) = (
-                Booker { follows: index > 0, ..self.booker() },
+                Booker { is_follow_up: index > 0, ..self.booker() },
                 self.commitments[&commitment].clone(),
             );
             let transfer = Transfer { commitment, candidates, arrival_seconds: 0 };
-            after.move_alone(&transfer, &booking, booker).map_err(|why| match why {
-                Refusal::Taken
-                | Refusal::Blocked
-                | Refusal::SlotBegun
-                | Refusal::OtherQuota
-                | Refusal::PractitionerBusy
-                | Refusal::SlotTwice { .. } => Refusal::SeriesBroken { starts },
-                why => why,
+            after.move_alone(&transfer, &booking, booker).map_err(|reason| match reason {
+                Rejection::Taken
+                | Rejection::Blocked
+                | Rejection::SlotBegun
+                | Rejection::OtherQuota
+                | Rejection::PractitionerBusy
+                | Rejection::SlotTwice { .. } => Rejection::SeriesBroken { starts },
+                reason => reason,
             })?;
         }
         visits.iter().for_each(|(_, place)| after.offer_freed(*place));
@@ -92,26 +98,27 @@ impl Model {
     }
 
     /// Returns the UTC offset of a service's local time at a given time, in microseconds.
-    fn offset(&self, service: ServiceId, micros: i64) -> i64 {
+    fn utc_offset(&self, service: ServiceId, micros: i64) -> i64 {
         let timetable = self.services[&service].timetable.as_ref();
         let all = timetable.map_or(&[][..], |timetable| &timetable.horizon.offsets);
-        let past = all.iter().rfind(|one| one.from.micros().cast_signed() <= micros.max(0));
-        past.or(all.first()).map_or(0, |one| i64::from(one.seconds) * 1_000_000)
+        let past = all.iter().rfind(|item| item.from.micros().cast_signed() <= micros.max(0));
+        past.or(all.first()).map_or(0, |item| i64::from(item.seconds) * 1_000_000)
     }
 
     /// Returns the open slots with free capacity that start at `starts`, the preferred
     /// practitioner's first.
-    pub(crate) fn untaken_at(
+    pub(crate) fn free_slots_at(
         &self,
         service: ServiceId,
         starts: Moment,
         preferred: Option<u32>,
     ) -> Vec<Place> {
-        let then = self.slots_of(service).into_iter().filter(|(slot, time)| {
-            let (place, room) = (Place::Slot(*slot), self.agendas[&slot.agenda].room(slot.index));
-            time.start == starts && !self.is_blocked(place) && self.live_count_at(place) < room
+        let matching = self.slots_of(service).into_iter().filter(|(slot, time)| {
+            let (place, capacity) =
+                (Place::Slot(*slot), self.agendas[&slot.agenda].slot_capacity(slot.index));
+            time.start == starts && !self.is_blocked(place) && self.live_count_at(place) < capacity
         });
-        let (mut first, rest): (Vec<_>, Vec<_>) = then
+        let (mut first, rest): (Vec<_>, Vec<_>) = matching
             .map(|(slot, _)| Place::Slot(slot))
             .partition(|place| preferred.is_some() && self.practitioner(*place) == preferred);
         first.extend(rest);
@@ -120,12 +127,12 @@ impl Model {
 
     /// Links a transferred booking and its successor to each other, and keeps them in the same
     /// series.
-    pub(crate) fn link(&mut self, old: CommitmentId, new: CommitmentId) {
+    pub(crate) fn link_successor(&mut self, old: CommitmentId, new: CommitmentId) {
         if self.level.0 >= 9 {
-            let series = self.commitments[&old].rare.series;
-            self.change(old, |one| one.rare.successor.0 = Some(new));
-            self.change(new, |one| {
-                (one.rare.series, one.rare.transferred_from) = (series, Some(old))
+            let series = self.commitments[&old].extras.series;
+            self.change(old, |item| item.extras.successor.0 = Some(new));
+            self.change(new, |item| {
+                (item.extras.series, item.extras.transferred_from) = (series, Some(old))
             });
         }
     }

@@ -2,51 +2,60 @@
 
 use crate::model::schedules::agendas::span;
 use crate::model::{Commitment, Model};
-use ledger::model::{CommitmentId, Ending, Place, Rare, ServiceKind, Status};
+use ledger::model::{CommitmentExtras, CommitmentId, Ending, Place, ServiceKind, Status};
 use ledger::operations::Transfer;
-use ledger::{Done, Granted, Refusal};
+use ledger::{Done, Granted, Rejection};
 
 impl Model {
-    pub(crate) fn move_together(&mut self, act: &Transfer) -> Result<Done, Refusal> {
-        let own = self.commitments[&act.commitment].clone();
-        let all = own.together(act.commitment);
-        let hours = |place| {
+    pub(crate) fn move_together(&mut self, operation: &Transfer) -> Result<Done, Rejection> {
+        let own = self.commitments[&operation.commitment].clone();
+        let all = own.group(operation.commitment);
+        let time_span = |place| {
             let Place::Slot(slot) = place else { return None };
             Some(span(&self.agendas.get(&slot.agenda)?.shape, slot.index.into()))
         };
-        let is_side = |id: &CommitmentId| {
-            let side = self.commitments.get(id).filter(|one| one.status == Status::Booked);
-            let both = side.and_then(|one| hours(one.place)).zip(hours(own.place));
-            both.is_some_and(|(one, other)| one.0 < other.1 && other.0 < one.1)
+        let is_simultaneous = |id: &CommitmentId| {
+            let participant = self.commitments.get(id).filter(|item| item.status == Status::Booked);
+            let both = participant.and_then(|item| time_span(item.place)).zip(time_span(own.place));
+            both.is_some_and(|(item, other)| item.0 < other.1 && other.0 < item.1)
         };
         let is_booked_slot = |id: &CommitmentId| {
-            let one = self.commitments.get(id);
-            one.is_some_and(|one| one.status == Status::Booked && hours(one.place).is_some())
+            let item = self.commitments.get(id);
+            item.is_some_and(|item| {
+                item.status == Status::Booked && time_span(item.place).is_some()
+            })
         };
         let is_remote = |id: &CommitmentId| self.is_remote(self.commitments[id].place);
-        let follow = if all.iter().all(is_side) && all.iter().any(is_remote) {
-            Self::following
+        let follow = if all.iter().all(is_simultaneous) && all.iter().any(is_remote) {
+            Self::following_places
         } else if self.level.0 >= 9 && all.iter().all(is_booked_slot) {
-            Self::shifted
+            Self::shifted_places
         } else {
-            return Err(Refusal::GrantedTogether);
+            return Err(Rejection::GrantedTogether);
         };
-        let tried = |to: &Place| self.moved_to(&all, &follow(self, act.commitment, &all, *to)?);
-        let tried: Vec<_> = act.candidates.iter().map(tried).collect();
+        let tried =
+            |to: &Place| self.moved_bookings(&all, &follow(self, operation.commitment, &all, *to)?);
+        let tried: Vec<_> = operation.candidates.iter().map(tried).collect();
         let choice = tried.iter().position(Result::is_ok).unwrap_or(0);
         let new = tried[choice].clone()?;
 
         let first = CommitmentId(self.next_commitment);
-        let left: Vec<_> = all.iter().map(|id| self.commitments[id].place).collect();
+        let freed: Vec<_> = all.iter().map(|id| self.commitments[id].place).collect();
         all.iter().for_each(|id| self.end(*id, Ending::Transferred));
         for (id, new) in all.iter().zip(new) {
-            let new = self.take(new);
-            self.moved(*id, new);
-            self.link(*id, new);
+            let new = self.insert_commitment(new);
+            self.on_transferred(*id, new);
+            self.link_successor(*id, new);
         }
-        left.into_iter().for_each(|place| self.offer_freed(place));
-        let choices = std::array::from_fn(|leg| if leg < all.len() { choice as u8 } else { 0 });
-        Ok(Done::Granted(Granted { first, fencing: self.revision, legs: own.joint.count, choices }))
+        freed.into_iter().for_each(|place| self.offer_freed(place));
+        let choices =
+            std::array::from_fn(|position| if position < all.len() { choice as u8 } else { 0 });
+        Ok(Done::Granted(Granted {
+            first,
+            fencing: self.revision,
+            items: own.joint.count,
+            choices,
+        }))
     }
 
     fn is_remote(&self, place: Place) -> bool {
@@ -55,20 +64,25 @@ impl Model {
     }
 
     /// Builds the new bookings of all participants at these places.
-    fn moved_to(&self, all: &[CommitmentId], places: &[Place]) -> Result<Vec<Commitment>, Refusal> {
+    fn moved_bookings(
+        &self,
+        all: &[CommitmentId],
+        places: &[Place],
+    ) -> Result<Vec<Commitment>, Rejection> {
         let mut new = Vec::new();
         for (index, id) in all.iter().enumerate() {
-            let (was, place, before) = (&self.commitments[id], places[index], &places[..index]);
-            let basis = self.may_go(was, place)?;
-            basis.iter().try_for_each(|basis| self.room_on(basis, all.len()))?;
-            let mut overcapacity = was.rare.overcapacity.clone();
-            let had = all.iter().map(|id| &self.commitments[id]).find(|one| one.place == place);
-            let had = had.filter(|_| self.level.0 >= 9 && !before.contains(&place));
-            if let Some(had) = had.filter(|_| place != was.place) {
-                overcapacity.clone_from(&had.rare.overcapacity);
-            } else if place != was.place {
-                self.spares_invited(place, before, (None, was.person), (None, was.granted))?;
-                self.comes_once(was.person, place, before)?;
+            let (old, place, before) = (&self.commitments[id], places[index], &places[..index]);
+            let basis = self.basis_for_move(old, place)?;
+            basis.iter().try_for_each(|basis| self.check_basis_limit(basis, all.len()))?;
+            let mut overcapacity = old.extras.overcapacity.clone();
+            let previous =
+                all.iter().map(|id| &self.commitments[id]).find(|item| item.place == place);
+            let previous = previous.filter(|_| self.level.0 >= 9 && !before.contains(&place));
+            if let Some(previous) = previous.filter(|_| place != old.place) {
+                overcapacity.clone_from(&previous.extras.overcapacity);
+            } else if place != old.place {
+                self.check_invitations(place, before, (None, old.person), (None, old.granted))?;
+                self.check_not_in_slot(old.person, place, before)?;
                 overcapacity = self.overbooked(place);
             }
             new.push(Commitment {
@@ -76,89 +90,97 @@ impl Model {
                 fencing: self.revision,
                 granted: self.moment,
                 arrival_seconds: 0,
-                person: self.patient(was.person)?.or(was.person),
-                author: self.heir(was),
-                rare: Rare { basis, overcapacity, transferred_from: Some(*id), ..Rare::default() },
-                ..was.clone()
+                person: self.patient(old.person)?.or(old.person),
+                author: self.transfer_author(old),
+                extras: CommitmentExtras {
+                    basis,
+                    overcapacity,
+                    transferred_from: Some(*id),
+                    ..CommitmentExtras::default()
+                },
+                ..old.clone()
             });
         }
         Ok(new)
     }
 
     /// Returns the new places of a group that keeps its time offsets. It may reuse its own slots.
-    fn shifted(
+    fn shifted_places(
         &self,
         named: CommitmentId,
         all: &[CommitmentId],
         to: Place,
-    ) -> Result<Vec<Place>, Refusal> {
+    ) -> Result<Vec<Place>, Rejection> {
         let (from, mut without) = (self.commitments[&named].place, self.clone());
         without.commitments.retain(|id, _| !all.contains(id));
-        let room = without.room_for(self.booker(), to, &[], false);
-        let is_known = !matches!(room, Err(Refusal::UnknownAgenda | Refusal::UnknownSlot));
+        let capacity = without.check_capacity_for(self.booker(), to, &[], false);
+        let is_known = !matches!(capacity, Err(Rejection::UnknownAgenda | Rejection::UnknownSlot));
         if matches!(to, Place::Bed(_)) || (is_known && self.is_remote(to) != self.is_remote(from)) {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
-        room?;
+        capacity?;
         let mut taken = vec![to];
         let follow = |id: &CommitmentId| {
             if *id == named {
                 return Ok(to);
             }
-            let was = self.commitments[id].place;
-            let start =
-                self.begins(was).micros() + self.begins(to).micros() - self.begins(from).micros();
-            let is_alike = self.service_of(was) == self.service_of(from);
-            let service = self.service_of(if is_alike { to } else { was });
+            let old = self.commitments[id].place;
+            let start = self.start_of(old).micros() + self.start_of(to).micros()
+                - self.start_of(from).micros();
+            let is_alike = self.service_of(old) == self.service_of(from);
+            let service = self.service_of(if is_alike { to } else { old });
             let slots = service.map_or_else(Vec::new, |id| self.slots_of(id)).into_iter();
             let found = slots.map(|(slot, _)| Place::Slot(slot)).find(|place| {
-                let shared = is_alike && self.practitioner(was) == self.practitioner(from);
-                self.begins(*place).micros() == start
+                let shared = is_alike && self.practitioner(old) == self.practitioner(from);
+                self.start_of(*place).micros() == start
                     && (!shared || self.practitioner(*place) == self.practitioner(to))
-                    && without.room_for(self.booker(), *place, &taken, false).is_ok()
+                    && without.check_capacity_for(self.booker(), *place, &taken, false).is_ok()
             });
             taken.extend(found);
-            found.ok_or(Refusal::SideCannotFollow)
+            found.ok_or(Rejection::SideCannotFollow)
         };
         all.iter().map(follow).collect()
     }
 
-    fn following(
+    fn following_places(
         &self,
         named: CommitmentId,
         all: &[CommitmentId],
         to: Place,
-    ) -> Result<Vec<Place>, Refusal> {
-        let (from, room) =
-            (self.commitments[&named].place, self.room_for(self.booker(), to, &[], false));
-        let is_known = !matches!(room, Err(Refusal::UnknownAgenda | Refusal::UnknownSlot));
+    ) -> Result<Vec<Place>, Rejection> {
+        let (from, capacity) = (
+            self.commitments[&named].place,
+            self.check_capacity_for(self.booker(), to, &[], false),
+        );
+        let is_known = !matches!(capacity, Err(Rejection::UnknownAgenda | Rejection::UnknownSlot));
         if matches!(to, Place::Bed(_)) || (is_known && self.is_remote(to) != self.is_remote(from)) {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
-        room?;
+        capacity?;
         let later =
-            self.begins(to).seconds().cast_signed() - self.begins(from).seconds().cast_signed();
+            self.start_of(to).seconds().cast_signed() - self.start_of(from).seconds().cast_signed();
         let mut taken = vec![to];
         let follow = |id: &CommitmentId| {
             if *id == named {
                 return Ok(to);
             }
-            let was = self.commitments[id].place;
-            let start = self.begins(was).seconds().saturating_add_signed(later);
-            let slots = self.service_of(was).map_or_else(Vec::new, |id| self.slots_of(id));
-            let mut then: Vec<_> = slots.iter().map(|(slot, _)| Place::Slot(*slot)).collect();
-            then.retain(|place| self.begins(*place).seconds() == start);
-            then.sort_by_key(|place| (*place != was, *place));
+            let old = self.commitments[id].place;
+            let start = self.start_of(old).seconds().saturating_add_signed(later);
+            let slots = self.service_of(old).map_or_else(Vec::new, |id| self.slots_of(id));
+            let mut options: Vec<_> = slots.iter().map(|(slot, _)| Place::Slot(*slot)).collect();
+            options.retain(|place| self.start_of(*place).seconds() == start);
+            options.sort_by_key(|place| (*place != old, *place));
             if let (Place::Slot(to), 8..) = (to, self.level.0) {
                 let (begins, ends) = span(&self.agendas[&to.agenda].shape, to.index.into());
-                let around = slots.iter().filter(|(_, one)| one.start <= begins && ends <= one.end);
-                then.extend(around.map(|(slot, _)| Place::Slot(*slot)));
+                let around =
+                    slots.iter().filter(|(_, item)| item.start <= begins && ends <= item.end);
+                options.extend(around.map(|(slot, _)| Place::Slot(*slot)));
             }
-            then.retain(|place| {
-                self.room_for(self.booker(), *place, &taken, *place == was).is_ok()
+            options.retain(|place| {
+                self.check_capacity_for(self.booker(), *place, &taken, *place == old).is_ok()
             });
-            taken.extend(then.first());
-            then.first().copied().ok_or(Refusal::SideCannotFollow)
+            taken.extend(options.first());
+            options.first().copied().ok_or(Rejection::SideCannotFollow)
         };
         all.iter().map(follow).collect()
     }

@@ -1,29 +1,31 @@
 //! Intake rules and the referral queue of a service.
 
-use crate::model::consent::law::Wish;
-use crate::model::{Mistake, Model};
+use crate::model::consent::law::AccessRequest;
+use crate::model::{Model, ModelMutant};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::QUEUE_HEAD_START;
 use ledger::model::{
     Basis, BasisKind, PersonId, Place, ReferralId, Role, ServiceId, Stage, Triage,
 };
 use ledger::operations::SetIntake;
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    pub(crate) fn set_intake(&mut self, act: &SetIntake) -> Result<Done, Refusal> {
-        self.acting(&[Role::Facility, Role::Operator])?;
-        let service = self.open_service(act.service)?;
-        let (reserved, before) = (u32::from(act.intake.reserved), service.intake);
+    pub(crate) fn set_intake(&mut self, operation: &SetIntake) -> Result<Done, Rejection> {
+        self.require_role(&[Role::Facility, Role::Operator])?;
+        let service = self.open_service(operation.service)?;
+        let (reserved, before) = (u32::from(operation.intake.reserved), service.intake);
         if reserved > 0 && service.ward.is_none() {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
         if reserved > BEDS_PER_SERVICE_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Beds });
+            return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
 
-        if before != act.intake {
-            self.services.entry(act.service).and_modify(|known| known.intake = act.intake);
+        if before != operation.intake {
+            self.services
+                .entry(operation.service)
+                .and_modify(|existing| existing.intake = operation.intake);
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Plain)
@@ -31,29 +33,30 @@ impl Model {
 
     /// Returns the legal basis for a place. A ward's reserved beds are for its own institution's
     /// patients, except in an emergency or by judicial order.
-    pub(crate) fn lawful_at(
+    pub(crate) fn basis_at(
         &self,
         person: PersonId,
-        wish: &Wish,
+        access: &AccessRequest,
         place: Place,
         together: &[Place],
-    ) -> Result<Option<Basis>, Refusal> {
-        let found = self.permit(person, wish)?;
-        let foreign = found.is_some_and(|basis| basis.kind != BasisKind::JudicialOrder);
+    ) -> Result<Option<Basis>, Rejection> {
+        let permitted = self.authorise(person, access)?;
+        let foreign = permitted.is_some_and(|basis| basis.kind != BasisKind::JudicialOrder);
         let policy = self.policies.last();
         let level = policy.map(|policy| policy.emergency);
-        let urgent = wish.triage.is_some_and(|triage| level.is_some_and(|least| triage <= least));
-        let goes_on = wish.current.is_some_and(|basis| basis.kind == BasisKind::Emergency);
-        if let (Place::Bed(id), true) = (place, foreign && !urgent && !goes_on) {
+        let urgent = access.triage.is_some_and(|triage| level.is_some_and(|least| triage <= least));
+        let continues_emergency =
+            access.current.is_some_and(|basis| basis.kind == BasisKind::Emergency);
+        if let (Place::Bed(id), true) = (place, foreign && !urgent && !continues_emergency) {
             let reserved = u32::from(self.services[&id].intake.reserved);
-            let beside = together.iter().filter(|taken| **taken == place).count() as u32;
+            let in_command = together.iter().filter(|taken| **taken == place).count() as u32;
             let (free, _) = self.beds_at(id);
-            let short = free <= beside + reserved;
-            if reserved > 0 && short && !self.errs(Mistake::ReserveOverlooked) {
-                return Err(Refusal::Reserved);
+            let short = free <= in_command + reserved;
+            if reserved > 0 && short && !self.has_mutant(ModelMutant::ReserveIgnored) {
+                return Err(Rejection::Reserved);
             }
         }
-        Ok(found)
+        Ok(permitted)
     }
 
     /// Returns the searching referrals that suit a service and were not passed over by it.
@@ -65,17 +68,18 @@ impl Model {
             referral.stage == Stage::Searching
                 && referral.need.suits_kind(service.profile.kind)
                 && referral.need.suits_intake(service.intake)
-                && !referral.passed.contains(&id)
+                && !referral.skipped_services.contains(&id)
         });
-        let turn = waiting.map(|(number, referral)| {
+        let priority = waiting.map(|(number, referral)| {
             let triage = self.urgency(referral).unwrap_or(Triage::Blue);
             let start = QUEUE_HEAD_START.0[triage as usize - 1];
-            let danger = [Triage::Red, Triage::Orange].iter().position(|level| *level == triage);
-            let turn = referral.requested.plus_seconds(u64::from(start));
-            (danger.unwrap_or(usize::MAX), turn, *number)
+            let emergency_rank =
+                [Triage::Red, Triage::Orange].iter().position(|level| *level == triage);
+            let priority = referral.requested.plus_seconds(u64::from(start));
+            (emergency_rank.unwrap_or(usize::MAX), priority, *number)
         });
-        let mut turns: Vec<_> = turn.collect();
-        turns.sort_unstable();
-        turns.into_iter().map(|(.., number)| number).collect()
+        let mut priorities: Vec<_> = priority.collect();
+        priorities.sort_unstable();
+        priorities.into_iter().map(|(.., number)| number).collect()
     }
 }

@@ -4,29 +4,29 @@
 pub(crate) mod facilities;
 pub(crate) mod intakes;
 
-use super::{Facility, Mistake, Model, Service};
+use super::{Facility, Model, ModelMutant, Service};
 use ledger::limits::{
-    ALIASES_PER_FACILITY_MAX, HOLIDAYS_MAX, INSTITUTIONS_MAX, NAMED_COMMITMENTS_MAX,
+    ALIASES_PER_FACILITY_MAX, HOLIDAYS_MAX, INSTITUTIONS_MAX, LISTED_CONFLICTS_MAX,
 };
 use ledger::model::{Alias, CommitmentId, FacilityId, FacilityStatus, Moment, Place, ServiceId};
 use ledger::operations::{
     CloseFacility, CloseService, MergeFacility, PutInstitution, ReopenFacility, ReopenService,
 };
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    pub(super) fn open_facility(&self, id: FacilityId) -> Result<&Facility, Refusal> {
-        let facility = self.facilities.get(&id).ok_or(Refusal::UnknownFacility)?;
+    pub(super) fn open_facility(&self, id: FacilityId) -> Result<&Facility, Rejection> {
+        let facility = self.facilities.get(&id).ok_or(Rejection::UnknownFacility)?;
         match facility.status {
             FacilityStatus::Open => Ok(facility),
-            FacilityStatus::Closed | FacilityStatus::Merged => Err(Refusal::FacilityClosed),
+            FacilityStatus::Closed | FacilityStatus::Merged => Err(Rejection::FacilityClosed),
         }
     }
 
-    pub(super) fn open_service(&self, id: ServiceId) -> Result<&Service, Refusal> {
-        let service = self.services.get(&id).ok_or(Refusal::UnknownService)?;
+    pub(super) fn open_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
+        let service = self.services.get(&id).ok_or(Rejection::UnknownService)?;
         self.open_facility(service.facility)?;
-        if service.open { Ok(service) } else { Err(Refusal::ServiceClosed) }
+        if service.open { Ok(service) } else { Err(Rejection::ServiceClosed) }
     }
 
     /// Returns the service that a place belongs to.
@@ -55,9 +55,9 @@ impl Model {
         found.into_iter().map(|(_, id)| id).collect()
     }
 
-    fn nobody_stranded(&self, services: &[ServiceId]) -> Result<(), Refusal> {
+    fn check_no_commitments(&self, services: &[ServiceId]) -> Result<(), Rejection> {
         let live: Vec<_> = services.iter().flat_map(|id| self.live_at(*id)).collect();
-        stranded(&live)
+        reject_if_live(&live)
     }
 
     fn close(&mut self, id: ServiceId) {
@@ -65,96 +65,111 @@ impl Model {
             service.open = false;
             service.timetable = None;
             if let Some(ward) = &mut service.ward {
-                ward.heard = Moment::ZERO;
+                ward.reported_at = Moment::ZERO;
             }
         }
         self.agendas.retain(|_, agenda| agenda.service != id);
     }
 
-    pub(super) fn put_institution(&mut self, act: &PutInstitution) -> Result<Done, Refusal> {
-        if act.institution.holidays().len() > HOLIDAYS_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+    pub(super) fn put_institution(
+        &mut self,
+        operation: &PutInstitution,
+    ) -> Result<Done, Rejection> {
+        if operation.institution.holidays().len() > HOLIDAYS_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
-        let (known, mut said) = (self.institutions.get(&act.code), act.institution.clone());
-        if said.holidays.0.is_none() {
-            said.holidays.0 = known.and_then(|known| known.holidays.0.clone());
+        let (existing, mut updated) =
+            (self.institutions.get(&operation.code), operation.institution.clone());
+        if updated.holidays.0.is_none() {
+            updated.holidays.0 = existing.and_then(|existing| existing.holidays.0.clone());
         }
-        if known.is_none() && self.institutions.len() == INSTITUTIONS_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Institutions });
+        if existing.is_none() && self.institutions.len() == INSTITUTIONS_MAX {
+            return Err(Rejection::CatalogueFull { bound: Limit::Institutions });
         }
-        if known != Some(&said) {
-            self.institutions.insert(act.code, said);
+        if existing != Some(&updated) {
+            self.institutions.insert(operation.code, updated);
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Plain)
     }
 
-    pub(super) fn close_facility(&mut self, act: &CloseFacility) -> Result<Done, Refusal> {
-        let facility = self.open_facility(act.facility)?;
+    pub(super) fn close_facility(&mut self, operation: &CloseFacility) -> Result<Done, Rejection> {
+        let facility = self.open_facility(operation.facility)?;
         let services: Vec<_> = facility.services.values().copied().collect();
-        self.nobody_stranded(&services)?;
+        self.check_no_commitments(&services)?;
 
         services.into_iter().for_each(|service| self.close(service));
-        self.change_facility(act.facility, |facility| facility.status = FacilityStatus::Closed);
+        self.change_facility(operation.facility, |facility| {
+            facility.status = FacilityStatus::Closed
+        });
         Ok(Done::Plain)
     }
 
-    pub(super) fn close_service(&mut self, act: &CloseService) -> Result<Done, Refusal> {
-        self.open_service(act.service)?;
-        self.nobody_stranded(&[act.service])?;
+    pub(super) fn close_service(&mut self, operation: &CloseService) -> Result<Done, Rejection> {
+        self.open_service(operation.service)?;
+        self.check_no_commitments(&[operation.service])?;
 
-        self.close(act.service);
+        self.close(operation.service);
         self.catalogue_revision = self.revision;
         Ok(Done::Plain)
     }
 
-    pub(super) fn reopen_facility(&mut self, act: &ReopenFacility) -> Result<Done, Refusal> {
-        let facility = self.facilities.get(&act.facility).ok_or(Refusal::UnknownFacility)?;
+    pub(super) fn reopen_facility(
+        &mut self,
+        operation: &ReopenFacility,
+    ) -> Result<Done, Rejection> {
+        let facility =
+            self.facilities.get(&operation.facility).ok_or(Rejection::UnknownFacility)?;
         if facility.status == FacilityStatus::Merged {
-            return Err(Refusal::FacilityClosed);
+            return Err(Rejection::FacilityClosed);
         }
         if facility.status == FacilityStatus::Closed {
             for service in facility.services.values() {
                 self.services.get_mut(service).expect("a facility's services exist").open = true;
             }
-            self.change_facility(act.facility, |facility| facility.status = FacilityStatus::Open);
+            self.change_facility(operation.facility, |facility| {
+                facility.status = FacilityStatus::Open
+            });
         }
         Ok(Done::Plain)
     }
 
-    pub(super) fn reopen_service(&mut self, act: &ReopenService) -> Result<Done, Refusal> {
-        let service = self.services.get(&act.service).ok_or(Refusal::UnknownService)?;
+    pub(super) fn reopen_service(&mut self, operation: &ReopenService) -> Result<Done, Rejection> {
+        let service = self.services.get(&operation.service).ok_or(Rejection::UnknownService)?;
         self.open_facility(service.facility)?;
-        if let Some(service) = self.services.get_mut(&act.service).filter(|found| !found.open) {
+        if let Some(service) = self.services.get_mut(&operation.service).filter(|found| !found.open)
+        {
             service.open = true;
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Plain)
     }
 
-    pub(super) fn merge_facility(&mut self, act: &MergeFacility) -> Result<Done, Refusal> {
-        let duplicate = self.open_facility(act.duplicate)?.clone();
-        let survivor = self.open_facility(act.into)?;
-        if act.duplicate == act.into {
-            return Err(Refusal::SameFacility);
+    pub(super) fn merge_facility(&mut self, operation: &MergeFacility) -> Result<Done, Rejection> {
+        let duplicate = self.open_facility(operation.duplicate)?.clone();
+        let survivor = self.open_facility(operation.into)?;
+        if operation.duplicate == operation.into {
+            return Err(Rejection::SameFacility);
         }
         let mut codes = duplicate.aliases;
         codes.push(Alias { clues: duplicate.clues, since: self.moment });
         if survivor.aliases.len() + codes.len() > ALIASES_PER_FACILITY_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Aliases });
+            return Err(Rejection::CatalogueFull { bound: Limit::Aliases });
         }
         let services: Vec<_> = duplicate.services.into_values().collect();
-        self.nobody_stranded(&services)?;
+        self.check_no_commitments(&services)?;
 
         services.into_iter().for_each(|service| self.close(service));
-        if !self.errs(Mistake::MergedCodesStay) {
+        if !self.has_mutant(ModelMutant::MergedCodesStay) {
             codes.iter().for_each(|alias| {
-                self.directory.insert(alias.clues, act.into);
+                self.directory.insert(alias.clues, operation.into);
             });
         }
-        self.change_facility(act.duplicate, |facility| facility.status = FacilityStatus::Merged);
-        self.change_facility(act.into, |facility| facility.aliases.extend(codes));
-        Ok(Done::Facility(act.into))
+        self.change_facility(operation.duplicate, |facility| {
+            facility.status = FacilityStatus::Merged
+        });
+        self.change_facility(operation.into, |facility| facility.aliases.extend(codes));
+        Ok(Done::Facility(operation.into))
     }
 
     fn change_facility(&mut self, id: FacilityId, change: impl FnOnce(&mut Facility)) {
@@ -166,11 +181,11 @@ impl Model {
 }
 
 /// Rejects if any commitment is live, and lists the first ones.
-pub(super) fn stranded(live: &[CommitmentId]) -> Result<(), Refusal> {
+pub(super) fn reject_if_live(live: &[CommitmentId]) -> Result<(), Rejection> {
     if live.is_empty() {
         return Ok(());
     }
     let count = u32::try_from(live.len()).unwrap_or(u32::MAX);
-    let named = live.iter().take(NAMED_COMMITMENTS_MAX).copied().collect();
-    Err(Refusal::HasCommitments { count, named })
+    let named = live.iter().take(LISTED_CONFLICTS_MAX).copied().collect();
+    Err(Rejection::HasCommitments { count, named })
 }

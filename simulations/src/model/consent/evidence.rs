@@ -1,49 +1,50 @@
 //! The evidence behind a consent: what a staff statement permits, countersignatures and disputes.
 
-use super::law::Wish;
+use super::law::AccessRequest;
 use crate::model::Model;
 use ledger::model::{
-    Added, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Deed, Ending,
-    Evidence, Moment, Purpose, Role,
+    Action, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Ending, Evidence,
+    Moment, Purpose, Role, Since,
 };
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
-use ledger::{Done, Refusal};
+use ledger::{Done, Rejection};
 
 /// Returns the attestation of a staff statement that has no countersignature.
 pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
-    let statement = consent.attestation.0.filter(|one| one.evidence == Evidence::StaffStatement);
+    let statement = consent.attestation.0.filter(|item| item.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())
 }
 
 /// Returns whether the action is for a commitment that already depends on this consent.
-pub(crate) fn continues(wish: &Wish, id: ConsentId) -> bool {
-    wish.current.map(|basis| (basis.kind, basis.reference)) == Some((BasisKind::Consent, id.0))
+pub(crate) fn continues(access: &AccessRequest, id: ConsentId) -> bool {
+    access.current.map(|basis| (basis.kind, basis.reference)) == Some((BasisKind::Consent, id.0))
 }
 
 impl Model {
-    pub(crate) fn attestation(&self, evidence: Added<Evidence>) -> Added<Attestation> {
+    pub(crate) fn attestation(&self, evidence: Since<Evidence>) -> Since<Attestation> {
         let (Some(evidence), Some(recorded_by)) = (evidence.0, self.author) else {
-            return Added(None);
+            return Since(None);
         };
-        let (facility, countersigned_by) = (self.presence.facility.0, None);
-        Added(Some(Attestation { evidence, recorded_by, facility, countersigned_by, used: false }))
+        let (facility, countersigned_by) = (self.caller.facility.0, None);
+        Since(Some(Attestation { evidence, recorded_by, facility, countersigned_by, used: false }))
     }
 
-    pub(crate) fn is_evident(&self, id: ConsentId, wish: &Wish) -> bool {
+    pub(crate) fn has_sufficient_evidence(&self, id: ConsentId, access: &AccessRequest) -> bool {
         let consent = &self.consents[&id];
-        if consent.attestation.0.is_none_or(|one| one.evidence != Evidence::StaffStatement) {
+        if consent.attestation.0.is_none_or(|item| item.evidence != Evidence::StaffStatement) {
             return true;
         }
         let rules = self.policies.last().and_then(|policy| policy.evidence.0);
-        let books = matches!(wish.purpose, Purpose::Booking | Purpose::Teleconsultation);
-        let alone = rules.map_or(books, |rules| rules.staff_statement.has(wish.purpose));
+        let books = matches!(access.purpose, Purpose::Booking | Purpose::Teleconsultation);
+        let alone = rules.map_or(books, |rules| rules.staff_statement.has(access.purpose));
         let Some(statement) = lone_statement(consent) else {
-            return alone || rules.is_none_or(|rules| rules.countersigned.has(wish.purpose));
+            return alone || rules.is_none_or(|rules| rules.countersigned.has(access.purpose));
         };
-        let dependents = self.resting_on(BasisKind::Consent, id.0);
+        let dependents = self.dependants_of(BasisKind::Consent, id.0);
         let has_booking = dependents.iter().any(|id| self.commitments[id].fencing <= self.finished);
-        let is_second = has_booking && (wish.deed == Deed::Hold || wish.deed == Deed::Book);
-        alone && (continues(wish, id) || !statement.used && !is_second)
+        let is_second =
+            has_booking && (access.action == Action::Hold || access.action == Action::Book);
+        alone && (continues(access, id) || !statement.used && !is_second)
     }
 
     /// Marks a staff statement as used when a visit that was based on it is over.
@@ -60,17 +61,17 @@ impl Model {
 
     pub(crate) fn countersign_consent(
         &mut self,
-        act: &CountersignConsent,
-    ) -> Result<Done, Refusal> {
-        let signer = self.author.filter(|one| !matches!(one.role, Role::Citizen | Role::Auditor));
-        let signer = signer.ok_or(Refusal::RoleMissing)?;
-        let consent = self.consents.get_mut(&act.consent).ok_or(Refusal::UnknownConsent)?;
+        operation: &CountersignConsent,
+    ) -> Result<Done, Rejection> {
+        let signer = self.author.filter(|item| !matches!(item.role, Role::Citizen | Role::Auditor));
+        let signer = signer.ok_or(Rejection::RoleMissing)?;
+        let consent = self.consents.get_mut(&operation.consent).ok_or(Rejection::UnknownConsent)?;
         if consent.revoked != Moment::ZERO || self.moment >= consent.scope.until {
-            return Err(Refusal::ConsentOver);
+            return Err(Rejection::ConsentOver);
         }
         if let Some(statement) = lone_statement(consent) {
             if signer.principal == statement.recorded_by.principal {
-                return Err(Refusal::SameOfficer);
+                return Err(Rejection::SameOfficer);
             }
             consent.attestation.0 =
                 Some(Attestation { countersigned_by: Some(signer), ..statement });
@@ -78,26 +79,35 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    pub(crate) fn dispute_consent(&mut self, act: &DisputeConsent) -> Result<Done, Refusal> {
-        self.author.filter(|author| author.role != Role::Auditor).ok_or(Refusal::RoleMissing)?;
-        let mut consent = self.consents.get(&act.consent).ok_or(Refusal::UnknownConsent)?.clone();
-        self.word_of(Some(consent.person), &[])?;
+    pub(crate) fn dispute_consent(
+        &mut self,
+        operation: &DisputeConsent,
+    ) -> Result<Done, Rejection> {
+        self.author.filter(|author| author.role != Role::Auditor).ok_or(Rejection::RoleMissing)?;
+        let mut consent =
+            self.consents.get(&operation.consent).ok_or(Rejection::UnknownConsent)?.clone();
+        self.check_acts_for(Some(consent.person), &[])?;
 
         let was_revoked = consent.revoked != Moment::ZERO;
         consent.dispute.0.get_or_insert(ConsentDispute { opened: self.moment, closed: None });
         consent.revoked = if was_revoked { consent.revoked } else { self.moment };
-        self.consents.insert(act.consent, consent);
+        self.consents.insert(operation.consent, consent);
         Ok(match was_revoked {
             true => Done::Withdrawn { kept: 0, released: 0, undecided: 0 },
-            false => self.lose(BasisKind::Consent, act.consent.0, act.bookings),
+            false => {
+                self.on_basis_ended(BasisKind::Consent, operation.consent.0, operation.bookings)
+            }
         })
     }
 
-    pub(crate) fn close_dispute(&mut self, act: &CloseConsentDispute) -> Result<Done, Refusal> {
-        self.author.filter(|author| author.role == Role::Auditor).ok_or(Refusal::RoleMissing)?;
-        let consent = self.consents.get_mut(&act.consent);
+    pub(crate) fn close_dispute(
+        &mut self,
+        operation: &CloseConsentDispute,
+    ) -> Result<Done, Rejection> {
+        self.author.filter(|author| author.role == Role::Auditor).ok_or(Rejection::RoleMissing)?;
+        let consent = self.consents.get_mut(&operation.consent);
         let dispute = consent.and_then(|consent| consent.dispute.0.as_mut());
-        dispute.ok_or(Refusal::UnknownConsent)?.closed.get_or_insert(self.moment);
+        dispute.ok_or(Rejection::UnknownConsent)?.closed.get_or_insert(self.moment);
         Ok(Done::Plain)
     }
 }

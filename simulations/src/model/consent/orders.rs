@@ -2,43 +2,43 @@
 
 use crate::model::Model;
 use ledger::limits::{ORDERS_KEPT_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX};
-use ledger::model::{Author, BasisKind, Moment, Order, OrderId, Standing};
+use ledger::model::{Author, BasisKind, Moment, Order, OrderId, PersonStatus};
 use ledger::operations::{CountersignOrder, EndOrder, EnterOrder};
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 
 impl Model {
-    fn officer(&self) -> Result<Author, Refusal> {
+    fn officer(&self) -> Result<Author, Rejection> {
         let roles = self.policies.last().map_or(0, |policy| policy.order_roles.0);
         let officer = self.author.filter(|author| roles >> author.role as u8 & 1 == 1);
-        officer.ok_or(Refusal::RoleMissing)
+        officer.ok_or(Rejection::RoleMissing)
     }
 
-    fn is_over(&self, order: &Order) -> bool {
+    fn has_order_ended(&self, order: &Order) -> bool {
         order.ended != Moment::ZERO || order.scope.until <= self.moment
     }
 
-    pub(crate) fn enter_order(&mut self, act: &EnterOrder) -> Result<Done, Refusal> {
-        let entered = self.officer()?;
-        if act.issuer.is_empty() || act.case.is_empty() {
-            return Err(Refusal::ReasonMissing);
+    pub(crate) fn enter_order(&mut self, operation: &EnterOrder) -> Result<Done, Rejection> {
+        let entered_by = self.officer()?;
+        if operation.issuer.is_empty() || operation.case.is_empty() {
+            return Err(Rejection::ReasonMissing);
         }
-        let person = self.who(act.person)?;
-        self.sensible(&act.scope)?;
+        let person = self.resolve_person(operation.person)?;
+        self.validate_scope(&operation.scope)?;
         let about = || self.orders.values().filter(|order| order.person == person);
-        let live = about().filter(|order| !self.is_over(order)).count();
+        let live = about().filter(|order| !self.has_order_ended(order)).count();
         if live >= ORDERS_PER_PERSON_MAX || about().count() >= ORDERS_KEPT_PER_PERSON_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Orders });
+            return Err(Rejection::OutOfBounds { bound: Limit::Orders });
         }
 
         let id = OrderId(self.next_order);
         self.next_order += 1;
         let order = Order {
             person,
-            scope: act.scope.clone(),
-            issuer: act.issuer.clone(),
-            case: act.case.clone(),
-            entered,
-            countersigned: None,
+            scope: operation.scope.clone(),
+            issuer: operation.issuer.clone(),
+            case: operation.case.clone(),
+            entered_by,
+            countersigned_by: None,
             ended: Moment::ZERO,
         };
         self.orders.insert(id, order);
@@ -46,39 +46,42 @@ impl Model {
     }
 
     /// Returns the calling officer and an order that has not ended.
-    fn order_in_force(&self, id: OrderId) -> Result<(Author, &Order), Refusal> {
+    fn order_in_force(&self, id: OrderId) -> Result<(Author, &Order), Rejection> {
         let officer = self.officer()?;
-        let order = self.orders.get(&id).ok_or(Refusal::UnknownOrder)?;
-        if self.is_over(order) { Err(Refusal::OrderOver) } else { Ok((officer, order)) }
+        let order = self.orders.get(&id).ok_or(Rejection::UnknownOrder)?;
+        if self.has_order_ended(order) { Err(Rejection::OrderOver) } else { Ok((officer, order)) }
     }
 
-    pub(crate) fn countersign_order(&mut self, act: &CountersignOrder) -> Result<Done, Refusal> {
-        let (officer, order) = self.order_in_force(act.order)?;
-        if order.entered.principal == officer.principal {
-            return Err(Refusal::SameOfficer);
+    pub(crate) fn countersign_order(
+        &mut self,
+        operation: &CountersignOrder,
+    ) -> Result<Done, Rejection> {
+        let (officer, order) = self.order_in_force(operation.order)?;
+        if order.entered_by.principal == officer.principal {
+            return Err(Rejection::SameOfficer);
         }
 
-        if let Some(order) = self.orders.get_mut(&act.order) {
-            order.countersigned.get_or_insert(officer);
+        if let Some(order) = self.orders.get_mut(&operation.order) {
+            order.countersigned_by.get_or_insert(officer);
         }
         Ok(Done::Plain)
     }
 
-    pub(crate) fn end_order(&mut self, act: &EndOrder) -> Result<Done, Refusal> {
+    pub(crate) fn end_order(&mut self, operation: &EndOrder) -> Result<Done, Rejection> {
         self.officer()?;
-        let order = self.orders.get_mut(&act.order).ok_or(Refusal::UnknownOrder)?;
-        let erased = self.people[&order.person].standing == Standing::Erased;
+        let order = self.orders.get_mut(&operation.order).ok_or(Rejection::UnknownOrder)?;
+        let erased = self.people[&order.person].status == PersonStatus::Erased;
         let ended = order.ended != Moment::ZERO;
         // An expired order still links a court to a person, so it can be ended to erase that.
         let nothing_left = !erased || order.case.is_empty();
         if ended || order.scope.until <= self.moment && nothing_left {
-            return Err(Refusal::OrderOver);
+            return Err(Rejection::OrderOver);
         }
 
         order.ended = self.moment;
         if erased {
             (order.issuer, order.case) = Default::default();
         }
-        Ok(self.lose(BasisKind::JudicialOrder, act.order.0, None))
+        Ok(self.on_basis_ended(BasisKind::JudicialOrder, operation.order.0, None))
     }
 }

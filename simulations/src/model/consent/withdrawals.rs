@@ -1,202 +1,207 @@
 //! The commitments that depend on a legal basis, and what happens to them when it ends.
 
 use crate::model::Model;
-use crate::model::bookings::commitments::known;
+use crate::model::bookings::commitments::find_commitment;
 use ledger::model::{
-    Basis, BasisKind, Channel, CommitmentId, Deed, Disposal, Ending, Moment, PersonId, Place, Role,
-    Status,
+    Action, Basis, BasisKind, Channel, CommitmentId, Disposition, Ending, Moment, PersonId, Place,
+    Role, Status,
 };
 use ledger::operations::{DecideBooking, ReviewBooking, RevokeConsent};
-use ledger::{Done, Refusal};
+use ledger::{Done, Rejection};
 use std::collections::BTreeSet;
 
 impl Model {
     /// Returns the live commitments that depend on a legal basis, oldest first.
     #[must_use]
-    pub fn resting_on(&self, kind: BasisKind, reference: u64) -> Vec<CommitmentId> {
+    pub fn dependants_of(&self, kind: BasisKind, reference: u64) -> Vec<CommitmentId> {
         let same = |basis: Basis| basis.kind == kind && basis.reference == reference;
         let live = self.commitments.iter().filter(|(_, c)| c.status.is_live());
-        live.filter(|(_, c)| c.rare.basis.is_some_and(same)).map(|(id, _)| *id).collect()
+        live.filter(|(_, c)| c.extras.basis.is_some_and(same)).map(|(id, _)| *id).collect()
     }
 
     /// Returns the live bookings that await a person's decision.
     #[must_use]
     pub fn undecided_of(&self, person: PersonId) -> BTreeSet<CommitmentId> {
         let waiting = self.commitments.iter().filter(|(_, c)| {
-            let theirs = c.person.is_some_and(|id| self.who(id) == Ok(person));
-            theirs && c.status.is_live() && c.rare.undecided.is_some()
+            let is_own = c.person.is_some_and(|id| self.resolve_person(id) == Ok(person));
+            is_own && c.status.is_live() && c.extras.decision_deadline.is_some()
         });
         waiting.map(|(id, _)| *id).collect()
     }
 
     /// Sets a commitment's legal basis and clears any pending decision. An unchanged basis keeps
     /// its policy version.
-    pub(crate) fn rest(&mut self, id: CommitmentId, basis: Option<Basis>) {
+    pub(crate) fn set_basis(&mut self, id: CommitmentId, basis: Option<Basis>) {
         self.change(id, |commitment| {
-            commitment.rare.undecided = None;
-            let right = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
-            if right(commitment.rare.basis) != right(basis) {
-                commitment.rare.basis = basis;
+            commitment.extras.decision_deadline = None;
+            let basis_key = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
+            if basis_key(commitment.extras.basis) != basis_key(basis) {
+                commitment.extras.basis = basis;
             }
         });
     }
 
     /// Keeps a booking on the basis of the patient's decision.
-    pub(crate) fn keep(&mut self, id: CommitmentId) {
+    pub(crate) fn keep_booking(&mut self, id: CommitmentId) {
         let policy = self.policy().map(|(version, _)| version);
-        let reference = self.commitments[&id].rare.basis.map_or(0, |lost| lost.reference);
-        self.rest(id, Some(Basis { kind: BasisKind::Kept, reference, policy }));
+        let reference = self.commitments[&id].extras.basis.map_or(0, |lost| lost.reference);
+        self.set_basis(id, Some(Basis { kind: BasisKind::Kept, reference, policy }));
     }
 
     /// Withdraws a commitment's group, except members whose patient has arrived. Returns the number
     /// withdrawn.
-    pub(crate) fn give_up(&mut self, id: CommitmentId) -> u32 {
-        let mut together = self.commitments[&id].together(id);
-        together.retain(|one| {
-            let status = self.commitments.get(one).map(|commitment| commitment.status);
+    pub(crate) fn withdraw_group(&mut self, id: CommitmentId) -> u32 {
+        let mut together = self.commitments[&id].group(id);
+        together.retain(|member| {
+            let status = self.commitments.get(member).map(|commitment| commitment.status);
             status == Some(Status::Held) || status == Some(Status::Booked)
         });
-        together.iter().for_each(|one| self.end(*one, Ending::Withdrawn));
+        together.iter().for_each(|member| self.end(*member, Ending::Withdrawn));
         together.len() as u32
     }
 
     /// Handles the end of a legal basis for all commitments that depend on it.
-    pub(crate) fn lose(
+    pub(crate) fn on_basis_ended(
         &mut self,
         kind: BasisKind,
         reference: u64,
-        disposal: Option<Disposal>,
+        disposition: Option<Disposition>,
     ) -> Done {
-        let resting = self.resting_on(kind, reference);
+        let dependants = self.dependants_of(kind, reference);
         let mut released = 0;
-        for id in &resting {
+        for id in &dependants {
             let booked = match self.commitments[id].status {
                 Status::Booked => true,
                 Status::Held => false,
                 // A patient who has arrived stays, but the retracted emergency cannot carry over to
                 // a transfer.
                 Status::Arrived if kind == BasisKind::Emergency => {
-                    self.keep(*id);
+                    self.keep_booking(*id);
                     continue;
                 }
                 Status::Arrived | Status::Ended(_) => continue,
             };
-            let deed = if booked { Deed::Book } else { Deed::Hold };
-            match (self.goes_on_from(*id, deed, None), disposal) {
-                (Ok(other), _) => self.rest(*id, other),
-                (Err(_), Some(Disposal::Keep)) if booked => self.keep(*id),
-                (Err(_), None) if booked => self.ask_what_becomes(*id),
-                (Err(_), _) => released += self.give_up(*id),
+            let action = if booked { Action::Book } else { Action::Hold };
+            match (self.recheck_basis_from(*id, action, None), disposition) {
+                (Ok(other), _) => self.set_basis(*id, other),
+                (Err(_), Some(Disposition::Keep)) if booked => self.keep_booking(*id),
+                (Err(_), None) if booked => self.await_decision(*id),
+                (Err(_), _) => released += self.withdraw_group(*id),
             }
         }
-        let live = resting.iter().map(|id| &self.commitments[id]).filter(|c| c.status.is_live());
-        let (waiting, standing): (Vec<_>, Vec<_>) =
-            live.partition(|commitment| commitment.rare.undecided.is_some());
-        let (kept, undecided) = (standing.len() as u32, waiting.len() as u32);
+        let live = dependants.iter().map(|id| &self.commitments[id]).filter(|c| c.status.is_live());
+        let (waiting, remaining): (Vec<_>, Vec<_>) =
+            live.partition(|commitment| commitment.extras.decision_deadline.is_some());
+        let (kept, undecided) = (remaining.len() as u32, waiting.len() as u32);
         Done::Withdrawn { kept, released, undecided }
     }
 
     /// Makes a booking await the patient's decision for as long as the policy allows.
-    fn ask_what_becomes(&mut self, id: CommitmentId) {
+    fn await_decision(&mut self, id: CommitmentId) {
         let seconds = self.policies.last().map_or(0, |policy| policy.decide_seconds);
         let until = self.moment.plus_seconds(u64::from(seconds));
-        self.change(id, |booking| booking.rare.undecided = Some(until));
+        self.change(id, |booking| booking.extras.decision_deadline = Some(until));
     }
 
     /// Returns the legal basis that an appointment will have when it starts, by the current policy
     /// and records. `None` means that it needs none.
-    fn day_decides(&self, id: CommitmentId) -> Result<Option<Basis>, Refusal> {
+    fn basis_at_start(&self, id: CommitmentId) -> Result<Option<Basis>, Rejection> {
         let booking = &self.commitments[&id];
-        let then = Self { moment: self.begins(booking.place), ..self.clone() };
+        let then = Self { moment: self.start_of(booking.place), ..self.clone() };
         let Ok(Some(person)) = then.patient(booking.person) else { return Ok(None) };
-        match then.permit(person, &then.wish_of(id, Deed::Receive))? {
-            Some(right) => self.room_on(&right, 1).map(|()| Some(right)),
+        match then.authorise(person, &then.access_request_of(id, Action::Receive))? {
+            Some(found) => self.check_basis_limit(&found, 1).map(|()| Some(found)),
             None => Ok(None),
         }
     }
 
-    pub(crate) fn begins(&self, place: Place) -> Moment {
+    pub(crate) fn start_of(&self, place: Place) -> Moment {
         match place {
             Place::Bed(_) => Moment::ZERO,
-            Place::Slot(slot) => self.agendas[&slot.agenda].begins(slot.index),
+            Place::Slot(slot) => self.agendas[&slot.agenda].slot_start(slot.index),
         }
     }
 
-    pub(crate) fn review_booking(&mut self, act: &ReviewBooking) -> Result<Done, Refusal> {
-        if self.author.is_some_and(|one| !matches!(one.role, Role::Desk | Role::Operator)) {
-            return Err(Refusal::RoleMissing);
+    pub(crate) fn review_booking(&mut self, operation: &ReviewBooking) -> Result<Done, Rejection> {
+        if self.author.is_some_and(|member| !matches!(member.role, Role::Desk | Role::Operator)) {
+            return Err(Rejection::RoleMissing);
         }
-        let booking = known(self, act.commitment)?;
-        let comes = matches!(booking.place, Place::Slot(_)) && booking.status == Status::Booked;
-        let own = booking.rare.basis.is_none() && booking.rare.undecided.is_none();
-        if !comes || !own || self.begins(booking.place) <= self.moment {
-            return Err(Refusal::NothingToDecide);
+        let booking = find_commitment(self, operation.commitment)?;
+        let is_appointment =
+            matches!(booking.place, Place::Slot(_)) && booking.status == Status::Booked;
+        let own = booking.extras.basis.is_none() && booking.extras.decision_deadline.is_none();
+        if !is_appointment || !own || self.start_of(booking.place) <= self.moment {
+            return Err(Rejection::NothingToDecide);
         }
-        match self.day_decides(act.commitment) {
-            Ok(None) => return Err(Refusal::NothingToDecide),
-            Ok(right) => self.rest(act.commitment, right),
-            Err(_) => self.ask_what_becomes(act.commitment),
+        match self.basis_at_start(operation.commitment) {
+            Ok(None) => return Err(Rejection::NothingToDecide),
+            Ok(found) => self.set_basis(operation.commitment, found),
+            Err(_) => self.await_decision(operation.commitment),
         }
         Ok(Done::Plain)
     }
 
     /// Checks that the caller may record a patient's decision through this channel.
-    pub(crate) fn heard(&self, channel: Channel, witness: Option<u64>) -> Result<(), Refusal> {
+    pub(crate) fn check_channel(
+        &self,
+        channel: Channel,
+        witness: Option<u64>,
+    ) -> Result<(), Rejection> {
         let own = channel == Channel::App || channel == Channel::Kiosk;
         match self.author.map(|author| author.role) {
-            None | Some(Role::Auditor) => Err(Refusal::RoleMissing),
-            Some(role) if own && role != Role::Citizen => Err(Refusal::RoleMissing),
-            Some(_) if !own && witness.is_none() => Err(Refusal::WitnessMissing),
+            None | Some(Role::Auditor) => Err(Rejection::RoleMissing),
+            Some(role) if own && role != Role::Citizen => Err(Rejection::RoleMissing),
+            Some(_) if !own && witness.is_none() => Err(Rejection::WitnessMissing),
             Some(_) => Ok(()),
         }
     }
 
-    pub(crate) fn revoke_consent(&mut self, act: &RevokeConsent) -> Result<Done, Refusal> {
-        self.heard(act.channel, act.witness)?;
+    pub(crate) fn revoke_consent(&mut self, operation: &RevokeConsent) -> Result<Done, Rejection> {
+        self.check_channel(operation.channel, operation.witness)?;
         let now = self.moment;
-        let person = self.consents.get(&act.consent).map(|consent| consent.person);
-        let resting = self.resting_on(BasisKind::Consent, act.consent.0);
-        self.word_of(Some(person.ok_or(Refusal::UnknownConsent)?), &resting)?;
-        let consent = self.consents.get_mut(&act.consent).ok_or(Refusal::UnknownConsent)?;
+        let person = self.consents.get(&operation.consent).map(|consent| consent.person);
+        let dependants = self.dependants_of(BasisKind::Consent, operation.consent.0);
+        self.check_acts_for(Some(person.ok_or(Rejection::UnknownConsent)?), &dependants)?;
+        let consent = self.consents.get_mut(&operation.consent).ok_or(Rejection::UnknownConsent)?;
         if consent.revoked != Moment::ZERO {
-            return Err(Refusal::ConsentOver);
+            return Err(Rejection::ConsentOver);
         }
 
         consent.revoked = now;
-        Ok(self.lose(BasisKind::Consent, act.consent.0, act.bookings))
+        Ok(self.on_basis_ended(BasisKind::Consent, operation.consent.0, operation.bookings))
     }
 
-    pub(crate) fn decide_booking(&mut self, act: &DecideBooking) -> Result<Done, Refusal> {
-        self.heard(act.channel, act.witness)?;
-        let booking = known(self, act.commitment)?;
-        self.word_of(booking.person, &[act.commitment])?;
-        if booking.rare.undecided.is_none() {
-            return Err(Refusal::NothingToDecide);
+    pub(crate) fn decide_booking(&mut self, operation: &DecideBooking) -> Result<Done, Rejection> {
+        self.check_channel(operation.channel, operation.witness)?;
+        let booking = find_commitment(self, operation.commitment)?;
+        self.check_acts_for(booking.person, &[operation.commitment])?;
+        if booking.extras.decision_deadline.is_none() {
+            return Err(Rejection::NothingToDecide);
         }
 
-        if act.disposal == Disposal::Release {
-            let released = self.give_up(act.commitment);
+        if operation.disposition == Disposition::Release {
+            let released = self.withdraw_group(operation.commitment);
             return Ok(Done::Withdrawn { kept: 0, released, undecided: 0 });
         }
-        self.keep(act.commitment);
+        self.keep_booking(operation.commitment);
         Ok(Done::Withdrawn { kept: 1, released: 0, undecided: 0 })
     }
 
     /// Handles a decision that timed out: the policy's default applies, unless there is a legal
     /// basis by now.
     pub(crate) fn undecided_due(&mut self, id: CommitmentId) {
-        if self.commitments[&id].rare.basis.is_none() {
-            let right = self.day_decides(id).ok().flatten();
-            return self.rest(id, right);
+        if self.commitments[&id].extras.basis.is_none() {
+            let found = self.basis_at_start(id).ok().flatten();
+            return self.set_basis(id, found);
         }
-        if let Ok(other) = self.goes_on(id, Deed::Book) {
-            return self.rest(id, other);
+        if let Ok(other) = self.recheck_basis(id, Action::Book) {
+            return self.set_basis(id, other);
         }
-        let says = self.policies.last().map(|policy| policy.undecided);
-        if says == Some(Disposal::Keep) {
-            self.keep(id);
+        let default_disposition = self.policies.last().map(|policy| policy.default_disposition);
+        if default_disposition == Some(Disposition::Keep) {
+            self.keep_booking(id);
         } else {
-            self.give_up(id);
+            self.withdraw_group(id);
         }
     }
 }

@@ -3,105 +3,112 @@
 use crate::model::Model;
 use ledger::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;
 use ledger::model::{
-    Author, BasisKind, CommitmentId, Deed, Envelope, EnvelopeKey, Feature, Purpose, Role,
+    Action, Author, BasisKind, CommitmentId, Envelope, EnvelopeKey, Feature, Purpose, Role,
 };
 use ledger::operations::{
     AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope,
 };
-use ledger::{Done, Refusal};
+use ledger::{Done, Rejection};
 
 impl Model {
     /// Checks that documents about a booking's patient may be disclosed to its facility now.
-    fn may_show(&self, id: CommitmentId) -> Result<(), Refusal> {
+    fn check_disclosure(&self, id: CommitmentId) -> Result<(), Rejection> {
         let booking = &self.commitments[&id];
-        let person = self.who(booking.person.ok_or(Refusal::PersonMissing)?)?;
-        let institution = self.wish(booking.place, Deed::Disclose, 0).institution;
+        let person = self.resolve_person(booking.person.ok_or(Rejection::PersonMissing)?)?;
+        let institution = self.access_request(booking.place, Action::Disclose, 0).institution;
         let purpose = Purpose::ReferralDocuments;
-        let rare = &booking.rare;
+        let extras = &booking.extras;
         // An emergency allows opening the envelope of its own booking.
-        let emergency = rare.basis.is_some_and(|basis| basis.kind == BasisKind::Emergency);
-        let opens =
-            emergency && rare.undecided.is_none() && self.level.supports(Feature::OwnershipChecks);
-        let right = self.permitted(person, institution, Deed::Disclose, purpose);
-        if opens { Ok(()) } else { right.map(drop) }
+        let emergency = extras.basis.is_some_and(|basis| basis.kind == BasisKind::Emergency);
+        let opens = emergency
+            && extras.decision_deadline.is_none()
+            && self.level.supports(Feature::OwnershipChecks);
+        let basis = self.permitted(person, institution, Action::Disclose, purpose);
+        if opens { Ok(()) } else { basis.map(drop) }
     }
 
-    pub(crate) fn attach_envelope(&mut self, act: &AttachEnvelope) -> Result<Done, Refusal> {
-        let booking = self.booked(act.commitment)?;
+    pub(crate) fn attach_envelope(
+        &mut self,
+        operation: &AttachEnvelope,
+    ) -> Result<Done, Rejection> {
+        let booking = self.live_booking(operation.commitment)?;
         if booking.person.is_none() {
-            return Err(Refusal::PersonMissing);
+            return Err(Rejection::PersonMissing);
         }
-        self.may_show(act.commitment)?;
-        if let Some(key) = act.sealed_to.0 {
+        self.check_disclosure(operation.commitment)?;
+        if let Some(key) = operation.sealed_to.0 {
             let service = self.service_of(booking.place).and_then(|id| self.services.get(&id));
             let facility = service.and_then(|service| self.facilities.get(&service.facility));
-            let theirs = facility.map_or(&[][..], |facility| &facility.envelope_keys);
-            if theirs.iter().all(|one| one.fingerprint != key) {
-                return Err(Refusal::WrongEnvelopeKey);
+            let published = facility.map_or(&[][..], |facility| &facility.envelope_keys);
+            if published.iter().all(|item| item.fingerprint != key) {
+                return Err(Rejection::WrongEnvelopeKey);
             }
         }
 
-        let (hash, sealed) = (act.hash, act.sealed.clone());
+        let (hash, sealed) = (operation.hash, operation.sealed.clone());
         let envelope = Envelope { hash, sealed, attached: self.moment, releases: 0 };
-        self.envelopes.insert(act.commitment, envelope);
+        self.envelopes.insert(operation.commitment, envelope);
         Ok(Done::Plain)
     }
 
     pub(crate) fn publish_envelope_key(
         &mut self,
-        act: &PublishEnvelopeKey,
-    ) -> Result<Done, Refusal> {
-        self.acting(&[Role::Facility, Role::Operator])?;
-        let mut keys = self.open_facility(act.facility)?.envelope_keys.clone();
-        let PublishEnvelopeKey { facility, clues, public, fingerprint } = *act;
+        operation: &PublishEnvelopeKey,
+    ) -> Result<Done, Rejection> {
+        self.require_role(&[Role::Facility, Role::Operator])?;
+        let mut keys = self.open_facility(operation.facility)?.envelope_keys.clone();
+        let PublishEnvelopeKey { facility, clues, public, fingerprint } = *operation;
         if keys.last().map(|newest| newest.fingerprint) != Some(fingerprint) {
-            keys.retain(|known| known.fingerprint != fingerprint);
+            keys.retain(|existing| existing.fingerprint != fingerprint);
             keys.push(EnvelopeKey { clues, public, fingerprint, since: self.moment });
-            let forgotten = keys.len().saturating_sub(ENVELOPE_KEYS_PER_FACILITY_MAX);
-            keys.drain(..forgotten);
-            self.facilities.entry(facility).and_modify(|known| known.envelope_keys = keys);
+            let excess = keys.len().saturating_sub(ENVELOPE_KEYS_PER_FACILITY_MAX);
+            keys.drain(..excess);
+            self.facilities.entry(facility).and_modify(|existing| existing.envelope_keys = keys);
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Plain)
     }
 
-    pub(crate) fn release_envelope(&mut self, act: &ReleaseEnvelope) -> Result<Done, Refusal> {
+    pub(crate) fn release_envelope(
+        &mut self,
+        operation: &ReleaseEnvelope,
+    ) -> Result<Done, Rejection> {
         if self.author.map(|author| author.role) != Some(Role::Facility) {
-            return Err(Refusal::RoleMissing);
+            return Err(Rejection::RoleMissing);
         }
-        if self.booked(act.commitment)?.person.is_none() {
-            return Err(Refusal::PersonMissing);
+        if self.live_booking(operation.commitment)?.person.is_none() {
+            return Err(Rejection::PersonMissing);
         }
-        if !self.envelopes.contains_key(&act.commitment) {
-            return Err(Refusal::NoEnvelope);
+        if !self.envelopes.contains_key(&operation.commitment) {
+            return Err(Rejection::NoEnvelope);
         }
-        self.may_show(act.commitment)?;
+        self.check_disclosure(operation.commitment)?;
 
-        if let Some(envelope) = self.envelopes.get_mut(&act.commitment) {
+        if let Some(envelope) = self.envelopes.get_mut(&operation.commitment) {
             envelope.releases += 1;
         }
         Ok(Done::Plain)
     }
 
-    pub(crate) fn shred_envelope(&mut self, act: &ShredEnvelope) -> Result<Done, Refusal> {
-        self.booked(act.commitment)?;
-        let gone = self.envelopes.remove(&act.commitment);
-        gone.map(|_| Done::Plain).ok_or(Refusal::NoEnvelope)
+    pub(crate) fn shred_envelope(&mut self, operation: &ShredEnvelope) -> Result<Done, Rejection> {
+        self.live_booking(operation.commitment)?;
+        let removed = self.envelopes.remove(&operation.commitment);
+        removed.map(|_| Done::Plain).ok_or(Rejection::NoEnvelope)
     }
 
-    pub(crate) fn disclose(&mut self, act: &Disclose) -> Result<Done, Refusal> {
-        let person = self.who(act.person)?;
-        let serves = |author: Author| matches!(author.role, Role::Desk | Role::Facility);
-        match act.institution {
+    pub(crate) fn disclose(&mut self, operation: &Disclose) -> Result<Done, Rejection> {
+        let person = self.resolve_person(operation.person)?;
+        let is_staff = |author: Author| matches!(author.role, Role::Desk | Role::Facility);
+        match operation.institution {
             Some(institution) => {
-                self.permitted(person, institution, Deed::Disclose, act.purpose)?;
+                self.permitted(person, institution, Action::Disclose, operation.purpose)?;
             }
             // Staff must name the institution that they read for.
-            None if !self.policies.is_empty() && self.author.is_some_and(serves) => {
-                return Err(Refusal::RoleMissing);
+            None if !self.policies.is_empty() && self.author.is_some_and(is_staff) => {
+                return Err(Rejection::RoleMissing);
             }
             None => {}
         }
-        self.author.map(|_| Done::Plain).ok_or(Refusal::RoleMissing)
+        self.author.map(|_| Done::Plain).ok_or(Rejection::RoleMissing)
     }
 }

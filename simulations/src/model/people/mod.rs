@@ -6,25 +6,25 @@ pub(crate) mod credentials;
 pub(crate) mod envelopes;
 pub(crate) mod representations;
 
-use super::catalogue::stranded;
-use super::{Mistake, Model};
+use super::catalogue::reject_if_live;
+use super::{Model, ModelMutant};
 use ledger::limits::{
     AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, LINKS_PER_PERSON_MAX,
     MERGED_PER_PERSON_MAX, ORDERS_KEPT_PER_PERSON_MAX,
 };
 use ledger::model::{
     Affiliation, Author, BasisKind, CalendarOwner, CloseReason, CommitmentId, Credential, Feature,
-    InstitutionCode, Link, Moment, PersonId, Role, Standing,
+    InstitutionCode, Link, Moment, PersonId, PersonStatus, Role,
 };
 use ledger::operations::{ErasePerson, LinkPerson, MergePersons, RegisterPerson, UnlinkPerson};
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 use std::collections::BTreeMap;
 
 /// A registered person.
 #[derive(Clone, Debug)]
 pub struct Person {
     /// The registration status.
-    pub standing: Standing,
+    pub status: PersonStatus,
     /// The identifier tokens that resolve to this person.
     pub links: Vec<Link>,
     /// The affiliation with each institution.
@@ -39,33 +39,34 @@ pub struct Person {
 
 impl Model {
     /// Resolves a person number through merges. Fails for an unknown or erased person.
-    pub(super) fn who(&self, id: PersonId) -> Result<PersonId, Refusal> {
-        let person = self.people.get(&id).ok_or(Refusal::UnknownPerson)?;
+    pub(super) fn resolve_person(&self, id: PersonId) -> Result<PersonId, Rejection> {
+        let person = self.people.get(&id).ok_or(Rejection::UnknownPerson)?;
         match person.merged_into {
-            Some(into) => self.who(into),
-            None if person.standing == Standing::Erased => Err(Refusal::PersonErased),
+            Some(into) => self.resolve_person(into),
+            None if person.status == PersonStatus::Erased => Err(Rejection::PersonErased),
             None => Ok(id),
         }
     }
 
     /// Returns the person that a link resolves to.
     #[must_use]
-    pub fn led_to(&self, link: &Link) -> Option<PersonId> {
+    pub fn person_by_link(&self, link: &Link) -> Option<PersonId> {
         let mut people = self.people.iter();
         people.find(|(_, person)| person.links.contains(link)).map(|(id, _)| *id)
     }
 
     /// Returns all records that were merged into this person.
     #[must_use]
-    pub fn merged_into(&self, id: PersonId) -> Vec<PersonId> {
+    pub fn merged_from(&self, id: PersonId) -> Vec<PersonId> {
         let people = self.people.iter();
-        let found = people.filter(|(one, p)| p.merged_into.is_some() && self.end_of(**one) == id);
-        found.map(|(one, _)| *one).collect()
+        let found =
+            people.filter(|(entry, p)| p.merged_into.is_some() && self.merge_target(**entry) == id);
+        found.map(|(entry, _)| *entry).collect()
     }
 
     /// Returns the record at the end of a chain of merges.
-    pub(super) fn end_of(&self, id: PersonId) -> PersonId {
-        self.people[&id].merged_into.map_or(id, |into| self.end_of(into))
+    pub(super) fn merge_target(&self, id: PersonId) -> PersonId {
+        self.people[&id].merged_into.map_or(id, |into| self.merge_target(into))
     }
 
     pub(super) fn change_person(&mut self, id: PersonId, change: impl FnOnce(&mut Person)) {
@@ -74,17 +75,17 @@ impl Model {
         }
     }
 
-    pub(super) fn enter(
+    pub(super) fn insert_person(
         &mut self,
         id: PersonId,
-        standing: Standing,
+        status: PersonStatus,
         link: Option<Link>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.people.contains_key(&id) {
-            return Err(Refusal::PersonTaken);
+            return Err(Rejection::PersonTaken);
         }
         let person = Person {
-            standing,
+            status,
             links: link.into_iter().collect(),
             affiliations: BTreeMap::new(),
             credential: None,
@@ -95,66 +96,74 @@ impl Model {
         Ok(())
     }
 
-    pub(super) fn register_person(&mut self, act: &RegisterPerson) -> Result<Done, Refusal> {
-        if act.standing == Standing::Merged || act.standing == Standing::Erased {
-            return Err(Refusal::PersonErased);
+    pub(super) fn register_person(
+        &mut self,
+        operation: &RegisterPerson,
+    ) -> Result<Done, Rejection> {
+        if operation.status == PersonStatus::Merged || operation.status == PersonStatus::Erased {
+            return Err(Rejection::PersonErased);
         }
-        if let Some(known) = act.link.and_then(|link| self.led_to(&link)) {
+        if let Some(existing) = operation.link.and_then(|link| self.person_by_link(&link)) {
             // Registering a temporary person by their link makes them fully registered.
-            if act.standing == Standing::Registered && is_temporary(self.people[&known].standing) {
-                self.change_person(known, |person| person.standing = act.standing);
+            if operation.status == PersonStatus::Registered
+                && is_temporary(self.people[&existing].status)
+            {
+                self.change_person(existing, |person| person.status = operation.status);
             }
-            return Ok(Done::Person(known));
+            return Ok(Done::Person(existing));
         }
-        self.enter(act.person, act.standing, act.link)?;
-        Ok(Done::Person(act.person))
+        self.insert_person(operation.person, operation.status, operation.link)?;
+        Ok(Done::Person(operation.person))
     }
 
-    pub(super) fn link_person(&mut self, act: &LinkPerson) -> Result<Done, Refusal> {
-        let id = self.who(act.person)?;
-        match self.led_to(&act.link) {
-            Some(known) if known == id => return Ok(Done::Person(id)),
-            Some(_) => return Err(Refusal::PersonTaken),
+    pub(super) fn link_person(&mut self, operation: &LinkPerson) -> Result<Done, Rejection> {
+        let id = self.resolve_person(operation.person)?;
+        match self.person_by_link(&operation.link) {
+            Some(existing) if existing == id => return Ok(Done::Person(id)),
+            Some(_) => return Err(Rejection::PersonTaken),
             None => {}
         }
         if self.people[&id].links.len() == LINKS_PER_PERSON_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Links });
+            return Err(Rejection::OutOfBounds { bound: Limit::Links });
         }
-        self.change_person(id, |person| person.links.push(act.link));
+        self.change_person(id, |person| person.links.push(operation.link));
         Ok(Done::Person(id))
     }
 
-    pub(super) fn unlink_person(&mut self, act: &UnlinkPerson) -> Result<Done, Refusal> {
-        if act.links.len() > LINKS_PER_PERSON_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Links });
+    pub(super) fn unlink_person(&mut self, operation: &UnlinkPerson) -> Result<Done, Rejection> {
+        if operation.links.len() > LINKS_PER_PERSON_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::Links });
         }
-        let id = self.who(act.person)?;
+        let id = self.resolve_person(operation.person)?;
         let others = self.people.iter().filter(|(other, _)| **other != id);
-        if others.flat_map(|(_, person)| &person.links).any(|link| act.links.contains(link)) {
-            return Err(Refusal::PersonTaken);
+        if others.flat_map(|(_, person)| &person.links).any(|link| operation.links.contains(link)) {
+            return Err(Rejection::PersonTaken);
         }
-        self.change_person(id, |person| person.links.retain(|link| !act.links.contains(link)));
+        self.change_person(id, |person| {
+            person.links.retain(|link| !operation.links.contains(link))
+        });
         Ok(Done::Person(id))
     }
 
-    pub(super) fn merge_persons(&mut self, act: &MergePersons) -> Result<Done, Refusal> {
+    pub(super) fn merge_persons(&mut self, operation: &MergePersons) -> Result<Done, Rejection> {
         let patient = |author: Author| matches!(author.role, Role::Citizen | Role::Auditor);
         if self.level.supports(Feature::OwnershipChecks) && self.author.is_some_and(patient) {
-            return Err(Refusal::RoleMissing);
+            return Err(Rejection::RoleMissing);
         }
-        let (from, into) = (self.who(act.duplicate)?, self.who(act.into)?);
+        let (from, into) =
+            (self.resolve_person(operation.duplicate)?, self.resolve_person(operation.into)?);
         if from == into {
-            return Err(Refusal::SamePerson);
+            return Err(Rejection::SamePerson);
         }
         let (duplicate, person) = (self.people[&from].clone(), self.people[&into].clone());
-        if is_temporary(person.standing) && !is_temporary(duplicate.standing) {
-            return Err(Refusal::PersonTemporary);
+        if is_temporary(person.status) && !is_temporary(duplicate.status) {
+            return Err(Rejection::PersonTemporary);
         }
-        if let Some(bound) = self.too_much_of_one(from, into) {
-            return Err(Refusal::OutOfBounds { bound });
+        if let Some(limit) = self.merge_limit_exceeded(from, into) {
+            return Err(Rejection::OutOfBounds { bound: limit });
         }
 
-        self.void_credential(from);
+        self.revoke_credential(from);
         self.change_person(into, |person| {
             person.links.extend(&duplicate.links);
             for (code, affiliation) in &duplicate.affiliations {
@@ -163,80 +172,83 @@ impl Model {
             person.dead |= duplicate.dead;
         });
         self.change_person(from, |person| {
-            person.standing = Standing::Merged;
+            person.status = PersonStatus::Merged;
             person.links.clear();
             person.affiliations.clear();
             person.merged_into = Some(into);
         });
-        let papers = !self.errs(Mistake::MergeLosesConsents);
-        self.consents.values_mut().filter(|c| c.person == from && papers).for_each(|consent| {
-            consent.person = into;
-        });
+        let moves_consents = !self.has_mutant(ModelMutant::MergeLosesConsents);
+        self.consents.values_mut().filter(|c| c.person == from && moves_consents).for_each(
+            |consent| {
+                consent.person = into;
+            },
+        );
         self.orders.values_mut().filter(|o| o.person == from).for_each(|order| {
             order.person = into;
         });
-        self.asked.values_mut().filter(|r| r.person == from).for_each(|request| {
+        self.consent_requests.values_mut().filter(|r| r.person == from).for_each(|request| {
             request.person = into;
         });
-        let theirs = if self.errs(Mistake::MergeLosesReferrals) {
+        let own = if self.has_mutant(ModelMutant::MergeLosesReferrals) {
             Vec::new()
         } else {
             self.referrals_of(from)
         };
-        for referral in theirs {
-            self.change_referral(referral, |known| known.person = Some(into));
+        for referral in own {
+            self.change_referral(referral, |existing| existing.person = Some(into));
         }
         Ok(Done::Person(into))
     }
 
     /// Returns the limit that merging two records would exceed, if any.
-    fn too_much_of_one(&self, from: PersonId, into: PersonId) -> Option<Bound> {
+    fn merge_limit_exceeded(&self, from: PersonId, into: PersonId) -> Option<Limit> {
         let both = [from, into].map(|id| &self.people[&id]);
         let sum = |count: fn(&Person) -> usize| both.iter().map(|p| count(p)).sum::<usize>();
         let ours = |id: PersonId| id == from || id == into;
         let consents = self.consents.values().filter(|consent| ours(consent.person)).count();
         let orders = self.orders.values().filter(|order| ours(order.person)).count();
-        let merged = self.merged_into(from).len() + self.merged_into(into).len();
+        let merged = self.merged_from(from).len() + self.merged_from(into).len();
         if sum(|person| person.links.len()) > LINKS_PER_PERSON_MAX {
-            Some(Bound::Links)
+            Some(Limit::Links)
         } else if sum(|person| person.affiliations.len()) > AFFILIATIONS_PER_PERSON_MAX {
-            Some(Bound::Affiliations)
+            Some(Limit::Affiliations)
         } else if merged + 1 > MERGED_PER_PERSON_MAX {
-            Some(Bound::Merges)
+            Some(Limit::Merges)
         } else if consents > CONSENTS_PER_PERSON_MAX {
-            Some(Bound::Consents)
+            Some(Limit::Consents)
         } else if orders > ORDERS_KEPT_PER_PERSON_MAX {
-            Some(Bound::Orders)
+            Some(Limit::Orders)
         } else {
             None
         }
     }
 
-    pub(super) fn erase_person(&mut self, act: &ErasePerson) -> Result<Done, Refusal> {
-        let owning = self.level.supports(Feature::OwnershipChecks);
+    pub(super) fn erase_person(&mut self, operation: &ErasePerson) -> Result<Done, Rejection> {
+        let checks_ownership = self.level.supports(Feature::OwnershipChecks);
         let role = self.author.map(|author| author.role);
-        if owning && !matches!(role, Some(Role::Citizen | Role::Operator)) {
-            return Err(Refusal::RoleMissing);
+        if checks_ownership && !matches!(role, Some(Role::Citizen | Role::Operator)) {
+            return Err(Rejection::RoleMissing);
         }
-        let id = self.who(act.person)?;
-        if owning {
-            self.word_of(Some(id), &[])?;
+        let id = self.resolve_person(operation.person)?;
+        if checks_ownership {
+            self.check_acts_for(Some(id), &[])?;
         }
-        let theirs = |number: &u64, person: PersonId| (person == id).then_some(*number);
-        let consents = self.consents.iter().filter_map(|(number, c)| theirs(&number.0, c.person));
-        let orders = self.orders.iter().filter_map(|(number, o)| theirs(&number.0, o.person));
-        let asked = self.asked.iter().filter_map(|(number, r)| theirs(&number.0, r.person));
-        let rights = consents
+        let own = |number: &u64, person: PersonId| (person == id).then_some(*number);
+        let consents = self.consents.iter().filter_map(|(number, c)| own(&number.0, c.person));
+        let orders = self.orders.iter().filter_map(|(number, o)| own(&number.0, o.person));
+        let requests =
+            self.consent_requests.iter().filter_map(|(number, r)| own(&number.0, r.person));
+        let bases = consents
             .map(|number| (BasisKind::Consent, number))
             .chain(orders.map(|number| (BasisKind::JudicialOrder, number)))
-            .chain(asked.map(|number| (BasisKind::ConsentRequest, number)));
-        let resting: Vec<_> =
-            rights.flat_map(|(kind, number)| self.resting_on(kind, number)).collect();
-        stranded(&resting)?;
+            .chain(requests.map(|number| (BasisKind::ConsentRequest, number)));
+        let dependants: Vec<_> =
+            bases.flat_map(|(kind, number)| self.dependants_of(kind, number)).collect();
+        reject_if_live(&dependants)?;
 
         self.calendars.remove(&CalendarOwner::OfPerson { person: id });
         let now = self.moment;
-        self.void_credential(id);
+        self.revoke_credential(id);
         for consent in self.consents.values_mut().filter(|consent| consent.person == id) {
             if consent.revoked == Moment::ZERO {
                 consent.revoked = now;
@@ -247,19 +259,21 @@ impl Model {
                 (order.issuer, order.case) = Default::default();
             }
         }
-        self.asked.retain(|_, request| request.person != id);
+        self.consent_requests.retain(|_, request| request.person != id);
         let sealed: Vec<CommitmentId> = self.envelopes.keys().copied().collect();
-        for one in sealed {
-            let whose = self.commitments.get(&one).and_then(|booking| booking.person);
-            if whose.is_some_and(|who| self.people.contains_key(&who) && self.end_of(who) == id) {
-                self.envelopes.remove(&one);
+        for entry in sealed {
+            let owner = self.commitments.get(&entry).and_then(|booking| booking.person);
+            if owner.is_some_and(|patient| {
+                self.people.contains_key(&patient) && self.merge_target(patient) == id
+            }) {
+                self.envelopes.remove(&entry);
             }
         }
         for referral in self.referrals_of(id) {
             self.close_referral(referral, CloseReason::Withdrawn);
         }
         self.change_person(id, |person| {
-            person.standing = Standing::Erased;
+            person.status = PersonStatus::Erased;
             person.links.clear();
             person.affiliations.clear();
         });
@@ -267,6 +281,6 @@ impl Model {
     }
 }
 
-const fn is_temporary(standing: Standing) -> bool {
-    matches!(standing, Standing::Newborn | Standing::Foreigner | Standing::Unidentified)
+const fn is_temporary(status: PersonStatus) -> bool {
+    matches!(status, PersonStatus::Newborn | PersonStatus::Foreigner | PersonStatus::Unidentified)
 }

@@ -1,6 +1,6 @@
 //! Referral deadlines, and what happens when they pass.
 
-use crate::model::{Mistake, Model};
+use crate::model::{Model, ModelMutant};
 use ledger::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
 use ledger::model::{
     CloseReason, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
@@ -10,29 +10,29 @@ use ledger::model::{Ending, Status};
 
 impl Model {
     /// Returns the referral time limits in force.
-    pub(crate) fn times(&self) -> ReferralTimes {
+    pub(crate) fn referral_times(&self) -> ReferralTimes {
         let policy = self.policies.last();
-        policy.map_or_else(ReferralTimes::usual, |policy| (*policy.referral).clone())
+        policy.map_or_else(ReferralTimes::standard, |policy| (*policy.referral).clone())
     }
 
     /// Returns the target time for finding a place: that of the origin's institution, or else the
     /// general one.
-    fn within(&self, referral: &Referral, triage: Triage) -> u64 {
-        let times = self.times();
+    fn placement_target(&self, referral: &Referral, triage: Triage) -> u64 {
+        let times = self.referral_times();
         let origin = referral.origin.map(|id| self.facilities[&id].profile.institution);
         let own = times.institutions.iter().find(|own| Some(own.institution) == origin);
         u64::from(own.map_or(times.within, |own| own.within).0[triage as usize - 1])
     }
 
     /// Returns a referral's next deadline.
-    pub(crate) fn clock(&self, referral: &Referral) -> Moment {
+    pub(crate) fn next_referral_deadline(&self, referral: &Referral) -> Moment {
         let offers = referral.offers.iter().filter(|offer| offer.answer.is_open());
         let offers = offers.map(|offer| offer.deadline).min();
-        offers.unwrap_or(Moment::MAX).min(self.stage_clock(referral))
+        offers.unwrap_or(Moment::MAX).min(self.stage_deadline(referral))
     }
 
-    fn stage_clock(&self, referral: &Referral) -> Moment {
-        let (times, since) = (self.times(), referral.since);
+    fn stage_deadline(&self, referral: &Referral) -> Moment {
+        let (times, since) = (self.referral_times(), referral.since);
         if let (Some(late), true) = (referral.escalated, referral.stage.is_open()) {
             let given_up = late.plus_seconds(u64::from(times.expire_seconds));
             return match (referral.stage, referral.need.kind) {
@@ -46,17 +46,19 @@ impl Model {
         let seconds = match referral.stage {
             Stage::Requested => {
                 let waits = u64::from(times.triage_seconds);
-                let said = referral.suggested.map(|said| self.within(referral, said.triage));
-                said.map_or(waits, |said| said.min(waits))
+                let suggested = referral
+                    .suggested
+                    .map(|suggested| self.placement_target(referral, suggested.triage));
+                suggested.map_or(waits, |suggested| suggested.min(waits))
             }
             Stage::Searching | Stage::Offered => {
                 let triage = self.urgency(referral);
-                let within = triage.map_or(0, |triage| self.within(referral, triage));
-                let late = u64::from(self.errs(Mistake::EscalatedTooLate));
+                let within = triage.map_or(0, |triage| self.placement_target(referral, triage));
+                let late = u64::from(self.has_mutant(ModelMutant::EscalatedTooLate));
                 within.max(SEARCH_SECONDS_MIN) + late
             }
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
-                return referral.expected;
+                return referral.expected_arrival;
             }
             Stage::Arrived => ARRIVED_SECONDS,
             Stage::Admitted => u64::from(times.expire_seconds),
@@ -76,7 +78,7 @@ impl Model {
                 self.referrals.remove(&id);
             }
             Stage::Offered if !late.is_empty() => {
-                late.iter().for_each(|offer| self.unanswered(id, offer));
+                late.iter().for_each(|offer| self.expire_offer(id, offer));
             }
             Stage::Arrived | Stage::Admitted => self.escalate(id),
             _ if referral.escalated.is_none() => self.escalate(id),
@@ -92,18 +94,18 @@ impl Model {
         self.change_referral(id, |referral| referral.escalated = Some(now));
     }
 
-    fn unanswered(&mut self, id: ReferralId, offer: &Offer) {
+    fn expire_offer(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) if self.commitments[&hold].status == Status::Held => {
                 self.end(hold, Ending::Expired);
             }
             OfferKind::Held(_) => {}
             _ if offer.answer == OfferAnswer::Agreed => {
-                self.offer_over(id, offer.number, OfferAnswer::Ended);
+                self.end_offer(id, offer.number, OfferAnswer::Ended);
             }
             OfferKind::Invited | OfferKind::Notified(_) => {
-                let room = self.room(offer.place, &[], false).is_ok();
-                self.silent(id, offer, room);
+                let has_capacity = self.check_capacity(offer.place, &[], false).is_ok();
+                self.mark_unanswered(id, offer, has_capacity);
             }
         }
     }

@@ -1,52 +1,53 @@
 //! Answers to offers, and their effect on a service's reliability.
 
 use crate::model::places::is_unlawful;
-use crate::model::{Mistake, Model};
+use crate::model::{Model, ModelMutant};
 use ledger::limits::{
-    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, PASSED_MAX, REASON_BYTES_MAX, TRUST_HALVES_SECONDS,
+    HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX, SKIPPED_SERVICES_MAX,
+    UNRELIABILITY_HALF_LIFE_SECONDS,
 };
 use ledger::model::{
-    CommitmentId, Deed, Ending, Moment, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
-    RefusalReason, Role, ServiceId, Stage, Status, Text,
+    Action, CommitmentId, DeclineReason, Ending, Moment, Offer, OfferAnswer, OfferKind, Referral,
+    ReferralId, Role, ServiceId, Stage, Status, Text,
 };
 use ledger::operations::{AnswerOffer, OfferReply, Terms};
-use ledger::{Done, Refusal};
+use ledger::{Done, Rejection};
 
 /// The reason for accepting a patient over capacity.
-type Beyond = Text<REASON_BYTES_MAX>;
+type OvercapacityReason = Text<REASON_BYTES_MAX>;
 
 impl Model {
-    pub(crate) fn answer_offer(&mut self, act: &AnswerOffer) -> Result<Done, Refusal> {
-        self.acting(&[Role::Facility, Role::Operator])?;
-        let referral = self.open_referral(act.referral)?;
-        let offer = referral.offers.iter().find(|offer| offer.number == act.offer);
-        let offer = *offer.ok_or(Refusal::UnknownOffer)?;
+    pub(crate) fn answer_offer(&mut self, operation: &AnswerOffer) -> Result<Done, Rejection> {
+        self.require_role(&[Role::Facility, Role::Operator])?;
+        let referral = self.open_referral(operation.referral)?;
+        let offer = referral.offers.iter().find(|offer| offer.number == operation.offer);
+        let offer = *offer.ok_or(Rejection::UnknownOffer)?;
         if !offer.answer.is_open() {
-            return Err(Refusal::OfferOver { answer: offer.answer });
+            return Err(Rejection::OfferOver { answer: offer.answer });
         }
         if self.moment >= offer.deadline {
-            return Err(Refusal::OfferOver { answer: OfferAnswer::Unanswered });
+            return Err(Rejection::OfferOver { answer: OfferAnswer::Unanswered });
         }
-        let accepted = match &act.answer {
-            OfferReply::Accept => self.accept(act.referral, act.offer, None),
-            OfferReply::Overcapacity(why) => {
-                self.accept(act.referral, act.offer, Some(why.clone()))
+        let accepted = match &operation.answer {
+            OfferReply::Accept => self.accept(operation.referral, operation.offer, None),
+            OfferReply::Overcapacity(cause) => {
+                self.accept(operation.referral, operation.offer, Some(cause.clone()))
             }
-            OfferReply::Refuse(reason) => {
-                self.refuse(act.referral, &offer, *reason);
+            OfferReply::Decline(reason) => {
+                self.decline(operation.referral, &offer, *reason);
                 Ok(())
             }
         };
-        if accepted.as_ref().is_err_and(|why| *why != Refusal::ReasonMissing) {
-            self.hear(act.referral, act.offer);
+        if accepted.as_ref().is_err_and(|cause| *cause != Rejection::ReasonMissing) {
+            self.record_agreement(operation.referral, operation.offer);
         }
-        accepted.map(|()| self.stands(act.referral))
+        accepted.map(|()| self.referral_result(operation.referral))
     }
 
     /// Records that a facility accepted, so that it does not count as unanswered even if the
     /// acceptance failed.
-    fn hear(&mut self, id: ReferralId, number: u32) {
-        if self.level.0 >= 2 && !self.errs(Mistake::YesUnheard) {
+    fn record_agreement(&mut self, id: ReferralId, number: u32) {
+        if self.level.0 >= 2 && !self.has_mutant(ModelMutant::FailedAcceptanceIgnored) {
             self.change_referral(id, |referral| {
                 let offers = referral.offers.iter_mut().filter(|offer| offer.number == number);
                 offers.for_each(|offer| offer.answer = OfferAnswer::Agreed);
@@ -59,29 +60,31 @@ impl Model {
         &mut self,
         id: ReferralId,
         number: u32,
-        beyond: Option<Beyond>,
-    ) -> Result<(), Refusal> {
+        overcapacity: Option<OvercapacityReason>,
+    ) -> Result<(), Rejection> {
         let referral = self.open_referral(id)?;
         let offer = referral.offers.iter().find(|offer| offer.number == number).copied();
-        let offer = offer.ok_or(Refusal::UnknownOffer)?;
+        let offer = offer.ok_or(Rejection::UnknownOffer)?;
         let hold = match offer.kind {
-            OfferKind::Invited => return self.accept_invitation(id, &referral, &offer, beyond),
+            OfferKind::Invited => {
+                return self.accept_invitation(id, &referral, &offer, overcapacity);
+            }
             OfferKind::Held(hold) | OfferKind::Notified(hold) => hold,
         };
-        match self.goes_on(hold, Deed::Book) {
+        match self.recheck_basis(hold, Action::Book) {
             Ok(basis) => {
-                self.rest(hold, basis);
+                self.set_basis(hold, basis);
                 let held = &self.commitments[&hold];
                 let deadline = self.booking_deadline(held.place, held.arrival_seconds);
                 self.change(hold, |held| {
                     (held.status, held.deadline) = (Status::Booked, deadline);
                 });
-                self.accepted(id, number, hold);
+                self.mark_accepted(id, number, hold);
             }
-            Err(Refusal::AwaitingAnswer { .. }) if offer.answer == OfferAnswer::Open => {
-                self.agreed(id, number, hold, offer.deadline);
+            Err(Rejection::AwaitingAnswer { .. }) if offer.answer == OfferAnswer::Open => {
+                self.mark_agreed(id, number, hold, offer.deadline);
             }
-            Err(refusal) => return Err(refusal),
+            Err(rejection) => return Err(rejection),
         }
         Ok(())
     }
@@ -93,32 +96,32 @@ impl Model {
         id: ReferralId,
         referral: &Referral,
         offer: &Offer,
-        beyond: Option<Beyond>,
-    ) -> Result<(), Refusal> {
-        self.hoards_nothing(id, referral)?;
+        overcapacity: Option<OvercapacityReason>,
+    ) -> Result<(), Rejection> {
+        self.check_no_competing_place(id, referral)?;
         let (place, waits) = (vec![offer.place], offer.arrival_seconds);
-        let refusal = match self.hold_for(id, &place, Terms::Book, waits, beyond.clone()) {
+        let rejection = match self.hold_for(id, &place, Terms::Book, waits, overcapacity.clone()) {
             Ok(granted) => {
-                self.accepted(id, offer.number, granted.first);
+                self.mark_accepted(id, offer.number, granted.first);
                 return Ok(());
             }
-            Err(refusal) => refusal,
+            Err(rejection) => rejection,
         };
-        if !is_unlawful(&refusal) {
-            return Err(refusal);
+        if !is_unlawful(&rejection) {
+            return Err(rejection);
         }
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
         let seconds = seconds.clamp(HOLD_SECONDS_MIN, HOLD_SECONDS_MAX);
-        let asked = self.hold_for(id, &place, Terms::Hold { seconds }, waits, beyond);
-        let granted = asked.map_err(|_| refusal)?;
+        let attempt = self.hold_for(id, &place, Terms::Hold { seconds }, waits, overcapacity);
+        let granted = attempt.map_err(|_| rejection)?;
         let deadline = self.commitments[&granted.first].deadline;
-        self.agreed(id, offer.number, granted.first, deadline);
+        self.mark_agreed(id, offer.number, granted.first, deadline);
         Ok(())
     }
 
     /// Books a place that a facility accepted and that only awaited the patient's consent.
-    pub(crate) fn permission_came(&mut self, hold: CommitmentId) {
-        let Some(id) = self.commitments[&hold].rare.referral else { return };
+    pub(crate) fn on_consent_granted(&mut self, hold: CommitmentId) {
+        let Some(id) = self.commitments[&hold].extras.referral else { return };
         let Some(referral) = self.referrals.get(&id) else { return };
         let waiting = referral.offers.iter().find(|offer| {
             offer.kind == OfferKind::Held(hold) && offer.answer == OfferAnswer::Agreed
@@ -129,27 +132,27 @@ impl Model {
     }
 
     /// Marks an offer as accepted and booked, and ends the other offers.
-    pub(crate) fn accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
-        let (now, expected) = (self.moment, self.awaited(booking));
+    pub(crate) fn mark_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
+        let (now, expected) = (self.moment, self.expected_arrival(booking));
         self.change_referral(id, |referral| {
             referral.round += 1;
             (referral.stage, referral.since) = (Stage::Accepted, now);
-            (referral.escalated, referral.expected) = (None, expected);
+            (referral.escalated, referral.expected_arrival) = (None, expected);
             referral.commitment = Some(booking);
             let offers = referral.offers.iter_mut();
             offers.filter(|offer| offer.number == number).for_each(|offer| {
                 offer.answer = OfferAnswer::Accepted;
             });
         });
-        if !self.errs(Mistake::LostOffersStayOpen) {
+        if !self.has_mutant(ModelMutant::LostOffersStayOpen) {
             self.end_offers(id, Some(number), OfferAnswer::Lost);
         }
-        if self.is_in_danger(&self.referrals[&id]) {
-            self.give_up_elsewhere(id);
+        if self.is_emergency_referral(&self.referrals[&id]) {
+            self.release_competing_places(id);
         }
     }
 
-    fn agreed(&mut self, id: ReferralId, number: u32, hold: CommitmentId, until: Moment) {
+    fn mark_agreed(&mut self, id: ReferralId, number: u32, hold: CommitmentId, until: Moment) {
         self.change_referral(id, |referral| {
             referral.round += 1;
             referral.commitment = Some(hold);
@@ -162,17 +165,17 @@ impl Model {
         self.end_offers(id, Some(number), OfferAnswer::Lost);
     }
 
-    fn refuse(&mut self, id: ReferralId, offer: &Offer, reason: RefusalReason) {
-        let said_free = match offer.kind {
-            OfferKind::Invited => self.room(offer.place, &[], false).is_ok(),
+    fn decline(&mut self, id: ReferralId, offer: &Offer, reason: DeclineReason) {
+        let reported_free = match offer.kind {
+            OfferKind::Invited => self.check_capacity(offer.place, &[], false).is_ok(),
             OfferKind::Held(_) | OfferKind::Notified(_) => true,
         };
         let other_care =
-            [RefusalReason::NeedsHigherLevel, RefusalReason::DoesNotMeetCriteria].contains(&reason);
-        self.offer_over(id, offer.number, OfferAnswer::Refused(reason));
+            [DeclineReason::NeedsHigherLevel, DeclineReason::DoesNotMeetCriteria].contains(&reason);
+        self.end_offer(id, offer.number, OfferAnswer::Refused(reason));
         self.pass_over(id, offer.service);
-        if said_free && !other_care {
-            self.break_word(offer.service);
+        if reported_free && !other_care {
+            self.lower_reliability(offer.service);
         }
         if let OfferKind::Held(hold) = offer.kind {
             self.end(hold, Ending::Released);
@@ -180,17 +183,17 @@ impl Model {
     }
 
     /// Ends an unanswered offer. A service that had reported free capacity loses reliability.
-    pub(crate) fn silent(&mut self, id: ReferralId, offer: &Offer, said_free: bool) {
-        self.offer_over(id, offer.number, OfferAnswer::Unanswered);
+    pub(crate) fn mark_unanswered(&mut self, id: ReferralId, offer: &Offer, reported_free: bool) {
+        self.end_offer(id, offer.number, OfferAnswer::Unanswered);
         self.pass_over(id, offer.service);
-        if said_free && !self.errs(Mistake::SilenceForgiven) {
-            self.break_word(offer.service);
+        if reported_free && !self.has_mutant(ModelMutant::UnansweredNotPenalised) {
+            self.lower_reliability(offer.service);
         }
     }
 
     /// Ends an offer. If it was the last open one, the referral searches again within its original
     /// time limit.
-    pub(crate) fn offer_over(&mut self, id: ReferralId, number: u32, answer: OfferAnswer) {
+    pub(crate) fn end_offer(&mut self, id: ReferralId, number: u32, answer: OfferAnswer) {
         self.change_referral(id, |referral| {
             referral.round += 1;
             let offers = referral.offers.iter_mut();
@@ -204,25 +207,25 @@ impl Model {
 
     /// Excludes a service from the rest of this search.
     pub(crate) fn pass_over(&mut self, id: ReferralId, service: ServiceId) {
-        if self.errs(Mistake::RefusalAskedAgain) {
+        if self.has_mutant(ModelMutant::DeclinedOfferedAgain) {
             return;
         }
         self.change_referral(id, |referral| {
-            if referral.passed.contains(&service) {
+            if referral.skipped_services.contains(&service) {
                 return;
             }
-            referral.passed.push(service);
-            let beyond = referral.passed.len().saturating_sub(PASSED_MAX);
-            referral.passed.drain(..beyond);
+            referral.skipped_services.push(service);
+            let excess = referral.skipped_services.len().saturating_sub(SKIPPED_SERVICES_MAX);
+            referral.skipped_services.drain(..excess);
         });
     }
 
-    /// Ends all open offers except `but`, and releases their holds.
-    pub(crate) fn end_offers(&mut self, id: ReferralId, but: Option<u32>, answer: OfferAnswer) {
+    /// Ends all open offers except `except`, and releases their holds.
+    pub(crate) fn end_offers(&mut self, id: ReferralId, except: Option<u32>, answer: OfferAnswer) {
         let open = self.referrals[&id].offers.clone().into_iter();
-        let open = open.filter(|offer| offer.answer.is_open() && Some(offer.number) != but);
+        let open = open.filter(|offer| offer.answer.is_open() && Some(offer.number) != except);
         for offer in open {
-            self.offer_over(id, offer.number, answer);
+            self.end_offer(id, offer.number, answer);
             if let OfferKind::Held(hold) = offer.kind {
                 self.end(hold, Ending::Released);
             }
@@ -231,14 +234,14 @@ impl Model {
 
     /// Increments a service's unreliability count. The count halves for each week without an
     /// increment.
-    pub(crate) fn break_word(&mut self, id: ServiceId) {
+    pub(crate) fn lower_reliability(&mut self, id: ServiceId) {
         let now = self.moment;
         let Some(service) = self.services.get_mut(&id) else { return };
-        let weeks = now.seconds_since(service.trust.since) / TRUST_HALVES_SECONDS;
+        let weeks = now.seconds_since(service.trust.since) / UNRELIABILITY_HALF_LIFE_SECONDS;
         for _ in 0..weeks.min(16) {
-            service.trust.broken /= 2;
+            service.trust.count /= 2;
         }
-        service.trust.broken = service.trust.broken.saturating_add(1);
+        service.trust.count = service.trust.count.saturating_add(1);
         service.trust.since = now;
     }
 }

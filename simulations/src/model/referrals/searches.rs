@@ -1,134 +1,143 @@
 //! Turning search results into offers, and taking places for a referral.
 
-use crate::model::consent::law::Wish;
-use crate::model::{Mistake, Model};
+use crate::model::consent::law::AccessRequest;
+use crate::model::{Model, ModelMutant};
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX, HOLD_SECONDS_MAX,
     HOLD_SECONDS_MIN, OFFER_CANDIDATES_MAX, OFFERS_MAX, REASON_BYTES_MAX,
 };
 use ledger::model::{
-    Acceptance, Added, Basis, Decision, Deed, Offer, OfferAnswer, OfferKind, Place, Referral,
-    ReferralId, Role, ServiceId, Stage, Status, Text, Triage,
+    Acceptance, Action, Basis, Decision, Offer, OfferAnswer, OfferKind, Place, Referral,
+    ReferralId, Role, ServiceId, Since, Stage, Status, Text, Triage,
 };
-use ledger::operations::{Advice, Hold, Leg, MakeOffers, OfferMode, Offering, Terms};
-use ledger::{Bound, Done, Granted, Refusal};
+use ledger::operations::{Hold, HoldItem, InitialOffering, MakeOffers, OfferMode, Offering, Terms};
+use ledger::{Done, Granted, Limit, Rejection};
 
 impl Model {
-    pub(crate) fn make_offers(&mut self, act: &MakeOffers) -> Result<Done, Refusal> {
+    pub(crate) fn make_offers(&mut self, operation: &MakeOffers) -> Result<Done, Rejection> {
         let barred = [Role::Facility, Role::Citizen, Role::Auditor];
         if self.author.is_some_and(|author| barred.contains(&author.role)) {
-            return Err(Refusal::RoleMissing);
+            return Err(Rejection::RoleMissing);
         }
-        if let Some(bound) = self.offers_exceed(&act.offering) {
-            return Err(Refusal::OutOfBounds { bound });
+        if let Some(limit) = self.offering_limit_exceeded(&operation.offering) {
+            return Err(Rejection::OutOfBounds { bound: limit });
         }
-        let round = self.open_referral(act.referral)?.round;
-        if round != act.round && !self.errs(Mistake::StaleProposalHeard) {
-            return Err(Refusal::ReferralMoved { round });
+        let round = self.open_referral(operation.referral)?.round;
+        if round != operation.round && !self.has_mutant(ModelMutant::StaleProposalApplied) {
+            return Err(Rejection::ReferralMoved { round });
         }
-        self.make(act.referral, &act.offering)?;
-        Ok(self.stands(act.referral))
+        self.apply_offering(operation.referral, &operation.offering)?;
+        Ok(self.referral_result(operation.referral))
     }
 
     /// Makes offers from the advice sent with a referral, without an author. Advice that no longer
     /// applies is ignored.
-    pub(crate) fn heed(&mut self, id: ReferralId, advice: &Advice) {
+    pub(crate) fn apply_advice(&mut self, id: ReferralId, advice: &InitialOffering) {
         let Some(advice) = &advice.0 else { return };
-        if self.offers_exceed(advice).is_none() && !self.errs(Mistake::AdviceForgotten) {
-            let asker = self.author.take();
-            self.make(id, advice).ok();
-            self.author = asker;
+        if self.offering_limit_exceeded(advice).is_none()
+            && !self.has_mutant(ModelMutant::AdviceIgnored)
+        {
+            let caller = self.author.take();
+            self.apply_offering(id, advice).ok();
+            self.author = caller;
         }
     }
 
     /// Makes offers from a search result.
-    fn make(&mut self, id: ReferralId, found: &Offering) -> Result<(), Refusal> {
+    fn apply_offering(&mut self, id: ReferralId, offering: &Offering) -> Result<(), Rejection> {
         let referral = self.open_referral(id)?;
-        let wrong = Refusal::WrongStage { stage: referral.stage };
+        let wrong = Rejection::WrongStage { stage: referral.stage };
         let triage = self.urgency(&referral).ok_or_else(|| wrong.clone())?;
-        let asked = referral.stage == Stage::Offered && found.mode == OfferMode::Notified;
-        if referral.stage != Stage::Searching && !asked {
+        let replaces_offers =
+            referral.stage == Stage::Offered && offering.mode == OfferMode::Notified;
+        if referral.stage != Stage::Searching && !replaces_offers {
             return Err(wrong);
         }
-        if found.mode == OfferMode::Notified && triage > self.least_emergency() {
-            return Err(Refusal::NotAnEmergency);
+        if offering.mode == OfferMode::Notified && triage > self.emergency_threshold() {
+            return Err(Rejection::NotAnEmergency);
         }
         let mut services = Vec::new();
-        for place in &found.candidates {
-            let service = self.service_there(*place)?;
-            if referral.passed.contains(&service) && !found.widened {
-                return Err(Refusal::PassedOver { service });
+        for place in &offering.candidates {
+            let service = self.existing_service(*place)?;
+            if referral.skipped_services.contains(&service) && !offering.widened {
+                return Err(Rejection::PassedOver { service });
             }
             services.push(service);
         }
-        let numbers = self.offer(id, found, &referral, &services, triage)?;
-        self.accept_by_rule(id, &numbers);
+        let numbers = self.create_offers(id, offering, &referral, &services, triage)?;
+        self.accept_automatically(id, &numbers);
         Ok(())
     }
 
-    fn offers_exceed(&self, found: &Offering) -> Option<Bound> {
-        let invited = found.mode == OfferMode::Invited;
-        let seconds = found.seconds == 0 || found.seconds >= HOLD_SECONDS_MIN;
-        if found.candidates.len() > OFFER_CANDIDATES_MAX {
-            Some(Bound::Candidates)
-        } else if invited && found.candidates.len() > usize::from(self.times().invitations) {
-            Some(Bound::Invitations)
-        } else if !seconds || found.seconds > HOLD_SECONDS_MAX {
-            Some(Bound::HoldSeconds)
-        } else if found.arrival_seconds > ARRIVAL_SECONDS_MAX {
-            Some(Bound::ArrivalSeconds)
+    fn offering_limit_exceeded(&self, offering: &Offering) -> Option<Limit> {
+        let invited = offering.mode == OfferMode::Invited;
+        let seconds = offering.seconds == 0 || offering.seconds >= HOLD_SECONDS_MIN;
+        if offering.candidates.len() > OFFER_CANDIDATES_MAX {
+            Some(Limit::Candidates)
+        } else if invited
+            && offering.candidates.len() > usize::from(self.referral_times().invitations)
+        {
+            Some(Limit::Invitations)
+        } else if !seconds || offering.seconds > HOLD_SECONDS_MAX {
+            Some(Limit::HoldSeconds)
+        } else if offering.arrival_seconds > ARRIVAL_SECONDS_MAX {
+            Some(Limit::ArrivalSeconds)
         } else {
-            unexplained(&found.decision).then_some(Bound::Decision)
+            is_decision_invalid(&offering.decision).then_some(Limit::Decision)
         }
     }
 
     /// Returns the service of a place, or rejects an unknown place.
-    pub(crate) fn service_there(&self, place: Place) -> Result<ServiceId, Refusal> {
+    pub(crate) fn existing_service(&self, place: Place) -> Result<ServiceId, Rejection> {
         match place {
             Place::Bed(service) if self.services.contains_key(&service) => Ok(service),
-            Place::Bed(_) => Err(Refusal::UnknownService),
+            Place::Bed(_) => Err(Rejection::UnknownService),
             Place::Slot(slot) => {
-                let agenda = self.agendas.get(&slot.agenda).ok_or(Refusal::UnknownAgenda)?;
-                if agenda.has(slot.index) { Ok(agenda.service) } else { Err(Refusal::UnknownSlot) }
+                let agenda = self.agendas.get(&slot.agenda).ok_or(Rejection::UnknownAgenda)?;
+                if agenda.has_slot(slot.index) {
+                    Ok(agenda.service)
+                } else {
+                    Err(Rejection::UnknownSlot)
+                }
             }
         }
     }
 
     /// Creates the offers of a validated proposal, and returns their numbers.
-    fn offer(
+    fn create_offers(
         &mut self,
         id: ReferralId,
-        found: &Offering,
+        offering: &Offering,
         referral: &Referral,
         services: &[ServiceId],
         triage: Triage,
-    ) -> Result<Vec<u32>, Refusal> {
-        let usual = self.times().answer.0[triage as usize - 1];
-        let seconds = if found.seconds > 0 { found.seconds } else { usual };
+    ) -> Result<Vec<u32>, Rejection> {
+        let usual = self.referral_times().answer.0[triage as usize - 1];
+        let seconds = if offering.seconds > 0 { offering.seconds } else { usual };
         let deadline = self.moment.plus_seconds(u64::from(seconds));
         let (kind, answer) = (OfferKind::Invited, OfferAnswer::Open);
-        let offers = services.iter().zip(&found.candidates).map(|(service, place)| Offer {
+        let offers = services.iter().zip(&offering.candidates).map(|(service, place)| Offer {
             number: 0,
             service: *service,
             place: *place,
             kind,
             deadline,
-            arrival_seconds: found.arrival_seconds,
+            arrival_seconds: offering.arrival_seconds,
             answer,
-            basis: Added(None),
+            basis: Since(None),
         });
         let mut offers: Vec<_> = offers.collect();
-        if found.mode == OfferMode::Invited {
-            offers = self.invited(referral, offers)?;
+        if offering.mode == OfferMode::Invited {
+            offers = self.lawful_invitations(referral, offers)?;
         } else if !offers.is_empty() {
-            self.hoards_nothing(id, referral)?;
-            offers = vec![self.kept(id, found, &offers, seconds)?];
+            self.check_no_competing_place(id, referral)?;
+            offers = vec![self.hold_first_offer(id, offering, &offers, seconds)?];
         }
         self.change_referral(id, |referral| {
             referral.round += 1;
-            referral.decision = Some(found.decision.clone());
-            if found.widened {
-                referral.passed.clear();
+            referral.decision = Some(offering.decision.clone());
+            if offering.widened {
+                referral.skipped_services.clear();
             }
         });
         let mut numbers = Vec::new();
@@ -138,21 +147,26 @@ impl Model {
         self.referrals.entry(id).and_modify(trim);
         for number in &numbers {
             let offers = &self.referrals[&id].offers;
-            let told = offers.iter().find(|offer| offer.number == *number).map(|one| one.kind);
-            if let Some(OfferKind::Notified(booking)) = told {
-                self.accepted(id, *number, booking);
+            let offer_kind =
+                offers.iter().find(|offer| offer.number == *number).map(|item| item.kind);
+            if let Some(OfferKind::Notified(booking)) = offer_kind {
+                self.mark_accepted(id, *number, booking);
             }
         }
         Ok(numbers)
     }
 
     /// Filters invitations to those with a legal basis, and records the basis in each.
-    fn invited(&self, referral: &Referral, offers: Vec<Offer>) -> Result<Vec<Offer>, Refusal> {
+    fn lawful_invitations(
+        &self,
+        referral: &Referral,
+        offers: Vec<Offer>,
+    ) -> Result<Vec<Offer>, Rejection> {
         let (mut lawful, mut reasons) = (Vec::new(), Vec::new());
         for offer in offers {
-            match self.acceptable(referral, &offer) {
-                Ok(basis) => lawful.push(Offer { basis: Added(basis), ..offer }),
-                Err(why) => reasons.push(why),
+            match self.offer_basis(referral, &offer) {
+                Ok(basis) => lawful.push(Offer { basis: Since(basis), ..offer }),
+                Err(reason) => reasons.push(reason),
             }
         }
         if lawful.is_empty() && !reasons.is_empty() {
@@ -163,37 +177,40 @@ impl Model {
 
     /// Returns the legal basis for booking an offer's place, or for holding it while the patient is
     /// asked for consent.
-    fn acceptable(&self, referral: &Referral, offer: &Offer) -> Result<Option<Basis>, Refusal> {
-        self.is_alive(referral.person)?;
+    fn offer_basis(&self, referral: &Referral, offer: &Offer) -> Result<Option<Basis>, Rejection> {
+        self.check_alive(referral.person)?;
         let Some(person) = self.patient(referral.person)? else { return Ok(None) };
         let triage = self.urgency(referral);
-        let wish = |deed| Wish { triage, ..self.wish(offer.place, deed, offer.arrival_seconds) };
-        let booked = self.permit(person, &wish(Deed::Book));
+        let access = |action| AccessRequest {
+            triage,
+            ..self.access_request(offer.place, action, offer.arrival_seconds)
+        };
+        let booked = self.authorise(person, &access(Action::Book));
         if booked.is_ok() {
             return booked;
         }
-        self.permit(person, &Wish { asks: true, ..wish(Deed::Hold) }).or(booked)
+        self.authorise(person, &AccessRequest { asks: true, ..access(Action::Hold) }).or(booked)
     }
 
     /// Returns the first of these offers whose place can be held or, in an emergency, booked.
-    fn kept(
+    fn hold_first_offer(
         &mut self,
         id: ReferralId,
-        found: &Offering,
+        offering: &Offering,
         offers: &[Offer],
         seconds: u32,
-    ) -> Result<Offer, Refusal> {
-        let notified = found.mode == OfferMode::Notified;
+    ) -> Result<Offer, Rejection> {
+        let notified = offering.mode == OfferMode::Notified;
         let terms = if notified { Terms::Book } else { Terms::Hold { seconds } };
-        let (places, waits) = (&found.candidates, found.arrival_seconds);
+        let (places, waits) = (&offering.candidates, offering.arrival_seconds);
         let mut offers = offers.to_vec();
         let mut granted = self.hold_for(id, places, terms, waits, None);
-        let beyond = found.overcapacity.clone().filter(|_| notified);
-        if let (Err(Refusal::Taken), Some(why)) = (&granted, beyond) {
-            offers.retain(|offer| !self.is_crowded(offer.service));
+        let overcapacity = offering.overcapacity.clone().filter(|_| notified);
+        if let (Err(Rejection::Taken), Some(reason)) = (&granted, overcapacity) {
+            offers.retain(|offer| !self.is_at_overcapacity_limit(offer.service));
             let places: Vec<_> = offers.iter().map(|offer| offer.place).collect();
             if !places.is_empty() {
-                granted = self.hold_for(id, &places, terms, waits, Some(why));
+                granted = self.hold_for(id, &places, terms, waits, Some(reason));
             }
         }
         let granted = granted?;
@@ -203,20 +220,20 @@ impl Model {
         } else {
             (OfferKind::Held(hold), OfferAnswer::Open)
         };
-        let basis = Added(self.commitments[&hold].rare.basis);
+        let basis = Since(self.commitments[&hold].extras.basis);
         Ok(Offer { kind, answer, deadline, basis, ..offers[usize::from(granted.choices[0])] })
     }
 
     /// Returns whether a ward has as many patients over capacity as the policy allows.
-    fn is_crowded(&self, ward: ServiceId) -> bool {
-        let Some(beyond) = self.times().overcapacity.0 else { return false };
+    fn is_at_overcapacity_limit(&self, ward: ServiceId) -> bool {
+        let Some(overcapacity) = self.referral_times().overcapacity.0 else { return false };
         // Once the ward has had free beds, all earlier patients have a bed.
         let eased = self.services[&ward].ward.as_ref().map_or(0, |ward| ward.eased_through);
-        let here = self.commitments.values().filter(|one| {
-            let lives = one.place == Place::Bed(ward) && !matches!(one.status, Status::Ended(_));
-            lives && one.number > eased
+        let here = self.commitments.values().filter(|item| {
+            let lives = item.place == Place::Bed(ward) && !matches!(item.status, Status::Ended(_));
+            lives && item.number > eased
         });
-        here.filter(|one| one.rare.overcapacity.is_some()).count() >= beyond.beds as usize
+        here.filter(|item| item.extras.overcapacity.is_some()).count() >= overcapacity.beds as usize
     }
 
     fn put_offer(&mut self, id: ReferralId, offer: Offer) -> u32 {
@@ -233,17 +250,19 @@ impl Model {
 
     /// Accepts the offers of services with automatic acceptance. An invitation that cannot be
     /// accepted now is ended.
-    fn accept_by_rule(&mut self, id: ReferralId, numbers: &[u32]) {
+    fn accept_automatically(&mut self, id: ReferralId, numbers: &[u32]) {
         for number in numbers {
             let offers = &self.referrals[&id].offers;
             let offer = offers.iter().find(|offer| offer.number == *number).copied();
             let Some(offer) = offer.filter(|offer| offer.answer.is_open()) else { continue };
             let accepts = self.services[&offer.service].intake.accepts;
-            if accepts != Acceptance::Automatic || self.errs(Mistake::RuleOverlooked) {
+            if accepts != Acceptance::Automatic
+                || self.has_mutant(ModelMutant::AutomaticAcceptanceIgnored)
+            {
                 continue;
             }
             if self.accept(id, *number, None).is_err() && offer.kind == OfferKind::Invited {
-                self.offer_over(id, *number, OfferAnswer::Ended);
+                self.end_offer(id, *number, OfferAnswer::Ended);
                 self.pass_over(id, offer.service);
             }
         }
@@ -257,13 +276,13 @@ impl Model {
         terms: Terms,
         arrival_seconds: u32,
         overcapacity: Option<Text<REASON_BYTES_MAX>>,
-    ) -> Result<Granted, Refusal> {
-        let hold = self.wanted_for(id, candidates, terms, arrival_seconds, overcapacity);
+    ) -> Result<Granted, Rejection> {
+        let hold = self.hold_request_for(id, candidates, terms, arrival_seconds, overcapacity);
         self.grant_for(id, &hold)
     }
 
     /// Builds the hold request for a referral.
-    pub(crate) fn wanted_for(
+    pub(crate) fn hold_request_for(
         &self,
         id: ReferralId,
         candidates: &[Place],
@@ -273,22 +292,22 @@ impl Model {
     ) -> Hold {
         let referral = &self.referrals[&id];
         Hold {
-            legs: vec![Leg { candidates: candidates.to_vec() }],
+            items: vec![HoldItem { candidates: candidates.to_vec() }],
             terms,
             arrival_seconds,
             person: referral.person,
             triage: self.urgency(referral),
-            asks: terms != Terms::Book,
-            another: Added(None),
+            request_consent: terms != Terms::Book,
+            allow_conflict: Since(None),
             overcapacity,
         }
     }
 
-    pub(crate) fn grant_for(&mut self, id: ReferralId, hold: &Hold) -> Result<Granted, Refusal> {
-        let (asker, theirs) = (self.author, self.referrals[&id].author);
-        self.author = Some(theirs);
+    pub(crate) fn grant_for(&mut self, id: ReferralId, hold: &Hold) -> Result<Granted, Rejection> {
+        let (caller, referrer) = (self.author, self.referrals[&id].author);
+        self.author = Some(referrer);
         let granted = self.grant_places(hold, Some(id));
-        self.author = asker;
+        self.author = caller;
         granted
     }
 }
@@ -296,13 +315,13 @@ impl Model {
 /// Drops the oldest ended offers beyond the limit.
 fn trim(referral: &mut Referral) {
     while referral.offers.len() > OFFERS_MAX {
-        let over = referral.offers.iter().position(|offer| !offer.answer.is_open());
-        referral.offers.remove(over.unwrap_or(0));
+        let ended = referral.offers.iter().position(|offer| !offer.answer.is_open());
+        referral.offers.remove(ended.unwrap_or(0));
     }
 }
 
 /// Returns whether a decision is too large, or its exclusion reasons are repeated or unsorted.
-fn unexplained(decision: &Decision) -> bool {
+fn is_decision_invalid(decision: &Decision) -> bool {
     let (rows, excluded) = (&decision.rows, &decision.excluded);
     let reasons = excluded.windows(2).all(|pair| pair[0].reason < pair[1].reason);
     rows.len() > DECISION_ROWS_MAX || excluded.len() > DECISION_EXCLUDED_MAX || !reasons

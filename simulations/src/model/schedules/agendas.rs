@@ -1,6 +1,6 @@
 //! Publishing, blocking and withdrawing slots.
 
-use crate::model::catalogue::stranded;
+use crate::model::catalogue::reject_if_live;
 use crate::model::{Agenda, Model};
 use ledger::limits::{
     AGENDA_AHEAD_SECONDS_MAX, AGENDAS_PER_SERVICE_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
@@ -8,7 +8,7 @@ use ledger::limits::{
 };
 use ledger::model::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceId};
 use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 
 impl Agenda {
     /// Returns the number of slots.
@@ -19,37 +19,37 @@ impl Agenda {
 
     /// Returns a slot's start time.
     #[must_use]
-    pub fn begins(&self, index: u16) -> Moment {
+    pub fn slot_start(&self, index: u16) -> Moment {
         span(&self.shape, u64::from(index)).0
     }
 
     /// Returns whether the slot exists and has not been evicted.
     #[must_use]
-    pub fn has(&self, index: u16) -> bool {
+    pub fn has_slot(&self, index: u16) -> bool {
         let row = index / self.shape.columns;
         row < self.shape.rows && row >= self.weeks_over.unwrap_or(0)
     }
 
     /// Returns the last of the rows that are evicted next.
-    pub(crate) fn next_over(&self) -> u16 {
+    pub(crate) fn next_evicted_row(&self) -> u16 {
         self.weeks_over.unwrap_or(self.shape.rows - 1)
     }
 
     /// Returns when those rows are evicted, together with their unreported bookings.
     #[must_use]
-    pub fn forgotten(&self) -> Moment {
-        last_end(&AgendaShape { rows: self.next_over() + 1, ..self.shape })
+    pub fn eviction_time(&self) -> Moment {
+        last_end(&AgendaShape { rows: self.next_evicted_row() + 1, ..self.shape })
             .plus_seconds(UNREPORTED_AFTER_SECONDS)
     }
 
     /// Drops all per-slot data of slots that the agenda does not have.
     pub(crate) fn trim(&mut self) {
-        let whole = self.clone();
+        let snapshot = self.clone();
         for marks in [&mut self.blocked, &mut self.dropped, &mut self.closed] {
-            marks.retain(|index| whole.has(*index));
+            marks.retain(|index| snapshot.has_slot(*index));
         }
-        self.served.retain(|index| whole.has(*index));
-        self.practitioners.retain(|index, _| whole.has(*index));
+        self.served.retain(|index| snapshot.has_slot(*index));
+        self.practitioners.retain(|index, _| snapshot.has_slot(*index));
     }
 
     /// Returns whether any of its slots overlaps a slot of `other`.
@@ -58,10 +58,10 @@ impl Agenda {
             return false;
         }
         let others: Vec<_> = (0..slots(other)).map(|index| span(other, index)).collect();
-        let counts = |index: &u16| {
-            self.has(*index) && !(self.weeks_over.is_some() && self.dropped.contains(index))
+        let is_relevant = |index: &u16| {
+            self.has_slot(*index) && !(self.weeks_over.is_some() && self.dropped.contains(index))
         };
-        (0..self.slots() as u16).filter(counts).any(|index| {
+        (0..self.slots() as u16).filter(is_relevant).any(|index| {
             let (begins, ends) = span(&self.shape, index.into());
             others.iter().any(|(from, until)| begins < *until && *from < ends)
         })
@@ -69,23 +69,23 @@ impl Agenda {
 }
 
 impl Model {
-    pub(crate) fn publish_agenda(&mut self, act: &PublishAgenda) -> Result<Done, Refusal> {
-        let service = self.open_service(act.service)?;
+    pub(crate) fn publish_agenda(&mut self, operation: &PublishAgenda) -> Result<Done, Rejection> {
+        let service = self.open_service(operation.service)?;
         if service.profile.kind.is_bed() {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
-        if let Some(bound) = self.ill_shaped(&act.shape) {
-            return Err(Refusal::OutOfBounds { bound });
+        if let Some(limit) = self.shape_violation(&operation.shape) {
+            return Err(Rejection::OutOfBounds { bound: limit });
         }
-        let published = || self.agendas.iter().filter(|(_, a)| a.service == act.service);
+        let published = || self.agendas.iter().filter(|(_, a)| a.service == operation.service);
         if published().count() >= AGENDAS_PER_SERVICE_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
+            return Err(Rejection::CatalogueFull { bound: Limit::Agendas });
         }
-        if let Some((agenda, _)) = published().find(|(_, a)| a.overlaps(&act.shape)) {
-            return Err(Refusal::AgendaOverlaps { agenda: *agenda });
+        if let Some((agenda, _)) = published().find(|(_, a)| a.overlaps(&operation.shape)) {
+            return Err(Rejection::AgendaOverlaps { agenda: *agenda });
         }
 
-        Ok(Done::Agenda(self.add_agenda(act.service, act.shape, None)))
+        Ok(Done::Agenda(self.add_agenda(operation.service, operation.shape, None)))
     }
 
     pub(crate) fn add_agenda(
@@ -114,32 +114,33 @@ impl Model {
         id
     }
 
-    pub(crate) fn ill_shaped(&self, shape: &AgendaShape) -> Option<Bound> {
+    pub(crate) fn shape_violation(&self, shape: &AgendaShape) -> Option<Limit> {
         let row = u64::from(shape.columns) * u64::from(shape.step_seconds);
         let latest = self.moment.plus_seconds(AGENDA_AHEAD_SECONDS_MAX);
         if !(1..=u64::from(SLOTS_PER_AGENDA_MAX)).contains(&slots(shape)) {
-            Some(Bound::Slots)
+            Some(Limit::Slots)
         } else if !(1..=shape.step_seconds).contains(&shape.length_seconds) {
-            Some(Bound::SlotLength)
+            Some(Limit::SlotLength)
         } else if shape.rows > 1 && u64::from(shape.row_seconds) < row {
-            Some(Bound::RowLength)
+            Some(Limit::RowLength)
         } else if !(1..=SLOT_CAPACITY_MAX).contains(&shape.capacity) {
-            Some(Bound::SlotCapacity)
+            Some(Limit::SlotCapacity)
         } else if last_end(shape) <= self.moment || last_end(shape) > latest {
-            Some(Bound::AgendaTime)
+            Some(Limit::AgendaTime)
         } else {
             None
         }
     }
 
-    pub(crate) fn block_slots(&mut self, act: &BlockSlots) -> Result<Done, Refusal> {
-        let agenda = self.agendas.get_mut(&act.agenda).ok_or(Refusal::UnknownAgenda)?;
-        let meant = u64::from(act.first)..u64::from(act.first) + u64::from(act.count);
-        if meant.is_empty() || meant.end > agenda.slots() {
-            return Err(Refusal::UnknownSlot);
+    pub(crate) fn block_slots(&mut self, operation: &BlockSlots) -> Result<Done, Rejection> {
+        let agenda = self.agendas.get_mut(&operation.agenda).ok_or(Rejection::UnknownAgenda)?;
+        let range =
+            u64::from(operation.first)..u64::from(operation.first) + u64::from(operation.count);
+        if range.is_empty() || range.end > agenda.slots() {
+            return Err(Rejection::UnknownSlot);
         }
-        for slot in (act.first..).take(usize::from(act.count)) {
-            if act.blocked {
+        for slot in (operation.first..).take(usize::from(operation.count)) {
+            if operation.blocked {
                 agenda.blocked.insert(slot);
             } else if agenda.dropped.contains(&slot) {
                 agenda.closed.remove(&slot);
@@ -150,8 +151,9 @@ impl Model {
         agenda.trim();
         let (service, dropped) = (agenda.service, agenda.dropped.clone());
         self.withdraw_offers(service, |slot| {
-            let is_meant = slot.agenda == act.agenda && meant.contains(&u64::from(slot.index));
-            act.blocked && is_meant && !dropped.contains(&slot.index)
+            let in_range =
+                slot.agenda == operation.agenda && range.contains(&u64::from(slot.index));
+            operation.blocked && in_range && !dropped.contains(&slot.index)
         });
         Ok(Done::Plain)
     }
@@ -159,18 +161,22 @@ impl Model {
     /// Returns the live commitments in an agenda, in the order they were granted.
     #[must_use]
     pub fn live_in(&self, agenda: AgendaId) -> Vec<CommitmentId> {
-        let here = |place| matches!(place, Place::Slot(slot) if slot.agenda == agenda);
-        let live = self.commitments.iter().filter(|(_, c)| c.status.is_live() && here(c.place));
+        let in_agenda = |place| matches!(place, Place::Slot(slot) if slot.agenda == agenda);
+        let live =
+            self.commitments.iter().filter(|(_, c)| c.status.is_live() && in_agenda(c.place));
         live.map(|(id, _)| *id).collect()
     }
 
-    pub(crate) fn withdraw_agenda(&mut self, act: &WithdrawAgenda) -> Result<Done, Refusal> {
-        if !self.agendas.contains_key(&act.agenda) {
-            return Err(Refusal::UnknownAgenda);
+    pub(crate) fn withdraw_agenda(
+        &mut self,
+        operation: &WithdrawAgenda,
+    ) -> Result<Done, Rejection> {
+        if !self.agendas.contains_key(&operation.agenda) {
+            return Err(Rejection::UnknownAgenda);
         }
-        stranded(&self.live_in(act.agenda))?;
+        reject_if_live(&self.live_in(operation.agenda))?;
 
-        self.agendas.remove(&act.agenda);
+        self.agendas.remove(&operation.agenda);
         Ok(Done::Plain)
     }
 }

@@ -6,9 +6,9 @@ pub(crate) mod practitioners;
 pub(crate) mod quotas;
 pub(crate) mod waiting;
 
-use super::{Mistake, Model, Service};
+use super::{Model, ModelMutant, Service};
 use ledger::limits::{
-    AGENDAS_PER_SERVICE_MAX, NAMED_COMMITMENTS_MAX, OFFSETS_MAX, SLOTS_PER_AGENDA_MAX,
+    AGENDAS_PER_SERVICE_MAX, LISTED_CONFLICTS_MAX, OFFSETS_MAX, SLOTS_PER_AGENDA_MAX,
     SLOTS_PER_SCHEDULE_MAX,
 };
 use ledger::model::{
@@ -16,80 +16,102 @@ use ledger::model::{
     ServiceId, SlotId, Status, Timetable,
 };
 use ledger::operations::{PutSchedule, RollSchedule};
-use ledger::{Bound, Done, Refusal};
+use ledger::{Done, Limit, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The slots and rows that a schedule requires, by practitioner.
-type Lanes = BTreeMap<Option<u32>, (Vec<Opening>, Vec<AgendaShape>)>;
+type SlotsByPractitioner = BTreeMap<Option<u32>, (Vec<Opening>, Vec<AgendaShape>)>;
 
-const BEYOND: Refusal = Refusal::OutOfBounds { bound: Bound::Schedule };
+const SCHEDULE_OUT_OF_BOUNDS: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
 
 impl Model {
-    pub(super) fn clinic(&self, id: ServiceId) -> Result<&Service, Refusal> {
+    pub(super) fn appointment_service(&self, id: ServiceId) -> Result<&Service, Rejection> {
         let service = self.open_service(id)?;
-        if service.ward.is_some() { Err(Refusal::WrongKind) } else { Ok(service) }
+        if service.ward.is_some() { Err(Rejection::WrongKind) } else { Ok(service) }
     }
 
-    pub(super) fn put_schedule(&mut self, act: &PutSchedule) -> Result<Done, Refusal> {
-        let (known, said) = (self.clinic(act.service)?.timetable.as_ref(), &*act.timetable);
-        if known.map_or(Revision::ZERO, |known| known.version) != said.version {
-            return Err(Refusal::ScheduleMoved);
+    pub(super) fn put_schedule(&mut self, operation: &PutSchedule) -> Result<Done, Rejection> {
+        let (existing, given) = (
+            self.appointment_service(operation.service)?.timetable.as_ref(),
+            &*operation.timetable,
+        );
+        if existing.map_or(Revision::ZERO, |existing| existing.version) != given.version {
+            return Err(Rejection::ScheduleMoved);
         }
-        if !said.schedule.is_bounded() {
-            return Err(BEYOND);
+        if !given.schedule.is_within_limits() {
+            return Err(SCHEDULE_OUT_OF_BOUNDS);
         }
-        self.goes_forward(known, &said.horizon)?;
-        let wanted = self.lanes(&said.horizon, &act.shapes, act.practitioners.0.as_ref())?;
-        let after = self.fitted(act.service, said.clone(), wanted, said.horizon.until)?;
+        self.check_horizon(existing, &given.horizon)?;
+        let wanted = self.required_slots(
+            &given.horizon,
+            &operation.shapes,
+            operation.practitioners.0.as_ref(),
+        )?;
+        let after =
+            self.with_schedule(operation.service, given.clone(), wanted, given.horizon.until)?;
         let loses = |place| after.is_blocked(place) && !self.is_blocked(place);
         let waits = |status| matches!(status, Status::Held | Status::Booked);
-        let lost = self.commitments.iter().filter(|(_, one)| waits(one.status) && loses(one.place));
-        let lost = lost.filter(|(id, _)| !self.is_offer(act.service, **id));
+        let lost =
+            self.commitments.iter().filter(|(_, item)| waits(item.status) && loses(item.place));
+        let lost = lost.filter(|(id, _)| !self.is_offer(operation.service, **id));
         let count = lost.clone().count() as u32;
-        if count > 0 && !act.strands {
-            let named = lost.map(|(id, _)| *id).take(NAMED_COMMITMENTS_MAX).collect();
-            return Err(Refusal::WouldStrand { count, named });
+        if count > 0 && !operation.allow_stranding {
+            let named = lost.map(|(id, _)| *id).take(LISTED_CONFLICTS_MAX).collect();
+            return Err(Rejection::WouldStrand { count, named });
         }
         let before = std::mem::replace(self, after);
         let is_dropped =
             |model: &Self, slot: SlotId| model.agendas[&slot.agenda].dropped.contains(&slot.index);
         let now = self.clone();
-        self.withdraw_offers(act.service, |slot| {
+        self.withdraw_offers(operation.service, |slot| {
             is_dropped(&now, slot) && !is_dropped(&before, slot)
         });
-        self.set_sessions(act.service, 0, act.sessions.0.as_ref());
+        self.set_sessions(operation.service, 0, operation.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 
-    pub(super) fn roll_schedule(&mut self, act: &RollSchedule) -> Result<Done, Refusal> {
-        let known = self.clinic(act.service)?.timetable.clone().ok_or(Refusal::NoSchedule)?;
-        if known.version != act.version || known.horizon.next > self.moment {
-            return Err(Refusal::ScheduleMoved);
+    pub(super) fn roll_schedule(&mut self, operation: &RollSchedule) -> Result<Done, Rejection> {
+        let existing = self
+            .appointment_service(operation.service)?
+            .timetable
+            .clone()
+            .ok_or(Rejection::NoSchedule)?;
+        if existing.version != operation.version || existing.horizon.next > self.moment {
+            return Err(Rejection::ScheduleMoved);
         }
-        self.goes_forward(Some(&known), &act.horizon)?;
-        let wanted = self.lanes(&act.horizon, &act.shapes, act.practitioners.0.as_ref())?;
-        let rolled = Timetable { horizon: act.horizon.clone(), ..known };
+        self.check_horizon(Some(&existing), &operation.horizon)?;
+        let wanted = self.required_slots(
+            &operation.horizon,
+            &operation.shapes,
+            operation.practitioners.0.as_ref(),
+        )?;
+        let rolled = Timetable { horizon: operation.horizon.clone(), ..existing };
         let first = self.next_agenda;
-        *self = self.fitted(act.service, rolled, wanted, Moment::ZERO)?;
-        self.set_sessions(act.service, first, act.sessions.0.as_ref());
+        *self = self.with_schedule(operation.service, rolled, wanted, Moment::ZERO)?;
+        self.set_sessions(operation.service, first, operation.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 
     /// Rejects a horizon that is earlier than the current one.
-    fn goes_forward(&self, known: Option<&Timetable>, horizon: &Horizon) -> Result<(), Refusal> {
-        let goes_back = known.is_some_and(|known| horizon.until < known.horizon.until);
-        if goes_back && self.level.0 >= 8 { Err(BEYOND) } else { Ok(()) }
+    fn check_horizon(
+        &self,
+        existing: Option<&Timetable>,
+        horizon: &Horizon,
+    ) -> Result<(), Rejection> {
+        let goes_back = existing.is_some_and(|existing| horizon.until < existing.horizon.until);
+        if goes_back && self.level.0 >= 8 { Err(SCHEDULE_OUT_OF_BOUNDS) } else { Ok(()) }
     }
 
     pub(super) fn is_blocked(&self, place: Place) -> bool {
         let Place::Slot(slot) = place else { return false };
-        self.agendas.get(&slot.agenda).is_some_and(|one| one.blocked.contains(&slot.index))
+        self.agendas.get(&slot.agenda).is_some_and(|item| item.blocked.contains(&slot.index))
     }
 
     /// Returns whether a slot was closed manually.
     fn is_closed(&self, SlotId { agenda, index }: SlotId) -> bool {
-        let known = &self.agendas[&agenda];
-        let marks = if known.dropped.contains(&index) { &known.closed } else { &known.blocked };
+        let existing = &self.agendas[&agenda];
+        let marks =
+            if existing.dropped.contains(&index) { &existing.closed } else { &existing.blocked };
         marks.contains(&index)
     }
 
@@ -97,83 +119,85 @@ impl Model {
     #[must_use]
     pub fn slots_of(&self, service: ServiceId) -> Vec<(SlotId, Opening)> {
         let agendas = self.agendas.iter().filter(|(_, agenda)| agenda.service == service);
-        let slots = agendas.flat_map(|(&agenda, known)| {
-            (0..).map(move |index| SlotId { agenda, index }).zip(known.shape.openings())
+        let slots = agendas.flat_map(|(&agenda, existing)| {
+            (0..).map(move |index| SlotId { agenda, index }).zip(existing.shape.openings())
         });
-        let slots = slots.filter(|(id, _)| self.agendas[&id.agenda].has(id.index));
+        let slots = slots.filter(|(id, _)| self.agendas[&id.agenda].has_slot(id.index));
         slots.collect()
     }
 
-    fn lanes(
+    fn required_slots(
         &self,
         horizon: &Horizon,
         shapes: &[AgendaShape],
         staff: Option<&Practitioners>,
-    ) -> Result<Lanes, Refusal> {
+    ) -> Result<SlotsByPractitioner, Rejection> {
         let count: u64 = shapes.iter().map(|shape| u64::from(shape.slots())).sum();
         if count > SLOTS_PER_SCHEDULE_MAX
             || horizon.offsets.len() > OFFSETS_MAX
             || staff.is_some_and(|all| all.numbers.len() != shapes.len())
         {
-            return Err(BEYOND);
+            return Err(SCHEDULE_OUT_OF_BOUNDS);
         }
-        if let Some(bound) = shapes.iter().find_map(|shape| self.ill_shaped(shape)) {
-            return Err(Refusal::OutOfBounds { bound });
+        if let Some(limit) = shapes.iter().find_map(|shape| self.shape_violation(shape)) {
+            return Err(Rejection::OutOfBounds { bound: limit });
         }
-        let mut lanes = Lanes::new();
+        let mut required = SlotsByPractitioner::new();
         for (at, shape) in shapes.iter().enumerate() {
             let practitioner = staff.map(|all| all.numbers[at]).filter(|number| *number != 0);
-            let (slots, rows) = lanes.entry(practitioner).or_default();
+            let (slots, rows) = required.entry(practitioner).or_default();
             slots.extend(shape.openings().filter(|slot| slot.start > self.moment));
             rows.push(*shape);
         }
-        let wrong = lanes.values().any(|(slots, _)| {
+        let wrong = required.values().any(|(slots, _)| {
             slots.windows(2).any(|pair| pair[1].start < pair[0].end)
                 || slots.iter().any(|slot| slot.start >= horizon.until)
         });
-        if wrong { Err(BEYOND) } else { Ok(lanes) }
+        if wrong { Err(SCHEDULE_OUT_OF_BOUNDS) } else { Ok(required) }
     }
 
     /// Returns a copy of the model in which the service has this schedule, and these slots instead
     /// of those that start before `replaced`.
-    fn fitted(
+    fn with_schedule(
         &self,
         service: ServiceId,
-        hours: Timetable,
-        mut lanes: Lanes,
+        timetable: Timetable,
+        mut required: SlotsByPractitioner,
         replaced: Moment,
-    ) -> Result<Self, Refusal> {
+    ) -> Result<Self, Rejection> {
         let (mut after, slots) = (self.clone(), self.slots_of(service));
         let dropped = |id: &SlotId| self.agendas[&id.agenda].dropped.contains(&id.index);
         let booked = |id: &SlotId| {
             self.commitments
                 .values()
-                .any(|one| one.status.is_live() && one.place == Place::Slot(*id))
+                .any(|item| item.status.is_live() && item.place == Place::Slot(*id))
         };
-        let arrived = self.commitments.values().filter(|one| one.status == Status::Arrived);
-        let arrived: Vec<Place> = arrived.map(|one| one.place).collect();
+        let arrived = self.commitments.values().filter(|item| item.status == Status::Arrived);
+        let arrived: Vec<Place> = arrived.map(|item| item.place).collect();
         let stays = |(id, slot): &(SlotId, Opening)| {
             let attended = arrived.contains(&Place::Slot(*id)) && !dropped(id);
             slot.start <= self.moment || slot.start >= replaced || attended
         };
-        let closed = |one| slots.iter().any(|(id, slot)| meet(one, *slot) && self.is_closed(*id));
-        for (id, slot) in slots.iter().filter(|one| stays(one) && !dropped(&one.0)) {
+        let closed =
+            |item| slots.iter().any(|(id, slot)| overlap(item, *slot) && self.is_closed(*id));
+        for (id, slot) in slots.iter().filter(|item| stays(item) && !dropped(&item.0)) {
             let own = self.practitioner(Place::Slot(*id));
-            let rivals =
-                lanes.iter_mut().filter(|(of, _)| own.is_none() || of.is_none() || **of == own);
-            let wanted = rivals.flat_map(|(_, (wanted, _))| wanted);
-            wanted.filter(|one| meet(**one, *slot)).for_each(|one| one.capacity = 0);
+            let competing = required
+                .iter_mut()
+                .filter(|(owner, _)| own.is_none() || owner.is_none() || **owner == own);
+            let wanted = competing.flat_map(|(_, (wanted, _))| wanted);
+            wanted.filter(|item| overlap(**item, *slot)).for_each(|item| item.capacity = 0);
         }
-        let mut open: Vec<_> = slots.iter().filter(|one| !stays(one)).copied().collect();
+        let mut open: Vec<_> = slots.iter().filter(|item| !stays(item)).copied().collect();
         open.sort_by_cached_key(|(id, _)| (!booked(id), dropped(id)));
-        let claims = self.claims(&open, &mut lanes);
+        let retained = self.slots_to_keep(&open, &mut required);
         for (id, slot) in &open {
             let agenda = after.agendas.get_mut(&id.agenda).expect("the slot's agenda exists");
             agenda.closed.remove(&id.index);
-            let mut wanted = lanes.values().flat_map(|(wanted, _)| wanted);
-            let left = self.level.0 >= 6 && !wanted.any(|one| meet(*one, *slot));
+            let mut wanted = required.values().flat_map(|(wanted, _)| wanted);
+            let left = self.level.0 >= 6 && !wanted.any(|item| overlap(*item, *slot));
             agenda.closed.extend((left && self.is_closed(*id)).then_some(id.index));
-            if let Some(practitioner) = claims.get(id) {
+            if let Some(practitioner) = retained.get(id) {
                 agenda.practitioners.remove(&id.index);
                 agenda.practitioners.extend(practitioner.map(|number| (id.index, number)));
                 if agenda.dropped.remove(&id.index) && !closed(*slot) {
@@ -187,53 +211,61 @@ impl Model {
         for id in open.iter().map(|(slot, _)| slot.agenda).collect::<BTreeSet<_>>() {
             after.shorten(id);
         }
-        after.add_slots(service, lanes, closed);
-        if after.agendas.values().filter(|one| one.service == service).count()
+        after.add_slots(service, required, closed);
+        if after.agendas.values().filter(|item| item.service == service).count()
             > AGENDAS_PER_SERVICE_MAX
         {
-            return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
+            return Err(Rejection::CatalogueFull { bound: Limit::Agendas });
         }
-        let known = after.services.get_mut(&service).expect("the service exists");
-        known.timetable = Some(Timetable { version: self.revision, ..hours });
+        let existing = after.services.get_mut(&service).expect("the service exists");
+        existing.timetable = Some(Timetable { version: self.revision, ..timetable });
         Ok(after)
     }
 
     /// Returns the existing slots to keep, each with its practitioner: its own if possible, or else
     /// another who still needs that slot and has no patient elsewhere.
-    fn claims(
+    fn slots_to_keep(
         &self,
         open: &[(SlotId, Opening)],
-        lanes: &mut Lanes,
+        required: &mut SlotsByPractitioner,
     ) -> BTreeMap<SlotId, Option<u32>> {
-        let mut claims = BTreeMap::new();
+        let mut retained = BTreeMap::new();
         for is_own in [true, false] {
             for (id, slot) in open {
                 let (own, booked) =
                     (self.practitioner(Place::Slot(*id)), self.live_count_at(Place::Slot(*id)) > 0);
-                for (of, (wanted, _)) in lanes.iter_mut().filter(|(of, _)| (**of == own) == is_own)
+                for (owner, (wanted, _)) in
+                    required.iter_mut().filter(|(owner, _)| (**owner == own) == is_own)
                 {
                     let same = wanted
                         .iter_mut()
-                        .find(|one| (one.start, one.end) == (slot.start, slot.end));
-                    let Some(one) = same.filter(|_| !claims.contains_key(id)) else { continue };
+                        .find(|item| (item.start, item.end) == (slot.start, slot.end));
+                    let Some(item) = same.filter(|_| !retained.contains_key(id)) else { continue };
                     let is_free =
-                        one.capacity > 0 && !(booked && self.works_elsewhere(*of, *id, &[]));
-                    if (booked || one.capacity == slot.capacity) && (is_own || is_free) {
-                        one.capacity = one.capacity.saturating_sub(slot.capacity);
-                        claims.insert(*id, *of);
+                        item.capacity > 0 && !(booked && self.works_elsewhere(*owner, *id, &[]));
+                    if (booked || item.capacity == slot.capacity) && (is_own || is_free) {
+                        item.capacity = item.capacity.saturating_sub(slot.capacity);
+                        retained.insert(*id, *owner);
                     }
                 }
             }
         }
-        claims
+        retained
     }
 
     /// Publishes the required slots that do not exist yet.
-    fn add_slots(&mut self, service: ServiceId, lanes: Lanes, closed: impl Fn(Opening) -> bool) {
+    fn add_slots(
+        &mut self,
+        service: ServiceId,
+        required: SlotsByPractitioner,
+        closed: impl Fn(Opening) -> bool,
+    ) {
         let weekly = self.level.0 >= 8;
-        for (practitioner, (mut wanted, shapes)) in lanes {
-            wanted.retain(|one| one.capacity > 0);
-            for row in if weekly { rows(&shapes, &wanted) } else { AgendaShape::of(wanted) } {
+        for (practitioner, (mut wanted, shapes)) in required {
+            wanted.retain(|item| item.capacity > 0);
+            for row in
+                if weekly { rows(&shapes, &wanted) } else { AgendaShape::from_openings(wanted) }
+            {
                 let id = if weekly {
                     self.add_week(service, row, practitioner)
                 } else {
@@ -255,17 +287,19 @@ impl Model {
         let is_needed = |index: &u16| {
             let booked = self.live_count_at(Place::Slot(SlotId { agenda: id, index: *index })) > 0;
             let marked = !agenda.dropped.contains(index) || agenda.closed.contains(index);
-            let is_correctable = self.commitments.values().any(|one| {
+            let is_correctable = self.commitments.values().any(|item| {
                 let ends =
                     [Ending::Fulfilled, Ending::NoShow, Ending::Cancelled].map(Status::Ended);
-                one.place == Place::Slot(SlotId { agenda: id, index: *index })
-                    && ends.contains(&one.status)
+                item.place == Place::Slot(SlotId { agenda: id, index: *index })
+                    && ends.contains(&item.status)
             });
-            agenda.has(*index) && (booked || marked || (is_correctable && self.level.0 >= 9))
+            agenda.has_slot(*index) && (booked || marked || (is_correctable && self.level.0 >= 9))
         };
         match (0..agenda.slots() as u16).filter(is_needed).max() {
             None => drop(self.agendas.remove(&id)),
-            Some(last) if agenda.weeks_over.is_some() && !self.errs(Mistake::WeeksNotCut) => {
+            Some(last)
+                if agenda.weeks_over.is_some() && !self.has_mutant(ModelMutant::WeeksNotCut) =>
+            {
                 agenda.shape.rows = last / agenda.shape.columns + 1;
                 agenda.trim();
                 self.agendas.insert(id, agenda);
@@ -281,11 +315,11 @@ impl Model {
         row: AgendaShape,
         practitioner: Option<u32>,
     ) -> AgendaId {
-        let (week, may) = (7 * 86_400, !self.errs(Mistake::WeekNotContinued));
-        let continues = self.agendas.iter_mut().rfind(|(_, one)| {
-            let longer = AgendaShape { rows: one.shape.rows + 1, ..one.shape };
-            (may && one.service == service && one.weeks_over.is_some())
-                && one.practitioners.get(&(one.slots() as u16 - 1)).copied() == practitioner
+        let (week, may_continue) = (7 * 86_400, !self.has_mutant(ModelMutant::WeekNotContinued));
+        let continues = self.agendas.iter_mut().rfind(|(_, item)| {
+            let longer = AgendaShape { rows: item.shape.rows + 1, ..item.shape };
+            (may_continue && item.service == service && item.weeks_over.is_some())
+                && item.practitioners.get(&(item.slots() as u16 - 1)).copied() == practitioner
                 && longer.each_row().last() == Some(row)
                 && longer.slots() <= SLOTS_PER_AGENDA_MAX
                 && u64::from(row.columns) * u64::from(row.step_seconds) <= week
@@ -306,21 +340,21 @@ fn rows(shapes: &[AgendaShape], slots: &[Opening]) -> Vec<AgendaShape> {
     for given in shapes.iter().flat_map(|shape| shape.each_row()) {
         let mut before = None;
         for Opening { start, end, .. } in given.openings() {
-            let slot = slots.iter().find(|one| (one.start, one.end) == (start, end));
-            let room = slot.map(|one| one.capacity);
-            match (room, rows.last_mut()) {
+            let slot = slots.iter().find(|item| (item.start, item.end) == (start, end));
+            let slot_capacity = slot.map(|item| item.capacity);
+            match (slot_capacity, rows.last_mut()) {
                 (None, _) => {}
-                (_, Some(last)) if room == before => last.columns += 1,
+                (_, Some(last)) if slot_capacity == before => last.columns += 1,
                 (Some(capacity), _) => {
                     rows.push(AgendaShape { start, columns: 1, capacity, ..given })
                 }
             }
-            before = room;
+            before = slot_capacity;
         }
     }
     rows
 }
 
-fn meet(one: Opening, other: Opening) -> bool {
-    one.start < other.end && other.start < one.end
+fn overlap(item: Opening, other: Opening) -> bool {
+    item.start < other.end && other.start < item.end
 }

@@ -1,8 +1,8 @@
 //! A practitioner cannot have patients in two services of a facility at once.
 
 use super::agendas::span;
-use crate::model::{Mistake, Model};
-use ledger::Refusal;
+use crate::model::{Model, ModelMutant};
+use ledger::Rejection;
 use ledger::model::{Booker, CommitmentId, Place, SlotId};
 
 impl Model {
@@ -18,21 +18,21 @@ impl Model {
     #[must_use]
     pub fn is_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
         let Place::Slot(slot) = place else { return false };
-        !self.errs(Mistake::PractitionerOverlooked)
+        !self.has_mutant(ModelMutant::PractitionerIgnored)
             && self.works_elsewhere(self.practitioner(place), slot, ignored)
     }
 
     /// Checks that a booking can move to a place. The booking does not make its own practitioner
     /// busy.
-    pub(crate) fn room_for_move(
+    pub(crate) fn check_capacity_for_move(
         &self,
         booker: Booker,
         place: Place,
         moving: CommitmentId,
-    ) -> Result<(), Refusal> {
-        match self.room_for(booker, place, &[], false) {
-            Err(Refusal::PractitionerBusy) if !self.is_busy(place, &[moving]) => Ok(()),
-            room => room,
+    ) -> Result<(), Rejection> {
+        match self.check_capacity_for(booker, place, &[], false) {
+            Err(Rejection::PractitionerBusy) if !self.is_busy(place, &[moving]) => Ok(()),
+            result => result,
         }
     }
 
@@ -48,10 +48,11 @@ impl Model {
             let (from, until) = span(&agenda.shape, slot.index.into());
             (self.services[&agenda.service].facility, agenda.service, from, until)
         };
-        let mut live = self.commitments.iter().filter(|(_, one)| one.status.is_live());
+        let mut live =
+            self.commitments.iter().filter(|(_, commitment)| commitment.status.is_live());
         practitioner.is_some()
-            && live.any(|(id, one)| match one.place {
-                Place::Slot(other) if self.practitioner(one.place) == practitioner => {
+            && live.any(|(id, commitment)| match commitment.place {
+                Place::Slot(other) if self.practitioner(commitment.place) == practitioner => {
                     let (own, other) = (describe(slot), describe(other));
                     let overlaps = own.2 < other.3 && other.2 < own.3;
                     own.0 == other.0 && own.1 != other.1 && overlaps && !ignored.contains(id)

@@ -10,38 +10,38 @@ use ledger::model::{
 impl Agenda {
     fn session(&self, index: u16) -> Option<&Session> {
         let mut all = self.sessions.iter().flat_map(|all| &all.list);
-        all.find(|one| (one.from..one.until).contains(&self.begins(index)))
+        all.find(|item| (item.from..item.until).contains(&self.slot_start(index)))
     }
 
     /// Filters sessions to those of this agenda's practitioners. Of two that overlap, keeps the
     /// earlier.
     fn sessions_of(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
-        list.retain(|one| {
-            let mut slots = (0..self.slots() as u16).filter(|index| self.has(*index));
-            let is_plain = one.practitioner.0.is_none() && self.practitioners.is_empty();
+        list.retain(|item| {
+            let mut slots = (0..self.slots() as u16).filter(|index| self.has_slot(*index));
+            let is_plain = item.practitioner.0.is_none() && self.practitioners.is_empty();
             (is_plain && self.weeks_over.is_none())
                 || slots.any(|index| {
-                    (one.from..one.until).contains(&self.begins(index))
-                        && self.practitioners.get(&index).copied() == one.practitioner.0
+                    (item.from..item.until).contains(&self.slot_start(index))
+                        && self.practitioners.get(&index).copied() == item.practitioner.0
                 })
         });
-        list.iter_mut().for_each(|one| one.practitioner.0 = None);
-        if all.is_some_and(|all| all.list.iter().any(|one| one.practitioner.0.is_some())) {
-            list.sort_by_key(|one| one.from);
-            list.dedup_by(|next, one| next.from < one.until);
+        list.iter_mut().for_each(|item| item.practitioner.0 = None);
+        if all.is_some_and(|all| all.list.iter().any(|item| item.practitioner.0.is_some())) {
+            list.sort_by_key(|item| item.from);
+            list.dedup_by(|next, item| next.from < item.until);
         }
         list
     }
 
     /// Returns a slot's capacity, plus one whenever the session's accumulated overbooking share
     /// reaches a whole place.
-    pub(crate) fn room(&self, index: u16) -> usize {
+    pub(crate) fn slot_capacity(&self, index: u16) -> usize {
         let usual = usize::from(self.shape.capacity);
         let (Some(all), Some(session)) = (&self.sessions, self.session(index)) else {
             return usual;
         };
         let (since, step) =
-            (self.begins(index).seconds_since(session.from), u64::from(session.step_seconds));
+            (self.slot_start(index).seconds_since(session.from), u64::from(session.step_seconds));
         let rate = session.weekly.0.map_or(all.overbooking, |own| own.overbooking);
         let extra = |slots: u64| slots as usize * usual * usize::from(rate) / 100;
         if since % step == 0 {
@@ -55,8 +55,8 @@ impl Agenda {
 impl Model {
     pub(crate) fn booker(&self) -> Booker {
         let staff = self.author.is_some_and(|author| author.role != Role::Citizen);
-        let counter = self.presence.facility.0.filter(|_| staff && self.level.0 >= 6);
-        Booker { is_public: !staff, counter, follows: false }
+        let counter = self.caller.facility.0.filter(|_| staff && self.level.0 >= 6);
+        Booker { is_public: !staff, counter, is_follow_up: false }
     }
 
     fn is_at_counter(&self, agenda: &Agenda, booker: Booker) -> bool {
@@ -69,7 +69,7 @@ impl Model {
         let own = span(shape, index.into()).1;
         let row = span(shape, (u64::from(index) / columns + 1) * columns - 1).1;
         let alone = shape.step_seconds - shape.length_seconds >= 3_600;
-        let end = agenda.session(index).map_or(if alone { own } else { row }, |one| one.until);
+        let end = agenda.session(index).map_or(if alone { own } else { row }, |item| item.until);
         self.is_at_counter(agenda, booker) && self.moment < end.min(own.plus_seconds(43_200))
     }
 
@@ -82,10 +82,10 @@ impl Model {
             vec![false; quotas.walk_in.into()],
             vec![!booker.is_public; quotas.desk.into()],
             vec![booker.is_public; quotas.app.into()],
-            vec![!booker.follows; quotas.first_visit.into()],
-            vec![booker.follows || here; quotas.follow_up.into()],
+            vec![!booker.is_follow_up; quotas.first_visit.into()],
+            vec![booker.is_follow_up || here; quotas.follow_up.into()],
         ];
-        let position = agenda.begins(index).seconds_since(*from) / u64::from(*step_seconds);
+        let position = agenda.slot_start(index).seconds_since(*from) / u64::from(*step_seconds);
         let has_opened = here && self.moment.plus_seconds(3_600) >= *from;
         has_opened || slots.concat().get(position as usize) != Some(&false)
     }
@@ -98,83 +98,93 @@ impl Model {
     }
 
     /// Counts how an appointment ended, or undoes that count.
-    pub(crate) fn count_visit(&mut self, slot: SlotId, ending: Ending, is_so: bool) {
+    pub(crate) fn count_visit(&mut self, slot: SlotId, ending: Ending, is_added: bool) {
         let Some(agenda) = self
             .agendas
             .get_mut(&slot.agenda)
-            .filter(|one| self.level.0 >= 6 && one.has(slot.index))
+            .filter(|item| self.level.0 >= 6 && item.has_slot(slot.index))
         else {
             return;
         };
-        let came = &mut self
+        let attendance = &mut self
             .services
             .get_mut(&agenda.service)
             .expect("the agenda's service exists")
             .attendance;
-        match (ending, is_so) {
-            (Ending::NoShow, true) => came.no_shows += 1,
-            (Ending::NoShow, false) => came.no_shows = came.no_shows.saturating_sub(1),
+        match (ending, is_added) {
+            (Ending::NoShow, true) => attendance.no_shows += 1,
+            (Ending::NoShow, false) => attendance.no_shows = attendance.no_shows.saturating_sub(1),
             (Ending::Fulfilled, true) => {
-                came.fulfilled += 1;
+                attendance.fulfilled += 1;
                 agenda.served.push(slot.index);
                 agenda.served.sort_unstable();
             }
             (Ending::Fulfilled, false) => {
-                came.fulfilled = came.fulfilled.saturating_sub(1);
+                attendance.fulfilled = attendance.fulfilled.saturating_sub(1);
                 if let Ok(at) = agenda.served.binary_search(&slot.index) {
                     agenda.served.remove(at);
                 }
             }
             _ => {}
         }
-        if came.fulfilled + came.no_shows == 1_000 {
-            (came.fulfilled, came.no_shows) = (came.fulfilled / 2, came.no_shows / 2);
+        if attendance.fulfilled + attendance.no_shows == 1_000 {
+            (attendance.fulfilled, attendance.no_shows) =
+                (attendance.fulfilled / 2, attendance.no_shows / 2);
         }
     }
 
     /// Assigns to each agenda of a service the sessions that overlap it. Agendas before `first`
     /// keep theirs, but a weekly one also gains new sessions and keeps past ones.
-    pub(crate) fn set_sessions(&mut self, service: ServiceId, first: u32, said: Option<&Sessions>) {
-        let came = self.services[&service].attendance;
-        let half =
-            u32::from(came.no_shows) * 50 / u32::from(came.no_shows + came.fulfilled).max(50);
+    pub(crate) fn set_sessions(
+        &mut self,
+        service: ServiceId,
+        first: u32,
+        given: Option<&Sessions>,
+    ) {
+        let attendance = self.services[&service].attendance;
+        let half = u32::from(attendance.no_shows) * 50
+            / u32::from(attendance.no_shows + attendance.fulfilled).max(50);
         let slots = self.slots_of(service).into_iter();
-        let beyond = |(id, slot): &(SlotId, Opening)| {
+        let overbooked = |(id, slot): &(SlotId, Opening)| {
             self.live_count_at(Place::Slot(*id)) > slot.capacity.into()
         };
-        let beyond: Vec<_> = slots.filter(beyond).collect();
+        let overbooked: Vec<_> = slots.filter(overbooked).collect();
         for (id, agenda) in &mut self.agendas {
             let (end, is_new) = (last_end(&agenda.shape), id.0 >= first);
-            let mut own = said.cloned().unwrap_or_default();
-            own.list.retain(|one| one.from < end && agenda.shape.start < one.until);
-            own.list = agenda.sessions_of(own.list, said);
+            let mut own = given.cloned().unwrap_or_default();
+            own.list.retain(|item| item.from < end && agenda.shape.start < item.until);
+            own.list = agenda.sessions_of(own.list, given);
             own.overbooking = own.overbooking.min(half.min(20) as u8);
             let mut changes = is_new;
             if agenda.weeks_over.is_some() {
-                let is_used = |one: &Session| {
-                    let mut all = (0..agenda.slots() as u16).filter(|index| agenda.has(*index));
-                    all.any(|index| (one.from..one.until).contains(&agenda.begins(index)))
+                let is_used = |item: &Session| {
+                    let mut all =
+                        (0..agenda.slots() as u16).filter(|index| agenda.has_slot(*index));
+                    all.any(|index| (item.from..item.until).contains(&agenda.slot_start(index)))
                 };
                 own.list.retain(is_used);
                 changes |= !own.list.is_empty();
-                for one in &mut own.list {
+                for item in &mut own.list {
                     // Where an overbooked place is taken, the other extra places must not move.
-                    let mut here = beyond.iter().filter(|(slot, _)| slot.agenda == *id);
-                    let extra = here.find(|(_, slot)| (one.from..one.until).contains(&slot.start));
-                    let had = extra.map(|(slot, _)| agenda.session(slot.index)?.weekly.0);
-                    let overbooking = match had {
+                    let mut here = overbooked.iter().filter(|(slot, _)| slot.agenda == *id);
+                    let extra =
+                        here.find(|(_, slot)| (item.from..item.until).contains(&slot.start));
+                    let previous = extra.map(|(slot, _)| agenda.session(slot.index)?.weekly.0);
+                    let overbooking = match previous {
                         None => own.overbooking,
-                        Some(Some(had)) if had.overbooking <= own.overbooking => had.overbooking,
+                        Some(Some(previous)) if previous.overbooking <= own.overbooking => {
+                            previous.overbooking
+                        }
                         Some(_) => 0,
                     };
-                    one.weekly.0 = Some(Weekly { repeats: 0, overbooking });
+                    item.weekly.0 = Some(Weekly { repeats: 0, overbooking });
                 }
-                let mut kept = agenda.sessions.clone().unwrap_or_default().list;
-                kept.retain(|one| is_used(one) && (!is_new || one.until <= self.moment));
-                kept.retain(|one| own.list.iter().all(|later| one.until <= later.from));
-                own.list.splice(..0, kept);
-                let rates = own.list.iter().filter_map(|one| one.weekly.0);
-                own.overbooking = rates.map(|one| one.overbooking).max().unwrap_or(0);
+                let mut retained = agenda.sessions.clone().unwrap_or_default().list;
+                retained.retain(|item| is_used(item) && (!is_new || item.until <= self.moment));
+                retained.retain(|item| own.list.iter().all(|later| item.until <= later.from));
+                own.list.splice(..0, retained);
+                let rates = own.list.iter().filter_map(|item| item.weekly.0);
+                own.overbooking = rates.map(|item| item.overbooking).max().unwrap_or(0);
             }
             if changes && agenda.service == service && end > self.moment {
                 agenda.sessions = Some(own).filter(|own| !own.list.is_empty());

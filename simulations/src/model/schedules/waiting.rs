@@ -1,86 +1,90 @@
 //! How a patient's bookings and their waiting-list entries affect each other.
 
-use crate::model::{Mistake, Model};
-use ledger::model::{CommitmentId, Ending, Moment, Place, ServiceId, SlotId, Status, Waiter};
+use crate::model::{Model, ModelMutant};
+use ledger::model::{CommitmentId, Ending, Moment, Place, ServiceId, SlotId, Status, WaitingEntry};
 
 impl Model {
     /// Returns the waiting patient's single visits that satisfy their entry, ordered by time.
-    fn visits_answering(
+    fn visits_satisfying(
         &self,
         service: ServiceId,
-        waiter: &Waiter,
+        entry: &WaitingEntry,
     ) -> Vec<(Moment, CommitmentId, Place)> {
-        let whose = |id| if self.people.contains_key(&id) { self.end_of(id) } else { id };
-        let theirs = self.commitments.iter().filter(|(_, one)| {
+        let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
+        let visits_of_patient = self.commitments.iter().filter(|(_, item)| {
             self.level.0 >= 9
                 && matches!(
-                    (one.status, one.place),
+                    (item.status, item.place),
                     (Status::Booked | Status::Arrived, Place::Slot(_))
                 )
-                && one.person.map(whose) == Some(whose(waiter.person))
-                && self.service_of(one.place) == Some(service)
-                && (one.joint.count, one.rare.series.0) == (1, None)
-                && self.begins(one.place) >= waiter.earliest
-                && (one.granted > waiter.since
-                    || self.begins(one.place) > waiter.since.plus_seconds(7_200))
+                && item.person.map(resolve) == Some(resolve(entry.person))
+                && self.service_of(item.place) == Some(service)
+                && (item.joint.count, item.extras.series.0) == (1, None)
+                && self.start_of(item.place) >= entry.earliest
+                && (item.granted > entry.since
+                    || self.start_of(item.place) > entry.since.plus_seconds(7_200))
         });
-        let mut all: Vec<_> =
-            theirs.map(|(id, one)| (self.begins(one.place), *id, one.place)).collect();
+        let mut all: Vec<_> = visits_of_patient
+            .map(|(id, item)| (self.start_of(item.place), *id, item.place))
+            .collect();
         all.sort_unstable();
         all
     }
 
     /// Returns the time before which a slot must start to be offered.
-    pub(crate) fn wanted_until(&self, service: ServiceId, waiter: &Waiter) -> Moment {
-        let mut visits = self.visits_answering(service, waiter).into_iter();
+    pub(crate) fn wanted_until(&self, service: ServiceId, entry: &WaitingEntry) -> Moment {
+        let mut visits = self.visits_satisfying(service, entry).into_iter();
         let next = visits.find(|(.., place)| !self.is_blocked(*place));
-        let next = next.filter(|_| !self.errs(Mistake::EntryNotNarrowed));
-        next.map_or(waiter.latest, |(start, ..)| start.min(waiter.latest))
+        let next = next.filter(|_| !self.has_mutant(ModelMutant::EntryNotNarrowed));
+        next.map_or(entry.latest, |(start, ..)| start.min(entry.latest))
     }
 
     /// Handles a confirmed hold. A waiting-list offer ends its entry and replaces a later visit;
     /// any other is a direct booking.
-    pub(crate) fn confirmed(&mut self, id: CommitmentId) {
+    pub(crate) fn on_hold_confirmed(&mut self, id: CommitmentId) {
         let place = self.commitments[&id].place;
         let Some(service) = self.service_of(place).filter(|_| !self.is_blocked(place)) else {
             return;
         };
-        let Some(turn) = self.waiters(service).iter().position(|one| one.hold == Some(id)) else {
-            return self.booked_directly(id);
+        let Some(position) = self.waiters(service).iter().position(|item| item.hold == Some(id))
+        else {
+            return self.on_direct_booking(id);
         };
-        let waiter = self.waiters(service).remove(turn);
-        let later = self.visits_answering(service, &waiter).into_iter().find(|(start, old, at)| {
+        let entry = self.waiters(service).remove(position);
+        let later = self.visits_satisfying(service, &entry).into_iter().find(|(start, old, at)| {
             self.commitments[old].status == Status::Booked
-                && (*start > self.begins(place) || self.is_blocked(*at))
+                && (*start > self.start_of(place) || self.is_blocked(*at))
         });
-        if let Some((_, old, freed)) = later.filter(|(_, old, _)| self.theirs(*old).is_ok()) {
-            self.moved(old, id);
+        if let Some((_, old, freed)) =
+            later.filter(|(_, old, _)| self.authorised_commitment(*old).is_ok())
+        {
+            self.on_transferred(old, id);
             self.end(old, Ending::Transferred);
-            self.link(old, id);
+            self.link_successor(old, id);
             self.offer_freed(freed);
         }
     }
 
-    pub(crate) fn booked_directly(&mut self, id: CommitmentId) {
+    pub(crate) fn on_direct_booking(&mut self, id: CommitmentId) {
         let booking = self.commitments[&id].clone();
         let (Some(person), Place::Slot(slot), 9..) = (booking.person, booking.place, self.level.0)
         else {
             return;
         };
-        let (service, start) = (self.agendas[&slot.agenda].service, self.begins(booking.place));
-        let Some(turn) = self.turn_of(service, person) else { return };
-        let waiter = self.waiters(service)[turn].clone();
-        if start < waiter.earliest || start >= waiter.latest {
+        let (service, start) = (self.agendas[&slot.agenda].service, self.start_of(booking.place));
+        let Some(position) = self.waiting_position(service, person) else { return };
+        let entry = self.waiters(service)[position].clone();
+        if start < entry.earliest || start >= entry.latest {
             return;
         }
-        let is_single = booking.joint.count == 1 && booking.rare.series.0.is_none();
-        let goes_on = is_single && start > waiter.wants_from(self.moment);
-        if !goes_on {
-            self.waiters(service).remove(turn);
+        let is_single = booking.joint.count == 1 && booking.extras.series.0.is_none();
+        let keeps_waiting = is_single && start > entry.earliest_offer(self.moment);
+        if !keeps_waiting {
+            self.waiters(service).remove(position);
         }
-        let Some(offer) = self.held_for_waiter(&waiter) else { return };
+        let Some(offer) = self.offered_hold(&entry) else { return };
         let offered = self.commitments[&offer].place;
-        if !goes_on || self.begins(offered) >= start {
+        if !keeps_waiting || self.start_of(offered) >= start {
             self.end(offer, Ending::Released);
             self.offer_freed(offered);
         }
@@ -89,20 +93,20 @@ impl Model {
     /// Returns whether a hold is an open waiting-list offer, which a closure withdraws instead of
     /// stranding it.
     pub(crate) fn is_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
-        let mut waiters = self.services[&service].waiters.iter();
-        self.level.0 >= 9 && waiters.any(|waiter| self.held_for_waiter(waiter) == Some(id))
+        let mut entries = self.services[&service].waiting_list.iter();
+        self.level.0 >= 9 && entries.any(|entry| self.offered_hold(entry) == Some(id))
     }
 
     pub(crate) fn withdraw_offers(&mut self, service: ServiceId, closed: impl Fn(SlotId) -> bool) {
-        for turn in 0..self.waiters(service).len() {
-            let hold = self.waiters(service)[turn].hold;
+        for position in 0..self.waiters(service).len() {
+            let hold = self.waiters(service)[position].hold;
             let Some(hold) = hold.filter(|hold| self.is_offer(service, *hold)) else { continue };
             let place = self.commitments[&hold].place;
             if matches!(place, Place::Slot(slot) if closed(slot)) {
                 self.end(hold, Ending::Released);
-                let waiter = &mut self.waiters(service)[turn];
-                waiter.hold = None;
-                waiter.offered.retain(|offered| *offered != place);
+                let entry = &mut self.waiters(service)[position];
+                entry.hold = None;
+                entry.offered.retain(|offered| *offered != place);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Compares referrals with the model: every record, and the order of every listing.
 
 use super::people::table;
-use super::{Difference, same};
+use super::{Difference, expect_equal};
 use crate::model::Model;
 use ledger::Ledger;
 use ledger::model::{PersonId, Referral, ReferralId, ServiceId, Stage};
@@ -12,43 +12,44 @@ use std::collections::BTreeSet;
 /// # Errors
 /// Returns the first difference.
 pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
-    same("next referral", &ledger.meta().next_referral, &model.next_referral)?;
+    expect_equal("next referral", &ledger.meta().next_referral, &model.next_referral)?;
     table("referral", ledger.referrals_from(ReferralId(0)), &model.referrals)?;
     let open = || model.referrals.iter().filter(|(_, referral)| referral.stage.is_open());
-    let late = open()
-        .filter_map(|(id, referral)| Some(((model.presses(referral), referral.escalated?), *id)));
-    same("the worklist", &numbers(ledger.escalated()), &sorted(late))?;
+    let late = open().filter_map(|(id, referral)| {
+        Some(((model.worklist_priority(referral), referral.escalated?), *id))
+    });
+    expect_equal("the worklist", &ids(ledger.escalated()), &sorted(late))?;
     let stages: BTreeSet<Stage> = open().map(|(_, referral)| referral.stage).collect();
     for stage in stages {
         let at = open().filter(|(_, referral)| referral.stage == stage);
         let at = sorted(at.map(|(id, referral)| (referral.since, *id)));
-        same(&format!("referrals at {stage:?}"), &numbers(ledger.referrals_at(stage)), &at)?;
+        expect_equal(&format!("referrals at {stage:?}"), &ids(ledger.referrals_at(stage)), &at)?;
     }
     let people: BTreeSet<PersonId> = open().filter_map(|(_, referral)| referral.person).collect();
     for person in people {
-        let found = numbers(ledger.referrals_of(person));
-        same(&format!("referrals of {person:?}"), &found, &model.referrals_of(person))?;
+        let found = ids(ledger.referrals_of(person));
+        expect_equal(&format!("referrals of {person:?}"), &found, &model.referrals_of(person))?;
     }
     for (id, referral) in &model.referrals {
-        let what = format!("competing referral of {id:?}");
-        same(&what, &ledger.held_elsewhere(*id), &model.held_elsewhere(*id, referral))?;
+        let subject = format!("competing referral of {id:?}");
+        expect_equal(&subject, &ledger.held_elsewhere(*id), &model.held_elsewhere(*id, referral))?;
     }
     model.services.keys().try_for_each(|service| at_service(ledger, model, *service))
 }
 
 /// Compares a service's open offers and its queue.
 fn at_service(ledger: &Ledger, model: &Model, service: ServiceId) -> Result<(), Difference> {
-    let asked = model.referrals.iter().filter(|(_, referral)| {
+    let offered = model.referrals.iter().filter(|(_, referral)| {
         let mut offers = referral.offers.iter();
         offers.any(|offer| offer.service == service && offer.answer.is_open())
     });
-    let asked: Vec<ReferralId> = asked.map(|(id, _)| *id).collect();
-    same(&format!("offered to {service}"), &numbers(ledger.offered_to(service)), &asked)?;
-    let queue = numbers(ledger.queue_for(service, usize::MAX));
-    same(&format!("the queue for {service}"), &queue, &model.queue_for(service))
+    let offered: Vec<ReferralId> = offered.map(|(id, _)| *id).collect();
+    expect_equal(&format!("offered to {service}"), &ids(ledger.offered_to(service)), &offered)?;
+    let queue = ids(ledger.queue_for(service, usize::MAX));
+    expect_equal(&format!("the queue for {service}"), &queue, &model.queue_for(service))
 }
 
-fn numbers<'a>(found: impl Iterator<Item = (ReferralId, &'a Referral)>) -> Vec<ReferralId> {
+fn ids<'a>(found: impl Iterator<Item = (ReferralId, &'a Referral)>) -> Vec<ReferralId> {
     found.map(|(id, _)| id).collect()
 }
 

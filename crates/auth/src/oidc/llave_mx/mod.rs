@@ -13,7 +13,7 @@ use ureq::{Agent, Body};
 use zeroize::{Zeroize, Zeroizing};
 
 /// The maximum response size in bytes. User data takes about one kilobyte.
-const ANSWER_BYTES_MAX: u64 = 64 << 10;
+const RESPONSE_BYTES_MAX: u64 = 64 << 10;
 /// The maximum size of an authorization code in bytes.
 const CODE_BYTES_MAX: usize = 1_024;
 
@@ -98,13 +98,13 @@ pub struct Account {
 
 /// The reason why a sign-in failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NotSignedIn {
+pub enum CitizenSignInError {
     /// Llave MX is not configured on this node.
-    NotOffered,
+    NotConfigured,
     /// The code is wrong, used or older than a minute; the user must start again.
-    Code,
+    InvalidCode,
     /// Llave MX is unavailable or sent an unexpected response.
-    Silent,
+    Unavailable,
     /// The account has no CURP, as is the case for some foreigners.
     NoCurp,
 }
@@ -130,7 +130,7 @@ impl fmt::Debug for Account {
 
 impl LlaveMx {
     /// Returns the sign-in URL, which redirects back with a code and this `state`.
-    pub fn page(&self, state: &str) -> String {
+    pub fn sign_in_url(&self, state: &str) -> String {
         let parts = [
             ("client_id", self.client.as_str()),
             // Llave MX's name for `redirect_uri`.
@@ -138,14 +138,14 @@ impl LlaveMx {
             ("response_type", "code"),
             ("state", state),
         ];
-        let mut page = self.login.clone();
-        for (at, (name, value)) in parts.iter().enumerate() {
-            page.push(if at == 0 { '?' } else { '&' });
-            page.push_str(name);
-            page.push('=');
-            page.extend(utf8_percent_encode(value, NON_ALPHANUMERIC));
+        let mut url = self.login.clone();
+        for (index, (name, value)) in parts.iter().enumerate() {
+            url.push(if index == 0 { '?' } else { '&' });
+            url.push_str(name);
+            url.push('=');
+            url.extend(utf8_percent_encode(value, NON_ALPHANUMERIC));
         }
-        page
+        url
     }
 
     /// Exchanges a code for its account. Blocks for two requests to Llave MX, or until the agent
@@ -153,61 +153,64 @@ impl LlaveMx {
     ///
     /// # Errors
     /// The reason why sign-in failed.
-    pub fn sign_in(&self, agent: &Agent, code: &str) -> Result<Account, NotSignedIn> {
+    pub fn sign_in(&self, agent: &Agent, code: &str) -> Result<Account, CitizenSignInError> {
         if code.is_empty() || code.len() > CODE_BYTES_MAX {
-            return Err(NotSignedIn::Code);
+            return Err(CitizenSignInError::InvalidCode);
         }
-        let asked = json!({
+        let body = json!({
             "grantType": "authorization_code",
             "code": code,
             "redirectUri": self.redirect,
             "clientId": self.client,
             "clientSecret": self.secret,
         });
-        let request = agent.post(&self.token).header("authorization", self.basic());
+        let request = agent.post(&self.token).header("authorization", self.basic_auth());
         let request = request.header("content-type", "application/json");
-        let told = answer(request.send(asked.to_string()))?;
-        let token = text(&told, &self.fields.token).ok_or(NotSignedIn::Code)?;
-        let request = agent.get(&self.person).header("authorization", self.basic());
-        let told = answer(request.header("accessToken", token.as_str()).call())?;
-        let number = text(&told, &self.fields.account).ok_or(NotSignedIn::Silent)?;
-        let curp = text(&told, &self.fields.curp).ok_or(NotSignedIn::NoCurp)?;
-        let verified = match told.get(&self.fields.verified) {
+        let fields = parse_response(request.send(body.to_string()))?;
+        let token = text(&fields, &self.fields.token).ok_or(CitizenSignInError::InvalidCode)?;
+        let request = agent.get(&self.person).header("authorization", self.basic_auth());
+        let fields = parse_response(request.header("accessToken", token.as_str()).call())?;
+        let number = text(&fields, &self.fields.account).ok_or(CitizenSignInError::Unavailable)?;
+        let curp = text(&fields, &self.fields.curp).ok_or(CitizenSignInError::NoCurp)?;
+        let verified = match fields.get(&self.fields.verified) {
             Some(Value::Bool(verified)) => *verified,
-            Some(Value::String(word)) => !word.is_empty() && *word == self.fields.verified_as,
+            Some(Value::String(value)) => !value.is_empty() && *value == self.fields.verified_as,
             _ => false,
         };
         Ok(Account { number: number.to_string(), curp, verified })
     }
 
-    fn basic(&self) -> String {
+    fn basic_auth(&self) -> String {
         use base64::Engine as _;
-        let both = Zeroizing::new(format!("{}:{}", self.user, self.password));
-        format!("Basic {}", base64::engine::general_purpose::STANDARD.encode(both.as_bytes()))
+        let credentials = Zeroizing::new(format!("{}:{}", self.user, self.password));
+        format!(
+            "Basic {}",
+            base64::engine::general_purpose::STANDARD.encode(credentials.as_bytes())
+        )
     }
 }
 
 /// Parses a response. Llave MX can report an error in the body with any HTTP status.
-fn answer(
-    answered: Result<Response<Body>, ureq::Error>,
-) -> Result<Map<String, Value>, NotSignedIn> {
-    let mut answered = answered.map_err(|_| NotSignedIn::Silent)?;
-    let read = answered.body_mut().with_config().limit(ANSWER_BYTES_MAX).read_to_vec();
-    let read = Zeroizing::new(read.map_err(|_| NotSignedIn::Silent)?);
-    let told = serde_json::from_slice(&read).map_err(|_| NotSignedIn::Silent)?;
-    let Value::Object(told) = told else { return Err(NotSignedIn::Silent) };
-    let refused = told.get("error").is_some_and(|error| !error.is_null());
-    match answered.status().as_u16() {
-        500.. => Err(NotSignedIn::Silent),
-        _ if refused => Err(NotSignedIn::Code),
-        200..300 => Ok(told),
-        _ => Err(NotSignedIn::Code),
+fn parse_response(
+    response: Result<Response<Body>, ureq::Error>,
+) -> Result<Map<String, Value>, CitizenSignInError> {
+    let mut response = response.map_err(|_| CitizenSignInError::Unavailable)?;
+    let bytes = response.body_mut().with_config().limit(RESPONSE_BYTES_MAX).read_to_vec();
+    let bytes = Zeroizing::new(bytes.map_err(|_| CitizenSignInError::Unavailable)?);
+    let fields = serde_json::from_slice(&bytes).map_err(|_| CitizenSignInError::Unavailable)?;
+    let Value::Object(fields) = fields else { return Err(CitizenSignInError::Unavailable) };
+    let has_error = fields.get("error").is_some_and(|error| !error.is_null());
+    match response.status().as_u16() {
+        500.. => Err(CitizenSignInError::Unavailable),
+        _ if has_error => Err(CitizenSignInError::InvalidCode),
+        200..300 => Ok(fields),
+        _ => Err(CitizenSignInError::InvalidCode),
     }
 }
 
 /// Returns a field's value as text.
-fn text(told: &Map<String, Value>, field: &str) -> Option<Zeroizing<String>> {
-    match told.get(field)? {
+fn text(fields: &Map<String, Value>, field: &str) -> Option<Zeroizing<String>> {
+    match fields.get(field)? {
         Value::String(text) => Some(text.trim()).filter(|text| !text.is_empty()),
         Value::Number(number) => return Some(Zeroizing::new(number.to_string())),
         _ => None,

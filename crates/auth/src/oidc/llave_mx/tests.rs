@@ -7,43 +7,43 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 /// The raw requests that the mock received: request line, headers and body.
-type Asked = JoinHandle<Vec<String>>;
+type Requests = JoinHandle<Vec<String>>;
 
 /// Starts a local mock provider that returns these responses, one per request.
-fn provider(answers: &'static [(u16, &'static str)]) -> (String, Asked) {
+fn provider(responses: &'static [(u16, &'static str)]) -> (String, Requests) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
     let address = format!("http://{}", listener.local_addr().expect("the listener is bound"));
-    let asked = std::thread::spawn(move || {
-        let answer = |(status, body): &(u16, &str)| {
+    let requests = std::thread::spawn(move || {
+        let respond = |(status, body): &(u16, &str)| {
             let (mut stream, _) = listener.accept().expect("accept a connection");
-            let mut read = Vec::new();
-            while !is_whole(&read) {
+            let mut received = Vec::new();
+            while !is_complete(&received) {
                 let mut part = [0; 1_024];
                 let length = stream.read(&mut part).expect("read the request");
-                read.extend_from_slice(&part[..length]);
+                received.extend_from_slice(&part[..length]);
             }
             let length = body.len();
             let head = format!("HTTP/1.1 {status} x\r\ncontent-length: {length}\r\n");
             write!(stream, "{head}connection: close\r\n\r\n{body}").expect("write the response");
-            String::from_utf8(read).expect("the request is UTF-8")
+            String::from_utf8(received).expect("the request is UTF-8")
         };
-        answers.iter().map(answer).collect()
+        responses.iter().map(respond).collect()
     });
-    (address, asked)
+    (address, requests)
 }
 
-fn is_whole(read: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(read).to_lowercase();
+fn is_complete(received: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(received).to_lowercase();
     let Some((head, body)) = text.split_once("\r\n\r\n") else { return false };
     let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
     body.len() >= length.unwrap_or(0)
 }
 
 fn sign_in(
-    answers: &'static [(u16, &'static str)],
+    responses: &'static [(u16, &'static str)],
     code: &str,
-) -> (Result<Account, NotSignedIn>, Asked) {
-    let (address, asked) = provider(answers);
+) -> (Result<Account, CitizenSignInError>, Requests) {
+    let (address, requests) = provider(responses);
     let settings = format!(
         "token = \"{address}/token\"\nperson = \"{address}/person\"\n\
          redirect = \"https://app.example/back\"\nclient = \"7\"\nsecret = \"s\"\n\
@@ -52,12 +52,12 @@ fn sign_in(
     let llave: LlaveMx = toml::from_str(&settings).expect("valid settings");
     let limits = Agent::config_builder().timeout_global(Some(Duration::from_secs(5)));
     let agent = limits.http_status_as_error(false).build().new_agent();
-    (llave.sign_in(&agent, code), asked)
+    (llave.sign_in(&agent, code), requests)
 }
 
 #[test]
 fn code_is_exchanged_for_an_account() {
-    let (account, asked) = sign_in(
+    let (account, requests) = sign_in(
         &[
             (200, r#"{"accessToken":"abc","expiresIn":900}"#),
             (200, r#"{"idUsuario":12,"curp":" XEXX010101HNEXXXA4 ","level":"full"}"#),
@@ -68,40 +68,40 @@ fn code_is_exchanged_for_an_account() {
     assert_eq!((account.number.as_str(), account.verified), ("12", true));
     assert_eq!(account.curp.as_str(), "XEXX010101HNEXXXA4");
     assert!(!format!("{account:?}").contains("XEXX"), "debug output hides the CURP");
-    let asked = asked.join().expect("the mock served both requests");
+    let requests = requests.join().expect("the mock served both requests");
     for part in ["POST /token", "Basic dTpw", r#""clientSecret":"s""#, r#""code":"code-1""#] {
-        assert!(asked[0].contains(part), "{part} is missing in {}", asked[0]);
+        assert!(requests[0].contains(part), "{part} is missing in {}", requests[0]);
     }
-    assert!(asked[1].to_lowercase().contains("accesstoken: abc"), "{}", asked[1]);
+    assert!(requests[1].to_lowercase().contains("accesstoken: abc"), "{}", requests[1]);
 }
 
 #[test]
 fn failed_sign_in_reports_its_reason() {
-    type Answers = &'static [(u16, &'static str)];
+    type Responses = &'static [(u16, &'static str)];
     const TOKEN: (u16, &str) = (200, r#"{"accessToken":"abc"}"#);
-    let cases: [(Answers, NotSignedIn); 7] = [
-        (&[(200, r#"{"error":"invalid_code"}"#)], NotSignedIn::Code),
-        (&[(400, r#"{"error":"invalid_code"}"#)], NotSignedIn::Code),
-        (&[(401, "{}")], NotSignedIn::Code),
-        (&[(503, "{}")], NotSignedIn::Silent),
-        (&[(200, "<html>")], NotSignedIn::Silent),
-        (&[TOKEN, (200, r#"{"idUsuario":"12","curp":null}"#)], NotSignedIn::NoCurp),
-        (&[TOKEN, (200, r#"{"curp":"XEXX010101HNEXXXA4"}"#)], NotSignedIn::Silent),
+    let cases: [(Responses, CitizenSignInError); 7] = [
+        (&[(200, r#"{"error":"invalid_code"}"#)], CitizenSignInError::InvalidCode),
+        (&[(400, r#"{"error":"invalid_code"}"#)], CitizenSignInError::InvalidCode),
+        (&[(401, "{}")], CitizenSignInError::InvalidCode),
+        (&[(503, "{}")], CitizenSignInError::Unavailable),
+        (&[(200, "<html>")], CitizenSignInError::Unavailable),
+        (&[TOKEN, (200, r#"{"idUsuario":"12","curp":null}"#)], CitizenSignInError::NoCurp),
+        (&[TOKEN, (200, r#"{"curp":"XEXX010101HNEXXXA4"}"#)], CitizenSignInError::Unavailable),
     ];
-    for (answers, expected) in cases {
-        let (account, _) = sign_in(answers, "code-1");
-        assert_eq!(account.map(|_| ()), Err(expected), "{answers:?}");
+    for (responses, expected) in cases {
+        let (account, _) = sign_in(responses, "code-1");
+        assert_eq!(account.map(|_| ()), Err(expected), "{responses:?}");
     }
-    assert_eq!(sign_in(&[], "").0.map(|_| ()), Err(NotSignedIn::Code));
+    assert_eq!(sign_in(&[], "").0.map(|_| ()), Err(CitizenSignInError::InvalidCode));
 }
 
 #[test]
 fn account_is_verified_only_if_the_response_marks_it() {
-    for (said, expected) in [(r#""basic""#, false), ("true", true), ("null", false)] {
-        let body: &'static str = format!(r#"{{"idUsuario":1,"curp":"C","level":{said}}}"#).leak();
-        let answers: &'static [(u16, &'static str)] =
+    for (level, expected) in [(r#""basic""#, false), ("true", true), ("null", false)] {
+        let body: &'static str = format!(r#"{{"idUsuario":1,"curp":"C","level":{level}}}"#).leak();
+        let responses: &'static [(u16, &'static str)] =
             vec![(200, r#"{"accessToken":"abc"}"#), (200, body)].leak();
-        let (account, _) = sign_in(answers, "code-1");
-        assert_eq!(account.expect("sign-in succeeds").verified, expected, "{said}");
+        let (account, _) = sign_in(responses, "code-1");
+        assert_eq!(account.expect("sign-in succeeds").verified, expected, "{level}");
     }
 }

@@ -1,13 +1,13 @@
 //! Token authentication.
 
 use crate::limits::{FILE_INTERVAL, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
-use crate::tokens::callers::{Callers, Issuer};
+use crate::tokens::callers::{CallersConfig, TrustedIssuer};
 use crate::tokens::claims::Claims;
-use crate::tokens::cryptography::unchecked;
-use crate::tokens::possession::{Binding, Possession, Spent, Target};
-use crate::tokens::remembered::Proof;
+use crate::tokens::cryptography::decode_unverified;
+use crate::tokens::possession::{Binding, DpopProof, ReplayCache, RequestTarget};
+use crate::tokens::remembered::VerifiedToken;
 use crate::tokens::{cryptography, issuer_check};
-use crate::{Caller, Certificate, Citizens, http_client};
+use crate::{Caller, Certificate, CitizenSignIn, http_client};
 use i18n::Texts;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::{Algorithm, Validation, decode, get_current_timestamp};
@@ -21,7 +21,7 @@ use tokio::sync::watch;
 
 /// The reason why a token is rejected. Errors report it by its `as_str` code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unproven {
+pub enum AuthError {
     /// The token is unparsable, lacks a required claim, or exceeds the size or lifetime limit.
     Malformed,
     /// The issuer is not trusted.
@@ -31,23 +31,23 @@ pub enum Unproven {
     /// The signature algorithm is not allowed for this issuer.
     Algorithm,
     /// The signature is invalid.
-    Forged,
+    BadSignature,
     /// It is not an access token; for example, it is an ID token.
-    OtherKind,
+    WrongTokenType,
     /// The audience is not this cluster.
-    OtherAudience,
+    WrongAudience,
     /// The token has expired.
     Expired,
     /// The token is not yet valid.
-    Early,
+    NotYetValid,
     /// The token is bound to a certificate that was not presented.
-    OtherCertificate,
+    CertificateMismatch,
     /// The token is bound to a key without a matching DPoP proof, or has a proof but no binding.
-    OtherKey,
+    KeyMismatch,
     /// The DPoP proof is missing, incomplete or badly signed.
     BadProof,
     /// The DPoP proof is for another method, URL or token.
-    OtherRequest,
+    RequestMismatch,
     /// The DPoP proof's timestamp is too far from the current time.
     StaleProof,
     /// The DPoP proof was already used.
@@ -60,7 +60,7 @@ pub enum Unproven {
     BadClaim,
 }
 
-impl Unproven {
+impl AuthError {
     /// Returns the lowerCamelCase code used in errors.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
@@ -69,15 +69,15 @@ impl Unproven {
             Self::UnknownIssuer => "unknownIssuer",
             Self::UnknownKey => "unknownKey",
             Self::Algorithm => "algorithm",
-            Self::Forged => "forged",
-            Self::OtherKind => "otherKind",
-            Self::OtherAudience => "otherAudience",
+            Self::BadSignature => "forged",
+            Self::WrongTokenType => "otherKind",
+            Self::WrongAudience => "otherAudience",
             Self::Expired => "expired",
-            Self::Early => "early",
-            Self::OtherCertificate => "otherCertificate",
-            Self::OtherKey => "otherKey",
+            Self::NotYetValid => "early",
+            Self::CertificateMismatch => "otherCertificate",
+            Self::KeyMismatch => "otherKey",
             Self::BadProof => "badProof",
-            Self::OtherRequest => "otherRequest",
+            Self::RequestMismatch => "otherRequest",
             Self::StaleProof => "staleProof",
             Self::Replayed => "replayed",
             Self::TooManyProofs => "tooManyProofs",
@@ -89,9 +89,9 @@ impl Unproven {
 
 /// Authenticates tokens against the trusted issuers. By default no issuer is trusted.
 #[derive(Debug)]
-pub struct Logins {
-    callers: watch::Receiver<Arc<Callers>>,
-    spent: Mutex<Spent>,
+pub struct Authenticator {
+    callers: watch::Receiver<Arc<CallersConfig>>,
+    replay_cache: Mutex<ReplayCache>,
 }
 
 /// A token's unverified header.
@@ -104,17 +104,17 @@ struct Header {
 }
 
 #[derive(Deserialize)]
-struct Claimed {
+struct IssuerClaim {
     iss: String,
 }
 
-impl Default for Logins {
+impl Default for Authenticator {
     fn default() -> Self {
-        Self { callers: watch::channel(Arc::default()).1, spent: Mutex::default() }
+        Self { callers: watch::channel(Arc::default()).1, replay_cache: Mutex::default() }
     }
 }
 
-impl Logins {
+impl Authenticator {
     /// Loads a node's `callers` file and reloads it when it changes. An invalid new version is
     /// logged and ignored.
     ///
@@ -123,13 +123,13 @@ impl Logins {
     pub fn open(file: &Path, cluster: &str) -> Result<Self, Texts<String>> {
         cryptography::install();
         let text = http_client::file(file)?;
-        let first = Callers::open(&text, cluster, &Callers::default())?;
+        let first = CallersConfig::open(&text, cluster, &CallersConfig::default())?;
         let (sender, callers) = watch::channel(Arc::new(first));
         let (file, cluster) = (file.to_path_buf(), cluster.to_owned());
         let thread = thread::Builder::new().name("callers".to_owned());
-        let kept = thread.spawn(move || keep(&file, &cluster, text, &sender));
-        kept.map_err(|error| i18n::io_error(&error))?;
-        Ok(Self { callers, spent: Mutex::default() })
+        let spawned = thread.spawn(move || reload_loop(&file, &cluster, text, &sender));
+        spawned.map_err(|error| i18n::io_error(&error))?;
+        Ok(Self { callers, replay_cache: Mutex::default() })
     }
 
     /// Authenticates a bearer token issued for this cluster. A certificate-bound token is accepted
@@ -141,13 +141,13 @@ impl Logins {
         &self,
         token: &str,
         certificate: Option<&Certificate>,
-    ) -> Result<Caller, Unproven> {
-        let Proof { caller, bound_to } = self.proven(token).await?;
+    ) -> Result<Caller, AuthError> {
+        let VerifiedToken { caller, bound_to } = self.verify_cached(token).await?;
         let presented = certificate.map(|certificate| certificate.thumbprint);
         match bound_to {
-            Some(Binding::Key(_)) => Err(Unproven::OtherKey),
+            Some(Binding::Key(_)) => Err(AuthError::KeyMismatch),
             Some(Binding::Certificate(bound)) if presented != Some(bound) => {
-                Err(Unproven::OtherCertificate)
+                Err(AuthError::CertificateMismatch)
             }
             _ => Ok(caller),
         }
@@ -157,34 +157,34 @@ impl Logins {
     ///
     /// # Errors
     /// The reason why the token or proof is rejected.
-    pub async fn check_possession(
+    pub async fn check_dpop(
         &self,
         token: &str,
         proof: &str,
-        target: &Target,
-    ) -> Result<Caller, Unproven> {
-        let Proof { caller, bound_to } = self.proven(token).await?;
-        let proof = Possession::read(proof).ok_or(Unproven::BadProof)?;
+        target: &RequestTarget,
+    ) -> Result<Caller, AuthError> {
+        let VerifiedToken { caller, bound_to } = self.verify_cached(token).await?;
+        let proof = DpopProof::read(proof).ok_or(AuthError::BadProof)?;
         if bound_to != Some(proof.key) {
-            return Err(Unproven::OtherKey);
+            return Err(AuthError::KeyMismatch);
         }
         if !proof.is_for(token, target) {
-            return Err(Unproven::OtherRequest);
+            return Err(AuthError::RequestMismatch);
         }
-        let mut spent = self.spent.lock().unwrap_or_else(PoisonError::into_inner);
-        spent.take(&proof, caller.author, get_current_timestamp()).map(|()| caller)
+        let mut replay_cache = self.replay_cache.lock().unwrap_or_else(PoisonError::into_inner);
+        replay_cache.insert(&proof, caller.author, get_current_timestamp()).map(|()| caller)
     }
 
-    async fn proven(&self, token: &str) -> Result<Proof, Unproven> {
+    async fn verify_cached(&self, token: &str) -> Result<VerifiedToken, AuthError> {
         if token.len() > TOKEN_BYTES_MAX {
-            return Err(Unproven::Malformed);
+            return Err(AuthError::Malformed);
         }
         let callers = self.callers.borrow().clone();
         let digest: [u8; 32] = Sha256::digest(token).into();
         let now = get_current_timestamp();
-        match callers.remembered.find(&digest, now) {
-            Some(proof) => Ok(proof),
-            None => callers.prove(token, digest, now).await,
+        match callers.token_cache.find(&digest, now) {
+            Some(verified) => Ok(verified),
+            None => callers.verify(token, digest, now).await,
         }
     }
 
@@ -207,7 +207,7 @@ impl Logins {
 
     /// Returns the citizen sign-in service; `None` if it is not configured.
     #[must_use]
-    pub fn citizens(&self) -> Option<Arc<Citizens>> {
+    pub fn citizens(&self) -> Option<Arc<CitizenSignIn>> {
         self.callers.borrow().citizens.clone()
     }
 
@@ -218,17 +218,23 @@ impl Logins {
     }
 }
 
-impl Callers {
-    async fn prove(&self, token: &str, digest: [u8; 32], now: u64) -> Result<Proof, Unproven> {
-        let (header, claimed): (Header, Claimed) = unchecked(token).ok_or(Unproven::Malformed)?;
-        let known = self.issuers.iter().find(|(issuer, _)| issuer.issuer == claimed.iss);
-        let (issuer, keyring) = known.ok_or(Unproven::UnknownIssuer)?;
+impl CallersConfig {
+    async fn verify(
+        &self,
+        token: &str,
+        digest: [u8; 32],
+        now: u64,
+    ) -> Result<VerifiedToken, AuthError> {
+        let (header, claim): (Header, IssuerClaim) =
+            decode_unverified(token).ok_or(AuthError::Malformed)?;
+        let trusted = self.issuers.iter().find(|(issuer, _)| issuer.issuer == claim.iss);
+        let (issuer, keyring) = trusted.ok_or(AuthError::UnknownIssuer)?;
         let algorithm: Option<Algorithm> = header.alg.parse().ok();
-        let algorithm = algorithm.filter(|one| issuer.algorithms.contains(one));
-        let algorithm = algorithm.ok_or(Unproven::Algorithm)?;
-        if header.crit.is_some() || !issuer.takes_kind(header.typ.as_deref()) {
+        let algorithm = algorithm.filter(|algorithm| issuer.algorithms.contains(algorithm));
+        let algorithm = algorithm.ok_or(AuthError::Algorithm)?;
+        if header.crit.is_some() || !issuer.accepts_type(header.typ.as_deref()) {
             // No critical header extensions are supported.
-            return Err(Unproven::OtherKind);
+            return Err(AuthError::WrongTokenType);
         }
         let keys = keyring.keys_for(header.kid.as_deref(), algorithm).await;
         let mut validation = Validation::new(algorithm);
@@ -237,24 +243,24 @@ impl Callers {
         validation.set_audience(&issuer.audiences);
         validation.set_issuer(&[&issuer.issuer]);
         validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
-        let mut outcome = Err(Unproven::UnknownKey);
-        for key in keys.suiting(header.kid.as_deref(), algorithm) {
+        let mut outcome = Err(AuthError::UnknownKey);
+        for key in keys.matching(header.kid.as_deref(), algorithm) {
             outcome = decode::<Claims>(token, key, &validation)
                 .map(|decoded| decoded.claims)
                 .map_err(|error| reason(error.kind()));
-            if outcome != Err(Unproven::Forged) {
+            if outcome != Err(AuthError::BadSignature) {
                 break;
             }
         }
-        let proof = issuer.proof(&outcome?, now)?;
-        self.remembered.keep(digest, proof.clone(), (keyring.clone(), keys), now);
-        Ok(proof)
+        let verified = issuer.verified_token(&outcome?, now)?;
+        self.token_cache.insert(digest, verified.clone(), (keyring.clone(), keys), now);
+        Ok(verified)
     }
 }
 
-impl Issuer {
+impl TrustedIssuer {
     /// Returns whether this `typ` header is accepted for the issuer's access tokens.
-    fn takes_kind(&self, kind: Option<&str>) -> bool {
+    fn accepts_type(&self, kind: Option<&str>) -> bool {
         let kind = kind.map(str::to_ascii_lowercase);
         let kind = kind.as_deref().map(|kind| kind.strip_prefix("application/").unwrap_or(kind));
         match kind {
@@ -265,30 +271,35 @@ impl Issuer {
     }
 }
 
-fn reason(error: &ErrorKind) -> Unproven {
+fn reason(error: &ErrorKind) -> AuthError {
     match error {
-        ErrorKind::InvalidSignature => Unproven::Forged,
-        ErrorKind::ExpiredSignature => Unproven::Expired,
-        ErrorKind::ImmatureSignature => Unproven::Early,
-        ErrorKind::InvalidAudience => Unproven::OtherAudience,
-        ErrorKind::MissingRequiredClaim(claim) if claim == "aud" => Unproven::OtherAudience,
-        ErrorKind::InvalidAlgorithm | ErrorKind::UnsupportedAlgorithm => Unproven::Algorithm,
-        _ => Unproven::Malformed,
+        ErrorKind::InvalidSignature => AuthError::BadSignature,
+        ErrorKind::ExpiredSignature => AuthError::Expired,
+        ErrorKind::ImmatureSignature => AuthError::NotYetValid,
+        ErrorKind::InvalidAudience => AuthError::WrongAudience,
+        ErrorKind::MissingRequiredClaim(claim) if claim == "aud" => AuthError::WrongAudience,
+        ErrorKind::InvalidAlgorithm | ErrorKind::UnsupportedAlgorithm => AuthError::Algorithm,
+        _ => AuthError::Malformed,
     }
 }
 
 /// Reloads the file periodically until all receivers are dropped.
-fn keep(file: &Path, cluster: &str, text: String, callers: &watch::Sender<Arc<Callers>>) {
+fn reload_loop(
+    file: &Path,
+    cluster: &str,
+    text: String,
+    callers: &watch::Sender<Arc<CallersConfig>>,
+) {
     let _guard = crate::supervision::Guard("callers-reload");
-    let mut before = Ok(text);
+    let mut previous = Ok(text);
     while !callers.is_closed() {
         thread::sleep(FILE_INTERVAL);
-        let read = http_client::file(file);
-        if read == before {
+        let contents = http_client::file(file);
+        if contents == previous {
             continue;
         }
-        let known = callers.borrow().clone();
-        match read.clone().and_then(|text| Callers::open(&text, cluster, &known)) {
+        let current = callers.borrow().clone();
+        match contents.clone().and_then(|text| CallersConfig::open(&text, cluster, &current)) {
             Ok(new) => {
                 tracing::info!(file = %file.display(), "callers file reloaded");
                 callers.send_replace(Arc::new(new));
@@ -298,7 +309,7 @@ fn keep(file: &Path, cluster: &str, text: String, callers: &watch::Sender<Arc<Ca
                 "failed to reload the callers file; keeping the previous configuration"
             ),
         }
-        before = read;
+        previous = contents;
     }
 }
 

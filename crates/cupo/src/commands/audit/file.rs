@@ -1,6 +1,6 @@
 //! `cupo audit export` and `verify`: exports part of the journal to a file and verifies it offline.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use audit::{Finding, Jurisdiction, Report, VerifyError};
 use clap::Args;
@@ -9,7 +9,7 @@ use errors::Exit;
 use errors::problem;
 use errors::{Explain, Explanation};
 use i18n::Texts;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use output::tables;
@@ -23,17 +23,17 @@ use wire::v1::{ExportRequest, ExportResponse};
 
 /// Arguments of `cupo audit export`.
 #[derive(Clone, Debug, Args)]
-pub struct AuditExport {
-    #[arg(value_name = "FILE", help = say(t!("help-file")))]
+pub struct ExportArgs {
+    #[arg(value_name = "FILE", help = localize(t!("help-file")))]
     pub file: PathBuf,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = say(t!("help-revision-default")))]
+        help = localize(t!("help-revision-default")))]
     pub from: u64,
-    #[arg(long, value_name = "N", help = say(t!("help-audit-export-until")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-audit-export-until")))]
     pub until: Option<u64>,
     #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
         value_parser = values::jurisdiction, value_name = "MX",
-        help = say(t!("help-country-where-kept")))]
+        help = localize(t!("help-country-where-kept")))]
     pub to: Jurisdiction,
 }
 
@@ -49,12 +49,12 @@ pub enum ExportError {
         error: io::Error,
     },
     /// The export does not match its signature.
-    #[error("{file}: {}", damage.en)]
-    Damaged {
+    #[error("{file}: {}", corruption.en)]
+    Corrupt {
         /// The file's path.
         file: String,
         /// The description and location of the corruption.
-        damage: Texts<String>,
+        corruption: Texts<String>,
     },
 }
 
@@ -62,75 +62,82 @@ pub enum ExportError {
 ///
 /// # Errors
 /// Fails if the call, the write or the verification fails.
-pub(crate) async fn export(context: &Context, wanted: &AuditExport) -> Result<Exit, Failure> {
+pub(crate) async fn export(context: &Context, args: &ExportArgs) -> Result<Exit, CommandError> {
     let request = ExportRequest {
-        first: wanted.from,
-        last: wanted.until.unwrap_or_default(),
-        jurisdiction: wanted.to.to_string(),
+        first: args.from,
+        last: args.until.unwrap_or_default(),
+        jurisdiction: args.to.to_string(),
     };
     let open = call!(AuditServiceClient::export, request, endless);
     let mut stream: Streaming<ExportResponse> = context.session.read(open).await?;
-    let mut unfinished = wanted.file.clone().into_os_string();
-    unfinished.push(".part");
-    let unfinished = Path::new(&unfinished);
-    let failed = |error| unusable(unfinished, error);
-    let mut out = BufWriter::new(File::create(unfinished).map_err(failed)?);
+    let mut partial = args.file.clone().into_os_string();
+    partial.push(".part");
+    let partial = Path::new(&partial);
+    let to_error = |error| file_error(partial, error);
+    let mut out = BufWriter::new(File::create(partial).map_err(to_error)?);
     loop {
         let message = stream.message().await;
-        let Some(piece) = message.map_err(|status| context.session.cut(status))? else { break };
-        out.write_all(&piece.content).map_err(failed)?;
+        let Some(chunk) = message.map_err(|status| context.session.stream_error(status))? else {
+            break;
+        };
+        out.write_all(&chunk.content).map_err(to_error)?;
     }
-    let file = out.into_inner().map_err(|error| failed(error.into_error()))?;
-    file.sync_all().map_err(failed)?;
-    let report = judge(unfinished, &[])?;
-    std::fs::rename(unfinished, &wanted.file).map_err(|error| unusable(&wanted.file, error))?;
-    told(context, &report)
+    let file = out.into_inner().map_err(|error| to_error(error.into_error()))?;
+    file.sync_all().map_err(to_error)?;
+    let report = verify_file(partial, &[])?;
+    std::fs::rename(partial, &args.file).map_err(|error| file_error(&args.file, error))?;
+    print_report(context, &report)
 }
 
 /// Verifies an export.
 ///
 /// # Errors
 /// Fails if the file is unreadable or corrupt, with the location of the corruption.
-pub(crate) fn verify(context: &Context, file: &Path, keys: &[[u8; 32]]) -> Result<Exit, Failure> {
-    let report = judge(file, keys)?;
-    told(context, &report)?;
-    Notice::Unchanged { signer_known: !keys.is_empty() }.tell(context.language);
-    Ok(Exit::Done)
+pub(crate) fn verify(
+    context: &Context,
+    file: &Path,
+    keys: &[[u8; 32]],
+) -> Result<Exit, CommandError> {
+    let report = verify_file(file, keys)?;
+    print_report(context, &report)?;
+    Notice::ExportVerified { signer_known: !keys.is_empty() }.print(context.language);
+    Ok(Exit::Success)
 }
 
 /// Prints the verification report. For a partial export, also prints its first revision and the
 /// node that vouches for the earlier ones.
-fn told(context: &Context, report: &Report) -> Result<Exit, Failure> {
-    context.thing(&tables::EXPORT, &tables::export(report))?;
+fn print_report(context: &Context, report: &Report) -> Result<Exit, CommandError> {
+    context.print_record(&tables::EXPORT, &tables::export(report))?;
     let header = &report.header;
     if header.base.revision > 0 {
         let (first, key) = (header.base.revision + 1, audit::hexadecimal(&header.key));
-        Notice::VerifiedFrom { first, node: header.node, key }.tell(context.language);
+        Notice::VerifiedFrom { first, node: header.node, key }.print(context.language);
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-fn judge(file: &Path, keys: &[[u8; 32]]) -> Result<Report, ExportError> {
-    let input = File::open(file).map_err(|error| unusable(file, error))?;
+fn verify_file(file: &Path, keys: &[[u8; 32]]) -> Result<Report, ExportError> {
+    let input = File::open(file).map_err(|error| file_error(file, error))?;
     audit::verify(BufReader::with_capacity(1 << 20, input), keys).map_err(|error| match error {
-        VerifyError::Read(error) => unusable(file, error),
-        VerifyError::Found(found) => {
-            ExportError::Damaged { file: file.display().to_string(), damage: damage(&found) }
-        }
+        VerifyError::Read(error) => file_error(file, error),
+        VerifyError::Invalid(finding) => ExportError::Corrupt {
+            file: file.display().to_string(),
+            corruption: describe_corruption(&finding),
+        },
     })
 }
 
 /// Describes the corruption in an export and its location.
-fn damage(found: &Finding) -> Texts<String> {
-    let kind = format!("{:?}", found.problem);
+fn describe_corruption(finding: &Finding) -> Texts<String> {
+    let kind = format!("{:?}", finding.problem);
     let kind = kind.split('(').next().unwrap_or_default();
-    let what = problem(&format!("export.{kind}"), &[("said", &found.problem.to_string())]);
-    let (offset, first) = (found.offset.to_string(), found.first.to_string());
-    let place = problem("export.where", &[("offset", &offset), ("first", &first)]);
-    t!("cli-place", what, place)
+    let summary = problem(&format!("export.{kind}"), &[("said", &finding.problem.to_string())]);
+    let (offset, first) = (finding.offset.to_string(), finding.first.to_string());
+    let location = problem("export.where", &[("offset", &offset), ("first", &first)]);
+    t!("cli-place", what = summary, place = location)
 }
 
-fn unusable(file: &Path, error: io::Error) -> ExportError {
+fn file_error(file: &Path, error: io::Error) -> ExportError {
     ExportError::File { file: file.display().to_string(), error }
 }
 
@@ -144,11 +151,11 @@ impl Explain for ExportError {
                 i18n::error_chain(error),
                 t!("cli-check-path-permissions"),
             ),
-            Self::Damaged { file, damage } => Explanation::new(
+            Self::Corrupt { file, corruption } => Explanation::new(
                 Exit::Other,
                 "EXPORT_DAMAGED",
                 t!("cli-not-signed", file),
-                damage.clone(),
+                corruption.clone(),
                 t!("cli-not-trust-names"),
             ),
         }

@@ -3,18 +3,18 @@
 pub(crate) mod file;
 pub(crate) mod tail;
 
-use super::audit::file::AuditExport;
-use super::audit::tail::AuditTail;
-use super::context::Page;
-use super::{Context, Failure};
+use super::audit::file::ExportArgs;
+use super::audit::tail::TailArgs;
+use super::context::PageArgs;
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use audit::SignedHead;
 use bytes::Bytes;
 use clap::{Args, Subcommand};
-use client::proof::{holds, read};
+use client::proof::{verified_head, verify};
 use client::{ClientError, call};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use ledger::model::Clues;
@@ -27,51 +27,51 @@ use wire::v1::search_events_request::Of;
 
 /// Subcommands for auditing the journal.
 #[derive(Clone, Debug, Subcommand)]
-pub enum Audit {
-    #[command(about = say(t!("help-audit-head")))]
+pub enum AuditCommand {
+    #[command(about = localize(t!("help-audit-head")))]
     Head {
-        #[arg(long, value_name = "N", help = say(t!("help-revision")))]
+        #[arg(long, value_name = "N", help = localize(t!("help-revision")))]
         revision: Option<u64>,
     },
-    #[command(about = say(t!("help-audit-tail")))]
-    Tail(AuditTail),
-    #[command(about = say(t!("help-audit-search")))]
+    #[command(about = localize(t!("help-audit-tail")))]
+    Tail(TailArgs),
+    #[command(about = localize(t!("help-audit-search")))]
     Search {
         /// The event filter.
         #[command(flatten)]
-        of: Trail,
-        #[arg(long, value_name = "N", help = say(t!("help-audit-search-to")))]
+        of: EventFilter,
+        #[arg(long, value_name = "N", help = localize(t!("help-audit-search-to")))]
         to: Option<u64>,
         /// Pagination options.
         #[command(flatten)]
-        page: Page,
+        page: PageArgs,
     },
-    #[command(about = say(t!("help-audit-who-saw")))]
+    #[command(about = localize(t!("help-audit-who-saw")))]
     WhoSaw {
         #[arg(value_parser = values::person, value_name = "UUID",
-            help = say(t!("help-audit-who-saw-person")))]
+            help = localize(t!("help-audit-who-saw-person")))]
         person: Uuid,
         /// Pagination options.
         #[command(flatten)]
-        page: Page,
+        page: PageArgs,
     },
-    #[command(about = say(t!("help-audit-prove")))]
+    #[command(about = localize(t!("help-audit-prove")))]
     Prove {
         #[arg(value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
-            help = say(t!("help-revision")))]
+            help = localize(t!("help-revision")))]
         revision: u64,
         #[arg(long, value_name = "N",
-            help = say(t!("help-audit-prove-since")))]
+            help = localize(t!("help-audit-prove-since")))]
         since: Option<u64>,
     },
-    #[command(about = say(t!("help-audit-export")))]
-    Export(AuditExport),
-    #[command(about = say(t!("help-audit-verify")))]
+    #[command(about = localize(t!("help-audit-export")))]
+    Export(ExportArgs),
+    #[command(about = localize(t!("help-audit-verify")))]
     Verify {
-        #[arg(value_name = "FILE", help = say(t!("help-file")))]
+        #[arg(value_name = "FILE", help = localize(t!("help-file")))]
         file: PathBuf,
         #[arg(long = "key", value_parser = values::public_key, value_name = "HEX",
-            help = say(t!("help-audit-verify-keys")))]
+            help = localize(t!("help-audit-verify-keys")))]
         keys: Vec<[u8; 32]>,
     },
 }
@@ -79,14 +79,14 @@ pub enum Audit {
 /// The filter of `cupo audit search`.
 #[derive(Clone, Debug, Args)]
 #[group(required = true, multiple = false)]
-pub struct Trail {
+pub struct EventFilter {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-facility")))]
+        help = localize(t!("help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
-        help = say(t!("help-audit-trail-by")))]
+        help = localize(t!("help-audit-trail-by")))]
     by: Option<v1::Author>,
-    #[arg(long, help = say(t!("help-audit-trail-withdrawals")))]
+    #[arg(long, help = localize(t!("help-audit-trail-withdrawals")))]
     withdrawals: bool,
 }
 
@@ -94,49 +94,49 @@ pub struct Trail {
 ///
 /// # Errors
 /// Fails if a call fails or a file cannot be used.
-pub async fn run(context: &Context, wanted: Audit) -> Result<Exit, Failure> {
-    match wanted {
-        Audit::Head { revision } => head(context, revision).await,
-        Audit::Tail(wanted) => tail::run(context, &wanted).await,
-        Audit::Search { of, to, page } => search(context, &of, to, &page).await,
-        Audit::WhoSaw { person, page } => who_saw(context, person, &page).await,
-        Audit::Prove { revision, since } => prove(context, revision, since).await,
-        Audit::Export(wanted) => file::export(context, &wanted).await,
-        Audit::Verify { file, keys } => file::verify(context, &file, &keys),
+pub async fn run(context: &Context, args: AuditCommand) -> Result<Exit, CommandError> {
+    match args {
+        AuditCommand::Head { revision } => head(context, revision).await,
+        AuditCommand::Tail(args) => tail::run(context, &args).await,
+        AuditCommand::Search { of, to, page } => search(context, &of, to, &page).await,
+        AuditCommand::WhoSaw { person, page } => who_saw(context, person, &page).await,
+        AuditCommand::Prove { revision, since } => prove(context, revision, since).await,
+        AuditCommand::Export(args) => file::export(context, &args).await,
+        AuditCommand::Verify { file, keys } => file::verify(context, &file, &keys),
     }
 }
 
 /// Prints every server's journal head. Succeeds if all return one with a valid signature and heads
 /// at the same revision match.
-async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, Failure> {
+async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, CommandError> {
     let request = v1::GetHeadRequest { revision };
-    let answers = context.session.ask_all(call!(AuditServiceClient::get_head, request)).await;
-    let said: Vec<(&str, Result<v1::SignedHead, String>)> = answers
+    let responses = context.session.broadcast(call!(AuditServiceClient::get_head, request)).await;
+    let results: Vec<(&str, Result<v1::SignedHead, String>)> = responses
         .iter()
-        .map(|(address, answer)| {
-            let heard = |error: &ClientError| error.heard().into_language(context.language);
-            let head = answer.as_ref().map(|answer| answer.head.clone().unwrap_or_default());
-            (address.as_str(), head.map_err(heard))
+        .map(|(address, response)| {
+            let describe = |error: &ClientError| error.summary().into_language(context.language);
+            let head = response.as_ref().map(|response| response.head.clone().unwrap_or_default());
+            (address.as_str(), head.map_err(describe))
         })
         .collect();
     let mut heads: Vec<SignedHead> = Vec::new();
-    let rows = said.iter().map(|(address, head)| {
-        let judged = head.as_ref().map(|head| {
-            let signed = read(head);
-            let holds = signed.is_some();
+    let rows = results.iter().map(|(address, head)| {
+        let verified = head.as_ref().map(|head| {
+            let signed = verified_head(head);
+            let is_valid = signed.is_some();
             heads.extend(signed);
-            (head, holds)
+            (head, is_valid)
         });
-        tables::head(address, judged.map_err(String::as_str))
+        tables::head(address, verified.map_err(String::as_str))
     });
     let rows: Vec<_> = rows.collect();
-    context.records(&tables::HEAD, &rows)?;
-    let well = heads.len() == answers.len() && agree(&heads);
-    Ok(if well { Exit::Done } else { Exit::Other })
+    context.print_table(&tables::HEAD, &rows)?;
+    let is_consistent = heads.len() == responses.len() && heads_agree(&heads);
+    Ok(if is_consistent { Exit::Success } else { Exit::Other })
 }
 
 /// Returns whether all heads at the same revision match.
-fn agree(heads: &[SignedHead]) -> bool {
+fn heads_agree(heads: &[SignedHead]) -> bool {
     heads.iter().all(|one| {
         heads.iter().all(|other| {
             let (one, other) = (&one.head, &other.head);
@@ -146,7 +146,7 @@ fn agree(heads: &[SignedHead]) -> bool {
     })
 }
 
-async fn who_saw(context: &Context, person: Uuid, page: &Page) -> Result<Exit, Failure> {
+async fn who_saw(context: &Context, person: Uuid, page: &PageArgs) -> Result<Exit, CommandError> {
     let request = v1::WhoSawRequest {
         person: Bytes::copy_from_slice(person.as_bytes()),
         page_size: page.page_size.min(client::limits::HISTORY_PAGE_MAX),
@@ -154,43 +154,55 @@ async fn who_saw(context: &Context, person: Uuid, page: &Page) -> Result<Exit, F
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    let found = asked!(context, read, AuditServiceClient::who_saw, request)?;
-    context.rows(&tables::SEEN.with(found.events.iter().map(tables::seen)))?;
-    Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
+    let response = rpc!(context, read, AuditServiceClient::who_saw, request)?;
+    context.print_rows(&tables::ACCESS.with(response.events.iter().map(tables::access)))?;
+    Ok(print_page_footer(
+        context,
+        response.events.len(),
+        response.next_page_token,
+        response.first_revision,
+    ))
 }
 
 async fn search(
     context: &Context,
-    of: &Trail,
+    filter: &EventFilter,
     last: Option<u64>,
-    page: &Page,
-) -> Result<Exit, Failure> {
-    let facility = of.facility.map(|clues| Of::Facility(format!("facilities/{clues}")));
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
+    let facility = filter.facility.map(|clues| Of::Facility(format!("facilities/{clues}")));
     let request = v1::SearchEventsRequest {
-        of: facility.or(of.by.map(Of::Staff)).or(Some(Of::Withdrawals(of.withdrawals))),
+        of: facility.or(filter.by.map(Of::Staff)).or(Some(Of::Withdrawals(filter.withdrawals))),
         last,
         page_size: page.page_size.min(client::limits::HISTORY_PAGE_MAX),
         page_token: page.page_token.clone(),
         author: context.session.author(),
     };
-    let found = asked!(context, read, AuditServiceClient::search_events, request)?;
-    context.rows(&tables::EVENT.with(found.events.iter().map(|one| tables::event(one, ""))))?;
-    Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
+    let response = rpc!(context, read, AuditServiceClient::search_events, request)?;
+    context.print_rows(
+        &tables::EVENT.with(response.events.iter().map(|event| tables::event(event, ""))),
+    )?;
+    Ok(print_page_footer(
+        context,
+        response.events.len(),
+        response.next_page_token,
+        response.first_revision,
+    ))
 }
 
 /// Prints the next page token and the first retained journal revision.
-fn page_ends(context: &Context, rows: usize, next: String, first: u64) -> Exit {
-    context.ends(rows, next);
+fn print_page_footer(context: &Context, rows: usize, next: String, first: u64) -> Exit {
+    context.print_list_footer(rows, next);
     if first > 1 {
-        Notice::KeptFrom { first }.tell(context.language);
+        Notice::RetainedFrom { first }.print(context.language);
     }
-    Exit::Done
+    Exit::Success
 }
 
-async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<Exit, Failure> {
+async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<Exit, CommandError> {
     let request = v1::ProveRequest { revision, since_revision: since };
-    let proof = asked!(context, read, AuditServiceClient::prove, request)?;
-    let holds = holds(&proof, revision, since);
-    context.thing(&tables::PROOF, &tables::proof(&proof, holds))?;
-    Ok(if holds { Exit::Done } else { Exit::Other })
+    let proof = rpc!(context, read, AuditServiceClient::prove, request)?;
+    let is_valid = verify(&proof, revision, since);
+    context.print_record(&tables::PROOF, &tables::proof(&proof, is_valid))?;
+    Ok(if is_valid { Exit::Success } else { Exit::Other })
 }

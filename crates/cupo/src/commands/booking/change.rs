@@ -1,13 +1,13 @@
 //! Simple state changes of a commitment: `cupo hold release`, and `booking confirm`, `cancel`,
 //! `arrive`, `discharge`, `fulfil`, `no-show`, `correct` and `dispute`.
 
-use super::get::Booked;
+use super::get::BookingArg;
 use crate::commands::place::take;
-use crate::commands::place::take::Fenced;
-use crate::commands::{Context, Failure};
+use crate::commands::place::take::FencedHold;
+use crate::commands::{CommandError, Context};
 use clap::{Subcommand, ValueEnum};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use output::tables;
@@ -21,59 +21,59 @@ use wire::v1::{
 /// Subcommands that change a booking and print only an acknowledgement.
 #[derive(Clone, Debug, Subcommand)]
 pub enum BookingChange {
-    #[command(about = say(t!("help-booking-confirm")))]
-    Confirm(Fenced),
-    #[command(about = say(t!("help-booking-cancel")))]
+    #[command(about = localize(t!("help-booking-confirm")))]
+    Confirm(FencedHold),
+    #[command(about = localize(t!("help-booking-cancel")))]
     Cancel {
         /// The booking to cancel.
         #[command(flatten)]
-        booking: Booked,
-        #[arg(long, help = say(t!("help-booking-cancel-following")))]
+        booking: BookingArg,
+        #[arg(long, help = localize(t!("help-booking-cancel-following")))]
         following: bool,
     },
-    #[command(about = say(t!("help-booking-exchange")))]
+    #[command(about = localize(t!("help-booking-exchange")))]
     Exchange {
         /// The first booking.
         #[command(flatten)]
-        booking: Booked,
+        booking: BookingArg,
         #[arg(value_parser = values::commitment, value_name = "OTHER",
-            help = say(t!("help-booking-exchange-with")))]
+            help = localize(t!("help-booking-exchange-with")))]
         with: u64,
     },
-    #[command(about = say(t!("help-booking-arrive")))]
-    Arrive(Booked),
-    #[command(about = say(t!("help-booking-discharge")))]
-    Discharge(Booked),
-    #[command(about = say(t!("help-booking-fulfil")))]
-    Fulfil(Booked),
-    #[command(about = say(t!("help-booking-no-show")))]
-    NoShow(Booked),
-    #[command(about = say(t!("help-booking-correct")))]
+    #[command(about = localize(t!("help-booking-arrive")))]
+    Arrive(BookingArg),
+    #[command(about = localize(t!("help-booking-discharge")))]
+    Discharge(BookingArg),
+    #[command(about = localize(t!("help-booking-fulfil")))]
+    Fulfil(BookingArg),
+    #[command(about = localize(t!("help-booking-no-show")))]
+    NoShow(BookingArg),
+    #[command(about = localize(t!("help-booking-correct")))]
     Correct {
         /// The booking to correct.
         #[command(flatten)]
-        booking: Booked,
+        booking: BookingArg,
         #[arg(value_enum, value_name = "arrival|discharge|fulfilment|no-show|cancellation",
             hide_possible_values = true,
-            help = say(t!("help-booking-correct-recorded")))]
-        recorded: Recorded,
+            help = localize(t!("help-booking-correct-recorded")))]
+        recorded: CorrectableEvent,
         #[arg(long, value_name = "TEXT",
-            help = say(t!("help-booking-correct-reason")))]
+            help = localize(t!("help-booking-correct-reason")))]
         reason: String,
     },
-    #[command(about = say(t!("help-booking-dispute")))]
+    #[command(about = localize(t!("help-booking-dispute")))]
     Dispute {
         /// The booking to dispute.
         #[command(flatten)]
-        booking: Booked,
-        #[arg(long, value_name = "TEXT", help = say(t!("help-booking-dispute-reason")))]
+        booking: BookingArg,
+        #[arg(long, value_name = "TEXT", help = localize(t!("help-booking-dispute-reason")))]
         reason: String,
     },
 }
 
 /// A booking event that can be undone if it was recorded by mistake.
 #[derive(Clone, Copy, Debug, ValueEnum)]
-pub enum Recorded {
+pub enum CorrectableEvent {
     /// The patient had not arrived.
     Arrival,
     /// The patient is still in the bed.
@@ -91,11 +91,11 @@ macro_rules! change {
     ($context:ident, $call:ident, $message:ident {
         $name:expr $(, $field:ident: $value:expr)*
     }) => {{
-        let (author, request_id) = $context.said();
+        let (author, request_id) = $context.author_and_request_id();
         let (name, policy_version) = ($name, None);
         let request = $message { name, author, request_id, policy_version, $($field: $value),* };
-        let answer = asked!($context, ask, BookingServiceClient::$call, request)?;
-        $context.changed(&request.name, answer.revision)
+        let answer = rpc!($context, send, BookingServiceClient::$call, request)?;
+        $context.print_changed(&request.name, answer.revision)
     }};
 }
 
@@ -103,63 +103,68 @@ macro_rules! change {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn release(context: &Context, hold: &Fenced) -> Result<Exit, Failure> {
-    change!(context, release_hold, ReleaseHoldRequest { held(hold), fencing: hold.fencing })
+pub async fn release(context: &Context, hold: &FencedHold) -> Result<Exit, CommandError> {
+    change!(context, release_hold, ReleaseHoldRequest { hold_name(hold), fencing: hold.fencing })
 }
 
 /// Changes a booking.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Failure> {
-    let name = |of: &Booked| format!("bookings/{}", of.booking);
+pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, CommandError> {
+    let name = |args: &BookingArg| format!("bookings/{}", args.booking);
     match change {
         BookingChange::Confirm(hold) => {
-            let (author, request_id) = context.said();
-            let (name, fencing, policy_version) = (held(hold), hold.fencing, None);
+            let (author, request_id) = context.author_and_request_id();
+            let (name, fencing, policy_version) = (hold_name(hold), hold.fencing, None);
             let request = ConfirmHoldRequest { name, fencing, policy_version, author, request_id };
-            let answer = asked!(context, ask, BookingServiceClient::confirm_hold, request)?;
-            let row = tables::confirmed(&request.name, &answer);
-            context.thing(&tables::CONFIRMED, &row)?;
-            take::tell_in_the_way(context, &answer.in_the_way).await;
-            let found = context.commitment(&request.name, Some(answer.revision)).await;
-            if let Some(old) = found.as_ref().ok().map(|it| &it.transferred_from)
+            let response = rpc!(context, send, BookingServiceClient::confirm_hold, request)?;
+            let row = tables::confirmed(&request.name, &response);
+            context.print_record(&tables::CONFIRMED, &row)?;
+            take::print_conflicts(context, &response.in_the_way).await;
+            let commitment = context.get_commitment(&request.name, Some(response.revision)).await;
+            if let Some(old) =
+                commitment.as_ref().ok().map(|commitment| &commitment.transferred_from)
                 && !old.is_empty()
             {
-                context.tell(t!("cli-replaces-free-now", old));
+                context.print_notice(t!("cli-replaces-free-now", old));
             }
-            if let Some(id) = found.ok().filter(|it| it.stranded).map(|it| it.id) {
-                context.tell(t!("cli-hour-closed", id));
+            if let Some(id) = commitment
+                .ok()
+                .filter(|commitment| commitment.stranded)
+                .map(|commitment| commitment.id)
+            {
+                context.print_notice(t!("cli-hour-closed", id));
             }
-            Ok(Exit::Done)
+            Ok(Exit::Success)
         }
-        BookingChange::Cancel { booking: of, following: true } => {
-            cancel_series(context, name(of)).await
+        BookingChange::Cancel { booking: args, following: true } => {
+            cancel_series(context, name(args)).await
         }
-        BookingChange::Cancel { booking: of, .. } => {
-            change!(context, cancel_booking, CancelBookingRequest { name(of) })
+        BookingChange::Cancel { booking: args, .. } => {
+            change!(context, cancel_booking, CancelBookingRequest { name(args) })
         }
-        BookingChange::Exchange { booking: of, with } => {
-            exchange(context, [of.booking, *with]).await
+        BookingChange::Exchange { booking: args, with } => {
+            exchange(context, [args.booking, *with]).await
         }
-        BookingChange::Arrive(of) => {
-            change!(context, record_arrival, RecordArrivalRequest { name(of) })
+        BookingChange::Arrive(args) => {
+            change!(context, record_arrival, RecordArrivalRequest { name(args) })
         }
-        BookingChange::Discharge(of) => {
-            change!(context, record_discharge, RecordDischargeRequest { name(of) })
+        BookingChange::Discharge(args) => {
+            change!(context, record_discharge, RecordDischargeRequest { name(args) })
         }
-        BookingChange::Fulfil(of) => {
-            change!(context, record_fulfilment, RecordFulfilmentRequest { name(of) })
+        BookingChange::Fulfil(args) => {
+            change!(context, record_fulfilment, RecordFulfilmentRequest { name(args) })
         }
-        BookingChange::NoShow(of) => {
-            change!(context, record_no_show, RecordNoShowRequest { name(of) })
+        BookingChange::NoShow(args) => {
+            change!(context, record_no_show, RecordNoShowRequest { name(args) })
         }
-        BookingChange::Correct { booking: of, recorded, reason } => {
-            correct(context, name(of), *recorded, reason.clone()).await
+        BookingChange::Correct { booking: args, recorded, reason } => {
+            correct(context, name(args), *recorded, reason.clone()).await
         }
-        BookingChange::Dispute { booking: of, reason } => {
+        BookingChange::Dispute { booking: args, reason } => {
             let reason = reason.clone();
-            change!(context, dispute_booking, DisputeBookingRequest { name(of), reason: reason })
+            change!(context, dispute_booking, DisputeBookingRequest { name(args), reason: reason })
         }
     }
 }
@@ -167,49 +172,49 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Fail
 async fn correct(
     context: &Context,
     name: String,
-    recorded: Recorded,
+    recorded: CorrectableEvent,
     reason: String,
-) -> Result<Exit, Failure> {
+) -> Result<Exit, CommandError> {
     let recorded = i32::from(match recorded {
-        Recorded::Arrival => CommitmentStatus::Arrived,
-        Recorded::Discharge | Recorded::Fulfilment => CommitmentStatus::Fulfilled,
-        Recorded::NoShow => CommitmentStatus::NoShow,
-        Recorded::Cancellation => CommitmentStatus::Cancelled,
+        CorrectableEvent::Arrival => CommitmentStatus::Arrived,
+        CorrectableEvent::Discharge | CorrectableEvent::Fulfilment => CommitmentStatus::Fulfilled,
+        CorrectableEvent::NoShow => CommitmentStatus::NoShow,
+        CorrectableEvent::Cancellation => CommitmentStatus::Cancelled,
     });
-    let ((author, request_id), policy_version) = (context.said(), None);
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let request =
         CorrectBookingRequest { name, recorded, reason, policy_version, author, request_id };
-    let answer = asked!(context, ask, BookingServiceClient::correct_booking, request)?;
-    if !answer.still_cancelled.is_empty() {
-        let names = answer.still_cancelled.join(", ");
-        context.tell(t!("cli-warning-visits-series", names));
+    let response = rpc!(context, send, BookingServiceClient::correct_booking, request)?;
+    if !response.still_cancelled.is_empty() {
+        let names = response.still_cancelled.join(", ");
+        context.print_notice(t!("cli-warning-visits-series", names));
     }
-    context.changed(&request.name, answer.revision)
+    context.print_changed(&request.name, response.revision)
 }
 
-async fn cancel_series(context: &Context, name: String) -> Result<Exit, Failure> {
-    let ((author, request_id), policy_version) = (context.said(), None);
+async fn cancel_series(context: &Context, name: String) -> Result<Exit, CommandError> {
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     let request = CancelSeriesRequest { name, policy_version, author, request_id };
-    let answer = asked!(context, ask, BookingServiceClient::cancel_series, request)?;
-    let rows: Vec<_> = answer.bookings.iter().map(tables::commitment).collect();
-    context.records(&tables::COMMITMENT, &rows)?;
-    Ok(Exit::Done)
+    let response = rpc!(context, send, BookingServiceClient::cancel_series, request)?;
+    let rows: Vec<_> = response.bookings.iter().map(tables::commitment).collect();
+    context.print_table(&tables::COMMITMENT, &rows)?;
+    Ok(Exit::Success)
 }
 
-async fn exchange(context: &Context, both: [u64; 2]) -> Result<Exit, Failure> {
-    let ((author, request_id), policy_version) = (context.said(), None);
-    let [name, other] = both.map(|number| format!("bookings/{number}"));
+async fn exchange(context: &Context, ids: [u64; 2]) -> Result<Exit, CommandError> {
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
+    let [name, other] = ids.map(|number| format!("bookings/{number}"));
     let request = ExchangeBookingsRequest { name, other, policy_version, author, request_id };
-    let answer = asked!(context, ask, BookingServiceClient::exchange_bookings, request)?;
-    if answer.exchanged.is_empty() {
-        return context.changed(&request.name, answer.revision);
+    let response = rpc!(context, send, BookingServiceClient::exchange_bookings, request)?;
+    if response.exchanged.is_empty() {
+        return context.print_changed(&request.name, response.revision);
     }
-    let rows: Vec<_> = answer.exchanged.iter().map(tables::schedules::exchanged).collect();
-    context.records(&tables::schedules::EXCHANGED, &rows)?;
-    take::tell_in_the_way(context, &answer.in_the_way).await;
-    Ok(Exit::Done)
+    let rows: Vec<_> = response.exchanged.iter().map(tables::schedules::exchanged).collect();
+    context.print_table(&tables::schedules::EXCHANGED, &rows)?;
+    take::print_conflicts(context, &response.in_the_way).await;
+    Ok(Exit::Success)
 }
 
-fn held(hold: &Fenced) -> String {
+fn hold_name(hold: &FencedHold) -> String {
     format!("holds/{}", hold.hold)
 }

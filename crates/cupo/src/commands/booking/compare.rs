@@ -2,7 +2,7 @@
 //!
 //! After a restore from backup, this finds acknowledged bookings that were lost.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use client::ClientError;
 use errors::Exit;
@@ -10,7 +10,7 @@ use errors::Explain;
 use i18n::t;
 use i18n::{Language, Texts};
 use input::files;
-use input::table::{self, Column as _, Faults, TableError, Warnings};
+use input::table::{self, Column as _, LineErrors, TableError, Warnings};
 use output::sheet;
 use output::tables;
 use output::{Cell, Row};
@@ -25,7 +25,7 @@ const LIST_BYTES_MAX: usize = 256 << 20;
 
 sheet! {
     /// A booking that is missing or differs from the list.
-    DIFFERENCE difference(listed: &Listed, finding: Cell, status: Cell, place: Cell) {
+    DIFFERENCE difference(listed: &ListedBooking, finding: Cell, status: Cell, place: Cell) {
         let name = listed.number.map(|number| format!("bookings/{number}"));
         "name" t!("column-difference-name") => Cell::text(name.unwrap_or_default());
         "request_id" t!("column-difference-request-id") => Cell::text(&listed.request);
@@ -39,7 +39,7 @@ sheet! {
 
 /// A booking in the client's list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Listed {
+struct ListedBooking {
     number: Option<u64>,
     request: String,
     status: String,
@@ -47,11 +47,11 @@ struct Listed {
 }
 
 /// The result of looking up a booking in the cluster.
-enum Known {
-    Nothing,
+enum Lookup {
+    NotFound,
     /// The booking ended and has been evicted.
-    Forgotten,
-    There(Box<Commitment>),
+    Evicted,
+    Found(Box<Commitment>),
 }
 
 /// Looks up every listed booking and prints those that are missing or differ. Exits with 1 if there
@@ -59,33 +59,33 @@ enum Known {
 ///
 /// # Errors
 /// Fails if the file is not a valid list or the cluster does not respond.
-pub async fn run(context: &Context, file: &Path) -> Result<Exit, Failure> {
+pub async fn run(context: &Context, file: &Path) -> Result<Exit, CommandError> {
     let bytes = crate::commands::table_files::list(file, LIST_BYTES_MAX)?;
     let listed = context.with_warnings(|warnings| read(&bytes, warnings));
-    let listed = listed.map_err(|problem| files::wrong(file, problem))?;
+    let listed = listed.map_err(|problem| files::invalid(file, problem))?;
     let mut rows = Vec::new();
-    for one in &listed {
-        let known = context.look_up(one).await?;
-        rows.extend(differing(one, &known));
+    for booking in &listed {
+        let lookup = context.look_up(booking).await?;
+        rows.extend(difference_row(booking, &lookup));
     }
-    context.records(&DIFFERENCE, &rows)?;
+    context.print_table(&DIFFERENCE, &rows)?;
     let (listed, differing) = (listed.len(), rows.len());
-    Notice::Compared { listed, differing }.tell(context.language);
-    Ok(if rows.is_empty() { Exit::Done } else { Exit::Other })
+    Notice::Compared { listed, differing }.print(context.language);
+    Ok(if rows.is_empty() { Exit::Success } else { Exit::Other })
 }
 
 impl Context {
-    async fn look_up(&self, listed: &Listed) -> Result<Known, ClientError> {
+    async fn look_up(&self, listed: &ListedBooking) -> Result<Lookup, ClientError> {
         let number = match listed.number {
             Some(number) => Some(number),
-            None => self.answered(&listed.request).await?,
+            None => self.booking_for_request(&listed.request).await?,
         };
-        let Some(number) = number else { return Ok(Known::Nothing) };
-        match self.commitment(&format!("bookings/{number}"), None).await {
-            Ok(found) => Ok(Known::There(Box::new(found))),
+        let Some(number) = number else { return Ok(Lookup::NotFound) };
+        match self.get_commitment(&format!("bookings/{number}"), None).await {
+            Ok(commitment) => Ok(Lookup::Found(Box::new(commitment))),
             Err(error) => match error.reason() {
-                Some(ErrorReason::UnknownCommitment) => Ok(Known::Nothing),
-                Some(ErrorReason::Forgotten) => Ok(Known::Forgotten),
+                Some(ErrorReason::UnknownCommitment) => Ok(Lookup::NotFound),
+                Some(ErrorReason::Forgotten) => Ok(Lookup::Evicted),
                 _ => Err(error),
             },
         }
@@ -93,10 +93,10 @@ impl Context {
 
     /// Returns the booking that a request created, or `None` if the request is unknown or was
     /// rejected.
-    async fn answered(&self, request: &str) -> Result<Option<u64>, ClientError> {
-        let look = LookUpRequestRequest { request_id: request.to_owned(), sequence: 0 };
-        match asked!(self, read, BookingServiceClient::look_up_request, look) {
-            Ok(answer) => Ok(answer.outcome.and_then(|outcome| outcome.commitment)),
+    async fn booking_for_request(&self, request: &str) -> Result<Option<u64>, ClientError> {
+        let lookup = LookUpRequestRequest { request_id: request.to_owned(), sequence: 0 };
+        match rpc!(self, read, BookingServiceClient::look_up_request, lookup) {
+            Ok(response) => Ok(response.outcome.and_then(|outcome| outcome.commitment)),
             Err(error) if error.reason() == Some(ErrorReason::UnknownRequest) => Ok(None),
             Err(error) => Err(error),
         }
@@ -104,53 +104,59 @@ impl Context {
 }
 
 /// Returns a row if the booking is missing or differs.
-fn differing(listed: &Listed, known: &Known) -> Option<Row<DIFFERENCE>> {
-    let (mut status, mut place) = (Cell::Nothing, Cell::Nothing);
-    let finding = match known {
-        Known::Nothing => MISSING,
-        Known::Forgotten => {
+fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERENCE>> {
+    let (mut status, mut place) = (Cell::Empty, Cell::Empty);
+    let finding = match lookup {
+        Lookup::NotFound => MISSING,
+        Lookup::Evicted => {
             // There is no difference if the list also shows it as ended.
             let live = ["held", "booked", "arrived"].contains(&listed.status.as_str());
             live.then_some(ENDED)?
         }
-        Known::There(found) => {
-            let (stands, at) =
-                (tables::words::commitment_status(found.status), Cell::text(&found.place));
-            let differs = |own: &str, cell: &Cell| !own.is_empty() && own != cell.field();
-            (differs(&listed.status, &stands) || differs(&listed.place, &at)).then_some(())?;
-            (status, place) = (stands, at);
-            OTHERWISE
+        Lookup::Found(commitment) => {
+            let (actual_status, actual_place) = (
+                tables::words::commitment_status(commitment.status),
+                Cell::text(&commitment.place),
+            );
+            let differs = |listed_value: &str, cell: &Cell| {
+                !listed_value.is_empty() && listed_value != cell.field()
+            };
+            (differs(&listed.status, &actual_status) || differs(&listed.place, &actual_place))
+                .then_some(())?;
+            (status, place) = (actual_status, actual_place);
+            DIFFERS
         }
     };
     Some(difference(listed, finding, status, place))
 }
 
-const MISSING: Cell = Cell::Word { code: "missing", names: t!("cli-missing") };
-const ENDED: Cell = Cell::Word { code: "ended", names: t!("cli-ended") };
-const OTHERWISE: Cell = Cell::Word { code: "otherwise", names: t!("cli-stands-otherwise") };
+const MISSING: Cell = Cell::Label { code: "missing", names: t!("cli-missing") };
+const ENDED: Cell = Cell::Label { code: "ended", names: t!("cli-ended") };
+const DIFFERS: Cell = Cell::Label { code: "otherwise", names: t!("cli-stands-otherwise") };
 
 /// Parses a list of bookings from JSON, NDJSON, or a table with a heading row.
-fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<String>> {
+fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
     if !table::encoding::is_json(bytes) {
         return rows(bytes, warnings);
     }
-    let records = json(&table::encoding::text(bytes))?;
+    let records = json(&table::encoding::decode(bytes))?;
     let mut keys: BTreeSet<_> = records.iter().flatten().map(|(key, _)| key.as_str()).collect();
     keys.retain(|key| {
-        !Key::is_informational(key) && Key::HEADINGS.iter().all(|(known, _)| known.0 != *key)
+        !Key::is_informational(key) && Key::HEADINGS.iter().all(|(name, _)| name.0 != *key)
     });
     warnings.unread_columns(&keys.into_iter().map(String::from).collect::<Vec<_>>());
-    let read = (1..).zip(records).map(|(at, record)| {
+    let read = (1..).zip(records).map(|(index, record)| {
         let field = |key: &str| {
-            record.iter().find(|(known, _)| known == key).map_or("", |(_, value)| value.trim())
+            record.iter().find(|(name, _)| name == key).map_or("", |(_, value)| value.trim())
         };
-        Listed::of(field).map_err(|texts| t!("cli-record-detail", at, detail = texts))
+        ListedBooking::from_fields(field)
+            .map_err(|texts| t!("cli-record-detail", at = index, detail = texts))
     });
     read.collect()
 }
 
-impl Listed {
-    fn of<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
+impl ListedBooking {
+    fn from_fields<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
         let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
         let number = name.map(|name| {
             wire::names::code(name)
@@ -169,21 +175,22 @@ impl Listed {
 fn status(text: &str) -> String {
     let text = text.to_lowercase();
     let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::words::commitment_status);
-    let is_it =
-        |word: &Cell| [Language::Es, Language::En].iter().any(|one| word.human(*one) == text);
-    all.into_iter().find(is_it).map_or_else(|| text.clone(), |word| word.field())
+    let matches = |word: &Cell| {
+        [Language::Es, Language::En].iter().any(|language| word.human(*language) == text)
+    };
+    all.into_iter().find(matches).map_or_else(|| text.clone(), |word| word.field())
 }
 
 /// The key-value pairs of a JSON object.
 type Record = Vec<(String, String)>;
 
 fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
-    let broken = |error: serde_json::Error| {
+    let invalid = |error: serde_json::Error| {
         t!("cli-json-invalid", line = error.line(), column = error.column(), error)
     };
     let mut records = Vec::new();
     for value in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
-        match value.map_err(broken)? {
+        match value.map_err(invalid)? {
             Value::Array(values) => records.extend(values),
             value => records.push(value),
         }
@@ -218,29 +225,29 @@ impl table::Column for Key {
         (Self("status"), &["status", "estatus"]),
         (Self("place"), &["place", "lugar"]),
     ];
-    const NEEDED: &'static [&'static [Self]] = &[&[Self("name"), Self("id"), Self("request_id")]];
+    const REQUIRED: &'static [&'static [Self]] = &[&[Self("name"), Self("id"), Self("request_id")]];
 
-    fn printed() -> Vec<&'static str> {
+    fn output_columns() -> Vec<&'static str> {
         tables::COMMITMENT.columns().iter().map(|column| column.key).collect()
     }
 }
 
-fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<String>> {
-    let (mut records, mut faults) = (Vec::new(), Faults::default());
+fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
+    let (mut records, mut errors) = (Vec::new(), LineErrors::default());
     let read = table::read::<Key>(bytes, |line, row| {
-        let row = row.map_err(|broken| broken.texts());
-        match row.and_then(|row| Listed::of(|key| row.of(Key(key)))) {
+        let row = row.map_err(|invalid| invalid.texts());
+        match row.and_then(|row| ListedBooking::from_fields(|key| row.get(Key(key)))) {
             Ok(listed) => records.push(listed),
-            Err(problem) => faults.add(line.number, problem),
+            Err(problem) => errors.add(line.number, problem),
         }
     });
-    match read.map(|skipped| warnings.prepend(skipped)).and_then(|()| faults.unless(records)) {
+    match read.map(|skipped| warnings.prepend(skipped)).and_then(|()| errors.into_result(records)) {
         // A client with no bookings has an empty list.
         Err(TableError::Empty) => {
             warnings.add(t!("cli-file-empty-nothing"));
             Ok(Vec::new())
         }
-        read => read.map_err(|error| error.explain().why),
+        read => read.map_err(|error| error.explain().cause),
     }
 }
 
@@ -248,7 +255,7 @@ fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<Stri
 mod tests {
     use super::*;
 
-    fn read(bytes: &[u8]) -> Result<Vec<Listed>, Texts<String>> {
+    fn read(bytes: &[u8]) -> Result<Vec<ListedBooking>, Texts<String>> {
         super::read(bytes, &mut Warnings::default())
     }
 
@@ -267,13 +274,13 @@ mod tests {
     #[test]
     fn reads_every_output_format() {
         let expected = [
-            Listed {
+            ListedBooking {
                 number: Some(12),
                 status: "booked".into(),
                 place: "facilities/A/slots/0-1".into(),
-                ..Listed::default()
+                ..ListedBooking::default()
             },
-            Listed { number: Some(13), ..Listed::default() },
+            ListedBooking { number: Some(13), ..ListedBooking::default() },
         ];
         let rows = [
             "name,status,place\nbookings/12,booked,facilities/A/slots/0-1\nholds/13,,\n",

@@ -1,9 +1,9 @@
 //! `cupo booking history`, which prints a booking's events, and `cupo booking list` by person or by
 //! day, which prints the resulting bookings.
 
-use super::get::Booked;
-use crate::commands::context::Page;
-use crate::commands::{Context, Failure};
+use super::get::BookingArg;
+use crate::commands::context::PageArgs;
+use crate::commands::{CommandError, Context};
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::ClientError;
@@ -27,49 +27,53 @@ use wire::v1::{
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn of_one(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
-    let by = By::Name(format!("bookings/{}", booked.booking));
-    let page = Page { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
-    let found = ask(context, by, &page).await?;
-    let mut events = found.histories.iter().flat_map(|history| &history.events);
+pub async fn run(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
+    let by = By::Name(format!("bookings/{}", args.booking));
+    let page = PageArgs { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
+    let response = fetch_history(context, by, &page).await?;
+    let mut events = response.histories.iter().flat_map(|history| &history.events);
     let facility = events.find_map(|event| event.facility.strip_prefix("facilities/"));
     let clues = facility.and_then(|code| Clues::parse(code).ok());
     let zone = match clues {
-        Some(clues) => context.facility(clues).await?.time_zone,
+        Some(clues) => context.get_facility(clues).await?.time_zone,
         None => String::new(),
     };
-    show(context, found, &zone)
+    show(context, response, &zone)
 }
 
 /// Lists a person's bookings at all facilities.
 ///
 /// # Errors
 /// Fails if the call fails.
-pub async fn of_person(context: &Context, person: Uuid, page: &Page) -> Result<Exit, Failure> {
+pub async fn list_by_person(
+    context: &Context,
+    person: Uuid,
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
     let by = By::Person(Bytes::copy_from_slice(person.as_bytes()));
-    let found = ask(context, by, page).await?;
-    list(context, &found, tables::commitment_among)
+    let response = fetch_history(context, by, page).await?;
+    list(context, &response, tables::commitment_across_facilities)
 }
 
 /// Lists a facility's bookings that had an event on a day, from local midnight to midnight.
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn of_day(
+pub async fn list_by_day(
     context: &Context,
     clues: Clues,
     day: LocalDate,
-    page: &Page,
-) -> Result<Exit, Failure> {
-    let facility = context.facility(clues).await?;
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
+    let facility = context.get_facility(clues).await?;
     let midnight = |day| Zone::parse(&facility.time_zone).ok()?.midnight(day);
     let by = By::FacilityTimes(FacilityTimes {
         facility: facility.name.clone(),
         start_time: midnight(day).and_then(timestamp),
         end_time: day.plus_days(1).and_then(midnight).and_then(timestamp),
     });
-    let found = ask(context, by, page).await?;
-    list(context, &found, tables::commitment)
+    let response = fetch_history(context, by, page).await?;
+    list(context, &response, tables::commitment)
 }
 
 /// Rebuilds an evicted booking from its history. Returns an empty one if there is no history
@@ -77,16 +81,16 @@ pub async fn of_day(
 ///
 /// # Errors
 /// Fails if the call fails.
-pub async fn ended(context: &Context, id: u64) -> Result<Commitment, ClientError> {
-    let page = Page { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
-    let found = ask(context, By::Name(format!("bookings/{id}")), &page).await?;
-    Ok(found.histories.first().map(as_told).unwrap_or_default())
+pub async fn get_evicted(context: &Context, id: u64) -> Result<Commitment, ClientError> {
+    let page = PageArgs { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
+    let response = fetch_history(context, By::Name(format!("bookings/{id}")), &page).await?;
+    Ok(response.histories.first().map(replay).unwrap_or_default())
 }
 
-async fn ask(
+async fn fetch_history(
     context: &Context,
     by: By,
-    page: &Page,
+    page: &PageArgs,
 ) -> Result<ListBookingHistoryResponse, ClientError> {
     let request = ListBookingHistoryRequest {
         by: Some(by),
@@ -95,62 +99,66 @@ async fn ask(
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    Ok(asked!(context, read, BookingServiceClient::list_booking_history, request)?)
+    Ok(rpc!(context, read, BookingServiceClient::list_booking_history, request)?)
 }
 
-fn show(context: &Context, found: ListBookingHistoryResponse, zone: &str) -> Result<Exit, Failure> {
-    let events = found.histories.iter().flat_map(|history| &history.events);
+fn show(
+    context: &Context,
+    response: ListBookingHistoryResponse,
+    zone: &str,
+) -> Result<Exit, CommandError> {
+    let events = response.histories.iter().flat_map(|history| &history.events);
     let rows: Vec<_> = events.map(|event| tables::event(event, zone)).collect();
-    context.records(&tables::EVENT, &rows)?;
-    context.ends(rows.len(), found.next_page_token);
-    Ok(Exit::Done)
+    context.print_table(&tables::EVENT, &rows)?;
+    context.print_list_footer(rows.len(), response.next_page_token);
+    Ok(Exit::Success)
 }
 
 /// Prints one row per booking, in the same format as live bookings.
 fn list(
     context: &Context,
-    found: &ListBookingHistoryResponse,
+    response: &ListBookingHistoryResponse,
     row: fn(&Commitment) -> Row<tables::COMMITMENT>,
-) -> Result<Exit, Failure> {
-    let rows: Vec<_> = found.histories.iter().map(|history| row(&as_told(history))).collect();
-    context.records(&tables::COMMITMENT, &rows)?;
-    context.ends(rows.len(), found.next_page_token.clone());
-    Ok(Exit::Done)
+) -> Result<Exit, CommandError> {
+    let rows: Vec<_> = response.histories.iter().map(|history| row(&replay(history))).collect();
+    context.print_table(&tables::COMMITMENT, &rows)?;
+    context.print_list_footer(rows.len(), response.next_page_token.clone());
+    Ok(Exit::Success)
 }
 
 /// Replays a history into a booking. Fields that events do not carry, such as the fencing token,
 /// stay unset.
-fn as_told(history: &BookingHistory) -> Commitment {
+fn replay(history: &BookingHistory) -> Commitment {
     let (name, id, stranded) = (history.name.clone(), history.id, history.stranded);
-    let mut told = Commitment { name, id, stranded, ..Commitment::default() };
+    let mut booking = Commitment { name, id, stranded, ..Commitment::default() };
     for event in &history.events {
         let Some(Happening::Commitment(change)) = &event.happening else { continue };
-        told.name.clone_from(&change.name);
-        told.time_zone.clone_from(&event.time_zone);
-        told.status = change.status;
-        told.deadline_time = change.deadline_time;
-        told.overdue = change.kind() == Kind::Overdue;
+        booking.name.clone_from(&change.name);
+        booking.time_zone.clone_from(&event.time_zone);
+        booking.status = change.status;
+        booking.deadline_time = change.deadline_time;
+        booking.overdue = change.kind() == Kind::Overdue;
         // Some events omit the fields that did not change.
         if !change.place.is_empty() {
-            told.place.clone_from(&change.place);
+            booking.place.clone_from(&change.place);
         }
         if !change.person.is_empty() {
-            told.person = change.person.clone();
+            booking.person = change.person.clone();
         }
-        told.slot_start_time = change.slot_start_time.or(told.slot_start_time);
+        booking.slot_start_time = change.slot_start_time.or(booking.slot_start_time);
         match change.kind() {
             Kind::Granted => {
-                told.grant_time = event.time;
-                told.overcapacity_reason.clone_from(&change.reason);
+                booking.grant_time = event.time;
+                booking.overcapacity_reason.clone_from(&change.reason);
             }
-            Kind::Disputed => told.dispute_reason.clone_from(&change.reason),
-            Kind::Ended => told.end_time = event.time,
-            Kind::Replaced => told.transferred_to.clone_from(&change.transferred_to),
-            Kind::Corrected => told.end_time = None,
+            Kind::Disputed => booking.dispute_reason.clone_from(&change.reason),
+            Kind::Ended => booking.end_time = event.time,
+            Kind::Replaced => booking.transferred_to.clone_from(&change.transferred_to),
+            Kind::Corrected => booking.end_time = None,
             _ => {}
         }
     }
-    told
+    booking
 }
 
 #[cfg(test)]
@@ -184,12 +192,15 @@ mod tests {
                 event(3, Kind::Overdue, CommitmentStatus::Booked, "bookings/7", ""),
             ],
         };
-        let told = as_told(&history);
-        assert_eq!((told.name.as_str(), told.place.as_str()), ("bookings/7", "a bed"));
-        assert_eq!((told.grant_time, told.end_time, told.overdue), (at(1), None, true));
-        let ended = CommitmentStatus::Cancelled;
-        history.events.push(event(4, Kind::Ended, ended, "bookings/7", "a bed"));
-        let told = as_told(&history);
-        assert_eq!((told.status(), told.end_time, told.overdue), (ended, at(4), false));
+        let booking = replay(&history);
+        assert_eq!((booking.name.as_str(), booking.place.as_str()), ("bookings/7", "a bed"));
+        assert_eq!((booking.grant_time, booking.end_time, booking.overdue), (at(1), None, true));
+        let get_evicted = CommitmentStatus::Cancelled;
+        history.events.push(event(4, Kind::Ended, get_evicted, "bookings/7", "a bed"));
+        let booking = replay(&history);
+        assert_eq!(
+            (booking.status(), booking.end_time, booking.overdue),
+            (get_evicted, at(4), false)
+        );
     }
 }

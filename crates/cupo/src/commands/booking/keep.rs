@@ -1,62 +1,62 @@
 //! Appointment subcommands: `cupo booking attend`, `wait`, `waiting`, `series`, `connect` and
 //! `modality`.
 
-use super::get::Booked;
+use super::get::BookingArg;
 use crate::commands::schedule::hours::date;
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand, ValueEnum};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::{shifts, values};
+use output::print_stderr;
 use output::tables::schedules;
-use output::tell;
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 
 /// Subcommands for managing appointments.
 #[derive(Debug, Subcommand)]
-pub enum Keeping {
-    #[command(about = say(t!("help-booking-keeping-attend")))]
+pub enum AppointmentCommand {
+    #[command(about = localize(t!("help-booking-keeping-attend")))]
     Attend {
         /// The appointment.
         #[command(flatten)]
-        of: Booked,
+        of: BookingArg,
         #[arg(long,
-            help = say(t!("help-booking-attend-no")))]
+            help = localize(t!("help-booking-attend-no")))]
         no: bool,
     },
-    #[command(about = say(t!("help-booking-keeping-wait")))]
+    #[command(about = localize(t!("help-booking-keeping-wait")))]
     Wait {
         /// The service and the patient.
         #[command(flatten)]
-        on: List,
-        #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-            help = say(t!("help-booking-wait-first-date")))]
+        on: WaitingListArgs,
+        #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+            help = localize(t!("help-booking-wait-first-date")))]
         first_date: Option<LocalDate>,
-        #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-            help = say(t!("help-booking-wait-last-date")))]
+        #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+            help = localize(t!("help-booking-wait-last-date")))]
         last_date: Option<LocalDate>,
         #[arg(long, conflicts_with_all = ["first_date", "last_date"],
-            help = say(t!("help-booking-wait-leave")))]
+            help = localize(t!("help-booking-wait-leave")))]
         leave: bool,
     },
-    #[command(about = say(t!("help-booking-keeping-waiting")))]
-    Waiting(List),
-    #[command(about = say(t!("help-booking-keeping-series")))]
+    #[command(about = localize(t!("help-booking-keeping-waiting")))]
+    Waiting(WaitingListArgs),
+    #[command(about = localize(t!("help-booking-keeping-series")))]
     Series(Series),
-    #[command(about = say(t!("help-booking-keeping-connect")))]
-    Connect(Booked),
-    #[command(about = say(t!("help-booking-keeping-modality")))]
+    #[command(about = localize(t!("help-booking-keeping-connect")))]
+    Connect(BookingArg),
+    #[command(about = localize(t!("help-booking-keeping-modality")))]
     Modality {
         /// The teleconsultation.
         #[command(flatten)]
-        of: Booked,
+        of: BookingArg,
         #[arg(value_enum, value_name = "video|telephone|in-person", hide_possible_values = true,
-            help = say(t!("help-booking-modality-modality")))]
+            help = localize(t!("help-booking-modality-modality")))]
         modality: Modality,
     },
 }
@@ -76,12 +76,12 @@ pub enum Modality {
 
 /// Arguments that identify a waiting list and, optionally, a patient.
 #[derive(Debug, Args)]
-pub struct List {
+pub struct WaitingListArgs {
     #[arg(value_name = "SERVICE",
-        help = say(t!("help-booking-list-service")))]
+        help = localize(t!("help-booking-list-service")))]
     service: String,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
 }
 
@@ -89,22 +89,22 @@ pub struct List {
 #[derive(Debug, Args)]
 pub struct Series {
     #[arg(value_name = "PLACE",
-        help = say(t!("help-booking-series-place")))]
+        help = localize(t!("help-booking-series-place")))]
     place: String,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-booking-series-count")))]
+        help = localize(t!("help-booking-series-count")))]
     count: u32,
     #[arg(long, value_parser = shifts::days, value_name = "DAYS",
-        help = say(t!("help-booking-series-days")))]
+        help = localize(t!("help-booking-series-days")))]
     days: Option<shifts::Days>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-booking-series-every-weeks")))]
+        help = localize(t!("help-booking-series-every-weeks")))]
     every_weeks: Option<u32>,
     #[arg(long,
-        help = say(t!("help-booking-series-best-effort")))]
+        help = localize(t!("help-booking-series-best-effort")))]
     best_effort: bool,
 }
 
@@ -112,10 +112,10 @@ pub struct Series {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn run(context: &Context, about: Keeping) -> Result<Exit, Failure> {
-    let ((author, request_id), policy_version) = (context.said(), None);
-    match about {
-        Keeping::Attend { of, no } => {
+pub async fn run(context: &Context, command: AppointmentCommand) -> Result<Exit, CommandError> {
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
+    match command {
+        AppointmentCommand::Attend { of, no } => {
             let (name, attending) = (format!("bookings/{}", of.booking), Some(!no));
             let request = v1::ConfirmAttendanceRequest {
                 name,
@@ -124,83 +124,90 @@ pub async fn run(context: &Context, about: Keeping) -> Result<Exit, Failure> {
                 author,
                 request_id,
             };
-            let answer = asked!(context, ask, BookingServiceClient::confirm_attendance, request)?;
-            context.changed(&request.name, answer.revision)
+            let response = rpc!(context, send, BookingServiceClient::confirm_attendance, request)?;
+            context.print_changed(&request.name, response.revision)
         }
-        Keeping::Wait { on, leave: true, .. } => {
-            let (service, person) = (on.service, bytes(on.person));
+        AppointmentCommand::Wait { on, leave: true, .. } => {
+            let (service, person) = (on.service, person_bytes(on.person));
             let request =
                 v1::LeaveWaitingListRequest { service, person, policy_version, author, request_id };
-            let answer = asked!(context, ask, BookingServiceClient::leave_waiting_list, request)?;
-            context.changed(&request.service, answer.revision)
+            let response = rpc!(context, send, BookingServiceClient::leave_waiting_list, request)?;
+            context.print_changed(&request.service, response.revision)
         }
-        Keeping::Wait { on, first_date, last_date, .. } => {
+        AppointmentCommand::Wait { on, first_date, last_date, .. } => {
             let request = v1::JoinWaitingListRequest {
                 service: on.service,
-                person: bytes(on.person),
+                person: person_bytes(on.person),
                 first_date: date(first_date),
                 last_date: date(last_date),
                 policy_version,
                 author,
                 request_id,
             };
-            let answer = asked!(context, ask, BookingServiceClient::join_waiting_list, request)?;
-            context.changed(&request.service, answer.revision)
+            let response = rpc!(context, send, BookingServiceClient::join_waiting_list, request)?;
+            context.print_changed(&request.service, response.revision)
         }
-        Keeping::Waiting(List { service, person }) => {
-            let request =
-                v1::GetWaitingListRequest { service, person: bytes(person), consistency: None };
-            let answer = asked!(context, read, BookingServiceClient::get_waiting_list, request)?;
-            let rows: Vec<_> = answer.waiters.iter().map(schedules::waiter).collect();
-            context.records(&schedules::WAITER, &rows)?;
-            context.ends(rows.len(), String::new());
-            Ok(Exit::Done)
+        AppointmentCommand::Waiting(WaitingListArgs { service, person }) => {
+            let request = v1::GetWaitingListRequest {
+                service,
+                person: person_bytes(person),
+                consistency: None,
+            };
+            let response = rpc!(context, read, BookingServiceClient::get_waiting_list, request)?;
+            let rows: Vec<_> = response.waiters.iter().map(schedules::waiting_entry).collect();
+            context.print_table(&schedules::WAITING_ENTRY, &rows)?;
+            context.print_list_footer(rows.len(), String::new());
+            Ok(Exit::Success)
         }
-        Keeping::Series(wanted) => series(context, wanted).await,
-        Keeping::Connect(of) => connect(context, &of).await,
-        Keeping::Modality { of, modality } => {
+        AppointmentCommand::Series(args) => series(context, args).await,
+        AppointmentCommand::Connect(of) => connect(context, &of).await,
+        AppointmentCommand::Modality { of, modality } => {
             let (name, modality) = (format!("bookings/{}", of.booking), modality as i32);
             let request =
                 v1::SetModalityRequest { name, modality, policy_version, author, request_id };
-            let answer = asked!(context, ask, BookingServiceClient::set_modality, request)?;
-            context.changed(&request.name, answer.revision)
+            let response = rpc!(context, send, BookingServiceClient::set_modality, request)?;
+            context.print_changed(&request.name, response.revision)
         }
     }
 }
 
-async fn connect(context: &Context, of: &Booked) -> Result<Exit, Failure> {
+async fn connect(context: &Context, args: &BookingArg) -> Result<Exit, CommandError> {
     let consistency =
         Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
-    let request = v1::GetBookingRequest { name: format!("bookings/{}", of.booking), consistency };
-    let answer = asked!(context, read, BookingServiceClient::get_booking, request)?;
-    let Some((booking, remote)) = answer.commitment.zip(answer.teleconsultation) else {
-        let row = wire::reason::row(v1::ErrorReason::NotRemote);
-        tell(&row.told(&Default::default(), context.language));
+    let request = v1::GetBookingRequest { name: format!("bookings/{}", args.booking), consistency };
+    let response = rpc!(context, read, BookingServiceClient::get_booking, request)?;
+    let Some((booking, teleconsultation)) = response.commitment.zip(response.teleconsultation)
+    else {
+        let row = wire::reason::catalogue_entry(v1::ErrorReason::NotRemote);
+        print_stderr(&row.message(&Default::default(), context.language));
         return Ok(Exit::Conflict);
     };
-    context.thing(&schedules::CONNECTION, &schedules::connection(&booking, &remote))?;
-    Ok(Exit::Done)
+    context.print_record(
+        &schedules::CONNECTION,
+        &schedules::connection(&booking, &teleconsultation),
+    )?;
+    Ok(Exit::Success)
 }
 
-async fn series(context: &Context, wanted: Series) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+async fn series(context: &Context, args: Series) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = v1::BookSeriesRequest {
-        place: wanted.place,
-        person: bytes(wanted.person),
-        count: wanted.count,
-        weekdays: wanted.days.unwrap_or_default(),
-        every_weeks: wanted.every_weeks.unwrap_or_default(),
-        best_effort: wanted.best_effort,
+        place: args.place,
+        person: person_bytes(args.person),
+        count: args.count,
+        weekdays: args.days.unwrap_or_default(),
+        every_weeks: args.every_weeks.unwrap_or_default(),
+        best_effort: args.best_effort,
         policy_version: None,
         author,
         request_id,
     };
-    let answer = asked!(context, ask, BookingServiceClient::book_series, request)?;
-    let rows = answer.visits.iter().map(|one| schedules::visit(one, &answer.time_zone));
-    context.records(&schedules::VISIT, &rows.collect::<Vec<_>>())?;
-    Ok(Exit::Done)
+    let response = rpc!(context, send, BookingServiceClient::book_series, request)?;
+    let rows = response.visits.iter().map(|visit| schedules::visit(visit, &response.time_zone));
+    context.print_table(&schedules::VISIT, &rows.collect::<Vec<_>>())?;
+    Ok(Exit::Success)
 }
 
-pub(crate) fn bytes(person: Option<Uuid>) -> Bytes {
+pub(crate) fn person_bytes(person: Option<Uuid>) -> Bytes {
     person.map(|number| Bytes::copy_from_slice(number.as_bytes())).unwrap_or_default()
 }

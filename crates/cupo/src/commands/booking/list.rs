@@ -1,12 +1,12 @@
 //! `cupo booking list`.
 
 use super::history;
-use crate::commands::context::Page;
-use crate::commands::{Context, Failure};
+use crate::commands::context::PageArgs;
+use crate::commands::{CommandError, Context};
 use calendar::LocalDate;
 use clap::Args;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::{shifts, values};
 use ledger::model::Clues;
@@ -19,21 +19,21 @@ use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 #[derive(Clone, Debug, Args)]
 #[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
 pub struct BookingList {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")),
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = localize(t!("help-facility")),
         conflicts_with = "person")]
     pub facility: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = localize(t!("help-person")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-booking-list-day")), requires = "facility")]
+    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        help = localize(t!("help-booking-list-day")), requires = "facility")]
     pub day: Option<LocalDate>,
     #[arg(long, value_parser = shifts::number::<1>, value_name = "N", requires = "facility",
         conflicts_with = "person",
-        help = say(t!("help-booking-list-practitioner")))]
+        help = localize(t!("help-booking-list-practitioner")))]
     pub practitioner: Option<u32>,
     /// Pagination options.
     #[command(flatten)]
-    pub page: Page,
+    pub page: PageArgs,
 }
 
 /// Lists a facility's active holds and bookings, or the bookings of a person or a day from their
@@ -41,15 +41,15 @@ pub struct BookingList {
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn run(context: &Context, whose: &BookingList) -> Result<Exit, Failure> {
-    match (whose.facility, whose.person, whose.day) {
-        (Some(clues), _, day) if let Some(practitioner) = whose.practitioner => {
+pub async fn run(context: &Context, args: &BookingList) -> Result<Exit, CommandError> {
+    match (args.facility, args.person, args.day) {
+        (Some(clues), _, day) if let Some(practitioner) = args.practitioner => {
             practitioner_day(context, clues, practitioner, day).await
         }
-        (Some(clues), _, None) => live(context, clues, &whose.page).await,
-        (Some(clues), _, Some(day)) => history::of_day(context, clues, day, &whose.page).await,
+        (Some(clues), _, None) => list_active(context, clues, &args.page).await,
+        (Some(clues), _, Some(day)) => history::list_by_day(context, clues, day, &args.page).await,
         (None, person, _) => {
-            history::of_person(context, person.unwrap_or_default(), &whose.page).await
+            history::list_by_person(context, person.unwrap_or_default(), &args.page).await
         }
     }
 }
@@ -59,31 +59,36 @@ async fn practitioner_day(
     clues: Clues,
     practitioner: u32,
     day: Option<LocalDate>,
-) -> Result<Exit, Failure> {
+) -> Result<Exit, CommandError> {
     let (parent, date) =
         (format!("facilities/{clues}"), crate::commands::schedule::hours::date(day));
     let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
-    let found = asked!(context, read, BookingServiceClient::get_practitioner_day, request)?;
-    let rows: Vec<_> = found.bookings.iter().map(tables::schedules::practitioner_visit).collect();
-    context.records(&tables::schedules::PRACTITIONER_VISIT, &rows)?;
-    context.ends(rows.len(), String::new());
-    if found.slots == 0 {
-        let date = found.date;
-        context.tell(t!("cli-practitioner-no-shift", practitioner, date));
+    let response = rpc!(context, read, BookingServiceClient::get_practitioner_day, request)?;
+    let rows: Vec<_> =
+        response.bookings.iter().map(tables::schedules::practitioner_visit).collect();
+    context.print_table(&tables::schedules::PRACTITIONER_VISIT, &rows)?;
+    context.print_list_footer(rows.len(), String::new());
+    if response.slots == 0 {
+        let date = response.date;
+        context.print_notice(t!("cli-practitioner-no-shift", practitioner, date));
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-async fn live(context: &Context, clues: Clues, page: &Page) -> Result<Exit, Failure> {
+async fn list_active(
+    context: &Context,
+    clues: Clues,
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
     let request = ListBookingsRequest {
         parent: format!("facilities/{clues}"),
         page_size: page.page_size,
         page_token: page.page_token.clone(),
         consistency: None,
     };
-    let page = asked!(context, read, BookingServiceClient::list_bookings, request)?;
+    let page = rpc!(context, read, BookingServiceClient::list_bookings, request)?;
     let rows: Vec<_> = page.commitments.iter().map(tables::commitment).collect();
-    context.records(&tables::COMMITMENT, &rows)?;
-    context.ends(rows.len(), page.next_page_token);
-    Ok(Exit::Done)
+    context.print_table(&tables::COMMITMENT, &rows)?;
+    context.print_list_footer(rows.len(), page.next_page_token);
+    Ok(Exit::Success)
 }

@@ -1,7 +1,7 @@
 //! `cupo booking stranded`: lists bookings whose slots were closed, with alternative slots.
 
 use crate::commands::place::take;
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use client::ClientError;
 use errors::Exit;
 use errors::Explain;
@@ -22,15 +22,15 @@ use wire::v1::{
 ///
 /// # Errors
 /// Fails if the call fails.
-pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
-    let found = ask(context, &format!("facilities/{clues}")).await?;
-    let rows: Vec<_> = found.bookings.iter().map(tables::stranded).collect();
-    context.records(&tables::STRANDED, &rows)?;
-    context.ends(rows.len(), String::new());
-    if found.total as usize > rows.len() {
-        left(context, found.total);
+pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
+    let response = fetch_stranded(context, &format!("facilities/{clues}")).await?;
+    let rows: Vec<_> = response.bookings.iter().map(tables::stranded).collect();
+    context.print_table(&tables::STRANDED, &rows)?;
+    context.print_list_footer(rows.len(), String::new());
+    if response.total as usize > rows.len() {
+        print_remaining(context, response.total);
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Moves stranded bookings to their best alternative at the same facility, one request each, until
@@ -39,16 +39,16 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
 ///
 /// # Errors
 /// Fails if a call fails. The bookings already moved are still printed.
-pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, Failure> {
+pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
     let mut rows = Vec::new();
     let total = move_each(context, &format!("facilities/{clues}"), &mut rows).await;
-    context.records(&EXCHANGED, &rows)?;
+    context.print_table(&EXCHANGED, &rows)?;
     let total = total?;
-    left(context, total);
+    print_remaining(context, total);
     if total > 0 {
-        context.tell(t!("cli-holds-no-place").into());
+        context.print_notice(t!("cli-holds-no-place").into());
     }
-    Ok(if total == 0 { Exit::Done } else { Exit::NoCapacity })
+    Ok(if total == 0 { Exit::Success } else { Exit::NoCapacity })
 }
 
 /// Moves as many bookings as possible and returns the number still stranded.
@@ -58,26 +58,30 @@ async fn move_each(
     rows: &mut Vec<Row<EXCHANGED>>,
 ) -> Result<u32, ClientError> {
     loop {
-        let (found, before) = (ask(context, facility).await?, rows.len());
-        for one in found.bookings {
-            let here = |name: &String| name.starts_with(&format!("{facility}/"));
-            let places: Vec<_> =
-                one.places.into_iter().map(|slot| slot.name).filter(here).collect();
+        let (response, before) = (fetch_stranded(context, facility).await?, rows.len());
+        for stranded in response.bookings {
+            let is_same_facility = |name: &String| name.starts_with(&format!("{facility}/"));
+            let places: Vec<_> = stranded
+                .places
+                .into_iter()
+                .map(|slot| slot.name)
+                .filter(is_same_facility)
+                .collect();
             if places.is_empty() {
                 continue;
             }
             let request = TransferBookingRequest {
-                name: one.booking.unwrap_or_default().name,
+                name: stranded.booking.unwrap_or_default().name,
                 candidates: take::candidates(&places),
                 author: context.session.author(),
                 request_id: Uuid::now_v7().to_string(),
                 ..Default::default()
             };
-            match asked!(context, ask, BookingServiceClient::transfer_booking, request) {
+            match rpc!(context, send, BookingServiceClient::transfer_booking, request) {
                 Ok(GrantResponse { grants, revision, .. }) => {
                     for grant in grants {
                         rows.push(exchanged(
-                            &context.commitment(&grant.name, Some(revision)).await?,
+                            &context.get_commitment(&grant.name, Some(revision)).await?,
                         ));
                     }
                 }
@@ -89,27 +93,33 @@ async fn move_each(
             }
         }
         if rows.len() == before {
-            return Ok(found.total);
+            return Ok(response.total);
         }
     }
 }
 
-fn left(context: &Context, total: u32) {
-    context.tell(t!("cli-appointments-still", total));
+fn print_remaining(context: &Context, total: u32) {
+    context.print_notice(t!("cli-appointments-still", total));
 }
 
 /// Returns the alternative slots for an appointment, best first.
 ///
 /// # Errors
 /// Fails if the call fails.
-pub(crate) async fn next(context: &Context, name: &str) -> Result<Vec<String>, ClientError> {
-    let found = ask(context, name).await?;
-    let places = found.bookings.into_iter().flat_map(|one| one.places);
+pub(crate) async fn alternatives(
+    context: &Context,
+    name: &str,
+) -> Result<Vec<String>, ClientError> {
+    let response = fetch_stranded(context, name).await?;
+    let places = response.bookings.into_iter().flat_map(|stranded| stranded.places);
     Ok(places.map(|slot| slot.name).collect())
 }
 
-async fn ask(context: &Context, parent: &str) -> Result<GetStrandedBookingsResponse, ClientError> {
+async fn fetch_stranded(
+    context: &Context,
+    parent: &str,
+) -> Result<GetStrandedBookingsResponse, ClientError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetStrandedBookingsRequest { parent: parent.to_owned(), consistency };
-    asked!(context, read, BookingServiceClient::get_stranded_bookings, request)
+    rpc!(context, read, BookingServiceClient::get_stranded_bookings, request)
 }

@@ -1,11 +1,11 @@
 //! `cupo cluster join`, `replace` and `remove`.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
-use client::{Asked, Purpose};
+use client::{Attempt, CallKind};
 use configuration::{ConfigurationError, check_addresses};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use output::tables;
 use std::net::SocketAddr;
@@ -16,13 +16,13 @@ use wire::v1::{JoinRequest, Member, MembershipResponse, RemoveRequest, ReplaceRe
 /// Subcommands that change the cluster's membership.
 #[derive(Clone, Debug, Subcommand)]
 pub enum ClusterChange {
-    #[command(about = say(t!("help-cluster-change-join")))]
+    #[command(about = localize(t!("help-cluster-change-join")))]
     Join(NewNode),
-    #[command(about = say(t!("help-cluster-change-replace")))]
+    #[command(about = localize(t!("help-cluster-change-replace")))]
     Replace(Replacement),
-    #[command(about = say(t!("help-cluster-change-remove")))]
+    #[command(about = localize(t!("help-cluster-change-remove")))]
     Remove {
-        #[arg(long, value_name = "N", help = say(t!("help-number-node")),
+        #[arg(long, value_name = "N", help = localize(t!("help-number-node")),
             value_parser = clap::value_parser!(u64).range(1..))]
         node: u64,
     },
@@ -31,11 +31,11 @@ pub enum ClusterChange {
 /// A node to add to the cluster.
 #[derive(Clone, Debug, Args)]
 pub struct NewNode {
-    #[arg(long, value_name = "N", help = say(t!("help-number-node")),
+    #[arg(long, value_name = "N", help = localize(t!("help-number-node")),
         value_parser = clap::value_parser!(u64).range(1..))]
     pub node: u64,
     #[arg(long, value_name = "HOST:PORT",
-        help = say(t!("help-cluster-new-node-address")))]
+        help = localize(t!("help-cluster-new-node-address")))]
     pub address: SocketAddr,
 }
 
@@ -43,7 +43,7 @@ pub struct NewNode {
 #[derive(Clone, Debug, Args)]
 pub struct Replacement {
     #[arg(long, value_name = "N",
-        help = say(t!("help-cluster-replacement-dead")),
+        help = localize(t!("help-cluster-replacement-dead")),
         value_parser = clap::value_parser!(u64).range(1..))]
     pub dead: u64,
     /// The replacement node.
@@ -55,12 +55,13 @@ pub struct Replacement {
 ///
 /// # Errors
 /// Fails if an address is invalid, or the call fails or is rejected.
-pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Failure> {
+pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, CommandError> {
     check(&change)?;
-    let answer = context.session.ask_for(Purpose::Membership, |asked| send(asked, &change)).await?;
-    let rows: Vec<_> = answer.members.iter().map(tables::membership).collect();
-    context.records(&tables::MEMBERSHIP, &rows)?;
-    Ok(Exit::Done)
+    let response =
+        context.session.send_as(CallKind::Membership, |attempt| send(attempt, &change)).await?;
+    let rows: Vec<_> = response.members.iter().map(tables::membership).collect();
+    context.print_table(&tables::MEMBERSHIP, &rows)?;
+    Ok(Exit::Success)
 }
 
 /// Rejects invalid addresses before calling the cluster. Peer ports are checked by the servers,
@@ -76,23 +77,23 @@ fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
 }
 
 async fn send(
-    asked: Asked,
+    attempt: Attempt,
     change: &ClusterChange,
 ) -> Result<Response<MembershipResponse>, Status> {
-    let mut client = ClusterServiceClient::new(asked.channel.clone());
+    let mut client = ClusterServiceClient::new(attempt.channel.clone());
     let member = |new: &NewNode| {
         Some(Member { id: new.node, address: new.address.to_string(), voter: true })
     };
     match change {
         ClusterChange::Join(new) => {
-            client.join(asked.request(JoinRequest { member: member(new) })).await
+            client.join(attempt.request(JoinRequest { member: member(new) })).await
         }
         ClusterChange::Replace(Replacement { dead, new }) => {
             let request = ReplaceRequest { dead_id: *dead, member: member(new) };
-            client.replace(asked.request(request)).await
+            client.replace(attempt.request(request)).await
         }
         ClusterChange::Remove { node } => {
-            client.remove(asked.request(RemoveRequest { id: *node })).await
+            client.remove(attempt.request(RemoveRequest { id: *node })).await
         }
     }
 }

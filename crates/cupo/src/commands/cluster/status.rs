@@ -1,108 +1,122 @@
 //! `cupo cluster status`: shows every member, listed in `--cluster` or not, and any other listed
 //! server.
 
-use crate::commands::{Context, Failure};
-use client::{Asked, ClientError, Session};
+use crate::commands::{CommandError, Context};
+use client::{Attempt, ClientError, Session};
 use errors::Exit;
 use output::tables;
-use output::tables::Standing;
+use output::tables::ServerStatus;
 use std::collections::BTreeMap;
 use wire::v1::{GetStatusResponse, Member};
 
-type Answer = (String, Result<GetStatusResponse, ClientError>);
+type StatusResult = (String, Result<GetStatusResponse, ClientError>);
 
 /// Queries the status of all listed servers and of the members they report. The exit code shows
 /// whether any is ready.
 ///
 /// # Errors
 /// Fails if no server returns its status.
-pub async fn run(context: &Context) -> Result<Exit, Failure> {
-    let mut answers = look(&context.session).await;
-    if answers.iter().all(|(_, answer)| answer.is_err()) {
+pub async fn run(context: &Context) -> Result<Exit, CommandError> {
+    let mut responses = query_all(&context.session).await;
+    if responses.iter().all(|(_, response)| response.is_err()) {
         // A server that rejects the call is reachable, so report its rejection.
-        let told = |(_, answer): &Answer| matches!(answer, Err(ClientError::Refused { .. }));
-        if let Some(at) = answers.iter().position(told)
-            && let (_, Err(refused)) = answers.swap_remove(at)
+        let is_rejection =
+            |(_, response): &StatusResult| matches!(response, Err(ClientError::Rejected { .. }));
+        if let Some(at) = responses.iter().position(is_rejection)
+            && let (_, Err(rejection)) = responses.swap_remove(at)
         {
-            return Err(refused.into());
+            return Err(rejection.into());
         }
-        let silent = answers.iter().filter_map(|(address, answer)| match answer {
-            Err(error) => Some(error.silence(address)),
+        let unreachable = responses.iter().filter_map(|(address, response)| match response {
+            Err(error) => Some(error.to_unresponsive(address)),
             Ok(_) => None,
         });
-        let silent = silent.collect();
+        let servers = unreachable.collect();
         let request = context.session.request_id();
-        return Err(ClientError::Unreachable { silent, request }.into());
+        return Err(ClientError::Unreachable { servers, request }.into());
     }
-    let members = membership(&answers);
-    let unasked: Vec<String> = members
+    let members = membership(&responses);
+    let unqueried: Vec<String> = members
         .values()
-        .filter(|member| !answers.iter().any(|(at, answer)| is_of(member, at, answer)))
+        .filter(|member| !responses.iter().any(|(at, response)| is_from(member, at, response)))
         .map(|member| member.address.clone())
         .collect();
-    if !unasked.is_empty() {
-        answers.extend(look(&context.session.with_servers(unasked)?).await);
+    if !unqueried.is_empty() {
+        responses.extend(query_all(&context.session.with_servers(unqueried)?).await);
     }
-    let rows: Vec<_> = standings(&members, &answers)
+    let rows: Vec<_> = member_states(&members, &responses)
         .into_iter()
-        .map(|(address, standing)| tables::member(address, &standing, context.language))
+        .map(|(address, state)| tables::member(address, &state, context.language))
         .collect();
-    context.records(&tables::MEMBER, &rows)?;
-    let ready = answers.iter().any(|(_, answer)| answer.as_ref().is_ok_and(|status| status.ready));
-    Ok(if ready { Exit::Done } else { Exit::NoQuorum })
+    context.print_table(&tables::MEMBER, &rows)?;
+    let ready =
+        responses.iter().any(|(_, response)| response.as_ref().is_ok_and(|status| status.ready));
+    Ok(if ready { Exit::Success } else { Exit::NoQuorum })
 }
 
-async fn look(session: &Session) -> Vec<Answer> {
-    session.glance_all(Asked::status).await
+async fn query_all(session: &Session) -> Vec<StatusResult> {
+    session.probe_all(Attempt::status).await
 }
 
 /// Returns the members by ID, according to the ready server with the highest revision. A removed
 /// node may still list itself.
-fn membership(answers: &[Answer]) -> BTreeMap<u64, Member> {
-    let told = answers.iter().filter_map(|(_, answer)| answer.as_ref().ok());
-    let best = told.max_by_key(|status| (status.ready, status.revision));
+fn membership(responses: &[StatusResult]) -> BTreeMap<u64, Member> {
+    let statuses = responses.iter().filter_map(|(_, response)| response.as_ref().ok());
+    let best = statuses.max_by_key(|status| (status.ready, status.revision));
     let members = best.map(|status| status.members.clone()).unwrap_or_default();
     members.into_iter().map(|member| (member.id, member)).collect()
 }
 
 /// Returns whether this response or error came from this member.
-fn is_of(member: &Member, address: &str, answer: &Result<GetStatusResponse, ClientError>) -> bool {
-    match answer {
+fn is_from(
+    member: &Member,
+    address: &str,
+    response: &Result<GetStatusResponse, ClientError>,
+) -> bool {
+    match response {
         Ok(status) => status.node_id == member.id,
         Err(_) => address == member.address,
     }
 }
 
 /// Returns one row per member, followed by the queried servers that are not members.
-fn standings<'a>(
+fn member_states<'a>(
     members: &'a BTreeMap<u64, Member>,
-    answers: &'a [Answer],
-) -> Vec<(&'a str, Standing<'a>)> {
+    responses: &'a [StatusResult],
+) -> Vec<(&'a str, ServerStatus<'a>)> {
     let mut rows = Vec::new();
-    let mut used = vec![false; answers.len()];
+    let mut used = vec![false; responses.len()];
     for member in members.values() {
         // If two nodes report the same ID, the one at the member's address is the member.
-        let of_it = |at: &usize| is_of(member, &answers[*at].0, &answers[*at].1);
-        let own = |at: &usize| of_it(at) && answers[*at].0 == member.address;
-        let found = (0..answers.len()).find(own).or_else(|| (0..answers.len()).find(of_it));
-        let status = found.map(|at| {
+        let is_from_member = |at: &usize| is_from(member, &responses[*at].0, &responses[*at].1);
+        let is_at_member_address =
+            |at: &usize| is_from_member(at) && responses[*at].0 == member.address;
+        let index = (0..responses.len())
+            .find(is_at_member_address)
+            .or_else(|| (0..responses.len()).find(is_from_member));
+        let status = index.map(|at| {
             used[at] = true;
-            answers[at].1.as_ref()
+            responses[at].1.as_ref()
         });
-        let standing = match status {
-            Some(Ok(status)) => Standing::Member { member, status },
-            Some(Err(error)) => Standing::Silent { member: Some(member), heard: error.heard() },
-            None => Standing::Silent { member: Some(member), heard: ClientError::unheard() },
+        let state = match status {
+            Some(Ok(status)) => ServerStatus::Member { member, status },
+            Some(Err(error)) => {
+                ServerStatus::Unresponsive { member: Some(member), last_error: error.summary() }
+            }
+            None => ServerStatus::Unresponsive {
+                member: Some(member),
+                last_error: ClientError::no_response(),
+            },
         };
-        rows.push((member.address.as_str(), standing));
+        rows.push((member.address.as_str(), state));
     }
-    for ((address, answer), _) in answers.iter().zip(used).filter(|(_, used)| !used) {
-        let standing = match answer {
-            Ok(status) if members.is_empty() => Standing::Unfounded { status },
-            Ok(status) => Standing::Stranger { status },
-            Err(error) => Standing::Silent { member: None, heard: error.heard() },
+    for ((address, response), _) in responses.iter().zip(used).filter(|(_, used)| !used) {
+        let state = match response {
+            Ok(status) if members.is_empty() => ServerStatus::Uninitialized { status },
+            Ok(status) => ServerStatus::NonMember { status },
+            Err(error) => ServerStatus::Unresponsive { member: None, last_error: error.summary() },
         };
-        rows.push((address.as_str(), standing));
+        rows.push((address.as_str(), state));
     }
     rows
 }
@@ -126,35 +140,35 @@ mod tests {
         })
     }
 
-    fn gone() -> Result<GetStatusResponse, ClientError> {
-        Err(ClientError::Unreachable { silent: Vec::new(), request: Uuid::nil() })
+    fn unreachable_error() -> Result<GetStatusResponse, ClientError> {
+        Err(ClientError::Unreachable { servers: Vec::new(), request: Uuid::nil() })
     }
 
     #[test]
     fn lists_members_then_non_members() {
         #[track_caller]
-        fn check(answers: Vec<Answer>, expected: &[&str]) {
-            let members = membership(&answers);
-            let rows = standings(&members, &answers);
-            let told: Vec<String> = rows
+        fn check(responses: Vec<StatusResult>, expected: &[&str]) {
+            let members = membership(&responses);
+            let rows = member_states(&members, &responses);
+            let actual: Vec<String> = rows
                 .iter()
-                .map(|(address, standing)| {
-                    let kind = match standing {
-                        Standing::Member { .. } => "member",
-                        Standing::Silent { member: Some(_), .. } => "silent",
-                        Standing::Silent { member: None, .. } => "nobody",
-                        Standing::Stranger { .. } => "stranger",
-                        Standing::Unfounded { .. } => "unfounded",
+                .map(|(address, state)| {
+                    let kind = match state {
+                        ServerStatus::Member { .. } => "member",
+                        ServerStatus::Unresponsive { member: Some(_), .. } => "silent",
+                        ServerStatus::Unresponsive { member: None, .. } => "nobody",
+                        ServerStatus::NonMember { .. } => "stranger",
+                        ServerStatus::Uninitialized { .. } => "unfounded",
                     };
                     format!("{address} {kind}")
                 })
                 .collect();
-            assert_eq!(told, expected);
+            assert_eq!(actual, expected);
         }
-        let at = |id: u64, answer| (format!("h:{id}"), answer);
+        let at = |id: u64, response| (format!("h:{id}"), response);
         let all = [1, 2, 3];
         check(
-            vec![at(1, status(1, 9, &all)), at(2, gone()), at(3, status(3, 9, &all))],
+            vec![at(1, status(1, 9, &all)), at(2, unreachable_error()), at(3, status(3, 9, &all))],
             &["h:1 member", "h:2 silent", "h:3 member"],
         );
         // Only one server was listed, and the other members did not respond.
@@ -162,11 +176,17 @@ mod tests {
         // Node 3 was replaced by node 4 but still lists itself.
         let new = [1, 2, 4];
         check(
-            vec![at(1, status(1, 9, &new)), at(3, status(3, 7, &all)), at(2, gone())],
+            vec![at(1, status(1, 9, &new)), at(3, status(3, 7, &all)), at(2, unreachable_error())],
             &["h:1 member", "h:2 silent", "h:4 silent", "h:3 stranger"],
         );
-        check(vec![at(1, status(1, 9, &[1])), at(7, gone())], &["h:1 member", "h:7 nobody"]);
-        check(vec![at(1, status(1, 0, &[])), at(2, gone())], &["h:1 unfounded", "h:2 nobody"]);
+        check(
+            vec![at(1, status(1, 9, &[1])), at(7, unreachable_error())],
+            &["h:1 member", "h:7 nobody"],
+        );
+        check(
+            vec![at(1, status(1, 0, &[])), at(2, unreachable_error())],
+            &["h:1 unfounded", "h:2 nobody"],
+        );
         // The same node under another host name.
         let alias = ("localhost:1".to_owned(), status(1, 9, &[1]));
         check(vec![alias], &["h:1 member"]);

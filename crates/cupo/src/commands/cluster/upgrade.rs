@@ -1,9 +1,9 @@
 //! `cupo cluster upgrade`: finishes an upgrade once every node runs the new version, or shows which
 //! ones do.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
-use client::{ClientError, Purpose};
+use client::{CallKind, ClientError};
 use errors::Exit;
 use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
@@ -14,26 +14,29 @@ use wire::v1::{UpgradeRequest, UpgradeResponse};
 ///
 /// # Errors
 /// Fails if a node is not ready or the level cannot be raised.
-pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, Failure> {
-    let answer = ask(context, dry_run).await?;
-    let newest = answer.newest_level;
+pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, CommandError> {
+    let response = request_upgrade(context, dry_run).await?;
+    let newest = response.newest_level;
     let rows: Vec<_> =
-        answer.members.iter().map(|member| tables::member_level(member, newest)).collect();
-    context.records(&tables::MEMBER_LEVEL, &rows)?;
-    Notice::Level { level: answer.level }.tell(context.language);
-    let ready = answer.members.iter().all(|member| member.known_level >= newest);
-    Ok(if ready { Exit::Done } else { Exit::Conflict })
+        response.members.iter().map(|member| tables::member_level(member, newest)).collect();
+    context.print_table(&tables::MEMBER_LEVEL, &rows)?;
+    Notice::Level { level: response.level }.print(context.language);
+    let ready = response.members.iter().all(|member| member.known_level >= newest);
+    Ok(if ready { Exit::Success } else { Exit::Conflict })
 }
 
 /// Calls the `Upgrade` RPC.
 ///
 /// # Errors
 /// Fails if the server rejects the call or it times out.
-pub(crate) async fn ask(context: &Context, dry_run: bool) -> Result<UpgradeResponse, ClientError> {
+pub(crate) async fn request_upgrade(
+    context: &Context,
+    dry_run: bool,
+) -> Result<UpgradeResponse, ClientError> {
     let request = UpgradeRequest { validate_only: dry_run, author: context.session.author() };
-    let attempt = |asked: client::Asked| {
-        let request = asked.request(request);
-        async move { ClusterServiceClient::new(asked.channel).upgrade(request).await }
+    let attempt = |call: client::Attempt| {
+        let request = call.request(request);
+        async move { ClusterServiceClient::new(call.channel).upgrade(request).await }
     };
-    context.session.ask_for(Purpose::Membership, attempt).await
+    context.session.send_as(CallKind::Membership, attempt).await
 }

@@ -3,12 +3,12 @@
 pub(crate) mod review;
 
 use super::consent::review::Review;
-use super::options::named::{Named, reference};
-use super::{Context, Failure};
+use super::options::named::{PersonArgs, person_reference};
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use clap::{Args, Subcommand};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use identity::limits::CREDENTIAL_TEXT_CHARACTERS_MAX;
 use input::files;
@@ -16,7 +16,7 @@ use input::values::{self, choices, time};
 use ledger::model::Moment;
 use output::tables;
 use output::{Cell, Format};
-use output::{sheet, tell};
+use output::{print_stderr, sheet};
 use std::path::PathBuf;
 use wire::v1;
 use wire::v1::consent_service_client::ConsentServiceClient;
@@ -28,65 +28,65 @@ use wire::v1::{
 
 /// Subcommands for patient consent.
 #[derive(Debug, Subcommand)]
-pub enum Consent {
-    #[command(about = say(t!("help-consent-grant")))]
+pub enum ConsentCommand {
+    #[command(about = localize(t!("help-consent-grant")))]
     Grant {
         /// The patient.
         #[command(flatten)]
-        named: Named,
+        named: PersonArgs,
         /// The scope of the consent.
         #[command(flatten)]
         scope: Scope,
         /// The channel and witness.
         #[command(flatten)]
-        given: Given,
+        given: StatementArgs,
         /// The person's credential.
         #[command(flatten)]
-        presented: Presented,
+        presented: CredentialArg,
     },
-    #[command(about = say(t!("help-consent-revoke")))]
+    #[command(about = localize(t!("help-consent-revoke")))]
     Revoke {
         #[arg(value_name = "CONSENT",
-            help = say(t!("help-consent-revoke-id")))]
+            help = localize(t!("help-consent-revoke-id")))]
         id: u64,
-        #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
-            help = say(t!("help-consent-revoke-bookings")))]
+        #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
+            help = localize(t!("help-consent-revoke-bookings")))]
         bookings: Option<i32>,
         /// The channel and witness.
         #[command(flatten)]
-        given: Given,
+        given: StatementArgs,
         /// The person's credential.
         #[command(flatten)]
-        presented: Presented,
+        presented: CredentialArg,
     },
-    #[command(about = say(t!("help-consent-list")))]
-    List(Named),
-    #[command(about = say(t!("help-consent-answer")))]
+    #[command(about = localize(t!("help-consent-list")))]
+    List(PersonArgs),
+    #[command(about = localize(t!("help-consent-answer")))]
     Answer {
         #[arg(value_name = "REQUEST",
-            help = say(t!("help-consent-answer-id")))]
+            help = localize(t!("help-consent-answer-id")))]
         id: u64,
         /// Yes or no.
         #[command(flatten)]
-        answer: Answer,
+        answer: AnswerArgs,
         /// The channel and witness.
         #[command(flatten)]
-        given: Given,
+        given: StatementArgs,
         /// The person's credential.
         #[command(flatten)]
-        presented: Presented,
+        presented: CredentialArg,
     },
-    #[command(about = say(t!("help-consent-decide")))]
+    #[command(about = localize(t!("help-consent-decide")))]
     Decide {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = say(t!("help-booking-number")))]
+            help = localize(t!("help-booking-number")))]
         booking: u64,
-        #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
-            help = say(t!("help-consent-decide-disposal")))]
+        #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
+            help = localize(t!("help-consent-decide-disposal")))]
         disposal: i32,
         /// The channel and witness.
         #[command(flatten)]
-        given: Given,
+        given: StatementArgs,
     },
     /// Commands that review a consent.
     #[command(flatten)]
@@ -96,11 +96,11 @@ pub enum Consent {
 /// The patient's answer to a consent request.
 #[derive(Clone, Debug, Args)]
 #[group(id = "yes_or_no", required = true, multiple = false)]
-pub struct Answer {
-    #[arg(long, value_parser = time::until_anywhere, value_name = "TIME",
-        help = say(t!("help-consent-answer-yes-until")))]
+pub struct AnswerArgs {
+    #[arg(long, value_parser = time::range_end_in_capital, value_name = "TIME",
+        help = localize(t!("help-consent-answer-yes-until")))]
     pub yes_until: Option<Moment>,
-    #[arg(long, help = say(t!("help-consent-answer-no")))]
+    #[arg(long, help = localize(t!("help-consent-answer-no")))]
     pub no: bool,
 }
 
@@ -109,17 +109,17 @@ pub struct Answer {
 pub struct Scope {
     #[arg(long = "purpose", value_parser = choices::purpose, required = true,
         value_delimiter = ',', value_name = "PURPOSE",
-        help = say(t!("help-consent-scope-purposes")))]
+        help = localize(t!("help-consent-scope-purposes")))]
     pub purposes: Vec<i32>,
     #[arg(long = "institution", value_parser = choices::institution, value_delimiter = ',',
         value_name = "IMS",
-        help = say(t!("help-consent-scope-institutions")))]
+        help = localize(t!("help-consent-scope-institutions")))]
     pub institutions: Vec<String>,
-    #[arg(long, value_parser = time::from_anywhere, value_name = "TIME",
-        help = say(t!("help-consent-scope-from")))]
+    #[arg(long, value_parser = time::range_start_in_capital, value_name = "TIME",
+        help = localize(t!("help-consent-scope-from")))]
     pub from: Option<Moment>,
-    #[arg(long, value_parser = time::until_anywhere, value_name = "TIME",
-        help = say(t!("help-consent-scope-until")))]
+    #[arg(long, value_parser = time::range_end_in_capital, value_name = "TIME",
+        help = localize(t!("help-consent-scope-until")))]
     pub until: Moment,
 }
 
@@ -138,16 +138,16 @@ impl Scope {
 
 /// The channel through which the patient made a statement, and its witness.
 #[derive(Clone, Debug, Args)]
-pub struct Given {
+pub struct StatementArgs {
     #[arg(long, value_parser = choices::channel, value_name = "CHANNEL",
-        help = say(t!("help-consent-given-channel")))]
+        help = localize(t!("help-consent-given-channel")))]
     pub channel: i32,
     #[arg(long, value_name = "N",
-        help = say(t!("help-consent-given-witness")))]
+        help = localize(t!("help-consent-given-witness")))]
     pub witness: Option<u64>,
 }
 
-impl Given {
+impl StatementArgs {
     /// Converts to the API message.
     #[must_use]
     pub const fn message(&self) -> v1::Utterance {
@@ -157,14 +157,14 @@ impl Given {
 
 /// The credential that the person presents.
 #[derive(Clone, Debug, Args)]
-pub struct Presented {
+pub struct CredentialArg {
     #[arg(long, value_name = "FILE|-",
-        help = say(t!("help-consent-presented-credential")))]
+        help = localize(t!("help-consent-presented-credential")))]
     pub credential: Option<PathBuf>,
 }
 
-impl Presented {
-    fn code(&self) -> Result<String, Failure> {
+impl CredentialArg {
+    fn code(&self) -> Result<String, CommandError> {
         let Some(file) = &self.credential else { return Ok(String::new()) };
         Ok(files::line(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?.trim().to_owned())
     }
@@ -172,11 +172,11 @@ impl Presented {
 
 sheet! {
     /// The outcome for the bookings that depended on a withdrawn consent.
-    WITHDRAWN withdrawal(done: &WithdrawalResponse) {
-        "kept" t!("column-withdrawn-kept") => Cell::Whole(done.kept.into());
-        "released" t!("column-withdrawn-released") => Cell::Whole(done.released.into());
-        "undecided" t!("column-withdrawn-undecided") => Cell::Whole(done.undecided.into());
-        "revision" t!("column-withdrawn-revision") => Cell::Number(done.revision);
+    WITHDRAWN withdrawal(response: &WithdrawalResponse) {
+        "kept" t!("column-withdrawn-kept") => Cell::Count(response.kept.into());
+        "released" t!("column-withdrawn-released") => Cell::Count(response.released.into());
+        "undecided" t!("column-withdrawn-undecided") => Cell::Count(response.undecided.into());
+        "revision" t!("column-withdrawn-revision") => Cell::Number(response.revision);
     }
 }
 
@@ -185,16 +185,16 @@ sheet! {
     ANSWERED answered(answer: &AnswerConsentRequestResponse) {
         let holds = answer.holds.iter().cloned().map(Cell::Text).collect();
         "consent_id" t!("column-answered-consent-id") =>
-            answer.consent_id.map_or(Cell::Nothing, Cell::Number);
+            answer.consent_id.map_or(Cell::Empty, Cell::Number);
         "holds" t!("column-answered-holds") => Cell::List(holds);
-        "released" t!("column-answered-released") => Cell::Whole(answer.released.into());
+        "released" t!("column-answered-released") => Cell::Count(answer.released.into());
         "revision" t!("column-answered-revision") => Cell::Number(answer.revision);
     }
 }
 
 sheet! {
     /// A person's consents, consent requests, undecided bookings and judicial orders.
-    LISTED listed(answer: &GetPermissionsResponse) {
+    PERMISSIONS permissions(answer: &GetPermissionsResponse) {
         "consents" t!("column-listed-consents") =>
             Cell::Records(tables::CONSENT.with(answer.consents.iter().map(tables::consent)));
         "requests" t!("column-listed-requests") => {
@@ -214,18 +214,18 @@ sheet! {
 ///
 /// # Errors
 /// Fails if an input file is invalid, or the call fails or is rejected.
-pub(super) async fn run(context: &Context, about: &Consent) -> Result<Exit, Failure> {
-    match about {
-        Consent::Grant { named, scope, given, presented } => {
+pub(super) async fn run(context: &Context, command: &ConsentCommand) -> Result<Exit, CommandError> {
+    match command {
+        ConsentCommand::Grant { named, scope, given, presented } => {
             grant(context, named, scope, given, presented).await
         }
-        Consent::Review(review) => review::run(context, review).await,
-        Consent::List(named) => list(context, named).await,
-        Consent::Answer { id, answer, given, presented } => {
+        ConsentCommand::Review(review) => review::run(context, review).await,
+        ConsentCommand::List(named) => list(context, named).await,
+        ConsentCommand::Answer { id, answer, given, presented } => {
             respond(context, *id, answer, given, presented).await
         }
-        Consent::Revoke { id, bookings, given, presented } => {
-            let (author, request_id) = context.said();
+        ConsentCommand::Revoke { id, bookings, given, presented } => {
+            let (author, request_id) = context.author_and_request_id();
             let request = RevokeConsentRequest {
                 id: *id,
                 bookings: bookings.unwrap_or_default(),
@@ -235,11 +235,11 @@ pub(super) async fn run(context: &Context, about: &Consent) -> Result<Exit, Fail
                 author,
                 request_id,
             };
-            let done = asked!(context, ask, ConsentServiceClient::revoke_consent, request)?;
-            withdrawn(context, &done)
+            let response = rpc!(context, send, ConsentServiceClient::revoke_consent, request)?;
+            print_withdrawal(context, &response)
         }
-        Consent::Decide { booking, disposal, given } => {
-            let (author, request_id) = context.said();
+        ConsentCommand::Decide { booking, disposal, given } => {
+            let (author, request_id) = context.author_and_request_id();
             let request = DecideBookingRequest {
                 name: format!("bookings/{booking}"),
                 disposal: *disposal,
@@ -248,84 +248,87 @@ pub(super) async fn run(context: &Context, about: &Consent) -> Result<Exit, Fail
                 author,
                 request_id,
             };
-            let done = asked!(context, ask, ConsentServiceClient::decide_booking, request)?;
-            withdrawn(context, &done)
+            let response = rpc!(context, send, ConsentServiceClient::decide_booking, request)?;
+            print_withdrawal(context, &response)
         }
     }
 }
 
 async fn grant(
     context: &Context,
-    named: &Named,
+    person_args: &PersonArgs,
     scope: &Scope,
-    given: &Given,
-    presented: &Presented,
-) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+    statement: &StatementArgs,
+    presented: &CredentialArg,
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = GrantConsentRequest {
-        person: Some(reference(named)?),
+        person: Some(person_reference(person_args)?),
         scope: Some(scope.message()),
         credential_code: presented.code()?,
-        given: Some(given.message()),
+        given: Some(statement.message()),
         policy_version: None,
         author,
         request_id,
     };
-    let answer = asked!(context, ask, ConsentServiceClient::grant_consent, request)?;
-    context.numbered(answer.id, answer.revision)
+    let response = rpc!(context, send, ConsentServiceClient::grant_consent, request)?;
+    context.print_id(response.id, response.revision)
 }
 
 async fn respond(
     context: &Context,
     id: u64,
-    answer: &Answer,
-    given: &Given,
-    presented: &Presented,
-) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+    answer: &AnswerArgs,
+    statement: &StatementArgs,
+    presented: &CredentialArg,
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = AnswerConsentRequestRequest {
         id,
         granted: !answer.no,
         credential_code: presented.code()?,
         until_time: answer.yes_until.and_then(wire::time::timestamp),
-        given: Some(given.message()),
+        given: Some(statement.message()),
         policy_version: None,
         author,
         request_id,
     };
-    let answer = asked!(context, ask, ConsentServiceClient::answer_consent_request, request)?;
-    context.thing(&ANSWERED, &answered(&answer))?;
-    Ok(Exit::Done)
+    let answer = rpc!(context, send, ConsentServiceClient::answer_consent_request, request)?;
+    context.print_record(&ANSWERED, &answered(&answer))?;
+    Ok(Exit::Success)
 }
 
-pub(super) fn withdrawn(context: &Context, done: &WithdrawalResponse) -> Result<Exit, Failure> {
-    context.thing(&WITHDRAWN, &withdrawal(done))?;
-    Ok(Exit::Done)
+pub(super) fn print_withdrawal(
+    context: &Context,
+    response: &WithdrawalResponse,
+) -> Result<Exit, CommandError> {
+    context.print_record(&WITHDRAWN, &withdrawal(response))?;
+    Ok(Exit::Success)
 }
 
 /// Prints one titled table per section, or a single record in machine-readable formats.
-async fn list(context: &Context, named: &Named) -> Result<Exit, Failure> {
+async fn list(context: &Context, person_args: &PersonArgs) -> Result<Exit, CommandError> {
     let (author, institution_code) = (context.session.author(), context.session.institution());
-    let person = Some(reference(named)?);
+    let person = Some(person_reference(person_args)?);
     let request = GetPermissionsRequest { person, institution_code, author };
-    let answer = asked!(context, read, ConsentServiceClient::get_permissions, request)?;
-    let row = listed(&answer);
+    let response = rpc!(context, read, ConsentServiceClient::get_permissions, request)?;
+    let row = permissions(&response);
     if context.format != Format::Table {
-        context.thing(&LISTED, &row)?;
-        return Ok(Exit::Done);
+        context.print_record(&PERMISSIONS, &row)?;
+        return Ok(Exit::Success);
     }
-    let mut shown = 0;
-    for (column, cell) in LISTED.columns().iter().zip(&*row) {
+    let mut row_count = 0;
+    for (column, cell) in PERMISSIONS.columns().iter().zip(&*row) {
         if let Cell::Records(rows) = cell
             && !rows.is_empty()
         {
-            tell(&format!("{}:", column.titles.into_language(context.language)));
-            context.rows(rows)?;
-            shown += rows.len();
+            print_stderr(&format!("{}:", column.titles.into_language(context.language)));
+            context.print_rows(rows)?;
+            row_count += rows.len();
         }
     }
-    if shown == 0 {
-        Notice::NothingFound.tell(context.language);
+    if row_count == 0 {
+        Notice::NothingFound.print(context.language);
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }

@@ -1,11 +1,11 @@
 //! `cupo consent show`, `countersign`, `dispute`, `disputes` and `close-dispute`.
 
-use super::withdrawn;
-use crate::commands::context::Page;
-use crate::commands::{Context, Failure};
+use super::print_withdrawal;
+use crate::commands::context::PageArgs;
+use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values::choices;
 use output::tables;
@@ -18,69 +18,70 @@ use wire::v1::{
 /// Commands that review a consent.
 #[derive(Debug, Subcommand)]
 pub enum Review {
-    #[command(about = say(t!("help-consent-review-show")))]
-    Show(Numbered),
-    #[command(about = say(t!("help-consent-review-countersign")))]
-    Countersign(Numbered),
-    #[command(about = say(t!("help-consent-review-dispute")))]
+    #[command(about = localize(t!("help-consent-review-show")))]
+    Show(ConsentIdArg),
+    #[command(about = localize(t!("help-consent-review-countersign")))]
+    Countersign(ConsentIdArg),
+    #[command(about = localize(t!("help-consent-review-dispute")))]
     Dispute {
         /// The consent.
         #[command(flatten)]
-        consent: Numbered,
-        #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
-            help = say(t!("help-consent-dispute-bookings")))]
+        consent: ConsentIdArg,
+        #[arg(long, value_parser = choices::disposition, value_name = "keep|release",
+            help = localize(t!("help-consent-dispute-bookings")))]
         bookings: Option<i32>,
     },
-    #[command(about = say(t!("help-consent-review-disputes")))]
-    Disputes(Page),
-    #[command(about = say(t!("help-consent-review-close-dispute")))]
-    CloseDispute(Numbered),
+    #[command(about = localize(t!("help-consent-review-disputes")))]
+    Disputes(PageArgs),
+    #[command(about = localize(t!("help-consent-review-close-dispute")))]
+    CloseDispute(ConsentIdArg),
 }
 
 /// A consent's number.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct Numbered {
+pub struct ConsentIdArg {
     #[arg(value_name = "CONSENT",
-        help = say(t!("help-consent-numbered-id")))]
+        help = localize(t!("help-consent-numbered-id")))]
     id: u64,
 }
 
 /// Runs a consent review subcommand.
-pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Failure> {
-    let ((author, request_id), policy_version) = (context.said(), None);
+pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, CommandError> {
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
     match *review {
-        Review::Show(Numbered { id }) => {
+        Review::Show(ConsentIdArg { id }) => {
             let request = GetConsentRequest { id };
-            let response = asked!(context, read, ConsentServiceClient::get_consent, request)?;
+            let response = rpc!(context, read, ConsentServiceClient::get_consent, request)?;
             let consent = response.consent.unwrap_or_default();
-            context.thing(&tables::CONSENT, &tables::consent(&consent))?;
-            Ok(Exit::Done)
+            context.print_record(&tables::CONSENT, &tables::consent(&consent))?;
+            Ok(Exit::Success)
         }
-        Review::Countersign(Numbered { id }) => {
+        Review::Countersign(ConsentIdArg { id }) => {
             let request = CountersignConsentRequest { id, policy_version, author, request_id };
-            let done = asked!(context, ask, ConsentServiceClient::countersign_consent, request)?;
-            context.numbered(id, done.revision)
+            let response = rpc!(context, send, ConsentServiceClient::countersign_consent, request)?;
+            context.print_id(id, response.revision)
         }
-        Review::Dispute { consent: Numbered { id }, bookings } => {
+        Review::Dispute { consent: ConsentIdArg { id }, bookings } => {
             let bookings = bookings.unwrap_or_default();
             let request =
                 DisputeConsentRequest { id, bookings, policy_version, author, request_id };
-            let done = asked!(context, ask, ConsentServiceClient::dispute_consent, request)?;
-            withdrawn(context, &done)
+            let response = rpc!(context, send, ConsentServiceClient::dispute_consent, request)?;
+            print_withdrawal(context, &response)
         }
         Review::Disputes(ref page) => {
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let request = ListConsentDisputesRequest { page_size, page_token, author };
-            let page = asked!(context, read, ConsentServiceClient::list_consent_disputes, request)?;
+            let page = rpc!(context, read, ConsentServiceClient::list_consent_disputes, request)?;
             let rows: Vec<_> = page.consents.iter().map(tables::consent_dispute).collect();
-            context.records(&tables::CONSENT_DISPUTE, &rows)?;
-            context.ends(rows.len(), page.next_page_token);
-            Ok(Exit::Done)
+            context.print_table(&tables::CONSENT_DISPUTE, &rows)?;
+            context.print_list_footer(rows.len(), page.next_page_token);
+            Ok(Exit::Success)
         }
-        Review::CloseDispute(Numbered { id }) => {
+        Review::CloseDispute(ConsentIdArg { id }) => {
             let request = CloseConsentDisputeRequest { id, policy_version, author, request_id };
-            let done = asked!(context, ask, ConsentServiceClient::close_consent_dispute, request)?;
-            context.numbered(id, done.revision)
+            let response =
+                rpc!(context, send, ConsentServiceClient::close_consent_dispute, request)?;
+            context.print_id(id, response.revision)
         }
     }
 }

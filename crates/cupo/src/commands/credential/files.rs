@@ -1,30 +1,29 @@
 //! The file-based credential subcommands: `cupo credential key`, `sign`, `verify`, `picture` and
 //! `list`.
 
-use crate::commands::options::named::{Named, reference};
-use crate::commands::{Context, Failure};
+use crate::commands::options::named::{PersonArgs, person_reference};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use errors::Exit;
-use errors::PeopleError;
-use i18n::say;
+use errors::LocalError;
+use i18n::localize;
 use i18n::t;
 use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Credential, Day, Fresh, Issuer, Midnight, Presented, PublishedKey, PublishedKeys,
-    PublishedKeysError, RevocationList, RevocationsKnown, SignedCredential, Spanish, Verified,
-    Verifier,
+    Credential, Day, Issuer, Midnight, Presented, PublishedKey, PublishedKeys, PublishedKeysError,
+    RandomBytes, RevocationList, RevocationStatus, SignedCredential, Spanish, Verified, Verifier,
 };
 use input::files;
 use input::values;
 use ledger::model::PersonId;
 use output::Cell;
-use output::drawing::Picture;
 use output::drawing::PictureError;
+use output::drawing::QrImage;
 use output::sheet;
 use std::io::Write;
 use std::num::NonZeroU128;
@@ -37,41 +36,41 @@ use wire::v1::{GetPersonRequest, ListVoidCredentialsRequest, VoidCredential};
 /// Arguments of `cupo credential verify`.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialVerify {
-    #[arg(value_name = "FILE|-", help = say(t!("help-file-cupo1-text")))]
+    #[arg(value_name = "FILE|-", help = localize(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
     #[arg(long, value_name = "FILE",
-        help = say(t!("help-credential-verify-keys")))]
+        help = localize(t!("help-credential-verify-keys")))]
     pub keys: PathBuf,
     #[arg(long, value_name = "FILE",
-        help = say(t!("help-credential-verify-list")))]
+        help = localize(t!("help-credential-verify-list")))]
     pub list: Option<PathBuf>,
     #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-credential-verify-on")))]
+        help = localize(t!("help-credential-verify-on")))]
     pub on: Option<LocalDate>,
 }
 
 /// Arguments of `cupo credential sign`.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialSign {
-    #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
+    #[arg(long, value_name = "FILE", help = localize(t!("help-secret-key-file")))]
     pub key: PathBuf,
     #[arg(value_name = "JSON",
-        help = say(t!("help-credential-sign-issued")), group = "named")]
+        help = localize(t!("help-credential-sign-issued")), group = "named")]
     pub issued: Option<PathBuf>,
     /// The person whose credential is fetched from the cluster.
     #[command(flatten)]
-    pub named: Named,
+    pub named: PersonArgs,
     #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-credential-sign-from")))]
+        help = localize(t!("help-credential-sign-from")))]
     pub from: Option<LocalDate>,
-    #[arg(long, help = say(t!("help-credential-sign-for-others")))]
+    #[arg(long, help = localize(t!("help-credential-sign-for-others")))]
     pub for_others: bool,
 }
 
 /// Arguments of `cupo credential picture`.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialPicture {
-    #[arg(value_name = "FILE|-", help = say(t!("help-file-cupo1-text")))]
+    #[arg(value_name = "FILE|-", help = localize(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
     /// The output files.
     #[command(flatten)]
@@ -81,26 +80,26 @@ pub struct CredentialPicture {
 /// Subcommands for signing keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialKey {
-    #[command(about = say(t!("help-credential-key-new")))]
+    #[command(about = localize(t!("help-credential-key-new")))]
     New {
-        #[arg(long, value_name = "FILE", help = say(t!("help-new-output-file-readable")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
         to: PathBuf,
     },
-    #[command(about = say(t!("help-credential-key-publish")))]
+    #[command(about = localize(t!("help-credential-key-publish")))]
     Publish {
-        #[arg(value_name = "FILE", help = say(t!("help-secret-key-file")))]
+        #[arg(value_name = "FILE", help = localize(t!("help-secret-key-file")))]
         key: PathBuf,
         #[arg(long, value_name = "FILE",
-            help = say(t!("help-credential-publish-with")))]
+            help = localize(t!("help-credential-publish-with")))]
         with: Option<PathBuf>,
         #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-            help = say(t!("help-credential-publish-from")))]
+            help = localize(t!("help-credential-publish-from")))]
         from: Option<LocalDate>,
         #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-            help = say(t!("help-credential-publish-until")))]
+            help = localize(t!("help-credential-publish-until")))]
         until: LocalDate,
         #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-            help = say(t!("help-credential-publish-honoured-until")))]
+            help = localize(t!("help-credential-publish-honoured-until")))]
         honoured_until: LocalDate,
     },
 }
@@ -109,12 +108,12 @@ pub enum CredentialKey {
 #[derive(Clone, Debug, Args)]
 #[group(id = "pictures", required = true, multiple = true)]
 pub struct CredentialPictures {
-    #[arg(long, value_name = "FILE", help = say(t!("help-credential-pictures-svg")))]
+    #[arg(long, value_name = "FILE", help = localize(t!("help-credential-pictures-svg")))]
     pub svg: Option<PathBuf>,
-    #[arg(long, value_name = "FILE", help = say(t!("help-credential-pictures-png")))]
+    #[arg(long, value_name = "FILE", help = localize(t!("help-credential-pictures-png")))]
     pub png: Option<PathBuf>,
     #[arg(long, value_name = "FILE",
-        help = say(t!("help-credential-pictures-pdf")))]
+        help = localize(t!("help-credential-pictures-pdf")))]
     pub pdf: Option<PathBuf>,
 }
 
@@ -127,14 +126,14 @@ const MODULE_PIXELS: u32 = 8;
 sheet! {
     /// The summary of a signed revocation list.
     SIGNED_LIST signed_list(credentials: usize, bytes: usize) {
-        "credentials" t!("column-signed-list-credentials") => Cell::Whole(credentials as u64);
-        "bytes" t!("column-signed-list-bytes") => Cell::Whole(bytes as u64);
+        "credentials" t!("column-signed-list-credentials") => Cell::Count(credentials as u64);
+        "bytes" t!("column-signed-list-bytes") => Cell::Count(bytes as u64);
     }
 }
 
 sheet! {
     /// A credential that passed verification.
-    HOLDS holds(held: &Verified) {
+    VERIFIED verified_row(held: &Verified) {
         let Credential { person, generation, issued, expires } = held.credential;
         "number" t!("column-holds-number") =>
             Cell::Text(Uuid::from_u128(person.0.get()).to_string());
@@ -143,120 +142,123 @@ sheet! {
         "expires_date" t!("column-holds-expires-date") => Cell::Text(expires.to_string());
         "key" t!("column-holds-key") => Cell::Text(held.key.to_string());
         "list_age_seconds" t!("column-holds-list-age-seconds") => match held.revocations {
-            RevocationsKnown::Nothing => Cell::Nothing,
-            RevocationsKnown::List { age_seconds, .. } => Cell::Age { seconds: age_seconds },
+            RevocationStatus::NoList => Cell::Empty,
+            RevocationStatus::List { age_seconds, .. } => Cell::Age { seconds: age_seconds },
         };
     }
 }
 
 /// Generates a signing key, or publishes its public key.
-pub(crate) fn key(about: &CredentialKey) -> Result<Exit, Failure> {
-    match about {
+pub(crate) fn key(command: &CredentialKey) -> Result<Exit, CommandError> {
+    match command {
         CredentialKey::New { to } => {
-            let issuer = Issuer::generate(&fresh::<KEY_BYTES>()?);
+            let issuer = Issuer::generate(&random_bytes::<KEY_BYTES>()?);
             files::write_secret(to, issuer.to_text().as_bytes())?;
             writeln!(std::io::stdout(), "{}", issuer.key_id())?;
         }
         CredentialKey::Publish { key, with, from, until, honoured_until } => {
             let issuer = issuer(key)?;
             let mut keys: Vec<PublishedKey> = match with {
-                Some(file) => published(file)?.iter().cloned().collect(),
+                Some(file) => read_published_keys(file)?.iter().cloned().collect(),
                 None => Vec::new(),
             };
-            let wrong = |error: PublishedKeysError| files::wrong(key, error.texts());
+            let invalid = |error: PublishedKeysError| files::invalid(key, error.texts());
             let (from, until, honoured) =
                 (day_or_today(*from)?, day(*until)?, day(*honoured_until)?);
-            keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(wrong)?);
-            let keys = PublishedKeys::new(keys).map_err(wrong)?;
+            keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(invalid)?);
+            let keys = PublishedKeys::new(keys).map_err(invalid)?;
             std::io::stdout().write_all(keys.to_text().as_bytes())?;
         }
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Signs an issued credential, read from the output of `credential issue` or from the registry.
-pub(crate) async fn sign(context: &Context, wanted: &CredentialSign) -> Result<Exit, Failure> {
-    let issuer = issuer(&wanted.key)?;
-    let (number, generation, until) = match &wanted.issued {
+pub(crate) async fn sign(context: &Context, args: &CredentialSign) -> Result<Exit, CommandError> {
+    let issuer = issuer(&args.key)?;
+    let (number, generation, until) = match &args.issued {
         Some(file) => issued(file)?,
         None => {
-            let person = Some(reference(&wanted.named)?);
+            let person = Some(person_reference(&args.named)?);
             let session = &context.session;
             let (author, institution_code) = (session.author(), session.institution());
             let request = GetPersonRequest { person, institution_code, author };
-            let answer = asked!(context, read, PeopleServiceClient::get_person, request)?;
-            let person = answer.person.unwrap_or_default();
-            let held = person.credential.ok_or(PeopleError::NoCredential)?;
-            (person.number, held.generation, held.until_date)
+            let response = rpc!(context, read, PeopleServiceClient::get_person, request)?;
+            let person = response.person.unwrap_or_default();
+            let current = person.credential.ok_or(LocalError::NoCredential)?;
+            (person.number, current.generation, current.until_date)
         }
     };
     let expires = Day::parse(&until).and_then(|until| until.0.checked_sub(1)).map(Day);
     let credential = Credential {
-        person: person(&number).ok_or(PeopleError::NoCredential)?,
-        generation: u16::try_from(generation).map_err(|_| PeopleError::NoCredential)?,
-        issued: day_or_today(wanted.from)?,
-        expires: expires.ok_or(PeopleError::NoCredential)?,
+        person: person(&number).ok_or(LocalError::NoCredential)?,
+        generation: u16::try_from(generation).map_err(|_| LocalError::NoCredential)?,
+        issued: day_or_today(args.from)?,
+        expires: expires.ok_or(LocalError::NoCredential)?,
     };
-    let ends = if wanted.for_others { Midnight::Mexico } else { Midnight::Utc };
-    let signed = issuer.issue_until(credential, ends);
-    let signed = signed.map_err(|error| PeopleError::impossible(error.texts()))?;
+    let midnight = if args.for_others { Midnight::Mexico } else { Midnight::Utc };
+    let signed = issuer.issue_until(credential, midnight);
+    let signed = signed.map_err(|error| LocalError::impossible(error.texts()))?;
     writeln!(std::io::stdout(), "{}", signed.to_text())?;
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Reads the person's ID, the generation and the end date from the output of `issue -o json`.
-fn issued(file: &Path) -> Result<(Bytes, u32, String), PeopleError> {
+fn issued(file: &Path) -> Result<(Bytes, u32, String), LocalError> {
     let text = files::text(file, ISSUED_BYTES_MAX)?;
     let parsed = || {
-        let said: serde_json::Value = serde_json::from_str(&text).ok()?;
-        let number = Uuid::parse_str(said["number"].as_str()?).ok()?;
-        let generation = u32::try_from(said["generation"].as_u64()?).ok()?;
+        let json: serde_json::Value = serde_json::from_str(&text).ok()?;
+        let number = Uuid::parse_str(json["number"].as_str()?).ok()?;
+        let generation = u32::try_from(json["generation"].as_u64()?).ok()?;
         let number = Bytes::copy_from_slice(number.as_bytes());
-        Some((number, generation, said["until_date"].as_str()?.to_owned()))
+        Some((number, generation, json["until_date"].as_str()?.to_owned()))
     };
     let problem = t!("cli-give-cupo-credential-issue");
-    parsed().ok_or_else(|| files::wrong(file, problem.into()))
+    parsed().ok_or_else(|| files::invalid(file, problem.into()))
 }
 
 /// Verifies a credential offline.
-pub(crate) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit, Failure> {
-    let mut verifier = Verifier::new(published(&shown.keys)?);
-    if let Some(file) = &shown.list {
+pub(crate) fn verify(context: &Context, args: &CredentialVerify) -> Result<Exit, CommandError> {
+    let mut verifier = Verifier::new(read_published_keys(&args.keys)?);
+    if let Some(file) = &args.list {
         let bytes = files::bytes(file, REVOCATION_LIST_BYTES_MAX)?;
-        verifier.take_list(&bytes).map_err(|error| files::wrong(file, error.texts()))?;
+        verifier
+            .set_revocation_list(&bytes)
+            .map_err(|error| files::invalid(file, error.texts()))?;
     }
     let at_seconds = output::tables::now().seconds();
-    let presented = Presented { day: day_or_today(shown.on)?, at_seconds };
-    let held = verifier.verify(&signed(&shown.text)?, presented);
-    let held = held.map_err(|error| PeopleError::NotGood { problem: error.texts() })?;
-    context.thing(&HOLDS, &holds(&held))?;
-    match held.revocations {
-        RevocationsKnown::Nothing => Notice::NoRevocations.tell(context.language),
-        RevocationsKnown::List { overdue: false, .. } => {}
-        RevocationsKnown::List { overdue: true, .. } => {
-            Notice::RevocationsOverdue.tell(context.language);
+    let presented = Presented { day: day_or_today(args.on)?, at_seconds };
+    let verified = verifier.verify(&signed(&args.text)?, presented);
+    let verified =
+        verified.map_err(|error| LocalError::InvalidCredential { problem: error.texts() })?;
+    context.print_record(&VERIFIED, &verified_row(&verified))?;
+    match verified.revocations {
+        RevocationStatus::NoList => Notice::NoRevocations.print(context.language),
+        RevocationStatus::List { overdue: false, .. } => {}
+        RevocationStatus::List { overdue: true, .. } => {
+            Notice::RevocationsOverdue.print(context.language);
             return Ok(Exit::Other);
         }
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Renders a credential to the requested image files.
-pub(crate) fn picture(wanted: &CredentialPicture) -> Result<Exit, Failure> {
-    let signed = signed(&wanted.text)?;
-    let wrong = |error: PictureError| files::wrong(&wanted.text, error.texts());
-    if let Some(file) = &wanted.to.svg {
-        files::write(file, output::drawing::card(&signed).map_err(wrong)?.svg().as_bytes())?;
+pub(crate) fn picture(args: &CredentialPicture) -> Result<Exit, CommandError> {
+    let signed = signed(&args.text)?;
+    let invalid = |error: PictureError| files::invalid(&args.text, error.texts());
+    if let Some(file) = &args.to.svg {
+        files::write(file, output::drawing::card(&signed).map_err(invalid)?.svg().as_bytes())?;
     }
-    if let Some(file) = &wanted.to.png {
-        let picture = Picture::of(&signed).map_err(wrong)?;
-        files::write(file, &picture.png(MODULE_PIXELS).map_err(wrong)?)?;
+    if let Some(file) = &args.to.png {
+        let picture = QrImage::encode(&signed).map_err(invalid)?;
+        files::write(file, &picture.png(MODULE_PIXELS).map_err(invalid)?)?;
     }
-    if let Some(file) = &wanted.to.pdf {
-        let sheet = output::drawing::sheet(std::slice::from_ref(&signed)).map_err(wrong)?;
+    if let Some(file) = &args.to.pdf {
+        let sheet = output::drawing::sheet(std::slice::from_ref(&signed)).map_err(invalid)?;
         files::write(file, &output::drawing::pdf(&[sheet]))?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Signs the list of credentials that the registry has revoked.
@@ -265,31 +267,31 @@ pub(crate) async fn list(
     key: &Path,
     to: &Path,
     next: Duration,
-) -> Result<Exit, Failure> {
+) -> Result<Exit, CommandError> {
     let issuer = issuer(key)?;
-    let mut void: Vec<(PersonId, u16)> = Vec::new();
+    let mut revoked: Vec<(PersonId, u16)> = Vec::new();
     let page_size = client::limits::PAGE_SIZE_MAX;
     let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
     loop {
-        let page = asked!(context, read, PeopleServiceClient::list_void_credentials, request)?;
-        void.extend(page.credentials.iter().filter_map(entry));
+        let page = rpc!(context, read, PeopleServiceClient::list_void_credentials, request)?;
+        revoked.extend(page.credentials.iter().filter_map(entry));
         if page.next_page_token.is_empty() {
             break;
         }
         request.page_token = page.next_page_token;
     }
     let now = output::tables::now().seconds();
-    let count = void.len();
-    let list = RevocationList::new(now, now + next.as_secs().max(1), void);
-    let list = list.map_err(|error| PeopleError::impossible(error.texts()))?;
+    let count = revoked.len();
+    let list = RevocationList::new(now, now + next.as_secs().max(1), revoked);
+    let list = list.map_err(|error| LocalError::impossible(error.texts()))?;
     let signed = list.sign(&issuer);
     files::write(to, &signed)?;
-    context.thing(&SIGNED_LIST, &signed_list(count, signed.len()))?;
-    Ok(Exit::Done)
+    context.print_record(&SIGNED_LIST, &signed_list(count, signed.len()))?;
+    Ok(Exit::Success)
 }
 
-fn entry(void: &VoidCredential) -> Option<(PersonId, u16)> {
-    Some((person(&void.number)?, u16::try_from(void.generation).ok()?))
+fn entry(revoked: &VoidCredential) -> Option<(PersonId, u16)> {
+    Some((person(&revoked.number)?, u16::try_from(revoked.generation).ok()?))
 }
 
 fn person(number: &[u8]) -> Option<PersonId> {
@@ -297,19 +299,19 @@ fn person(number: &[u8]) -> Option<PersonId> {
     NonZeroU128::new(number).map(PersonId)
 }
 
-fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
+fn issuer(file: &Path) -> Result<Issuer, LocalError> {
     let text = zeroize::Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
-    Issuer::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+    Issuer::parse(&text).map_err(|error| files::invalid(file, error.texts()))
 }
 
-fn published(file: &Path) -> Result<PublishedKeys, PeopleError> {
+fn read_published_keys(file: &Path) -> Result<PublishedKeys, LocalError> {
     let text = files::text(file, KEY_FILE_BYTES_MAX)?;
-    PublishedKeys::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+    PublishedKeys::parse(&text).map_err(|error| files::invalid(file, error.texts()))
 }
 
-fn signed(file: &Path) -> Result<SignedCredential, PeopleError> {
+fn signed(file: &Path) -> Result<SignedCredential, LocalError> {
     let text = files::text(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?;
-    SignedCredential::from_text(text.trim()).map_err(|error| files::wrong(file, error.texts()))
+    SignedCredential::from_text(text.trim()).map_err(|error| files::invalid(file, error.texts()))
 }
 
 /// Returns today's date in central Mexico, by the local system clock.
@@ -317,21 +319,21 @@ fn today() -> Day {
     ledger::model::Day::of(output::tables::now()).into()
 }
 
-fn day(date: LocalDate) -> Result<Day, PeopleError> {
-    let beyond = || PeopleError::impossible(t!("cli-beyond-years-0-9999", date));
-    Day::parse(&date.to_string()).ok_or_else(beyond)
+fn day(date: LocalDate) -> Result<Day, LocalError> {
+    let out_of_range = || LocalError::impossible(t!("cli-beyond-years-0-9999", date));
+    Day::parse(&date.to_string()).ok_or_else(out_of_range)
 }
 
 /// Returns the given day, or today.
-fn day_or_today(said: Option<LocalDate>) -> Result<Day, PeopleError> {
-    said.map_or_else(|| Ok(today()), day)
+fn day_or_today(date: Option<LocalDate>) -> Result<Day, LocalError> {
+    date.map_or_else(|| Ok(today()), day)
 }
 
 /// Returns random bytes from the operating system's RNG.
-pub(crate) fn fresh<const BYTES: usize>() -> Result<Fresh<BYTES>, PeopleError> {
+pub(crate) fn random_bytes<const BYTES: usize>() -> Result<RandomBytes<BYTES>, LocalError> {
     use rand::TryRngCore;
     let mut bytes = [0; BYTES];
-    let drawn = rand::rngs::OsRng.try_fill_bytes(&mut bytes);
-    drawn.map_err(|error| PeopleError::NoRandomness(error.to_string()))?;
-    Ok(Fresh::new(bytes))
+    let result = rand::rngs::OsRng.try_fill_bytes(&mut bytes);
+    result.map_err(|error| LocalError::NoRandomness(error.to_string()))?;
+    Ok(RandomBytes::new(bytes))
 }

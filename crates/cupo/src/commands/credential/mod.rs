@@ -5,11 +5,11 @@ pub(crate) mod files;
 use super::credential::files::{
     CredentialKey, CredentialPicture, CredentialSign, CredentialVerify,
 };
-use super::options::named::{Named, reference};
-use super::{Context, Failure};
+use super::options::named::{PersonArgs, person_reference};
+use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use output::tables;
@@ -21,27 +21,27 @@ use wire::v1::people_service_client::PeopleServiceClient;
 
 /// Subcommands for patient credentials.
 #[derive(Debug, Subcommand)]
-pub enum Credential {
+pub enum CredentialCommand {
     /// Subcommands that change a credential.
     #[command(flatten)]
     Change(CredentialChange),
     #[command(subcommand,
-        about = say(t!("help-credential-key")))]
+        about = localize(t!("help-credential-key")))]
     Key(CredentialKey),
-    #[command(about = say(t!("help-credential-sign")))]
+    #[command(about = localize(t!("help-credential-sign")))]
     Sign(CredentialSign),
-    #[command(about = say(t!("help-credential-verify")))]
+    #[command(about = localize(t!("help-credential-verify")))]
     Verify(CredentialVerify),
-    #[command(about = say(t!("help-credential-picture")))]
+    #[command(about = localize(t!("help-credential-picture")))]
     Picture(CredentialPicture),
-    #[command(about = say(t!("help-credential-list")))]
+    #[command(about = localize(t!("help-credential-list")))]
     List {
-        #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-secret-key-file")))]
         key: PathBuf,
-        #[arg(long, value_name = "FILE", help = say(t!("help-output-file")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-output-file")))]
         to: PathBuf,
         #[arg(long, value_parser = values::duration, default_value = "24h", value_name = "24h",
-            help = say(t!("help-credential-list-next")))]
+            help = localize(t!("help-credential-list-next")))]
         next: Duration,
     },
 }
@@ -49,44 +49,50 @@ pub enum Credential {
 /// Subcommands that change a person's credential.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialChange {
-    #[command(about = say(t!("help-credential-issue")))]
+    #[command(about = localize(t!("help-credential-issue")))]
     Issue {
         /// The credential holder.
         #[command(flatten)]
-        named: Named,
+        named: PersonArgs,
         #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "YYYY",
             value_parser = clap::value_parser!(u32).range(0..=9_999),
-            help = say(t!("help-credential-issue-birth-year")))]
+            help = localize(t!("help-credential-issue-birth-year")))]
         birth_year: u32,
     },
-    #[command(about = say(t!("help-credential-renew")))]
-    Renew(Named),
-    #[command(about = say(t!("help-credential-replace")))]
-    Replace(Named),
-    #[command(about = say(t!("help-credential-suspend")))]
-    Suspend(Named),
-    #[command(about = say(t!("help-credential-reinstate")))]
-    Reinstate(Named),
-    #[command(about = say(t!("help-credential-revoke")))]
-    Revoke(Named),
+    #[command(about = localize(t!("help-credential-renew")))]
+    Renew(PersonArgs),
+    #[command(about = localize(t!("help-credential-replace")))]
+    Replace(PersonArgs),
+    #[command(about = localize(t!("help-credential-suspend")))]
+    Suspend(PersonArgs),
+    #[command(about = localize(t!("help-credential-reinstate")))]
+    Reinstate(PersonArgs),
+    #[command(about = localize(t!("help-credential-revoke")))]
+    Revoke(PersonArgs),
 }
 
 /// Runs `cupo credential`.
 ///
 /// # Errors
 /// Returns the subcommand's failure.
-pub(super) async fn run(context: &Context, about: &Credential) -> Result<Exit, Failure> {
-    match about {
-        Credential::Change(change) => alter(context, change).await,
-        Credential::Key(key) => files::key(key),
-        Credential::Sign(wanted) => files::sign(context, wanted).await,
-        Credential::Verify(shown) => files::verify(context, shown),
-        Credential::Picture(wanted) => files::picture(wanted),
-        Credential::List { key, to, next } => files::list(context, key, to, *next).await,
+pub(super) async fn run(
+    context: &Context,
+    command: &CredentialCommand,
+) -> Result<Exit, CommandError> {
+    match command {
+        CredentialCommand::Change(change) => change_credential(context, change).await,
+        CredentialCommand::Key(key) => files::key(key),
+        CredentialCommand::Sign(args) => files::sign(context, args).await,
+        CredentialCommand::Verify(args) => files::verify(context, args),
+        CredentialCommand::Picture(args) => files::picture(args),
+        CredentialCommand::List { key, to, next } => files::list(context, key, to, *next).await,
     }
 }
 
-async fn alter(context: &Context, change: &CredentialChange) -> Result<Exit, Failure> {
+async fn change_credential(
+    context: &Context,
+    change: &CredentialChange,
+) -> Result<Exit, CommandError> {
     let (named, change, birth_year) = match change {
         CredentialChange::Issue { named, birth_year } => (named, Change::Issue, *birth_year),
         CredentialChange::Renew(named) => (named, Change::Renew, 0),
@@ -95,16 +101,16 @@ async fn alter(context: &Context, change: &CredentialChange) -> Result<Exit, Fai
         CredentialChange::Reinstate(named) => (named, Change::Reinstate, 0),
         CredentialChange::Revoke(named) => (named, Change::Revoke, 0),
     };
-    let (author, request_id) = context.said();
+    let (author, request_id) = context.author_and_request_id();
     let request = ChangeCredentialRequest {
-        person: Some(reference(named)?),
+        person: Some(person_reference(named)?),
         change: change.into(),
         birth_year,
         policy_version: None,
         author,
         request_id,
     };
-    let answer = asked!(context, ask, PeopleServiceClient::change_credential, request)?;
-    context.thing(&tables::CREDENTIAL, &tables::credential(&answer))?;
-    Ok(Exit::Done)
+    let response = rpc!(context, send, PeopleServiceClient::change_credential, request)?;
+    context.print_record(&tables::CREDENTIAL, &tables::credential(&response))?;
+    Ok(Exit::Success)
 }

@@ -1,10 +1,10 @@
 //! The commands that change one facility, or one of its services.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use clap::{ArgGroup, Args};
 use client::{ClientError, catalogue};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
@@ -21,12 +21,12 @@ use wire::v1::{
 
 /// Arguments that identify a facility or one of its services.
 #[derive(Clone, Debug, Args)]
-pub struct FacilityPart {
+pub struct FacilityOrService {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-clues-present")))]
     pub clues: Clues,
     #[arg(value_name = "CODE",
-        help = say(t!("help-facility-part-service")))]
+        help = localize(t!("help-facility-part-service")))]
     pub service: Option<String>,
 }
 
@@ -35,34 +35,34 @@ pub struct FacilityPart {
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-clues-present")))]
     clues: Clues,
     #[arg(value_name = "CODE",
-        help = say(t!("help-facility-new-service-service")))]
+        help = localize(t!("help-facility-new-service-service")))]
     service: String,
     #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
-        help = say(t!("help-facility-new-service-specialty")))]
+        help = localize(t!("help-facility-new-service-specialty")))]
     specialty: Option<i32>,
     #[arg(long, conflicts_with = "beds",
-        help = say(t!("help-facility-new-service-teleconsultation")))]
+        help = localize(t!("help-facility-new-service-teleconsultation")))]
     teleconsultation: bool,
     #[arg(long, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(BEDS_PER_SERVICE_MAX)),
-        help = say(t!("help-facility-new-service-beds")))]
+        help = localize(t!("help-facility-new-service-beds")))]
     beds: Option<u32>,
     #[arg(long, conflicts_with = "specialty", value_parser = values::area,
         value_name = "general|intensive|emergency|…",
-        help = say(t!("help-facility-new-service-area")))]
+        help = localize(t!("help-facility-new-service-area")))]
     area: Option<i32>,
     #[arg(long, conflicts_with = "specialty", value_parser = values::age_group,
         value_name = "adult|paediatric",
-        help = say(t!("help-facility-new-service-age")))]
+        help = localize(t!("help-facility-new-service-age")))]
     age: Option<i32>,
     #[arg(long, conflicts_with = "specialty",
-        help = say(t!("help-facility-new-service-isolation")))]
+        help = localize(t!("help-facility-new-service-isolation")))]
     isolation: bool,
     #[arg(long, conflicts_with = "specialty",
-        help = say(t!("help-facility-new-service-ventilator")))]
+        help = localize(t!("help-facility-new-service-ventilator")))]
     ventilator: bool,
 }
 
@@ -87,78 +87,80 @@ impl NewService {
 ///
 /// # Errors
 /// Fails if a call fails or is rejected.
-pub async fn add(context: &Context, new: &NewService) -> Result<Exit, Failure> {
+pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandError> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name: format!("facilities/{}", new.clues), consistency };
-    let known = asked!(context, read, CatalogueServiceClient::get_facility, request)?;
-    let known = known.facility.unwrap_or_default();
-    if let Some(conflict) = catalogue::conflict(&known, &new.service, new.beds.is_some()) {
-        context.tell(conflict);
+    let facility = rpc!(context, read, CatalogueServiceClient::get_facility, request)?;
+    let facility = facility.facility.unwrap_or_default();
+    if let Some(conflict) = catalogue::conflict(&facility, &new.service, new.beds.is_some()) {
+        context.print_notice(conflict);
         return Ok(Exit::Conflict);
     }
-    let record = catalogue::with_service(&known, new.record());
-    let (facilities, (author, request_id)) = (vec![record], context.said());
+    let record = catalogue::with_service(&facility, new.record());
+    let (facilities, (author, request_id)) = (vec![record], context.author_and_request_id());
     let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
-    let answer = asked!(context, ask, CatalogueServiceClient::import_facilities, request)?;
-    let outcome = answer.outcomes.first().ok_or(ClientError::Incomplete { what: "outcomes" })?;
-    if let Some(why) = tables::refusal(outcome) {
-        context.tell(why);
-        return Ok(wire::reason::row(outcome.reason()).exit);
+    let response = rpc!(context, send, CatalogueServiceClient::import_facilities, request)?;
+    let outcome =
+        response.outcomes.first().ok_or(ClientError::IncompleteResponse { what: "outcomes" })?;
+    if let Some(rejection) = tables::rejection_text(outcome) {
+        context.print_notice(rejection);
+        return Ok(wire::reason::catalogue_entry(outcome.reason()).exit);
     }
-    context.changed(&format!("{}/services/{}", known.name, new.service), answer.revision)
+    context.print_changed(&format!("{}/services/{}", facility.name, new.service), response.revision)
 }
 
 /// Merges a duplicate facility, so that its codes resolve to the surviving record.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<Exit, Failure> {
+pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<Exit, CommandError> {
     let (name, into) = (format!("facilities/{duplicate}"), format!("facilities/{into}"));
-    let (author, request_id) = context.said();
+    let (author, request_id) = context.author_and_request_id();
     let request = MergeFacilityRequest { name, into, policy_version: None, author, request_id };
-    let answer = asked!(context, ask, CatalogueServiceClient::merge_facility, request)?;
-    context.changed(&request.into, answer.revision)
+    let response = rpc!(context, send, CatalogueServiceClient::merge_facility, request)?;
+    context.print_changed(&request.into, response.revision)
 }
 
 /// Closes a facility or one of its services.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected, for example because of conflicting bookings.
-pub async fn close(context: &Context, part: &FacilityPart) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
-    let (name, policy_version) = (name(part), None);
-    if part.service.is_some() {
+pub async fn close(context: &Context, target: &FacilityOrService) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let (name, policy_version) = (name(target), None);
+    if target.service.is_some() {
         let request = CloseFacilityServiceRequest { name, policy_version, author, request_id };
-        let answer = asked!(context, ask, CatalogueServiceClient::close_facility_service, request)?;
-        return context.changed(&request.name, answer.revision);
+        let response =
+            rpc!(context, send, CatalogueServiceClient::close_facility_service, request)?;
+        return context.print_changed(&request.name, response.revision);
     }
     let request = CloseFacilityRequest { name, policy_version, author, request_id };
-    let answer = asked!(context, ask, CatalogueServiceClient::close_facility, request)?;
-    context.changed(&request.name, answer.revision)
+    let response = rpc!(context, send, CatalogueServiceClient::close_facility, request)?;
+    context.print_changed(&request.name, response.revision)
 }
 
 /// Reopens a facility or one of its services.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn reopen(context: &Context, part: &FacilityPart) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
-    let (name, policy_version) = (name(part), None);
-    if part.service.is_some() {
+pub async fn reopen(context: &Context, target: &FacilityOrService) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let (name, policy_version) = (name(target), None);
+    if target.service.is_some() {
         let request = ReopenFacilityServiceRequest { name, policy_version, author, request_id };
-        let answer =
-            asked!(context, ask, CatalogueServiceClient::reopen_facility_service, request)?;
-        return context.changed(&request.name, answer.revision);
+        let response =
+            rpc!(context, send, CatalogueServiceClient::reopen_facility_service, request)?;
+        return context.print_changed(&request.name, response.revision);
     }
     let request = ReopenFacilityRequest { name, policy_version, author, request_id };
-    let answer = asked!(context, ask, CatalogueServiceClient::reopen_facility, request)?;
-    context.changed(&request.name, answer.revision)
+    let response = rpc!(context, send, CatalogueServiceClient::reopen_facility, request)?;
+    context.print_changed(&request.name, response.revision)
 }
 
-fn name(part: &FacilityPart) -> String {
-    match &part.service {
-        Some(service) => format!("facilities/{}/services/{service}", part.clues),
-        None => format!("facilities/{}", part.clues),
+fn name(target: &FacilityOrService) -> String {
+    match &target.service {
+        Some(service) => format!("facilities/{}/services/{service}", target.clues),
+        None => format!("facilities/{}", target.clues),
     }
 }
 
@@ -166,12 +168,16 @@ fn name(part: &FacilityPart) -> String {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn confirm(context: &Context, part: &FacilityPart, beds: u32) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
-    let (name, policy_version) = (name(part), None);
+pub async fn confirm(
+    context: &Context,
+    target: &FacilityOrService,
+    beds: u32,
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let (name, policy_version) = (name(target), None);
     let request = ConfirmCapacityRequest { name, beds, policy_version, author, request_id };
-    let answer = asked!(context, ask, CatalogueServiceClient::confirm_capacity, request)?;
-    context.changed(&request.name, answer.revision)
+    let response = rpc!(context, send, CatalogueServiceClient::confirm_capacity, request)?;
+    context.print_changed(&request.name, response.revision)
 }
 
 /// Sets a service's admission criteria.
@@ -183,8 +189,8 @@ pub async fn intake(
     clues: Clues,
     service: &str,
     intake: Intake,
-) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = SetIntakeRequest {
         name: format!("facilities/{clues}/services/{service}"),
         intake: Some(intake),
@@ -192,6 +198,6 @@ pub async fn intake(
         author,
         request_id,
     };
-    let answer = asked!(context, ask, ReferralServiceClient::set_intake, request)?;
-    context.changed(&request.name, answer.revision)
+    let response = rpc!(context, send, ReferralServiceClient::set_intake, request)?;
+    context.print_changed(&request.name, response.revision)
 }

@@ -1,13 +1,13 @@
 //! `cupo facility get`.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
 use ledger::model::{Clues, Moment};
 use output::Format;
+use output::print_stderr;
 use output::tables;
-use output::tell;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
@@ -17,55 +17,61 @@ use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
 ///
 /// # Errors
 /// Fails if the facility does not exist or a call fails.
-pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
-    let facility = context.facility(clues).await?;
+pub async fn run(context: &Context, clues: Clues) -> Result<Exit, CommandError> {
+    let facility = context.get_facility(clues).await?;
     let beds = beds(context, &facility).await?;
     let now = tables::now();
     match context.format {
-        Format::Table => tables(context, &facility, &beds, now)?,
+        Format::Table => print_tables(context, &facility, &beds, now)?,
         Format::Json | Format::Ndjson => {
-            context.thing(&tables::WHOLE, &tables::whole(&facility, &beds, now))?;
+            context.print_record(
+                &tables::FACILITY_WITH_SERVICES,
+                &tables::facility_with_services(&facility, &beds, now),
+            )?;
         }
         Format::Csv => {
             let mut offers: Vec<_> =
-                tables::offers(&facility, &beds, now).into_iter().map(Some).collect();
+                tables::service_rows(&facility, &beds, now).into_iter().map(Some).collect();
             if offers.is_empty() {
                 offers.push(None);
             }
-            let rows = offers.into_iter().map(|offer| tables::with_offer(&facility, offer));
-            context.records(&tables::WITH_OFFER, &rows.collect::<Vec<_>>())?;
+            let rows = offers.into_iter().map(|offer| tables::with_service(&facility, offer));
+            context.print_table(&tables::WITH_SERVICE, &rows.collect::<Vec<_>>())?;
         }
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Fetches a facility's bed capacities. All its services fit in one page.
-pub(crate) async fn beds(context: &Context, facility: &Facility) -> Result<Vec<Capacity>, Failure> {
+pub(crate) async fn beds(
+    context: &Context,
+    facility: &Facility,
+) -> Result<Vec<Capacity>, CommandError> {
     let request = ListCapacitiesRequest {
         parent: facility.name.clone(),
         page_size: PAGE_SIZE_MAX,
         ..Default::default()
     };
-    let found = asked!(context, read, CapacityServiceClient::list_capacities, request)?;
-    Ok(found.capacities)
+    let response = rpc!(context, read, CapacityServiceClient::list_capacities, request)?;
+    Ok(response.capacities)
 }
 
-fn tables(
+fn print_tables(
     context: &Context,
     facility: &Facility,
     beds: &[Capacity],
     now: Moment,
-) -> Result<(), Failure> {
-    context.thing(&tables::FACILITY, &tables::facility(facility))?;
+) -> Result<(), CommandError> {
+    context.print_record(&tables::FACILITY, &tables::facility(facility))?;
     if !facility.services.is_empty() {
-        tell(&"");
+        print_stderr(&"");
         let rows: Vec<_> = facility.services.iter().map(tables::service).collect();
-        context.records(&tables::SERVICE, &rows)?;
+        context.print_table(&tables::SERVICE, &rows)?;
     }
     if !beds.is_empty() {
-        tell(&"");
+        print_stderr(&"");
         let rows: Vec<_> = beds.iter().map(|beds| tables::capacity(beds, now)).collect();
-        context.records(&tables::CAPACITY, &rows)?;
+        context.print_table(&tables::CAPACITY, &rows)?;
     }
     Ok(())
 }
@@ -75,9 +81,9 @@ impl Context {
     ///
     /// # Errors
     /// Fails if it does not exist or the call fails.
-    pub async fn facility(&self, clues: Clues) -> Result<Facility, ClientError> {
+    pub async fn get_facility(&self, clues: Clues) -> Result<Facility, ClientError> {
         let request = GetFacilityRequest { name: format!("facilities/{clues}"), consistency: None };
-        let found = asked!(self, read, CatalogueServiceClient::get_facility, request)?;
-        found.facility.ok_or(ClientError::Incomplete { what: "facility" })
+        let response = rpc!(self, read, CatalogueServiceClient::get_facility, request)?;
+        response.facility.ok_or(ClientError::IncompleteResponse { what: "facility" })
     }
 }

@@ -2,12 +2,12 @@
 
 use bytes::Bytes;
 use clap::Args;
-use errors::PeopleError;
-use i18n::say;
+use errors::LocalError;
+use i18n::localize;
 use i18n::t;
 use input::files;
 use input::values;
-use input::values::{ValueError, wrong};
+use input::values::{ValueError, invalid};
 use std::path::{Path, PathBuf};
 use uuid::Uuid;
 use wire::v1::person_reference::Person;
@@ -17,15 +17,15 @@ use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
 /// arguments appear in the process list and the shell history.
 #[derive(Clone, Debug, Args)]
 #[group(id = "named", required = true, multiple = false)]
-pub struct Named {
+pub struct PersonArgs {
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-named-number")))]
+        help = localize(t!("help-named-number")))]
     pub number: Option<Uuid>,
     #[arg(long, value_name = "FILE|-",
-        help = say(t!("help-named-curp")))]
+        help = localize(t!("help-named-curp")))]
     pub curp: Option<PathBuf>,
     #[arg(long, value_parser = temporary, value_name = "KIND:CLUES:LABEL",
-        help = say(t!("help-named-temporary")))]
+        help = localize(t!("help-named-temporary")))]
     pub temporary: Option<TemporaryIdentifier>,
 }
 
@@ -44,7 +44,7 @@ fn temporary(text: &str) -> Result<TemporaryIdentifier, ValueError> {
         let fits = (1..=identity::limits::TEMPORARY_CHARACTERS_MAX).contains(&label.len());
         fits.then(|| TemporaryIdentifier { kind: kind.into(), clues, label: label.to_owned() })
     };
-    parsed().ok_or_else(|| wrong(t!("cli-written-newborn-ocimb000123")))
+    parsed().ok_or_else(|| invalid(t!("cli-written-newborn-ocimb000123")))
 }
 
 /// Maximum size of a CURP file, in bytes: one line plus whitespace.
@@ -52,9 +52,9 @@ const CURP_FILE_BYTES_MAX: usize = 256;
 
 /// Converts the arguments to a person reference. A CURP is validated locally, so that a mistyped
 /// one is never sent.
-pub(crate) fn reference(named: &Named) -> Result<PersonReference, PeopleError> {
-    let person = match (&named.number, &named.curp, &named.temporary) {
-        (Some(number), _, _) => return Ok(numbered(*number)),
+pub(crate) fn person_reference(args: &PersonArgs) -> Result<PersonReference, LocalError> {
+    let person = match (&args.number, &args.curp, &args.temporary) {
+        (Some(number), _, _) => return Ok(reference_by_id(*number)),
         (_, Some(file), _) => Some(Person::Curp(curp(file)?)),
         (_, _, Some(temporary)) => Some(Person::Temporary(temporary.clone())),
         (None, None, None) => None,
@@ -63,13 +63,13 @@ pub(crate) fn reference(named: &Named) -> Result<PersonReference, PeopleError> {
 }
 
 /// Returns a reference to a person by ID.
-pub(crate) fn numbered(number: Uuid) -> PersonReference {
+pub(crate) fn reference_by_id(number: Uuid) -> PersonReference {
     let person = Some(Person::Number(Bytes::copy_from_slice(number.as_bytes())));
     PersonReference { person, ..Default::default() }
 }
 
 /// Reads and validates the CURP in a file.
-pub(crate) fn curp(file: &Path) -> Result<String, PeopleError> {
+pub(crate) fn curp(file: &Path) -> Result<String, LocalError> {
     let text = files::line(file, CURP_FILE_BYTES_MAX)?;
-    values::curp(&text).map_err(|error| files::ill(file, error.texts()))
+    values::curp(&text).map_err(|error| files::invalid_texts(file, error.texts()))
 }

@@ -1,11 +1,11 @@
 //! The arguments that describe a care need, shared by `place find` and `referral request`.
 
 use clap::{Args, ValueEnum};
-use i18n::say;
+use i18n::localize;
 use i18n::t;
-use input::values::Near;
+use input::values::Location;
 use input::values::ValueError;
-use input::values::time::Time;
+use input::values::time::TimeInput;
 use input::values::{self, choices, time};
 use ledger::model::Moment;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
@@ -26,76 +26,80 @@ pub enum Kind {
 
 /// The care need, and the origin from which travel time is measured.
 #[derive(Clone, Debug, Args)]
-pub struct Needed {
+pub struct NeedArgs {
     #[arg(long, value_enum, ignore_case = true, hide_possible_values = true,
-        help = say(t!("help-needed")),
+        help = localize(t!("help-needed")),
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Kind,
     #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::area,
-        help = say(t!("help-need-needed-area")))]
+        help = localize(t!("help-need-needed-area")))]
     pub area: Option<i32>,
     #[arg(long, value_name = "adult|paediatric", value_parser = values::age_group,
-        help = say(t!("help-need-needed-age")))]
+        help = localize(t!("help-need-needed-age")))]
     pub age: Option<i32>,
-    #[arg(long, help = say(t!("help-need-needed-isolation")))]
+    #[arg(long, help = localize(t!("help-need-needed-isolation")))]
     pub isolation: bool,
-    #[arg(long, help = say(t!("help-need-needed-ventilator")))]
+    #[arg(long, help = localize(t!("help-need-needed-ventilator")))]
     pub ventilator: bool,
     #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
-        help = say(t!("help-need-needed-specialty")))]
+        help = localize(t!("help-need-needed-specialty")))]
     pub specialty: Option<i32>,
-    #[arg(long, value_name = "LAT,LON", value_parser = input::location::near,
-        help = say(t!("help-need-needed-near")), allow_hyphen_values = true)]
-    pub near: Option<Near>,
-    #[arg(long, value_name = "TIME", value_parser = time::from,
-        help = say(t!("help-need-needed-from")))]
-    pub from: Option<Time>,
-    #[arg(long, value_name = "TIME", value_parser = time::until,
-        help = say(t!("help-need-needed-until")))]
-    pub until: Option<Time>,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::position,
+        help = localize(t!("help-need-needed-near")), allow_hyphen_values = true)]
+    pub near: Option<Location>,
+    #[arg(long, value_name = "TIME", value_parser = time::range_start,
+        help = localize(t!("help-need-needed-from")))]
+    pub from: Option<TimeInput>,
+    #[arg(long, value_name = "TIME", value_parser = time::range_end,
+        help = localize(t!("help-need-needed-until")))]
+    pub until: Option<TimeInput>,
     #[arg(long, value_parser = choices::level, value_name = "first|second|third",
-        help = say(t!("help-need-needed-level")))]
+        help = localize(t!("help-need-needed-level")))]
     pub level: Option<i32>,
     #[arg(long, value_parser = choices::sex, value_name = "female|male",
-        help = say(t!("help-need-needed-sex")))]
+        help = localize(t!("help-need-needed-sex")))]
     pub sex: Option<i32>,
 }
 
-impl Needed {
+impl NeedArgs {
     /// Resolves `--from` and `--until` in the patient's local time.
     ///
     /// # Errors
     /// Fails if a time is ambiguous or its time zone is unknown.
     pub fn span(&self) -> Result<[Option<Moment>; 2], ValueError> {
-        let moment = |time: Option<Time>| time.map(|time| time.near(self.near)).transpose();
+        let moment =
+            |time: Option<TimeInput>| time.map(|time| time.resolve_near(self.near)).transpose();
         Ok([moment(self.from)?, moment(self.until)?])
     }
 }
 
 /// Converts the arguments to a `Need`, without the radius and the institutions.
-pub fn message(wanted: &Needed) -> Need {
+pub fn message(args: &NeedArgs) -> Need {
     // Argument validation has already rejected an invalid range.
-    let [from, until] = wanted.span().unwrap_or_default();
+    let [from, until] = args.span().unwrap_or_default();
     let slot = || SlotNeed {
-        specialty: wanted.specialty.unwrap_or(Specialty::GeneralPractice.into()),
+        specialty: args.specialty.unwrap_or(Specialty::GeneralPractice.into()),
         earliest_time: from.and_then(wire::time::timestamp),
         latest_time: until.and_then(wire::time::timestamp),
     };
-    let kind = match wanted.kind {
+    let kind = match args.kind {
         Kind::Bed => need::Kind::Bed(BedNeed {
-            area: wanted.area.unwrap_or(BedArea::General.into()),
-            age_group: wanted.age.unwrap_or_default(),
-            isolation: wanted.isolation,
-            ventilator: wanted.ventilator,
+            area: args.area.unwrap_or(BedArea::General.into()),
+            age_group: args.age.unwrap_or_default(),
+            isolation: args.isolation,
+            ventilator: args.ventilator,
         }),
         Kind::Outpatient => need::Kind::Outpatient(slot()),
         Kind::Teleconsultation => need::Kind::Teleconsultation(slot()),
     };
     Need {
         kind: Some(kind),
-        near: wanted.near.map(|at| Position { latitude: at.latitude, longitude: at.longitude }),
-        level: wanted.level.unwrap_or_default(),
-        sex: wanted.sex.unwrap_or_default(),
+        near: args.near.map(|position| Position {
+            latitude: position.latitude,
+            longitude: position.longitude,
+        }),
+        level: args.level.unwrap_or_default(),
+        sex: args.sex.unwrap_or_default(),
         ..Need::default()
     }
 }

@@ -1,20 +1,20 @@
 //! `cupo place find`.
 
-use super::slots::Suiting;
-use crate::commands::options::need::Needed;
-use crate::commands::referral::wanting;
-use crate::commands::{Context, Failure, Referral};
+use super::slots::HoursFilter;
+use crate::commands::options::need::NeedArgs;
+use crate::commands::referral::create_request;
+use crate::commands::{CommandError, Context, ReferralCommand};
 use crate::messages::Notice;
 use bytes::Bytes;
 use clap::Args;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values::{self, choices};
 use ledger::model::Clues;
+use output::print_stderr;
 use output::tables;
-use output::tell;
-use output::{Format, Printer, Row, Sheet};
+use output::{Format, Printer, Row, TableSchema};
 use std::io;
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
@@ -30,42 +30,42 @@ use wire::v1::{
 pub struct PlaceFind {
     /// The care need.
     #[command(flatten)]
-    pub need: Needed,
+    pub need: NeedArgs,
     /// The acceptable days and hours.
     #[command(flatten)]
-    pub suiting: Suiting,
+    pub suiting: HoursFilter,
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
         value_parser = clap::value_parser!(u32).range(..=14),
-        help = say(t!("help-place-find-days")))]
+        help = localize(t!("help-place-find-days")))]
     pub days: u32,
     #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",
-        help = say(t!("help-place-find-same-day")))]
+        help = localize(t!("help-place-find-same-day")))]
     pub same_day: Vec<i32>,
     #[arg(long, value_name = "BOOKING", value_parser = values::commitment, conflicts_with = "until",
         requires = "specialty",
-        help = say(t!("help-place-find-earlier-than")))]
+        help = localize(t!("help-place-find-earlier-than")))]
     pub earlier_than: Option<u64>,
     #[arg(long, value_name = "KM", value_parser = values::kilometres, requires = "near",
-        help = say(t!("help-place-find-within")))]
+        help = localize(t!("help-place-find-within")))]
     pub within: Option<u32>,
-    #[arg(long = "institution", value_name = "IMB", help = say(t!("help-only-institution-imb")))]
+    #[arg(long = "institution", value_name = "IMB", help = localize(t!("help-only-institution-imb")))]
     pub institutions: Vec<String>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
-        help = say(t!("help-triage-level")))]
+        help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, requires = "person",
-        help = say(t!("help-place-find-ask-person")))]
+        help = localize(t!("help-place-find-ask-person")))]
     pub ask_person: bool,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-place-find-known-at")))]
+        help = localize(t!("help-place-find-known-at")))]
     pub known_at: Option<Clues>,
-    #[arg(long, help = say(t!("help-place-find-explain")))]
+    #[arg(long, help = localize(t!("help-place-find-explain")))]
     pub explain: bool,
     #[arg(long, default_value_t = 10, value_name = "N",
-        help = say(t!("help-place-find-limit")),
+        help = localize(t!("help-place-find-limit")),
         value_parser = clap::value_parser!(i32).range(1..=64))]
     pub limit: i32,
 }
@@ -75,129 +75,137 @@ pub struct PlaceFind {
 ///
 /// # Errors
 /// Fails if a call fails.
-pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure> {
-    let mut request = request(context, wanted);
+pub async fn run(context: &Context, args: &PlaceFind) -> Result<Exit, CommandError> {
+    let mut request = request(context, args);
     if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
-        (wanted.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
+        (args.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
     {
-        let known = GetBookingRequest { name: format!("bookings/{id}"), ..Default::default() };
-        let known = asked!(context, read, BookingServiceClient::get_booking, known)?.commitment;
-        slot.latest_time = known.and_then(|known| known.slot_start_time.or(known.grant_time));
+        let booking = GetBookingRequest { name: format!("bookings/{id}"), ..Default::default() };
+        let booking = rpc!(context, read, BookingServiceClient::get_booking, booking)?.commitment;
+        slot.latest_time =
+            booking.and_then(|booking| booking.slot_start_time.or(booking.grant_time));
     }
-    let found = asked!(context, read, BookingServiceClient::search_places, request)?;
+    let response = rpc!(context, read, BookingServiceClient::search_places, request)?;
     let now = tables::now();
-    let places = found.candidates.iter().flat_map(|one| [one].into_iter().chain(&one.same_day));
+    let places = response
+        .candidates
+        .iter()
+        .flat_map(|candidate| [candidate].into_iter().chain(&candidate.same_day));
     let rows: Vec<_> = places.map(|place| tables::place(place, now)).collect();
-    context.records(&tables::PLACE, &rows)?;
-    let days = found
+    context.print_table(&tables::PLACE, &rows)?;
+    let days = response
         .candidates
         .iter()
         .flat_map(|place| place.days.iter().map(move |day| tables::clinic_day(place, day)));
     let days = tables::CLINIC_DAY.with(days);
     if context.format == Format::Table && !days.is_empty() {
-        tell(&"");
-        context.rows(&days)?;
+        print_stderr(&"");
+        context.print_rows(&days)?;
     }
     if rows.is_empty() {
-        Notice::NoPlace { nowhere: is_nowhere(&found) }.tell(context.language);
+        Notice::NoPlace { nowhere: is_nowhere(&response) }.print(context.language);
     }
-    if wanted.explain {
-        let rows: Vec<_> = found.candidates.iter().map(tables::cost).collect();
-        aside(context, &tables::COST, &rows)?;
+    if args.explain {
+        let rows: Vec<_> = response.candidates.iter().map(tables::cost).collect();
+        print_supplement(context, &tables::COST, &rows)?;
     }
-    let rows: Vec<_> = found.exclusions.iter().map(tables::exclusion).collect();
-    aside(context, &tables::EXCLUSION, &rows)?;
-    let remedies = found.remedies.unwrap_or_default();
-    aside(context, &tables::REMEDY, &tables::remedies(&remedies))?;
+    let rows: Vec<_> = response.exclusions.iter().map(tables::exclusion).collect();
+    print_supplement(context, &tables::EXCLUSION, &rows)?;
+    let remedies = response.remedies.unwrap_or_default();
+    print_supplement(context, &tables::REMEDY, &tables::remedies(&remedies))?;
     if !remedies.waiting_list.is_empty() {
         let command = format!("cupo booking wait {}", remedies.waiting_list);
-        context.tell(t!("cli-wait-place-nearest-clinic", command));
+        context.print_notice(t!("cli-wait-place-nearest-clinic", command));
     }
-    Ok(if found.candidates.is_empty() { Exit::NoCapacity } else { Exit::Done })
+    Ok(if response.candidates.is_empty() { Exit::NoCapacity } else { Exit::Success })
 }
 
-fn is_nowhere(found: &SearchPlacesResponse) -> bool {
-    found.remedies.as_ref().is_some_and(|remedies| remedies.nowhere)
+fn is_nowhere(response: &SearchPlacesResponse) -> bool {
+    response.remedies.as_ref().is_some_and(|remedies| remedies.nowhere)
 }
 
 /// Returns hints for relaxing a new referral that has no place yet, for the referrer to consider.
 /// Errors are ignored, because the referral has already been created.
-pub(crate) async fn instead(
+pub(crate) async fn referral_hints(
     context: &Context,
-    asked: &Referral,
-    answer: &ReferralChangeResponse,
+    requested: &ReferralCommand,
+    created: &ReferralChangeResponse,
 ) -> Option<Remedies> {
-    let Referral::Request(wanted) = asked else { return None };
-    if answer.stage() != ReferralStage::Searching {
+    let ReferralCommand::Request(args) = requested else { return None };
+    if created.stage() != ReferralStage::Searching {
         return None;
     }
-    let asked = wanting(wanted);
-    let mut need = asked.need.unwrap_or_default();
-    if need.near.is_none() && !asked.origin.is_empty() {
-        let origin = GetFacilityRequest { name: asked.origin, consistency: None };
-        let origin = asked!(context, read, CatalogueServiceClient::get_facility, origin);
-        need.near = origin.ok().and_then(|found| found.facility?.position);
+    let requested = create_request(args);
+    let mut need = requested.need.unwrap_or_default();
+    if need.near.is_none() && !requested.origin.is_empty() {
+        let origin = GetFacilityRequest { name: requested.origin, consistency: None };
+        let origin = rpc!(context, read, CatalogueServiceClient::get_facility, origin);
+        need.near = origin.ok().and_then(|response| response.facility?.position);
     }
     let request = SearchPlacesRequest {
         need: Some(need),
         limit: 1,
-        person: asked.person,
-        triage: asked.triage,
+        person: requested.person,
+        triage: requested.triage,
         ask: true,
-        known_at: asked.known_at,
+        known_at: requested.known_at,
         view: CandidateView::Full.into(),
         author: context.session.author(),
         ..Default::default()
     };
-    let found = asked!(context, read, BookingServiceClient::search_places, request).ok()?;
-    found.remedies.filter(|_| found.candidates.is_empty())
+    let response = rpc!(context, read, BookingServiceClient::search_places, request).ok()?;
+    response.remedies.filter(|_| response.candidates.is_empty())
 }
 
 /// Prints the hints for relaxing a search.
 ///
 /// # Errors
 /// Fails if writing to stderr fails.
-pub(crate) fn tell_instead(context: &Context, remedies: &Remedies) -> Result<(), Failure> {
-    Notice::NoPlace { nowhere: remedies.nowhere }.tell(context.language);
-    aside(context, &tables::REMEDY, &tables::remedies(remedies))
+pub(crate) fn print_hints(context: &Context, remedies: &Remedies) -> Result<(), CommandError> {
+    Notice::NoPlace { nowhere: remedies.nowhere }.print(context.language);
+    print_supplement(context, &tables::REMEDY, &tables::remedies(remedies))
 }
 
 /// Prints a supplementary table to stderr, in table format only.
-fn aside<T>(context: &Context, sheet: &Sheet<T>, rows: &[Row<T>]) -> Result<(), Failure> {
+fn print_supplement<T>(
+    context: &Context,
+    sheet: &TableSchema<T>,
+    rows: &[Row<T>],
+) -> Result<(), CommandError> {
     if context.format == Format::Table && !rows.is_empty() {
-        tell(&"");
+        print_stderr(&"");
         let mut printer = Printer::new(io::stderr(), Format::Table, context.language);
         printer.records(sheet, rows)?;
     }
     Ok(())
 }
 
-fn request(context: &Context, wanted: &PlaceFind) -> SearchPlacesRequest {
-    let person = wanted.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
-    let known_at = wanted.known_at.map(|clues| format!("facilities/{clues}"));
+fn request(context: &Context, args: &PlaceFind) -> SearchPlacesRequest {
+    let person = args.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
+    let known_at = args.known_at.map(|clues| format!("facilities/{clues}"));
     SearchPlacesRequest {
-        need: Some(need(wanted)),
-        limit: wanted.limit,
+        need: Some(need(args)),
+        limit: args.limit,
         consistency: None,
         person: person.unwrap_or_default(),
-        triage: wanted.triage.unwrap_or_default(),
-        ask: wanted.ask_person,
+        triage: args.triage.unwrap_or_default(),
+        ask: args.ask_person,
         known_at: known_at.unwrap_or_default(),
         view: CandidateView::Full.into(),
         author: context.session.author(),
-        hours: wanted.suiting.message(),
-        days: wanted.days,
-        same_day: wanted.same_day.clone(),
+        hours: args.suiting.message(),
+        days: args.days,
+        same_day: args.same_day.clone(),
     }
 }
 
-fn need(wanted: &PlaceFind) -> Need {
-    let institutions = wanted.institutions.iter();
+fn need(args: &PlaceFind) -> Need {
+    let institutions = args.institutions.iter();
     Need {
-        radius_metres: wanted.within.unwrap_or_default(),
+        radius_metres: args.within.unwrap_or_default(),
         institutions: institutions
             .map(|code| format!("institutions/{}", code.to_uppercase()))
             .collect(),
-        ..crate::commands::options::need::message(&wanted.need)
+        ..crate::commands::options::need::message(&args.need)
     }
 }

@@ -1,6 +1,6 @@
 //! Suggests alternative places when the requested ones have just been taken.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use client::ClientError;
 use ledger::model::Clues;
 use wire::v1::booking_service_client::BookingServiceClient;
@@ -10,31 +10,35 @@ use wire::v1::{
 };
 
 /// The number of alternatives suggested.
-const NAMED: usize = 3;
+const ALTERNATIVES_MAX: usize = 3;
 
 /// If all requested places were taken, adds to the error the nearest places of the same kind as the
 /// first one. If that lookup fails, returns the error unchanged.
-pub(crate) async fn named(context: &Context, error: ClientError, asked: &[String]) -> Failure {
+pub(crate) async fn with_alternatives(
+    context: &Context,
+    error: ClientError,
+    requested: &[String],
+) -> CommandError {
     let taken = error.reason() == Some(ErrorReason::Taken);
-    if taken && let Some(found) = instead(context, asked).await {
-        let places = best(&found, asked);
+    if taken && let Some(candidates) = search_similar(context, requested).await {
+        let places = best(&candidates, requested);
         if !places.is_empty() {
-            return Failure::Taken { error: Box::new(error), instead: places };
+            return CommandError::Taken { error: Box::new(error), alternatives: places };
         }
     }
     error.into()
 }
 
-async fn instead(context: &Context, asked: &[String]) -> Option<Vec<Candidate>> {
-    let first = asked.first()?;
+async fn search_similar(context: &Context, requested: &[String]) -> Option<Vec<Candidate>> {
+    let first = requested.first()?;
     let code = first.strip_prefix("facilities/")?.split('/').next()?;
-    let facility = context.facility(Clues::parse(code).ok()?).await.ok()?;
+    let facility = context.get_facility(Clues::parse(code).ok()?).await.ok()?;
     let request = SearchPlacesRequest {
         need: Some(need_of(&facility, first)?),
-        limit: i32::try_from(NAMED + asked.len()).unwrap_or(i32::MAX).min(64),
+        limit: i32::try_from(ALTERNATIVES_MAX + requested.len()).unwrap_or(i32::MAX).min(64),
         ..SearchPlacesRequest::default()
     };
-    Some(asked!(context, read, BookingServiceClient::search_places, request).ok()?.candidates)
+    Some(rpc!(context, read, BookingServiceClient::search_places, request).ok()?.candidates)
 }
 
 /// Derives a need that matches a place, near its facility. Returns `None` if the place's kind is
@@ -67,15 +71,15 @@ fn need_of(facility: &Facility, place: &str) -> Option<Need> {
 }
 
 /// Formats the best candidates that were not already requested, each with its distance.
-fn best(found: &[Candidate], asked: &[String]) -> Vec<String> {
-    let others = found.iter().filter(|candidate| !asked.contains(&candidate.place));
-    let told = |candidate: &Candidate| match candidate.distance_metres {
+fn best(candidates: &[Candidate], requested: &[String]) -> Vec<String> {
+    let others = candidates.iter().filter(|candidate| !requested.contains(&candidate.place));
+    let describe = |candidate: &Candidate| match candidate.distance_metres {
         Some(metres) => {
             format!("{} ({}.{} km)", candidate.place, metres / 1_000, metres % 1_000 / 100)
         }
         None => candidate.place.clone(),
     };
-    others.take(NAMED).map(told).collect()
+    others.take(ALTERNATIVES_MAX).map(describe).collect()
 }
 
 #[cfg(test)]
@@ -85,17 +89,17 @@ mod tests {
 
     #[test]
     fn suggests_best_three_not_already_requested() {
-        let found = |place: &str, distance_metres| Candidate {
+        let candidate = |place: &str, distance_metres| Candidate {
             place: place.to_owned(),
             distance_metres,
             ..Candidate::default()
         };
         let all = [
-            found("a", Some(0)),
-            found("b", Some(12_345)),
-            found("c", None),
-            found("d", Some(99)),
-            found("e", None),
+            candidate("a", Some(0)),
+            candidate("b", Some(12_345)),
+            candidate("c", None),
+            candidate("d", Some(99)),
+            candidate("e", None),
         ];
         assert_eq!(best(&all, &["a".to_owned()]), ["b (12.3 km)", "c", "d (0.0 km)"]);
         assert_eq!(best(&all[..1], &["a".to_owned()]), [""; 0]);
@@ -117,8 +121,8 @@ mod tests {
             ..Facility::default()
         };
         let need = |facility: &Facility, place| need_of(facility, place).and_then(|n| n.kind);
-        let like = BedNeed { area: 2, ventilator: true, ..BedNeed::default() };
-        assert_eq!(need(&facility, "f/services/bed"), Some(need::Kind::Bed(like)));
+        let expected = BedNeed { area: 2, ventilator: true, ..BedNeed::default() };
+        assert_eq!(need(&facility, "f/services/bed"), Some(need::Kind::Bed(expected)));
         assert_eq!(need(&facility, "f/services/other"), None);
         let visit = SlotNeed { specialty: 8, ..SlotNeed::default() };
         assert_eq!(need(&facility, "f/slots/1-2"), Some(need::Kind::Outpatient(visit)));

@@ -9,20 +9,20 @@ pub(crate) mod take;
 use super::place::find::PlaceFind;
 use super::place::sheet::PlaceSheet;
 use super::place::slots::PlaceSlots;
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 
 /// Subcommands for finding available places.
 #[derive(Debug, Subcommand)]
-pub enum Place {
-    #[command(about = say(t!("help-place-find")))]
+pub enum PlaceCommand {
+    #[command(about = localize(t!("help-place-find")))]
     Find(Box<PlaceFind>),
-    #[command(about = say(t!("help-place-slots")))]
+    #[command(about = localize(t!("help-place-slots")))]
     Slots(PlaceSlots),
-    #[command(about = say(t!("help-place-sheet")))]
+    #[command(about = localize(t!("help-place-sheet")))]
     Sheet(PlaceSheet),
 }
 
@@ -30,10 +30,10 @@ pub enum Place {
 ///
 /// # Errors
 /// Returns the subcommand's failure.
-pub async fn run(context: &Context, about: Place) -> Result<Exit, Failure> {
-    match about {
-        Place::Find(wanted) => find::run(context, &wanted).await,
-        Place::Slots(wanted) => slots::run(context, &wanted).await,
-        Place::Sheet(wanted) => sheet::run(context, &wanted).await,
+pub async fn run(context: &Context, command: PlaceCommand) -> Result<Exit, CommandError> {
+    match command {
+        PlaceCommand::Find(args) => find::run(context, &args).await,
+        PlaceCommand::Slots(args) => slots::run(context, &args).await,
+        PlaceCommand::Sheet(args) => sheet::run(context, &args).await,
     }
 }

@@ -1,19 +1,19 @@
 //! `cupo place sheet`: a printable list of a region's beds, refreshed periodically as a fallback
 //! for network or quorum outages.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use calendar::Zone;
 use clap::Args;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
 use errors::{Explain, Explanation};
-use i18n::say;
+use i18n::localize;
 use i18n::{Texts, t};
 use input::values;
-use input::values::Near;
+use input::values::Location;
 use ledger::model::Moment;
-use output::documents::{Regional, Ward};
+use output::documents::{RegionalBedList, Ward};
 use output::tables;
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -28,16 +28,16 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 pub struct PlaceSheet {
     #[arg(long = "state", value_name = "OC,PL,…", required = true, value_delimiter = ',',
         value_parser = values::state,
-        help = say(t!("help-place-sheet-states")))]
+        help = localize(t!("help-place-sheet-states")))]
     pub states: Vec<String>,
-    #[arg(long, value_name = "LAT,LON", value_parser = input::location::near, allow_hyphen_values = true,
-        help = say(t!("help-place-sheet-near")))]
-    pub near: Option<Near>,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::position, allow_hyphen_values = true,
+        help = localize(t!("help-place-sheet-near")))]
+    pub near: Option<Location>,
     #[arg(long, value_name = "FILE.html",
-        help = say(t!("help-place-sheet-to")))]
+        help = localize(t!("help-place-sheet-to")))]
     pub to: PathBuf,
     #[arg(long, value_name = "60s", value_parser = values::duration,
-        help = say(t!("help-place-sheet-every")))]
+        help = localize(t!("help-place-sheet-every")))]
     pub every: Option<Duration>,
 }
 
@@ -65,57 +65,57 @@ pub enum SheetError {
 ///
 /// # Errors
 /// Fails only if the first list cannot be written.
-pub async fn run(context: &Context, wanted: &PlaceSheet) -> Result<Exit, Failure> {
-    renew(context, wanted).await?;
-    let Some(pause) = wanted.every else { return Ok(Exit::Done) };
-    let file = wanted.to.display().to_string();
+pub async fn run(context: &Context, args: &PlaceSheet) -> Result<Exit, CommandError> {
+    refresh(context, args).await?;
+    let Some(interval) = args.every else { return Ok(Exit::Success) };
+    let file = args.to.display().to_string();
     loop {
-        tokio::time::sleep(pause).await;
-        if let Err(error) = renew(context, wanted).await {
-            let (file, why) = (file.clone(), error.explain().what);
-            Notice::SheetKept { file, why }.tell(context.language);
+        tokio::time::sleep(interval).await;
+        if let Err(error) = refresh(context, args).await {
+            let (file, cause) = (file.clone(), error.explain().description);
+            Notice::SheetNotRefreshed { file, why: cause }.print(context.language);
         }
     }
 }
 
-async fn renew(context: &Context, wanted: &PlaceSheet) -> Result<(), Failure> {
-    let list = read(context, wanted).await?;
-    write(&wanted.to, &list.html(context.language))
-        .map_err(|error| SheetError::File { file: wanted.to.display().to_string(), error })?;
-    let (file, rows) = (wanted.to.display().to_string(), list.rows());
-    Notice::SheetWritten { file, rows }.tell(context.language);
+async fn refresh(context: &Context, args: &PlaceSheet) -> Result<(), CommandError> {
+    let list = read(context, args).await?;
+    write(&args.to, &list.html(context.language))
+        .map_err(|error| SheetError::File { file: args.to.display().to_string(), error })?;
+    let (file, rows) = (args.to.display().to_string(), list.rows());
+    Notice::SheetWritten { file, rows }.print(context.language);
     Ok(())
 }
 
 /// Replaces the file atomically, so that readers never see a partial list.
 fn write(file: &Path, page: &str) -> std::io::Result<()> {
-    let mut unfinished = file.as_os_str().to_owned();
-    unfinished.push(".part");
-    let mut out = std::fs::File::create(&unfinished)?;
+    let mut partial = file.as_os_str().to_owned();
+    partial.push(".part");
+    let mut out = std::fs::File::create(&partial)?;
     out.write_all(page.as_bytes())?;
     out.sync_all()?;
-    std::fs::rename(&unfinished, file)
+    std::fs::rename(&partial, file)
 }
 
-async fn read(context: &Context, wanted: &PlaceSheet) -> Result<Regional, Failure> {
-    let mut found = Found::default();
-    for state in &wanted.states {
-        found.facilities(context, state).await?;
-        found.capacities(context, state).await?;
+async fn read(context: &Context, args: &PlaceSheet) -> Result<RegionalBedList, CommandError> {
+    let mut data = RegionData::default();
+    for state in &args.states {
+        data.facilities(context, state).await?;
+        data.capacities(context, state).await?;
     }
     let now = tables::now();
-    let zone = found.zone().and_then(|name| Zone::parse(name).ok());
-    let read = zone.unwrap_or(Zone::CAPITAL).told(now);
-    let silent = found.beds.iter().filter(|beds| is_silent(beds)).count();
-    let full = found.beds.iter().filter(|beds| !is_silent(beds) && beds.available == 0).count();
+    let zone = data.zone().and_then(|name| Zone::parse(name).ok());
+    let read_at = zone.unwrap_or(Zone::CAPITAL).display(now);
+    let unreported = data.beds.iter().filter(|beds| is_silent(beds)).count();
+    let full = data.beds.iter().filter(|beds| !is_silent(beds) && beds.available == 0).count();
     let mut areas: BTreeMap<i32, Vec<Ward>> = BTreeMap::new();
-    for beds in found.beds.iter().filter(|beds| !is_silent(beds) && beds.available > 0) {
+    for beds in data.beds.iter().filter(|beds| !is_silent(beds) && beds.available > 0) {
         let Some(v1::service_kind::Kind::Bed(kind)) =
             beds.kind.as_ref().and_then(|kind| kind.kind.as_ref())
         else {
             continue;
         };
-        if let Some(ward) = found.ward(context, wanted, beds, kind) {
+        if let Some(ward) = data.ward(context, args, beds, kind) {
             areas.entry(kind.area).or_default().push(ward);
         }
     }
@@ -124,8 +124,8 @@ async fn read(context: &Context, wanted: &PlaceSheet) -> Result<Regional, Failur
         (tables::bed_area(area).human(context.language), wards)
     });
     let areas = areas.collect();
-    let (states, revision) = (wanted.states.clone(), found.revision);
-    Ok(Regional { states, read, revision, areas, full, silent })
+    let (states, revision) = (args.states.clone(), data.revision);
+    Ok(RegionalBedList { states, read_at, revision, areas, full, unreported })
 }
 
 fn is_silent(beds: &v1::Capacity) -> bool {
@@ -134,7 +134,7 @@ fn is_silent(beds: &v1::Capacity) -> bool {
 
 /// The facilities and capacities fetched so far.
 #[derive(Default)]
-struct Found {
+struct RegionData {
     facilities: BTreeMap<String, v1::Facility>,
     beds: Vec<v1::Capacity>,
     revision: u64,
@@ -142,48 +142,50 @@ struct Found {
 
 /// Allows stale reads, because the list must be available without a quorum. It shows when each ward
 /// last reported.
-fn stale() -> Option<v1::Consistency> {
+fn stale_consistency() -> Option<v1::Consistency> {
     use v1::consistency::Want;
     let day = prost_types::Duration { seconds: 86_400, nanos: 0 };
     Some(v1::Consistency { want: Some(Want::MaxStaleness(day)) })
 }
 
-impl Found {
-    async fn facilities(&mut self, context: &Context, state: &str) -> Result<(), Failure> {
+impl RegionData {
+    async fn facilities(&mut self, context: &Context, state: &str) -> Result<(), CommandError> {
         let mut request = v1::ListFacilitiesRequest {
             page_size: PAGE_SIZE_MAX,
             state: state.to_owned(),
             offers: v1::ServiceFilter::Bed.into(),
-            consistency: stale(),
+            consistency: stale_consistency(),
             ..Default::default()
         };
         loop {
-            let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
-            let named = page.facilities.into_iter().map(|found| (found.name.clone(), found));
-            self.facilities.extend(named);
+            let page = rpc!(context, read, CatalogueServiceClient::list_facilities, request)?;
+            let by_name =
+                page.facilities.into_iter().map(|facility| (facility.name.clone(), facility));
+            self.facilities.extend(by_name);
             request.page_token = page.next_page_token;
             if request.page_token.is_empty() {
                 break;
             }
         }
         // An empty list would be misread as all hospitals being full.
-        let own = |found: &v1::Facility| wire::names::code(&found.name).starts_with(state);
-        if self.facilities.values().any(own) {
+        let is_in_state =
+            |facility: &v1::Facility| wire::names::code(&facility.name).starts_with(state);
+        if self.facilities.values().any(is_in_state) {
             return Ok(());
         }
         Err(SheetError::State { state: state.to_owned() }.into())
     }
 
-    async fn capacities(&mut self, context: &Context, state: &str) -> Result<(), Failure> {
+    async fn capacities(&mut self, context: &Context, state: &str) -> Result<(), CommandError> {
         let mut request = v1::ListCapacitiesRequest {
             parent: "facilities/-".to_owned(),
             page_size: PAGE_SIZE_MAX,
             state: state.to_owned(),
-            consistency: stale(),
+            consistency: stale_consistency(),
             ..Default::default()
         };
         loop {
-            let page = asked!(context, read, CapacityServiceClient::list_capacities, request)?;
+            let page = rpc!(context, read, CapacityServiceClient::list_capacities, request)?;
             self.beds.extend(page.capacities);
             self.revision = page.revision;
             request.page_token = page.next_page_token;
@@ -201,14 +203,15 @@ impl Found {
     fn ward(
         &self,
         context: &Context,
-        wanted: &PlaceSheet,
+        args: &PlaceSheet,
         beds: &v1::Capacity,
         kind: &v1::BedType,
     ) -> Option<Ward> {
         let facility = self.facilities.get(beds.name.split("/services/").next()?)?;
         let human = |cell: output::Cell| cell.human(context.language);
-        let fit: Vec<String> = tables::attributes(kind).into_iter().map(human).collect();
-        let heard = beds.heard_time.as_ref().and_then(|time| wire::time::moment("", time).ok());
+        let attributes: Vec<String> = tables::attributes(kind).into_iter().map(human).collect();
+        let reported_at =
+            beds.heard_time.as_ref().and_then(|time| wire::time::moment("", time).ok());
         let zone = Zone::parse(&facility.time_zone).ok();
         let position = facility.position.unwrap_or_default();
         Some(Ward {
@@ -217,11 +220,12 @@ impl Found {
             telephone: facility.telephone.clone(),
             institution: wire::names::code(&facility.institution).to_owned(),
             level: human(tables::level(facility.level)),
-            fit: fit.join(", "),
+            attributes: attributes.join(", "),
             free: beds.available,
-            heard: heard.map_or_else(String::new, |moment| clock(zone, moment)),
-            aged: beds.freshness() != v1::Freshness::Fresh,
-            kilometres: wanted.near.map(|near| {
+            reported_at: reported_at
+                .map_or_else(String::new, |moment| local_time_text(zone, moment)),
+            is_stale: beds.freshness() != v1::Freshness::Fresh,
+            kilometres: args.near.map(|near| {
                 kilometres((near.latitude, near.longitude), (position.latitude, position.longitude))
             }),
         })
@@ -229,7 +233,7 @@ impl Found {
 }
 
 /// Formats a time as local hours and minutes.
-fn clock(zone: Option<Zone>, moment: Moment) -> String {
+fn local_time_text(zone: Option<Zone>, moment: Moment) -> String {
     zone.map_or_else(String::new, |zone| zone.local(moment).time.to_string()[..5].to_owned())
 }
 

@@ -2,16 +2,16 @@
 //! `booking create` and `booking transfer`.
 
 use super::instead;
-use crate::commands::booking::get::Booked;
+use crate::commands::booking::get::BookingArg;
 use crate::commands::booking::stranded;
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use bytes::Bytes;
 use clap::Args;
 use clap::builder::RangedI64ValueParser;
 use client::ClientError;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values::{self, choices};
 use ledger::limits::{ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
@@ -26,25 +26,25 @@ use wire::v1::{
 
 /// The places to take and the patient they are for.
 #[derive(Clone, Debug, Args)]
-pub struct Taking {
-    #[arg(required = true, value_name = "PLACE", help = say(t!("help-places-order-preference")))]
+pub struct ReservationArgs {
+    #[arg(required = true, value_name = "PLACE", help = localize(t!("help-places-order-preference")))]
     pub places: Vec<String>,
     #[arg(long, value_name = "PLACE,…",
-        help = say(t!("help-place-taking-also")))]
+        help = localize(t!("help-place-taking-also")))]
     pub also: Vec<String>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
-        help = say(t!("help-triage-level")))]
+        help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = say(t!("help-seconds-bed-waits-patient")))]
+        value_parser = arrival_seconds(), help = localize(t!("help-seconds-bed-waits-patient")))]
     pub arrival_seconds: u32,
-    #[arg(long, value_name = "REASON", help = say(t!("help-declare-overcapacity-no")))]
+    #[arg(long, value_name = "REASON", help = localize(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
     #[arg(long, requires = "person",
-        help = say(t!("help-place-taking-another")))]
+        help = localize(t!("help-place-taking-another")))]
     pub another: bool,
 }
 
@@ -53,23 +53,23 @@ pub struct Taking {
 pub struct HoldCreate {
     /// The places and the patient.
     #[command(flatten)]
-    pub taking: Taking,
+    pub taking: ReservationArgs,
     #[arg(long, value_name = "N",
-        help = say(t!("help-place-hold-create-seconds")), value_parser = hold_seconds())]
+        help = localize(t!("help-place-hold-create-seconds")), value_parser = hold_seconds())]
     pub seconds: Option<u32>,
     #[arg(long, requires = "person",
-        help = say(t!("help-place-hold-create-ask-person")))]
+        help = localize(t!("help-place-hold-create-ask-person")))]
     pub ask_person: bool,
 }
 
 /// A hold and its fencing token.
 #[derive(Clone, Debug, Args)]
-pub struct Fenced {
+pub struct FencedHold {
     #[arg(value_parser = values::commitment, value_name = "HOLD",
-        help = say(t!("help-place-fenced-hold")))]
+        help = localize(t!("help-place-fenced-hold")))]
     pub hold: u64,
     #[arg(long, value_name = "N",
-        help = say(t!("help-place-fenced-fencing")))]
+        help = localize(t!("help-place-fenced-fencing")))]
     pub fencing: u64,
 }
 
@@ -85,18 +85,18 @@ pub(crate) fn arrival_seconds() -> RangedI64ValueParser<u32> {
 
 /// Arguments of `cupo booking transfer`.
 #[derive(Clone, Debug, Args)]
-pub struct BookingPlaces {
+pub struct TransferArgs {
     /// The booking to move.
     #[command(flatten)]
-    pub booking: Booked,
+    pub booking: BookingArg,
     #[arg(value_name = "PLACE",
-        help = say(t!("help-place-booking-places-places")))]
+        help = localize(t!("help-place-booking-places-places")))]
     pub places: Vec<String>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = say(t!("help-seconds-bed-waits-patient")))]
+        value_parser = arrival_seconds(), help = localize(t!("help-seconds-bed-waits-patient")))]
     pub arrival_seconds: u32,
     #[arg(long, conflicts_with = "arrival_seconds",
-        help = say(t!("help-place-booking-places-following")))]
+        help = localize(t!("help-place-booking-places-following")))]
     pub following: bool,
 }
 
@@ -104,88 +104,92 @@ pub struct BookingPlaces {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn hold(context: &Context, wanted: &HoldCreate) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+pub async fn hold(context: &Context, args: &HoldCreate) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = CreateHoldRequest {
-        legs: legs(&wanted.taking),
-        hold_seconds: wanted.seconds.unwrap_or_default(),
-        arrival_seconds: wanted.taking.arrival_seconds,
-        person: person(&wanted.taking),
-        triage: wanted.taking.triage.unwrap_or_default(),
-        ask_person: wanted.ask_person,
-        overcapacity_reason: wanted.taking.overcapacity.clone().unwrap_or_default(),
-        another: wanted.taking.another,
+        legs: booking_items(&args.taking),
+        hold_seconds: args.seconds.unwrap_or_default(),
+        arrival_seconds: args.taking.arrival_seconds,
+        person: person(&args.taking),
+        triage: args.taking.triage.unwrap_or_default(),
+        ask_person: args.ask_person,
+        overcapacity_reason: args.taking.overcapacity.clone().unwrap_or_default(),
+        another: args.taking.another,
         author,
         request_id,
         ..Default::default()
     };
-    let answer = asked!(context, ask, BookingServiceClient::create_hold, request);
-    answered(context, answer, &wanted.taking.places).await
+    let response = rpc!(context, send, BookingServiceClient::create_hold, request);
+    print_outcome(context, response, &args.taking.places).await
 }
 
 /// Books the first available place.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn book(context: &Context, taking: &Taking) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+pub async fn book(context: &Context, args: &ReservationArgs) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = BookRequest {
-        legs: legs(taking),
-        arrival_seconds: taking.arrival_seconds,
-        person: person(taking),
-        triage: taking.triage.unwrap_or_default(),
-        overcapacity_reason: taking.overcapacity.clone().unwrap_or_default(),
-        another: taking.another,
+        legs: booking_items(args),
+        arrival_seconds: args.arrival_seconds,
+        person: person(args),
+        triage: args.triage.unwrap_or_default(),
+        overcapacity_reason: args.overcapacity.clone().unwrap_or_default(),
+        another: args.another,
         author,
         request_id,
         ..Default::default()
     };
-    let answer = asked!(context, ask, BookingServiceClient::book, request);
-    answered(context, answer, &taking.places).await
+    let response = rpc!(context, send, BookingServiceClient::book, request);
+    print_outcome(context, response, &args.places).await
 }
 
 /// Moves a booking to the first available place.
 ///
 /// # Errors
 /// Fails if a call fails or is rejected.
-pub async fn transfer(context: &Context, to: &BookingPlaces) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
-    let name = format!("bookings/{}", to.booking.booking);
-    let places = match to.places.as_slice() {
-        [] => stranded::next(context, &name).await?,
-        named => named.to_vec(),
+pub async fn transfer(context: &Context, args: &TransferArgs) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let name = format!("bookings/{}", args.booking.booking);
+    let places = match args.places.as_slice() {
+        [] => stranded::alternatives(context, &name).await?,
+        requested => requested.to_vec(),
     };
     if places.is_empty() {
-        Notice::NothingFound.tell(context.language);
+        Notice::NothingFound.print(context.language);
         return Ok(Exit::NoCapacity);
     }
-    if to.following {
+    if args.following {
         let (place, policy_version) = (places[0].clone(), None);
         let request = TransferSeriesRequest { name, place, policy_version, author, request_id };
-        let answer = asked!(context, ask, BookingServiceClient::transfer_series, request)?;
-        let rows: Vec<_> = answer.bookings.iter().map(tables::schedules::exchanged).collect();
-        context.records(&tables::schedules::EXCHANGED, &rows)?;
-        tell_in_the_way(context, &answer.in_the_way).await;
-        return Ok(Exit::Done);
+        let response = rpc!(context, send, BookingServiceClient::transfer_series, request)?;
+        let rows: Vec<_> = response.bookings.iter().map(tables::schedules::exchanged).collect();
+        context.print_table(&tables::schedules::EXCHANGED, &rows)?;
+        print_conflicts(context, &response.in_the_way).await;
+        return Ok(Exit::Success);
     }
     let request = TransferBookingRequest {
         name,
         candidates: candidates(&places),
-        arrival_seconds: to.arrival_seconds,
+        arrival_seconds: args.arrival_seconds,
         author,
         request_id,
         ..Default::default()
     };
-    let answer = asked!(context, ask, BookingServiceClient::transfer_booking, request);
-    answered(context, answer, &places).await
+    let response = rpc!(context, send, BookingServiceClient::transfer_booking, request);
+    print_outcome(context, response, &places).await
 }
 
 /// Extends a hold, which changes its fencing token.
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn extend(context: &Context, hold: &Fenced, seconds: u32) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+pub async fn extend(
+    context: &Context,
+    hold: &FencedHold,
+    seconds: u32,
+) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let request = ExtendHoldRequest {
         name: format!("holds/{}", hold.hold),
         fencing: hold.fencing,
@@ -194,83 +198,90 @@ pub async fn extend(context: &Context, hold: &Fenced, seconds: u32) -> Result<Ex
         request_id,
         ..Default::default()
     };
-    let answer = asked!(context, ask, BookingServiceClient::extend_hold, request)?;
+    let response = rpc!(context, send, BookingServiceClient::extend_hold, request)?;
     let grant = Grant { name: request.name, id: hold.hold, ..Default::default() };
-    let answer = GrantResponse {
+    let response = GrantResponse {
         grants: vec![grant],
-        fencing: answer.fencing,
-        revision: answer.revision,
-        expire_time: answer.expire_time,
+        fencing: response.fencing,
+        revision: response.revision,
+        expire_time: response.expire_time,
         in_the_way: Vec::new(),
     };
-    granted(context, answer).await
+    print_grants(context, response).await
 }
 
 /// Prints the grants, or returns the error with alternatives if all places were taken.
-async fn answered(
+async fn print_outcome(
     context: &Context,
-    answer: Result<GrantResponse, ClientError>,
+    response: Result<GrantResponse, ClientError>,
     places: &[String],
-) -> Result<Exit, Failure> {
-    match answer {
-        Ok(answer) => granted(context, answer).await,
-        Err(error) => Err(instead::named(context, error, places).await),
+) -> Result<Exit, CommandError> {
+    match response {
+        Ok(response) => print_grants(context, response).await,
+        Err(error) => Err(instead::with_alternatives(context, error, places).await),
     }
 }
 
 /// Prints the grants. The response has no time zone, so it is read from the commitments; the grants
 /// are printed even if that read fails.
-async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, Failure> {
-    let mut taken = Vec::new();
-    for grant in &mut answer.grants {
-        let Ok(known) = context.commitment(&grant.name, Some(answer.revision)).await else { break };
-        grant.place.clone_from(&known.place);
-        taken.push(known);
+async fn print_grants(
+    context: &Context,
+    mut response: GrantResponse,
+) -> Result<Exit, CommandError> {
+    let mut commitments = Vec::new();
+    for grant in &mut response.grants {
+        let Ok(commitment) = context.get_commitment(&grant.name, Some(response.revision)).await
+        else {
+            break;
+        };
+        grant.place.clone_from(&commitment.place);
+        commitments.push(commitment);
     }
-    let zone = taken.first().map(|first| first.time_zone.clone()).unwrap_or_default();
-    let row = |grant| tables::grant(grant, &answer, &zone);
-    let rows: Vec<_> = answer.grants.iter().map(row).collect();
+    let zone = commitments.first().map(|first| first.time_zone.clone()).unwrap_or_default();
+    let row = |grant| tables::grant(grant, &response, &zone);
+    let rows: Vec<_> = response.grants.iter().map(row).collect();
     match rows.as_slice() {
-        [one] => context.thing(&tables::GRANT, one)?,
-        several => context.records(&tables::GRANT, several)?,
+        [entry] => context.print_record(&tables::GRANT, entry)?,
+        several => context.print_table(&tables::GRANT, several)?,
     }
-    tell_in_the_way(context, &answer.in_the_way).await;
-    if taken.iter().any(|one| one.modality != 0) {
-        for Commitment { name, .. } in taken.iter().filter(|one| one.modality == 0) {
-            context.tell(t!("cli-warning-not", name));
+    print_conflicts(context, &response.in_the_way).await;
+    if commitments.iter().any(|entry| entry.modality != 0) {
+        for Commitment { name, .. } in commitments.iter().filter(|entry| entry.modality == 0) {
+            context.print_notice(t!("cli-warning-not", name));
         }
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Prints the patient's conflicting bookings and how to cancel them.
-pub(crate) async fn tell_in_the_way(context: &Context, names: &[String]) {
+pub(crate) async fn print_conflicts(context: &Context, names: &[String]) {
     for name in names {
-        let other = context.commitment(name, None).await.unwrap_or_default();
+        let other = context.get_commitment(name, None).await.unwrap_or_default();
         let starts = tables::time(other.slot_start_time.as_ref(), &other.time_zone);
         let starts = match starts {
             Cell::Time { local, .. } => local,
             _ => String::new(),
         };
         let place = other.place;
-        Notice::InTheWay { name: name.clone(), place, starts }.tell(context.language);
+        Notice::Conflict { name: name.clone(), place, starts }.print(context.language);
     }
 }
 
-fn legs(taking: &Taking) -> Vec<Leg> {
-    let first = Leg { candidates: candidates(&taking.places) };
-    let further = taking.also.iter().map(|options| {
-        let options: Vec<String> = options.split(',').map(|one| one.trim().to_owned()).collect();
+fn booking_items(args: &ReservationArgs) -> Vec<Leg> {
+    let first = Leg { candidates: candidates(&args.places) };
+    let additional = args.also.iter().map(|options| {
+        let options: Vec<String> =
+            options.split(',').map(|entry| entry.trim().to_owned()).collect();
         Leg { candidates: candidates(&options) }
     });
-    std::iter::once(first).chain(further).collect()
+    std::iter::once(first).chain(additional).collect()
 }
 
 pub(crate) fn candidates(places: &[String]) -> Vec<Place> {
-    let named = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
-    places.iter().map(named).collect()
+    let to_place = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
+    places.iter().map(to_place).collect()
 }
 
-fn person(taking: &Taking) -> Bytes {
-    taking.person.map(|id| Bytes::copy_from_slice(id.as_bytes())).unwrap_or_default()
+fn person(args: &ReservationArgs) -> Bytes {
+    args.person.map(|id| Bytes::copy_from_slice(id.as_bytes())).unwrap_or_default()
 }

@@ -2,23 +2,23 @@
 
 pub(crate) mod sheet;
 
-use super::context::Page;
+use super::context::PageArgs;
 use super::options::need;
-use super::options::need::Needed;
+use super::options::need::NeedArgs;
 use super::place::find;
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::Zone;
 use clap::{Args, Subcommand};
 use client::ClientError;
 use errors::Exit;
-use errors::PeopleError;
-use i18n::say;
+use errors::LocalError;
+use i18n::localize;
 use i18n::t;
 use input::files;
 use input::findings;
-use input::values::time::Time;
+use input::values::time::TimeInput;
 use input::values::{self, choices, time};
 use ledger::model::{Clues, Moment};
 use output::Format;
@@ -31,103 +31,103 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 
 /// Subcommands for referrals.
 #[derive(Debug, Subcommand)]
-pub enum Referral {
-    #[command(about = say(t!("help-referral-request")))]
+pub enum ReferralCommand {
+    #[command(about = localize(t!("help-referral-request")))]
     Request(Box<ReferralRequest>),
-    #[command(about = say(t!("help-referral-triage")))]
+    #[command(about = localize(t!("help-referral-triage")))]
     Triage {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(t!("help-referral-number")))]
+            help = localize(t!("help-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
-            required_unless_present = "findings", help = say(t!("help-triage-level")))]
+            required_unless_present = "findings", help = localize(t!("help-triage-level")))]
         triage: Option<i32>,
-        #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
+        #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
         findings: Option<PathBuf>,
     },
-    #[command(about = say(t!("help-referral-suggest")))]
+    #[command(about = localize(t!("help-referral-suggest")))]
     Suggest {
-        #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
+        #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
         findings: PathBuf,
     },
-    #[command(about = say(t!("help-referral-findings-sample")))]
+    #[command(about = localize(t!("help-referral-findings-sample")))]
     FindingsSample,
-    #[command(about = say(t!("help-referral-show")))]
+    #[command(about = localize(t!("help-referral-show")))]
     Show {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(t!("help-referral-number")))]
+            help = localize(t!("help-referral-number")))]
         id: u64,
     },
-    #[command(about = say(t!("help-referral-sheet")))]
+    #[command(about = localize(t!("help-referral-sheet")))]
     Sheet {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(t!("help-referral-number")))]
+            help = localize(t!("help-referral-number")))]
         id: u64,
         #[arg(long, value_name = "FILE|-",
-            help = say(t!("help-referral-sheet-note")))]
+            help = localize(t!("help-referral-sheet-note")))]
         note: Option<PathBuf>,
-        #[arg(long, value_name = "FILE", help = say(t!("help-output-file")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-output-file")))]
         to: PathBuf,
     },
-    #[command(about = say(t!("help-referral-list")))]
+    #[command(about = localize(t!("help-referral-list")))]
     List(ReferralList),
-    #[command(about = say(t!("help-referral-answer")))]
+    #[command(about = localize(t!("help-referral-answer")))]
     Answer(OfferReply),
-    #[command(about = say(t!("help-referral-advance")))]
+    #[command(about = localize(t!("help-referral-advance")))]
     Advance {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(t!("help-referral-number")))]
+            help = localize(t!("help-referral-number")))]
         id: u64,
-        #[arg(long, value_parser = choices::progress, help = say(t!("help-referral-advance-to")),
+        #[arg(long, value_parser = choices::progress, help = localize(t!("help-referral-advance-to")),
             value_name = "transport-arranged|departed|admitted")]
         to: i32,
         #[arg(long, value_name = "TIME", value_parser = time::expected,
-            help = say(t!("help-referral-advance-expected")))]
-        expected: Option<Time>,
+            help = localize(t!("help-referral-advance-expected")))]
+        expected: Option<TimeInput>,
     },
-    #[command(about = say(t!("help-referral-close")))]
+    #[command(about = localize(t!("help-referral-close")))]
     Close {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(t!("help-referral-number")))]
+            help = localize(t!("help-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::close_reason,
-            help = say(t!("help-referral-close-reason")),
+            help = localize(t!("help-referral-close-reason")),
             value_name = "withdrawn|died|improved|taken-elsewhere")]
         reason: i32,
     },
-    #[command(about = say(t!("help-referral-return")))]
+    #[command(about = localize(t!("help-referral-return")))]
     Return {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(t!("help-referral-number")))]
+            help = localize(t!("help-referral-number")))]
         id: u64,
         #[arg(value_name = "PLACE", required_unless_present = "reason",
             conflicts_with = "reason",
-            help = say(t!("help-referral-return-places")))]
+            help = localize(t!("help-referral-return-places")))]
         places: Vec<String>,
         #[arg(long, value_parser = choices::return_reason, value_name = "REASON",
-            help = say(t!("help-referral-return-reason")))]
+            help = localize(t!("help-referral-return-reason")))]
         reason: Option<i32>,
     },
-    #[command(about = say(t!("help-referral-offers")))]
+    #[command(about = localize(t!("help-referral-offers")))]
     Offers {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = say(t!("help-facility-clues-present")))]
+            help = localize(t!("help-facility-clues-present")))]
         clues: Clues,
         /// Pagination options.
         #[command(flatten)]
-        page: Page,
+        page: PageArgs,
     },
-    #[command(about = say(t!("help-referral-returns")))]
+    #[command(about = localize(t!("help-referral-returns")))]
     Returns {
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = say(t!("help-referral-returns-by")))]
+            help = localize(t!("help-referral-returns-by")))]
         by: Option<Clues>,
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = say(t!("help-clues-facility-refers")))]
+            help = localize(t!("help-clues-facility-refers")))]
         origin: Option<Clues>,
         /// Pagination options.
         #[command(flatten)]
-        page: Page,
+        page: PageArgs,
     },
 }
 
@@ -136,20 +136,20 @@ pub enum Referral {
 pub struct ReferralRequest {
     /// The care need.
     #[command(flatten)]
-    pub need: Needed,
+    pub need: NeedArgs,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-clues-facility-refers")))]
+        help = localize(t!("help-clues-facility-refers")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-referral-request-known-at")))]
+        help = localize(t!("help-referral-request-known-at")))]
     pub known_at: Option<Clues>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
-        help = say(t!("help-triage-level")))]
+        help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
-    #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
+    #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
     pub findings: Option<PathBuf>,
 }
 
@@ -157,42 +157,42 @@ pub struct ReferralRequest {
 #[derive(Clone, Debug, Args)]
 pub struct ReferralList {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-clues-facility-refers")))]
+        help = localize(t!("help-clues-facility-refers")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-referral-list-asked")))]
+        help = localize(t!("help-referral-list-asked")))]
     pub asked: Option<Clues>,
     #[arg(long, value_parser = choices::stage, value_name = "requested|searching|offered|…",
-        help = say(t!("help-referral-list-stage")))]
+        help = localize(t!("help-referral-list-stage")))]
     pub stage: Option<i32>,
-    #[arg(long, help = say(t!("help-referral-list-escalated")))]
+    #[arg(long, help = localize(t!("help-referral-list-escalated")))]
     pub escalated: bool,
-    #[arg(long, help = say(t!("help-referral-list-without-people")))]
+    #[arg(long, help = localize(t!("help-referral-list-without-people")))]
     pub without_people: bool,
     #[arg(long, value_name = "OC", value_parser = values::state,
-        help = say(t!("help-only-state-two-letters")))]
+        help = localize(t!("help-only-state-two-letters")))]
     pub state: Option<String>,
     /// Pagination options.
     #[command(flatten)]
-    pub page: Page,
+    pub page: PageArgs,
 }
 
 /// A facility's answer to an offer.
 #[derive(Clone, Debug, Args)]
 pub struct OfferReply {
     #[arg(value_parser = values::referral, value_name = "REFERRAL",
-        help = say(t!("help-referral-number")))]
+        help = localize(t!("help-referral-number")))]
     pub id: u64,
-    #[arg(long, value_name = "N", help = say(t!("help-referral-offer-reply-offer")))]
+    #[arg(long, value_name = "N", help = localize(t!("help-referral-offer-reply-offer")))]
     pub offer: u32,
     #[arg(long, required_unless_present = "refuse", conflicts_with = "refuse",
-        help = say(t!("help-referral-offer-reply-accept")))]
+        help = localize(t!("help-referral-offer-reply-accept")))]
     pub accept: bool,
-    #[arg(long, value_parser = choices::refusal, value_name = "REASON",
-        help = say(t!("help-referral-offer-reply-refuse")))]
+    #[arg(long, value_parser = choices::decline_reason, value_name = "REASON",
+        help = localize(t!("help-referral-offer-reply-refuse")))]
     pub refuse: Option<i32>,
     #[arg(long, value_name = "REASON", conflicts_with = "refuse",
-        help = say(t!("help-declare-overcapacity-no")))]
+        help = localize(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
 }
 
@@ -200,48 +200,48 @@ pub struct OfferReply {
 ///
 /// # Errors
 /// Fails if an input file is invalid, or a call fails or is rejected.
-pub async fn run(context: &Context, about: &Referral) -> Result<Exit, Failure> {
-    let (author, request_id) = context.said();
+pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
     let policy_version = None;
-    let answer = match about {
-        Referral::Show { id } => return show(context, *id).await,
-        Referral::List(wanted) => return list(context, wanted).await,
-        Referral::Offers { clues, page } => return offers(context, *clues, page).await,
-        Referral::Returns { by, origin, page } => {
+    let response = match command {
+        ReferralCommand::Show { id } => return show(context, *id).await,
+        ReferralCommand::List(args) => return list(context, args).await,
+        ReferralCommand::Offers { clues, page } => return offers(context, *clues, page).await,
+        ReferralCommand::Returns { by, origin, page } => {
             return returns(context, *by, *origin, page).await;
         }
-        Referral::Sheet { id, note, to } => {
+        ReferralCommand::Sheet { id, note, to } => {
             return sheet::run(context, *id, note.as_deref(), to).await;
         }
-        Referral::Suggest { findings } => return suggest(context, findings).await,
-        Referral::FindingsSample => {
+        ReferralCommand::Suggest { findings } => return suggest(context, findings).await,
+        ReferralCommand::FindingsSample => {
             std::io::stdout().write_all(findings::SAMPLE.as_bytes())?;
-            return Ok(Exit::Done);
+            return Ok(Exit::Success);
         }
-        Referral::Request(wanted) => {
-            let findings = found(wanted.findings.as_deref())?;
+        ReferralCommand::Request(args) => {
+            let findings = read_findings(args.findings.as_deref())?;
             let request =
-                v1::CreateReferralRequest { findings, author, request_id, ..wanting(wanted) };
-            asked!(context, ask, ReferralServiceClient::create_referral, request)?
+                v1::CreateReferralRequest { findings, author, request_id, ..create_request(args) };
+            rpc!(context, send, ReferralServiceClient::create_referral, request)?
         }
-        Referral::Triage { id, triage, findings } => {
+        ReferralCommand::Triage { id, triage, findings } => {
             let request = v1::TriageReferralRequest {
                 name: name(*id),
                 triage: triage.unwrap_or_default(),
                 suggestion: None,
-                findings: found(findings.as_deref())?,
+                findings: read_findings(findings.as_deref())?,
                 policy_version,
                 author,
                 request_id,
             };
-            asked!(context, ask, ReferralServiceClient::triage_referral, request)?
+            rpc!(context, send, ReferralServiceClient::triage_referral, request)?
         }
-        Referral::Answer(reply) => {
-            let request = v1::AnswerOfferRequest { author, request_id, ..replying(reply) };
-            asked!(context, ask, ReferralServiceClient::answer_offer, request)?
+        ReferralCommand::Answer(reply) => {
+            let request = v1::AnswerOfferRequest { author, request_id, ..answer_request(reply) };
+            rpc!(context, send, ReferralServiceClient::answer_offer, request)?
         }
-        Referral::Advance { id, to, expected } => {
-            let expected = there(context, *id, *expected).await?;
+        ReferralCommand::Advance { id, to, expected } => {
+            let expected = resolve_at_destination(context, *id, *expected).await?;
             let request = v1::AdvanceReferralRequest {
                 name: name(*id),
                 stage: *to,
@@ -250,73 +250,76 @@ pub async fn run(context: &Context, about: &Referral) -> Result<Exit, Failure> {
                 author,
                 request_id,
             };
-            asked!(context, ask, ReferralServiceClient::advance_referral, request)?
+            rpc!(context, send, ReferralServiceClient::advance_referral, request)?
         }
-        Referral::Close { id, reason } => {
+        ReferralCommand::Close { id, reason } => {
             let (name, reason) = (name(*id), *reason);
             let request =
                 v1::CloseReferralRequest { name, reason, policy_version, author, request_id };
-            asked!(context, ask, ReferralServiceClient::close_referral, request)?
+            rpc!(context, send, ReferralServiceClient::close_referral, request)?
         }
-        Referral::Return { id, places, reason } => {
-            let returned = returning(*id, places, *reason);
-            let request = v1::ReturnReferralRequest { author, request_id, ..returned };
-            asked!(context, ask, ReferralServiceClient::return_referral, request)?
+        ReferralCommand::Return { id, places, reason } => {
+            let base = return_request(*id, places, *reason);
+            let request = v1::ReturnReferralRequest { author, request_id, ..base };
+            rpc!(context, send, ReferralServiceClient::return_referral, request)?
         }
     };
-    tell(context, about, &answer).await
+    print_change(context, command, &response).await
 }
 
 /// Prints the result of a referral change, with any related notices.
-async fn tell(
+async fn print_change(
     context: &Context,
-    about: &Referral,
-    answer: &v1::ReferralChangeResponse,
-) -> Result<Exit, Failure> {
-    let instead = find::instead(context, about, answer).await;
-    let row = tables::referral_change(answer, instead.as_ref(), context.language);
-    context.thing(&tables::REFERRAL_CHANGE, &row)?;
-    reasons(context, answer.suggestion.as_ref())?;
-    if !answer.others.is_empty() {
-        Notice::ReferredTwice { others: answer.others.join(", ") }.tell(context.language);
+    command: &ReferralCommand,
+    response: &v1::ReferralChangeResponse,
+) -> Result<Exit, CommandError> {
+    let hints = find::referral_hints(context, command, response).await;
+    let row = tables::referral_change(response, hints.as_ref(), context.language);
+    context.print_record(&tables::REFERRAL_CHANGE, &row)?;
+    print_triage_rules(context, response.suggestion.as_ref())?;
+    if !response.others.is_empty() {
+        Notice::ReferredTwice { others: response.others.join(", ") }.print(context.language);
     }
-    if matches!(about, Referral::Request(_)) && !answer.commitment.is_empty() {
-        context.tell_destination(&answer.commitment, answer.revision).await;
+    if matches!(command, ReferralCommand::Request(_)) && !response.commitment.is_empty() {
+        context.print_destination(&response.commitment, response.revision).await;
     }
-    super::place::take::tell_in_the_way(context, &answer.in_the_way).await;
-    if let Some(remedies) = &instead {
-        find::tell_instead(context, remedies)?;
+    super::place::take::print_conflicts(context, &response.in_the_way).await;
+    if let Some(remedies) = &hints {
+        find::print_hints(context, remedies)?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Reads the clinical findings from a file, if one is given.
-fn found(file: Option<&Path>) -> Result<Option<v1::Findings>, Failure> {
+fn read_findings(file: Option<&Path>) -> Result<Option<v1::Findings>, CommandError> {
     let read = |file: &Path| {
         let text = files::text(file, findings::BYTES_MAX)?;
-        findings::read(&text).map_err(|error| files::ill(file, error.texts()))
+        findings::read(&text).map_err(|error| files::invalid_texts(file, error.texts()))
     };
     Ok(file.map(read).transpose()?)
 }
 
-async fn suggest(context: &Context, file: &Path) -> Result<Exit, Failure> {
-    let request = v1::SuggestTriageRequest { findings: found(Some(file))? };
-    let answer = asked!(context, read, ReferralServiceClient::suggest_triage, request)?;
-    if answer.suggestion.is_none() {
-        Notice::NothingSuggested.tell(context.language);
+async fn suggest(context: &Context, file: &Path) -> Result<Exit, CommandError> {
+    let request = v1::SuggestTriageRequest { findings: read_findings(Some(file))? };
+    let response = rpc!(context, read, ReferralServiceClient::suggest_triage, request)?;
+    if response.suggestion.is_none() {
+        Notice::NothingSuggested.print(context.language);
     }
-    let row = tables::suggested(&answer, context.language);
-    context.thing(&tables::SUGGESTED, &row)?;
-    reasons(context, answer.suggestion.as_ref())?;
-    Ok(Exit::Done)
+    let row = tables::suggested(&response, context.language);
+    context.print_record(&tables::SUGGESTED, &row)?;
+    print_triage_rules(context, response.suggestion.as_ref())?;
+    Ok(Exit::Success)
 }
 
 /// Prints the rules behind a suggested triage level, in table format only. Other formats include
 /// them in the record.
-fn reasons(context: &Context, suggestion: Option<&v1::Suggestion>) -> Result<(), Failure> {
+fn print_triage_rules(
+    context: &Context,
+    suggestion: Option<&v1::Suggestion>,
+) -> Result<(), CommandError> {
     let rows = tables::triage_rules(suggestion, context.language);
     if context.format == Format::Table && !rows.is_empty() {
-        context.records(&tables::TRIAGE_RULE, &rows)?;
+        context.print_table(&tables::TRIAGE_RULE, &rows)?;
     }
     Ok(())
 }
@@ -326,40 +329,44 @@ fn name(id: u64) -> String {
 }
 
 /// Resolves a time in the time zone of the referral's destination.
-async fn there(context: &Context, id: u64, time: Option<Time>) -> Result<Option<Moment>, Failure> {
+async fn resolve_at_destination(
+    context: &Context,
+    id: u64,
+    time: Option<TimeInput>,
+) -> Result<Option<Moment>, CommandError> {
     let time = match time {
         None => return Ok(None),
-        Some(Time::Moment(moment)) => return Ok(Some(moment)),
-        Some(shown) => shown,
+        Some(TimeInput::Moment(moment)) => return Ok(Some(moment)),
+        Some(local) => local,
     };
     let request = v1::GetReferralRequest { name: name(id), consistency: None };
-    let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
-    let taken = answer.referral.unwrap_or_default().commitment;
-    let zone = match taken.is_empty() {
+    let response = rpc!(context, read, ReferralServiceClient::get_referral, request)?;
+    let commitment = response.referral.unwrap_or_default().commitment;
+    let zone = match commitment.is_empty() {
         true => None,
-        false => Zone::parse(&context.commitment(&taken, None).await?.time_zone).ok(),
+        false => Zone::parse(&context.get_commitment(&commitment, None).await?.time_zone).ok(),
     };
-    let moment = zone.map_or_else(|| time.near(None), |zone| time.at(zone));
-    Ok(Some(moment.map_err(|error| PeopleError::impossible(error.texts()))?))
+    let moment = zone.map_or_else(|| time.resolve_near(None), |zone| time.resolve_in(zone));
+    Ok(Some(moment.map_err(|error| LocalError::impossible(error.texts()))?))
 }
 
 fn facility(clues: Option<Clues>) -> String {
     clues.map_or_else(String::new, |clues| format!("facilities/{clues}"))
 }
 
-pub(super) fn wanting(wanted: &ReferralRequest) -> v1::CreateReferralRequest {
-    let person = wanted.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
+pub(super) fn create_request(args: &ReferralRequest) -> v1::CreateReferralRequest {
+    let person = args.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
     v1::CreateReferralRequest {
-        origin: facility(wanted.origin),
-        known_at: facility(wanted.known_at),
+        origin: facility(args.origin),
+        known_at: facility(args.known_at),
         person: person.unwrap_or_default(),
-        need: Some(need::message(&wanted.need)),
-        triage: wanted.triage.unwrap_or_default(),
+        need: Some(need::message(&args.need)),
+        triage: args.triage.unwrap_or_default(),
         ..Default::default()
     }
 }
 
-fn replying(reply: &OfferReply) -> v1::AnswerOfferRequest {
+fn answer_request(reply: &OfferReply) -> v1::AnswerOfferRequest {
     v1::AnswerOfferRequest {
         name: name(reply.id),
         offer: reply.offer,
@@ -370,7 +377,7 @@ fn replying(reply: &OfferReply) -> v1::AnswerOfferRequest {
     }
 }
 
-fn returning(id: u64, places: &[String], reason: Option<i32>) -> v1::ReturnReferralRequest {
+fn return_request(id: u64, places: &[String], reason: Option<i32>) -> v1::ReturnReferralRequest {
     let place = |name: &String| v1::Place { place: Some(v1::place::Place::Name(name.clone())) };
     v1::ReturnReferralRequest {
         name: name(id),
@@ -382,50 +389,50 @@ fn returning(id: u64, places: &[String], reason: Option<i32>) -> v1::ReturnRefer
 
 /// Prints a referral. In table format its offers and candidates follow; other formats include them
 /// in the record.
-async fn show(context: &Context, id: u64) -> Result<Exit, Failure> {
+async fn show(context: &Context, id: u64) -> Result<Exit, CommandError> {
     let request = v1::GetReferralRequest { name: name(id), consistency: None };
-    let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
-    let found = answer.referral.ok_or(ClientError::Incomplete { what: "referral" })?;
-    context.thing(&tables::REFERRAL, &tables::referral(&found, context.language))?;
-    reasons(context, found.suggestion.as_ref())?;
+    let response = rpc!(context, read, ReferralServiceClient::get_referral, request)?;
+    let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
+    context.print_record(&tables::REFERRAL, &tables::referral(&referral, context.language))?;
+    print_triage_rules(context, referral.suggestion.as_ref())?;
     if context.format != Format::Table {
-        return Ok(Exit::Done);
+        return Ok(Exit::Success);
     }
-    let offers = tables::MADE_OFFER.with(found.offers.iter().map(tables::made_offer));
-    let why = found.decision.unwrap_or_default();
-    let rows = tables::DECISION_ROW.with(why.rows.iter().map(tables::decision_row));
-    let left = tables::EXCLUSION.with(why.exclusions.iter().map(tables::exclusion));
-    if why.check == v1::DecisionCheck::Broken as i32 {
-        Notice::DecisionBroken.tell(context.language);
+    let offers = tables::MADE_OFFER.with(referral.offers.iter().map(tables::made_offer));
+    let decision = referral.decision.unwrap_or_default();
+    let rows = tables::DECISION_ROW.with(decision.rows.iter().map(tables::decision_row));
+    let exclusions = tables::EXCLUSION.with(decision.exclusions.iter().map(tables::exclusion));
+    if decision.check == v1::DecisionCheck::Broken as i32 {
+        Notice::DecisionMismatch.print(context.language);
     }
-    for table in [offers, rows, left].iter().filter(|table| !table.is_empty()) {
-        context.rows(table)?;
+    for table in [offers, rows, exclusions].iter().filter(|table| !table.is_empty()) {
+        context.print_rows(table)?;
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-async fn list(context: &Context, wanted: &ReferralList) -> Result<Exit, Failure> {
+async fn list(context: &Context, args: &ReferralList) -> Result<Exit, CommandError> {
     let request = v1::ListReferralsRequest {
-        origin: facility(wanted.origin),
-        asked: facility(wanted.asked),
-        stage: wanted.stage.unwrap_or_default(),
-        escalated: wanted.escalated,
-        without_people: wanted.without_people,
-        page_size: wanted.page.page_size,
-        page_token: wanted.page.page_token.clone(),
+        origin: facility(args.origin),
+        asked: facility(args.asked),
+        stage: args.stage.unwrap_or_default(),
+        escalated: args.escalated,
+        without_people: args.without_people,
+        page_size: args.page.page_size,
+        page_token: args.page.page_token.clone(),
         consistency: None,
-        state: wanted.state.clone().unwrap_or_default(),
+        state: args.state.clone().unwrap_or_default(),
     };
-    let page = asked!(context, read, ReferralServiceClient::list_referrals, request)?;
-    listed(context, &page.referrals, page.next_page_token)
+    let page = rpc!(context, read, ReferralServiceClient::list_referrals, request)?;
+    print_referrals(context, &page.referrals, page.next_page_token)
 }
 
 async fn returns(
     context: &Context,
     by: Option<Clues>,
     origin: Option<Clues>,
-    page: &Page,
-) -> Result<Exit, Failure> {
+    page: &PageArgs,
+) -> Result<Exit, CommandError> {
     let request = v1::ListReturnsRequest {
         parent: facility(by),
         origin: facility(origin),
@@ -433,27 +440,32 @@ async fn returns(
         page_token: page.page_token.clone(),
         consistency: None,
     };
-    let page = asked!(context, read, ReferralServiceClient::list_returns, request)?;
-    listed(context, &page.referrals, page.next_page_token)
+    let page = rpc!(context, read, ReferralServiceClient::list_returns, request)?;
+    print_referrals(context, &page.referrals, page.next_page_token)
 }
 
-fn listed(context: &Context, found: &[v1::Referral], token: String) -> Result<Exit, Failure> {
-    let rows: Vec<_> = found.iter().map(|one| tables::referral(one, context.language)).collect();
-    context.records(&tables::REFERRAL, &rows)?;
-    context.ends(rows.len(), token);
-    Ok(Exit::Done)
+fn print_referrals(
+    context: &Context,
+    referrals: &[v1::Referral],
+    token: String,
+) -> Result<Exit, CommandError> {
+    let rows: Vec<_> =
+        referrals.iter().map(|referral| tables::referral(referral, context.language)).collect();
+    context.print_table(&tables::REFERRAL, &rows)?;
+    context.print_list_footer(rows.len(), token);
+    Ok(Exit::Success)
 }
 
-async fn offers(context: &Context, clues: Clues, page: &Page) -> Result<Exit, Failure> {
+async fn offers(context: &Context, clues: Clues, page: &PageArgs) -> Result<Exit, CommandError> {
     let request = v1::ListOffersRequest {
         parent: facility(Some(clues)),
         page_size: page.page_size,
         page_token: page.page_token.clone(),
         consistency: None,
     };
-    let page = asked!(context, read, ReferralServiceClient::list_offers, request)?;
-    let rows: Vec<_> = page.offers.iter().map(tables::asked_offer).collect();
-    context.records(&tables::ASKED_OFFER, &rows)?;
-    context.ends(rows.len(), page.next_page_token);
-    Ok(Exit::Done)
+    let page = rpc!(context, read, ReferralServiceClient::list_offers, request)?;
+    let rows: Vec<_> = page.offers.iter().map(tables::pending_offer).collect();
+    context.print_table(&tables::PENDING_OFFER, &rows)?;
+    context.print_list_footer(rows.len(), page.next_page_token);
+    Ok(Exit::Success)
 }

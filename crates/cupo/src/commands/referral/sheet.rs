@@ -1,6 +1,6 @@
 //! `cupo referral sheet`.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
@@ -8,7 +8,7 @@ use input::files;
 use ledger::model::Clues;
 use output::documents::note::Note;
 use output::documents::transfer;
-use output::documents::transfer::{Party, Transfer};
+use output::documents::transfer::{Party, TransferForm};
 use output::tables;
 use std::path::Path;
 use wire::v1;
@@ -26,27 +26,27 @@ pub async fn run(
     id: u64,
     note: Option<&Path>,
     to: &Path,
-) -> Result<Exit, Failure> {
+) -> Result<Exit, CommandError> {
     let read = |file: &Path| {
         let text = Zeroizing::new(files::text(file, Note::BYTES_MAX)?);
-        Note::parse(&text).map_err(|error| files::ill(file, error.texts()))
+        Note::parse(&text).map_err(|error| files::invalid_texts(file, error.texts()))
     };
     let note = note.map(read).transpose()?;
     let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };
-    let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
-    let referral = answer.referral.ok_or(ClientError::Incomplete { what: "referral" })?;
+    let response = rpc!(context, read, ReferralServiceClient::get_referral, request)?;
+    let referral = response.referral.ok_or(ClientError::IncompleteResponse { what: "referral" })?;
     let booking = booking(context, &referral).await?;
     let sender = party(context, &referral.origin).await?;
     let service = match &booking {
         Some(booking) => &booking.service,
-        None => accepted(&referral),
+        None => accepting_service(&referral),
     };
     let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
     let receiver = party(context, receiver).await?;
-    let printed = wire::time::timestamp(tables::now());
-    let sheet = Transfer { referral, sender, receiver, booking, note, printed };
+    let printed_at = wire::time::timestamp(tables::now());
+    let sheet = TransferForm { referral, sender, receiver, booking, note, printed_at };
     files::write_private(to, &output::drawing::pdf(&transfer::pages(&sheet)))?;
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
 /// Fetches the booking at the destination. Returns `None` from the counter-referral stage on, when
@@ -54,30 +54,31 @@ pub async fn run(
 async fn booking(
     context: &Context,
     referral: &v1::Referral,
-) -> Result<Option<v1::Commitment>, Failure> {
+) -> Result<Option<v1::Commitment>, CommandError> {
     let number = referral.commitment.rsplit('/').next().unwrap_or_default();
     if number.is_empty() || referral.stage >= v1::ReferralStage::ReturnOwed as i32 {
         return Ok(None);
     }
-    Ok(Some(context.commitment(&format!("bookings/{number}"), None).await?))
+    Ok(Some(context.get_commitment(&format!("bookings/{number}"), None).await?))
 }
 
 /// Returns the last service that accepted an offer, or an empty string.
-fn accepted(referral: &v1::Referral) -> &str {
-    let yes = |offer: &&v1::Offer| offer.answer() == v1::OfferAnswer::Accepted;
-    referral.offers.iter().rev().find(yes).map_or("", |offer| offer.service.as_str())
+fn accepting_service(referral: &v1::Referral) -> &str {
+    let is_accepted = |offer: &&v1::Offer| offer.answer() == v1::OfferAnswer::Accepted;
+    referral.offers.iter().rev().find(is_accepted).map_or("", |offer| offer.service.as_str())
 }
 
 /// Fetches a facility with its institution's name. Returns `None` if the name has no CLUES.
-pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>, Failure> {
+pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>, CommandError> {
     let Ok(clues) = Clues::parse(wire::names::code(name)) else { return Ok(None) };
-    let facility = context.facility(clues).await?;
+    let facility = context.get_facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
-    let page = asked!(context, read, CatalogueServiceClient::list_institutions, request)?;
+    let page = rpc!(context, read, CatalogueServiceClient::list_institutions, request)?;
     let code = wire::names::code(&facility.institution);
-    let known = page.institutions.iter().find(|one| one.name == facility.institution);
-    let institution = match known {
-        Some(one) => format!("{} ({code})", one.display_name),
+    let found_institution =
+        page.institutions.iter().find(|entry| entry.name == facility.institution);
+    let institution = match found_institution {
+        Some(entry) => format!("{} ({code})", entry.display_name),
         None => code.to_owned(),
     };
     Ok(Some(Party { facility, institution }))

@@ -1,11 +1,11 @@
 //! The options that choose a delivery channel.
 
-use crate::commands::Failure;
+use crate::commands::CommandError;
 use auth::secret_text;
 use clap::Args;
 use client::ClientError;
-use errors::PeopleError;
-use i18n::say;
+use errors::LocalError;
+use i18n::localize;
 use i18n::{Message, t};
 use notifications::channels::Mail;
 use notifications::channels::Webhook;
@@ -17,20 +17,20 @@ use std::path::{Path, PathBuf, absolute};
 #[derive(Clone, Debug, Args)]
 pub struct Destination {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"],
-        help = say(t!("help-remind-destination-to")))]
+        help = localize(t!("help-remind-destination-to")))]
     to: Option<PathBuf>,
-    #[arg(long, value_name = "URL", help = say(t!("help-remind-destination-webhook")))]
+    #[arg(long, value_name = "URL", help = localize(t!("help-remind-destination-webhook")))]
     webhook: Option<String>,
-    #[arg(long, value_name = "FILE", help = say(t!("help-remind-destination-secret")))]
+    #[arg(long, value_name = "FILE", help = localize(t!("help-remind-destination-secret")))]
     secret: Option<PathBuf>,
     #[arg(long, value_name = "URL", conflicts_with_all = ["to", "webhook"],
-        requires_all = ["mail_from", "mail_to"], help = say(t!("help-remind-destination-smtp")))]
+        requires_all = ["mail_from", "mail_to"], help = localize(t!("help-remind-destination-smtp")))]
     smtp: Option<String>,
     #[arg(long, value_name = "ADDRESS", requires = "smtp",
-        help = say(t!("help-remind-destination-mail-from")))]
+        help = localize(t!("help-remind-destination-mail-from")))]
     mail_from: Option<String>,
     #[arg(long, value_name = "ADDRESS", requires = "smtp",
-        help = say(t!("help-remind-destination-mail-to")))]
+        help = localize(t!("help-remind-destination-mail-to")))]
     mail_to: Option<String>,
 }
 
@@ -42,27 +42,27 @@ impl Destination {
     }
 
     /// Validates the arguments and creates the channel.
-    pub fn channel(&self, outbox: &Path) -> Result<Channel, Failure> {
+    pub fn channel(&self, outbox: &Path) -> Result<Channel, CommandError> {
         match self {
             Self { to: Some(file), .. } if absolute(file).ok() == absolute(outbox).ok() => {
-                let same = t!("cli-outbox-same-file");
-                Err(PeopleError::impossible(same).into())
+                let message = t!("cli-outbox-same-file");
+                Err(LocalError::impossible(message).into())
             }
             Self { to: Some(file), .. } => Ok(Channel::File(file.clone())),
             Self { webhook: Some(address), secret: Some(file), .. } => {
                 let secret = secret_text(file).map_err(ClientError::from)?;
-                let webhook = Webhook::new(address, &secret).map_err(PeopleError::impossible)?;
+                let webhook = Webhook::new(address, &secret).map_err(LocalError::impossible)?;
                 Ok(Channel::Webhook(Box::new(webhook)))
             }
             Self { smtp: Some(server), mail_from: Some(from), mail_to: Some(to), .. } => {
                 let login = self.secret.as_deref().map(secret_text).transpose();
                 let login = login.map_err(ClientError::from)?;
                 let mail = mail(server, login.as_ref().map(|text| text.as_str()), from, to);
-                Ok(mail.map_err(PeopleError::impossible)?)
+                Ok(mail.map_err(LocalError::impossible)?)
             }
             _ => {
-                let ways = t!("cli-say-where-go");
-                Err(PeopleError::impossible(ways).into())
+                let message = t!("cli-say-where-go");
+                Err(LocalError::impossible(message).into())
             }
         }
     }

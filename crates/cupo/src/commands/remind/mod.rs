@@ -3,29 +3,29 @@
 pub(crate) mod destination;
 
 use super::booking::history;
-use super::{Common, Context, Failure};
+use super::{CommandError, Context, GlobalOptions};
 use clap::Args;
 use client::{ClientError, call};
 use destination::Destination;
 use errors::Exit;
 use errors::Explain;
-use errors::PeopleError;
+use errors::LocalError;
 use i18n::Texts;
 use i18n::t;
-use i18n::{process, say};
+use i18n::{localize, process};
 use input::values;
 use ledger::model::{Clues, Moment};
 use notifications::channels::Channel;
-use notifications::channels::Undelivered;
+use notifications::channels::DeliveryError;
 use notifications::limits::REMINDER_HOURS_MAX;
 use notifications::outbox::Outbox;
 use notifications::plan::Options;
 use notifications::round::{Counts, Environment};
 use notifications::text::Reminder;
-use notifications::timing::Quiet;
+use notifications::timing::QuietHours;
 use output::Cell;
 use output::tables;
-use output::{sheet, tell};
+use output::{print_stderr, sheet};
 use std::path::PathBuf;
 use std::time::Duration;
 use wire::v1::audit_service_client::AuditServiceClient;
@@ -39,37 +39,37 @@ use wire::v1::{
 /// Arguments of `cupo remind`.
 #[derive(Clone, Debug, Args)]
 pub struct Remind {
-    #[arg(long, value_name = "FILE", help = say(t!("help-remind-outbox")))]
+    #[arg(long, value_name = "FILE", help = localize(t!("help-remind-outbox")))]
     outbox: PathBuf,
     #[command(flatten)]
     destination: Destination,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-facility")))]
+        help = localize(t!("help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
         hide_default_value = true,
         value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX),
-        help = say(t!("help-remind-before")))]
+        help = localize(t!("help-remind-before")))]
     before: Vec<u16>,
     #[arg(long, value_name = "21:00-8:00|none", default_value = "21:00-8:00",
-        hide_default_value = true, value_parser = Quiet::parse,
-        help = say(t!("help-remind-quiet")))]
-    quiet: Quiet,
+        hide_default_value = true, value_parser = QuietHours::parse,
+        help = localize(t!("help-remind-quiet")))]
+    quiet: QuietHours,
     #[arg(long, value_name = "PESOS", value_parser = clap::value_parser!(u32).range(1..=99_999),
-        help = say(t!("help-remind-cost")))]
+        help = localize(t!("help-remind-cost")))]
     cost: Option<u32>,
     #[arg(long, value_parser = values::duration, value_name = "60s",
-        help = say(t!("help-remind-every")))]
+        help = localize(t!("help-remind-every")))]
     every: Option<Duration>,
 }
 
 sheet! {
     /// The summary of a round.
-    ROUND round_of(sent: usize, unsent: usize, outbox: &Outbox) {
-        "sent" t!("column-round-sent") => Cell::Whole(sent as u64);
-        "unsent" t!("column-round-unsent") => Cell::Whole(unsent as u64);
+    ROUND round_row(sent: usize, unsent: usize, outbox: &Outbox) {
+        "sent" t!("column-round-sent") => Cell::Count(sent as u64);
+        "unsent" t!("column-round-unsent") => Cell::Count(unsent as u64);
         "appointments" t!("column-round-appointments") =>
-            Cell::Whole(outbox.appointments() as u64);
+            Cell::Count(outbox.upcoming_count() as u64);
     }
 }
 
@@ -78,64 +78,64 @@ sheet! {
 ///
 /// # Errors
 /// When running periodically, fails only on errors that are not retryable.
-pub fn run(common: &Common, wanted: &Remind) -> Result<Exit, Failure> {
-    let mut settings = wanted.destination.settings();
-    let mut channel = wanted.destination.channel(&wanted.outbox)?;
-    let mut outbox = Outbox::open(&wanted.outbox, wanted.facility)?;
+pub fn run(common: &GlobalOptions, args: &Remind) -> Result<Exit, CommandError> {
+    let mut settings = args.destination.settings();
+    let mut channel = args.destination.channel(&args.outbox)?;
+    let mut outbox = Outbox::open(&args.outbox, args.facility)?;
     loop {
         // A new secret takes effect without a restart, once its file is complete.
-        let current = wanted.destination.settings();
+        let current = args.destination.settings();
         if current != settings
-            && let Ok(renewed) = wanted.destination.channel(&wanted.outbox)
+            && let Ok(renewed) = args.destination.channel(&args.outbox)
         {
             (channel, settings) = (renewed, current);
         }
         outbox.use_channel(settings);
         // Use a new session for each round, because the credentials may have been renewed.
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        let done = runtime.block_on(run_round(common, wanted, &channel, &mut outbox));
+        let result = runtime.block_on(run_round(common, args, &channel, &mut outbox));
         drop(runtime);
         outbox.save()?;
-        let Some(pause) = wanted.every else { return done };
-        match done {
+        let Some(interval) = args.every else { return result };
+        match result {
             Ok(_) => {}
-            Err(Failure::Client(error)) if passes(&error) => {
-                tell(&error.explain().what.into_language(process::spoken()));
+            Err(CommandError::Client(error)) if is_retryable(&error) => {
+                print_stderr(&error.explain().description.into_language(process::current()));
             }
             Err(failure) => return Err(failure),
         }
-        std::thread::sleep(pause);
+        std::thread::sleep(interval);
     }
 }
 
-fn passes(error: &ClientError) -> bool {
+fn is_retryable(error: &ClientError) -> bool {
     error.is_transient()
         || matches!(error.explain().exit, Exit::NoQuorum | Exit::RateLimited | Exit::Other)
 }
 
 async fn run_round(
-    common: &Common,
-    wanted: &Remind,
+    common: &GlobalOptions,
+    args: &Remind,
     channel: &Channel,
     outbox: &mut Outbox,
-) -> Result<Exit, Failure> {
+) -> Result<Exit, CommandError> {
     let context = &Context::new(common)?;
-    let options = Options { before: &wanted.before, quiet: wanted.quiet, cost: wanted.cost };
+    let options = Options { before: &args.before, quiet: args.quiet, cost: args.cost };
     let Counts { sent, unsent } =
-        notifications::round::run(&Live { context, channel }, options, outbox).await?;
-    if wanted.every.is_none() || sent + unsent > 0 {
-        context.thing(&ROUND, &round_of(sent, unsent, outbox))?;
+        notifications::round::run(&RealEnvironment { context, channel }, options, outbox).await?;
+    if args.every.is_none() || sent + unsent > 0 {
+        context.print_record(&ROUND, &round_row(sent, unsent, outbox))?;
     }
-    Ok(if unsent == 0 { Exit::Done } else { Exit::Other })
+    Ok(if unsent == 0 { Exit::Success } else { Exit::Other })
 }
 
 /// The system clock, the real cluster and the configured channel.
-struct Live<'a> {
+struct RealEnvironment<'a> {
     context: &'a Context,
     channel: &'a Channel,
 }
 
-impl Environment for Live<'_> {
+impl Environment for RealEnvironment<'_> {
     fn now(&self) -> Moment {
         tables::now()
     }
@@ -144,14 +144,16 @@ impl Environment for Live<'_> {
         &self,
         facility: String,
         first: u64,
-        mut apply: impl FnMut(&TailEventsResponse) -> Result<(), PeopleError>,
+        mut apply: impl FnMut(&TailEventsResponse) -> Result<(), LocalError>,
     ) -> Result<(), notifications::Error> {
         let session = &self.context.session;
         let asked_by = session.author();
         let request = TailEventsRequest { first, facility, asked_by, ..Default::default() };
         let open = call!(AuditServiceClient::tail_events, request, endless);
         let mut stream = session.read(open).await?;
-        while let Some(part) = stream.message().await.map_err(|status| session.cut(status))? {
+        while let Some(part) =
+            stream.message().await.map_err(|status| session.stream_error(status))?
+        {
             apply(&part)?;
         }
         Ok(())
@@ -160,9 +162,9 @@ impl Environment for Live<'_> {
     async fn booking(&self, id: u64) -> Result<GetBookingResponse, notifications::Error> {
         let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
         let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
-        match asked!(self.context, read, BookingServiceClient::get_booking, request) {
+        match rpc!(self.context, read, BookingServiceClient::get_booking, request) {
             Err(error) if error.explain().exit == Exit::NotFound => {
-                let commitment = Some(history::ended(self.context, id).await?);
+                let commitment = Some(history::get_evicted(self.context, id).await?);
                 Ok(GetBookingResponse { commitment, ..Default::default() })
             }
             response => Ok(response?),
@@ -170,14 +172,14 @@ impl Environment for Live<'_> {
     }
 
     async fn facility(&self, clues: Clues) -> Result<Facility, notifications::Error> {
-        Ok(self.context.facility(clues).await?)
+        Ok(self.context.get_facility(clues).await?)
     }
 
-    fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
+    fn send(&self, reminder: &Reminder) -> Result<Result<(), DeliveryError>, LocalError> {
         self.channel.send(reminder)
     }
 
     fn warn(&self, warning: Texts<String>) {
-        tell(&warning.into_language(self.context.language));
+        print_stderr(&warning.into_language(self.context.language));
     }
 }

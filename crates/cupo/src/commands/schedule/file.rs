@@ -1,6 +1,6 @@
 //! Reads the timetable of `cupo schedule publish --file`.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use errors::Exit;
 use errors::Explain;
 use i18n::t;
@@ -16,13 +16,13 @@ pub(crate) async fn read(
     context: &Context,
     file: &Path,
     facility: Option<Clues>,
-) -> Result<BTreeMap<String, Vec<Shift>>, Failure> {
+) -> Result<BTreeMap<String, Vec<Shift>>, CommandError> {
     let bytes = crate::commands::table_files::table(file)?;
     let table =
         context.with_warnings(|warnings| shifts::read_shifts(&bytes, facility, warnings))?;
     let is_other = |name: &&String| facility.is_some_and(|clues| !name.contains(clues.as_str()));
     if let Some(other) = table.keys().find(is_other) {
-        context.tell(t!("cli-warning-column-clues", other));
+        context.print_notice(t!("cli-warning-column-clues", other));
     }
     let facilities = table.keys().filter_map(|name| Clues::parse(name.split('/').nth(1)?).ok());
     let existing = services(context, facilities.collect()).await?;
@@ -39,10 +39,13 @@ pub(crate) async fn read(
 }
 
 /// The names of the services of these facilities, under the given codes, which may be former ones.
-async fn services(context: &Context, facilities: BTreeSet<Clues>) -> Result<Vec<String>, Failure> {
+async fn services(
+    context: &Context,
+    facilities: BTreeSet<Clues>,
+) -> Result<Vec<String>, CommandError> {
     let mut names = Vec::new();
     for clues in facilities {
-        let services = match context.facility(clues).await {
+        let services = match context.get_facility(clues).await {
             Err(error) if error.explain().exit == Exit::NotFound => Vec::new(),
             facility => facility?.services,
         };

@@ -1,12 +1,12 @@
 //! `cupo schedule holidays` and `recompute`, and the explanation of why a day has no slots.
 
-use super::hours::{self, Care, Services};
-use crate::commands::{Context, Failure};
+use super::hours::{self, ImpactOptions, ServiceSelection};
+use crate::commands::{CommandError, Context};
 use calendar::LocalDate;
 use clap::Subcommand;
 use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::{Texts, t};
 use input::holidays;
 use input::values::{self, choices};
@@ -18,34 +18,34 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
 /// Subcommands for the holidays and time zones used to generate slots.
 #[derive(Debug, Subcommand)]
-pub enum Calendar {
-    #[command(about = say(t!("help-schedule-calendar-holidays")))]
+pub enum CalendarCommand {
+    #[command(about = localize(t!("help-schedule-calendar-holidays")))]
     Holidays {
         #[arg(value_parser = choices::institution, value_name = "IMS",
-            help = say(t!("help-schedule-holidays-institution")))]
+            help = localize(t!("help-schedule-holidays-institution")))]
         institution: String,
-        #[arg(long, value_name = "FILE", help = say(t!("help-schedule-holidays-file")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-schedule-holidays-file")))]
         file: Option<PathBuf>,
-        #[arg(long, conflicts_with = "file", help = say(t!("help-schedule-holidays-clear")))]
+        #[arg(long, conflicts_with = "file", help = localize(t!("help-schedule-holidays-clear")))]
         clear: bool,
     },
-    #[command(about = say(t!("help-schedule-calendar-recompute")))]
+    #[command(about = localize(t!("help-schedule-calendar-recompute")))]
     Recompute {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = say(t!("help-facility-clues-present")),
+            help = localize(t!("help-facility-clues-present")),
             required_unless_present_any = ["all", "institution"])]
         clues: Option<Clues>,
-        #[arg(value_name = "CODE", help = say(t!("help-schedule-recompute-service")))]
+        #[arg(value_name = "CODE", help = localize(t!("help-schedule-recompute-service")))]
         service: Option<String>,
         #[arg(long, conflicts_with = "clues",
-            help = say(t!("help-schedule-recompute-all")))]
+            help = localize(t!("help-schedule-recompute-all")))]
         all: bool,
         #[arg(long, value_parser = choices::institution, value_name = "IMS",
-            conflicts_with = "clues", help = say(t!("help-only-institution-imb")))]
+            conflicts_with = "clues", help = localize(t!("help-only-institution-imb")))]
         institution: Option<String>,
         /// How to treat existing bookings.
         #[command(flatten)]
-        care: Care,
+        care: ImpactOptions,
     },
 }
 
@@ -53,15 +53,15 @@ pub enum Calendar {
 ///
 /// # Errors
 /// Fails if the file is invalid, or a call fails or is rejected.
-pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
-    match about {
-        Calendar::Holidays { institution, file, clear } => {
+pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, CommandError> {
+    match command {
+        CalendarCommand::Holidays { institution, file, clear } => {
             let days = file.as_ref().map(|file| read_holidays(context, file)).transpose()?;
-            rest_days(context, institution, days.or(clear.then(Vec::new))).await
+            show_or_set_holidays(context, institution, days.or(clear.then(Vec::new))).await
         }
-        Calendar::Recompute { clues, service, institution, care, .. } => {
+        CalendarCommand::Recompute { clues, service, institution, care, .. } => {
             if let Some(code) = institution
-                && known(context, code).await?.is_none()
+                && find_institution(context, code).await?.is_none()
             {
                 return Ok(Exit::NotFound);
             }
@@ -71,38 +71,39 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
             };
             let mut services = Vec::new();
             for clues in facilities {
-                let of = Services { clues, service: service.clone() };
-                services.extend(of.names(context, None).await?);
+                let selection = ServiceSelection { clues, service: service.clone() };
+                services.extend(selection.names(context, None).await?);
             }
-            let answers = hours::recompute(context, services, *care).await?;
-            let mut count: u32 = answers.iter().map(|answer| answer.affected_total).sum();
-            let last = answers.iter().map(|answer| answer.revision).max();
+            let responses = hours::recompute(context, services, *care).await?;
+            let mut count: u32 = responses.iter().map(|response| response.affected_total).sum();
+            let last = responses.iter().map(|response| response.revision).max();
             let mut rows = Vec::new();
-            for one in answers.iter().flat_map(|answer| &answer.affected) {
+            for entry in responses.iter().flat_map(|response| &response.affected) {
                 // Recomputing a later service may have restored this teleconsultation participant's
                 // slot.
-                if let Some(side) = one.booking.as_ref().filter(|it| it.joint_count > 1)
+                if let Some(participant) =
+                    entry.booking.as_ref().filter(|booking| booking.joint_count > 1)
                     && !care.preview
-                    && one.same_clock_time.is_none()
-                    && !context.commitment(&side.name, last).await?.stranded
+                    && entry.same_clock_time.is_none()
+                    && !context.get_commitment(&participant.name, last).await?.stranded
                 {
                     count -= 1;
                 } else {
-                    rows.push(schedules::affected(one));
+                    rows.push(schedules::affected(entry));
                 }
             }
-            context.records(&schedules::AFFECTED, &rows)?;
-            context.tell(t!(
+            context.print_table(&schedules::AFFECTED, &rows)?;
+            context.print_notice(t!(
                 "cli-services-appointments-told",
-                answers_count = answers.len(),
+                answers_count = responses.len(),
                 appointments = count
             ));
-            Ok(Exit::Done)
+            Ok(Exit::Success)
         }
     }
 }
 
-fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, Failure> {
+fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, CommandError> {
     let bytes = crate::commands::table_files::table(file)?;
     // Every user can read a holiday's source, so the directory is left out.
     let name = file.file_name().filter(|name| *name != "-").unwrap_or("stdin".as_ref());
@@ -112,80 +113,92 @@ fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, Fai
 
 /// Prints why a service's schedule has no slots on a day, if it gives a reason. This is only a
 /// hint, so errors are ignored.
-pub(crate) async fn tell_of_day(context: &Context, clues: Clues, service: &str, day: LocalDate) {
-    let of = Services { clues, service: Some(service.to_owned()) };
-    let hours = of.hours(context).await.ok().and_then(|mut all| all.pop());
-    if let Some(told) = hours.and_then(|hours| against(&hours, &day.to_string())) {
-        context.tell(told);
+pub(crate) async fn explain_empty_day(
+    context: &Context,
+    clues: Clues,
+    service: &str,
+    day: LocalDate,
+) {
+    let selection = ServiceSelection { clues, service: Some(service.to_owned()) };
+    let schedule = selection.get_schedules(context).await.ok().and_then(|mut all| all.pop());
+    if let Some(reason) =
+        schedule.and_then(|schedule| empty_day_reason(&schedule, &day.to_string()))
+    {
+        context.print_notice(reason);
     }
 }
 
-fn against(hours: &v1::Schedule, day: &str) -> Option<Texts<String>> {
-    let closes = |one: &v1::ScheduleException| {
-        one.slot_minutes == 0
-            && *one.first_date <= *day
-            && *day <= **(&one.last_date).max(&one.first_date)
+fn empty_day_reason(schedule: &v1::Schedule, day: &str) -> Option<Texts<String>> {
+    let closes = |entry: &v1::ScheduleException| {
+        entry.slot_minutes == 0
+            && *entry.first_date <= *day
+            && *day <= **(&entry.last_date).max(&entry.first_date)
     };
-    let (except, last) = ("cupo schedule except", &hours.open_date);
-    if hours.exceptions.iter().any(closes) {
+    let (except, last) = ("cupo schedule except", &schedule.open_date);
+    if schedule.exceptions.iter().any(closes) {
         Some(t!("cli-closure-absence", day, except))
     } else if *day > **last {
         Some(t!("cli-slots-open-until", last, except))
     } else {
-        let name = &hours.holidays.iter().find(|one| one.date == day)?.display_name;
+        let name = &schedule.holidays.iter().find(|entry| entry.date == day)?.display_name;
         Some(t!("cli-day-rest", day, name))
     }
 }
 
 /// Fetches an institution by code. If there is none, prints the existing codes.
-async fn known(context: &Context, code: &str) -> Result<Option<v1::Institution>, Failure> {
+async fn find_institution(
+    context: &Context,
+    code: &str,
+) -> Result<Option<v1::Institution>, CommandError> {
     let want = Some(v1::consistency::Want::Linearizable(true));
     let (page_size, consistency) = (PAGE_SIZE_MAX, Some(v1::Consistency { want }));
     let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
-    let all =
-        asked!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
-    let codes: Vec<_> = all.iter().map(|one| wire::names::code(&one.name)).collect();
-    let found = codes.iter().position(|one| *one == code);
-    if found.is_none() {
+    let all = rpc!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
+    let codes: Vec<_> = all.iter().map(|entry| wire::names::code(&entry.name)).collect();
+    let index = codes.iter().position(|entry| *entry == code);
+    if index.is_none() {
         let codes = codes.join(", ");
-        context.tell(t!("cli-no-institution", code, codes));
+        context.print_notice(t!("cli-no-institution", code, codes));
     }
-    Ok(found.map(|at| all[at].clone()))
+    Ok(index.map(|index| all[index].clone()))
 }
 
-async fn rest_days(
+async fn show_or_set_holidays(
     context: &Context,
     code: &str,
     days: Option<Vec<v1::Holiday>>,
-) -> Result<Exit, Failure> {
-    let Some(known) = known(context, code).await? else { return Ok(Exit::NotFound) };
-    let name = known.name.clone();
+) -> Result<Exit, CommandError> {
+    let Some(existing) = find_institution(context, code).await? else { return Ok(Exit::NotFound) };
+    let name = existing.name.clone();
     let Some(days) = days else {
-        let days = known.holidays.unwrap_or_default().days;
+        let days = existing.holidays.unwrap_or_default().days;
         let rows: Vec<_> = days.iter().map(schedules::holiday).collect();
-        context.records(&schedules::HOLIDAY, &rows)?;
-        context.ends(rows.len(), String::new());
-        return Ok(Exit::Done);
+        context.print_table(&schedules::HOLIDAY, &rows)?;
+        context.print_list_footer(rows.len(), String::new());
+        return Ok(Exit::Success);
     };
     let count = days.len();
-    let ((author, request_id), policy_version) = (context.said(), None);
-    let institution = Some(v1::Institution { holidays: Some(v1::Holidays { days }), ..known });
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
+    let institution = Some(v1::Institution { holidays: Some(v1::Holidays { days }), ..existing });
     let request = v1::PutInstitutionRequest { institution, policy_version, author, request_id };
-    let answer = asked!(context, ask, CatalogueServiceClient::put_institution, request)?;
+    let response = rpc!(context, send, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --preview");
-    context.tell(t!("cli-days-rest", count, command));
-    context.changed(&name, answer.revision)
+    context.print_notice(t!("cli-days-rest", count, command));
+    context.print_changed(&name, response.revision)
 }
 
 /// Lists the open facilities of an institution, or of all institutions.
-async fn facilities(context: &Context, institution_code: String) -> Result<Vec<Clues>, Failure> {
+async fn facilities(
+    context: &Context,
+    institution_code: String,
+) -> Result<Vec<Clues>, CommandError> {
     let page_size = PAGE_SIZE_MAX;
     let mut request =
         v1::ListFacilitiesRequest { institution_code, page_size, ..Default::default() };
     let mut all = Vec::new();
     loop {
-        let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        let codes = page.facilities.iter().map(|one| wire::names::code(&one.name));
+        let page = rpc!(context, read, CatalogueServiceClient::list_facilities, request)?;
+        let codes = page.facilities.iter().map(|entry| wire::names::code(&entry.name));
         all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
         if page.next_page_token.is_empty() {
             return Ok(all);
@@ -207,7 +220,7 @@ mod tests {
             ..Default::default()
         };
         let extra = v1::ScheduleException { slot_minutes: 20, ..closed(7, String::new()) };
-        let hours = v1::Schedule {
+        let schedule = v1::Schedule {
             exceptions: vec![closed(2, String::new()), closed(4, day(5)), extra],
             holidays: vec![v1::Holiday { date: day(15), ..Default::default() }],
             open_date: day(20),
@@ -215,9 +228,13 @@ mod tests {
         };
         let rows = [(2, "closure"), (5, "closure"), (15, "holiday"), (21, "open until")];
         for (number, expected) in rows {
-            let told = against(&hours, &day(number)).expect("the day has a reason").en;
-            assert!(told.contains(expected), "{number}: {told}");
+            let reason =
+                empty_day_reason(&schedule, &day(number)).expect("the day has a reason").en;
+            assert!(reason.contains(expected), "{number}: {reason}");
         }
-        assert_eq!([1, 3, 6, 7, 20].map(|one| against(&hours, &day(one))), [const { None }; 5]);
+        assert_eq!(
+            [1, 3, 6, 7, 20].map(|entry| empty_day_reason(&schedule, &day(entry))),
+            [const { None }; 5]
+        );
     }
 }

@@ -2,14 +2,14 @@
 
 use super::file;
 use super::quotas::Quotas;
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::builder::RangedI64ValueParser;
 use clap::{Args, Subcommand};
 use errors::Exit;
-use errors::PeopleError;
-use i18n::say;
+use errors::LocalError;
+use i18n::localize;
 use i18n::{Texts, t};
 use input::{shifts, values};
 use ledger::model::Clues;
@@ -22,44 +22,44 @@ use wire::v1::capacity_service_client::CapacityServiceClient;
 
 /// Subcommands for the recurring schedule that generates slots.
 #[derive(Debug, Subcommand)]
-pub enum Standing {
-    #[command(about = say(t!("help-schedule-standing-publish")))]
+pub enum RecurringCommand {
+    #[command(about = localize(t!("help-schedule-standing-publish")))]
     Publish(Box<Publish>),
-    #[command(about = say(t!("help-schedule-standing-show")))]
+    #[command(about = localize(t!("help-schedule-standing-show")))]
     Show {
         /// The facility and service.
         #[command(flatten)]
-        of: Services,
+        of: ServiceSelection,
         #[arg(long,
-            help = say(t!("help-schedule-show-exceptions")))]
+            help = localize(t!("help-schedule-show-exceptions")))]
         exceptions: bool,
         #[arg(long, conflicts_with = "exceptions",
-            help = say(t!("help-schedule-show-no-shows")))]
+            help = localize(t!("help-schedule-show-no-shows")))]
         no_shows: bool,
     },
-    #[command(about = say(t!("help-schedule-standing-except")))]
+    #[command(about = localize(t!("help-schedule-standing-except")))]
     Except(Except),
 }
 
 /// Selects one service of a facility, or all that have a schedule.
 #[derive(Debug, Args)]
-pub struct Services {
+pub struct ServiceSelection {
     #[arg(value_parser = values::clues, value_name = "CLUES",
-        help = say(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-clues-present")))]
     pub(crate) clues: Clues,
     #[arg(value_name = "CODE",
-        help = say(t!("help-schedule-services-service")))]
+        help = localize(t!("help-schedule-services-service")))]
     pub(crate) service: Option<String>,
 }
 
 /// Options for changes that affect existing bookings.
 #[derive(Clone, Copy, Debug, Args)]
-pub struct Care {
+pub struct ImpactOptions {
     #[arg(long,
-        help = say(t!("help-schedule-care-preview")))]
+        help = localize(t!("help-schedule-care-preview")))]
     pub(crate) preview: bool,
     #[arg(long,
-        help = say(t!("help-schedule-care-strand")))]
+        help = localize(t!("help-schedule-care-strand")))]
     pub(crate) strand: bool,
 }
 
@@ -67,111 +67,111 @@ pub struct Care {
 #[derive(Debug, Args)]
 pub struct Publish {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
-        help = say(t!("help-facility-clues-present")))]
+        help = localize(t!("help-facility-clues-present")))]
     clues: Option<Clues>,
     #[arg(value_name = "CODE", required_unless_present = "file",
-        help = say(t!("help-service-code")))]
+        help = localize(t!("help-service-code")))]
     service: Option<String>,
     #[arg(long, value_name = "FILE",
         conflicts_with_all = [
             "service", "days", "from", "to", "minutes", "buffer", "capacity", "every_weeks",
             "month_weeks", "first_date", "last_date", "on_holidays", "practitioner",
         ],
-        help = say(t!("help-schedule-publish-file")))]
+        help = localize(t!("help-schedule-publish-file")))]
     file: Option<PathBuf>,
     #[arg(long, value_parser = shifts::days, value_name = "DAYS",
         required_unless_present = "file",
-        help = say(t!("help-schedule-publish-days")))]
+        help = localize(t!("help-schedule-publish-days")))]
     days: Option<shifts::Days>,
     #[arg(long, value_parser = shifts::hour, value_name = "8:00",
         required_unless_present = "file",
-        help = say(t!("help-schedule-publish-from")))]
-    from: Option<shifts::Hour>,
+        help = localize(t!("help-schedule-publish-from")))]
+    from: Option<shifts::TypedTime>,
     #[arg(long, value_parser = shifts::hour, value_name = "14:00",
         required_unless_present = "file",
-        help = say(t!("help-schedule-publish-to")))]
-    to: Option<shifts::Hour>,
+        help = localize(t!("help-schedule-publish-to")))]
+    to: Option<shifts::TypedTime>,
     #[arg(long, value_parser = positive(), value_name = "N",
         required_unless_present = "file",
-        help = say(t!("help-schedule-publish-minutes")))]
+        help = localize(t!("help-schedule-publish-minutes")))]
     minutes: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-publish-buffer")))]
+        help = localize(t!("help-schedule-publish-buffer")))]
     buffer: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N",
-        help = say(t!("help-schedule-publish-capacity")))]
+        help = localize(t!("help-schedule-publish-capacity")))]
     capacity: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N", requires = "first_date",
-        help = say(t!("help-schedule-publish-every-weeks")))]
+        help = localize(t!("help-schedule-publish-every-weeks")))]
     every_weeks: Option<u32>,
     #[arg(long, value_parser = shifts::weeks, value_name = "1,3,last",
-        help = say(t!("help-schedule-publish-month-weeks")))]
+        help = localize(t!("help-schedule-publish-month-weeks")))]
     month_weeks: Option<shifts::Weeks>,
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-schedule-publish-first-date")))]
+    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        help = localize(t!("help-schedule-publish-first-date")))]
     first_date: Option<LocalDate>,
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-schedule-publish-last-date")))]
+    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        help = localize(t!("help-schedule-publish-last-date")))]
     last_date: Option<LocalDate>,
     #[arg(long,
-        help = say(t!("help-schedule-publish-on-holidays")))]
+        help = localize(t!("help-schedule-publish-on-holidays")))]
     on_holidays: bool,
     #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
-        help = say(t!("help-schedule-publish-practitioner")))]
+        help = localize(t!("help-schedule-publish-practitioner")))]
     practitioner: Option<u32>,
     #[command(flatten)]
     quotas: Quotas,
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-publish-horizon-days")))]
+        help = localize(t!("help-schedule-publish-horizon-days")))]
     horizon_days: Option<u32>,
     #[arg(long, value_parser = shifts::minute, value_name = "7:00",
-        help = say(t!("help-schedule-publish-release")))]
+        help = localize(t!("help-schedule-publish-release")))]
     release: Option<u32>,
     #[arg(long, value_name = "PERCENT",
-        help = say(t!("help-schedule-publish-overbooking")))]
+        help = localize(t!("help-schedule-publish-overbooking")))]
     overbooking: Option<u32>,
     #[arg(long, value_name = "URL",
-        help = say(t!("help-schedule-publish-video-link")))]
+        help = localize(t!("help-schedule-publish-video-link")))]
     video_link: Option<String>,
     #[arg(long, value_name = "NUMBER",
-        help = say(t!("help-schedule-publish-telephone")))]
+        help = localize(t!("help-schedule-publish-telephone")))]
     telephone: Option<String>,
     #[command(flatten)]
-    care: Care,
+    care: ImpactOptions,
 }
 
 /// Arguments of `cupo schedule except`: a closure or an extra session.
 #[derive(Debug, Args)]
 pub struct Except {
     #[command(flatten)]
-    of: Services,
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-schedule-except-day")))]
+    of: ServiceSelection,
+    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        help = localize(t!("help-schedule-except-day")))]
     day: LocalDate,
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(t!("help-schedule-except-last-date")))]
+    #[arg(long, value_parser = values::relative_day, value_name = "YYYY-MM-DD",
+        help = localize(t!("help-schedule-except-last-date")))]
     last_date: Option<LocalDate>,
     #[arg(long, value_parser = shifts::minute, value_name = "9:00",
-        help = say(t!("help-schedule-except-from")))]
+        help = localize(t!("help-schedule-except-from")))]
     from: Option<u32>,
     #[arg(long, value_parser = shifts::minute, value_name = "12:00",
-        help = say(t!("help-schedule-except-to")))]
+        help = localize(t!("help-schedule-except-to")))]
     to: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N",
         requires_all = ["service", "from", "to"],
-        help = say(t!("help-schedule-except-minutes")))]
+        help = localize(t!("help-schedule-except-minutes")))]
     minutes: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N", requires = "minutes",
-        help = say(t!("help-schedule-except-capacity")))]
+        help = localize(t!("help-schedule-except-capacity")))]
     capacity: Option<u32>,
     #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
-        help = say(t!("help-schedule-except-practitioner")))]
+        help = localize(t!("help-schedule-except-practitioner")))]
     practitioner: Option<u32>,
     #[arg(long, conflicts_with = "minutes",
-        help = say(t!("help-schedule-except-remove")))]
+        help = localize(t!("help-schedule-except-remove")))]
     remove: bool,
     #[command(flatten)]
-    care: Care,
+    care: ImpactOptions,
 }
 
 /// Returns a parser that rejects 0, which means "unset" in API messages.
@@ -181,9 +181,9 @@ fn positive() -> RangedI64ValueParser<u32> {
 
 /// Sends one request per service, each with a request ID derived from the command's. Multiple
 /// requests are all previewed first, so that an error in one changes none.
-macro_rules! each {
+macro_rules! for_each_service {
     ($context:ident, $call:ident, $care:expr, $requests:expr) => {{
-        let (requests, care): (Vec<_>, Care) = ($requests.collect(), $care);
+        let (requests, care): (Vec<_>, ImpactOptions) = ($requests.collect(), $care);
         let tried = (requests.len() > 1 && !care.preview).then_some(true);
         let mut answers = Vec::new();
         for preview in tried.into_iter().chain([care.preview]) {
@@ -192,11 +192,11 @@ macro_rules! each {
                 let id = Uuid::from_u128($context.session.request_id().as_u128() ^ index);
                 (request.author, request.request_id) = ($context.session.author(), id.to_string());
                 (request.preview, request.strand) = (preview, care.strand);
-                match asked!($context, ask, CapacityServiceClient::$call, request) {
+                match rpc!($context, send, CapacityServiceClient::$call, request) {
                     Ok(answer) => answers.push(answer),
                     Err(error) => {
                         let done = if preview { &[][..] } else { &answers };
-                        stopped($context, &request.service, requests.len(), done)?;
+                        report_partial_failure($context, &request.service, requests.len(), done)?;
                         return Err(error.into());
                     }
                 }
@@ -210,126 +210,146 @@ macro_rules! each {
 pub(crate) async fn recompute(
     context: &Context,
     services: Vec<String>,
-    care: Care,
-) -> Result<Vec<v1::ScheduleResponse>, Failure> {
+    care: ImpactOptions,
+) -> Result<Vec<v1::ScheduleResponse>, CommandError> {
     let request = |service| v1::RecomputeScheduleRequest { service, ..Default::default() };
-    Ok(each!(context, recompute_schedule, care, services.into_iter().map(request)))
+    Ok(for_each_service!(context, recompute_schedule, care, services.into_iter().map(request)))
 }
 
 /// Shows or changes schedules.
 ///
 /// # Errors
 /// Fails if the input is invalid, or a call fails or is rejected.
-pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
-    match about {
-        Standing::Show { of, no_shows: true, .. } => {
-            let rows: Vec<_> = of.hours(context).await?.iter().map(schedules::attendance).collect();
-            context.records(&schedules::ATTENDANCE, &rows)?;
-            context.ends(rows.len(), String::new());
+pub async fn run(context: &Context, command: &RecurringCommand) -> Result<Exit, CommandError> {
+    match command {
+        RecurringCommand::Show { of, no_shows: true, .. } => {
+            let rows: Vec<_> =
+                of.get_schedules(context).await?.iter().map(schedules::attendance).collect();
+            context.print_table(&schedules::ATTENDANCE, &rows)?;
+            context.print_list_footer(rows.len(), String::new());
         }
-        Standing::Show { of, exceptions, .. } => show(context, of, *exceptions).await?,
-        Standing::Publish(said) => {
-            let requests = said.shifts(context).await?.into_iter().map(|(service, shifts)| {
-                let (horizon_days, release_minute) = (said.horizon_days, said.release);
+        RecurringCommand::Show { of, exceptions, .. } => show(context, of, *exceptions).await?,
+        RecurringCommand::Publish(args) => {
+            let requests = args.shifts(context).await?.into_iter().map(|(service, shifts)| {
+                let (horizon_days, release_minute) = (args.horizon_days, args.release);
                 v1::PublishScheduleRequest {
                     service,
                     shifts,
                     horizon_days,
                     release_minute,
-                    overbooking_max_percent: said.overbooking,
-                    video_link: said.video_link.clone(),
-                    telephone: said.telephone.clone(),
+                    overbooking_max_percent: args.overbooking,
+                    video_link: args.video_link.clone(),
+                    telephone: args.telephone.clone(),
                     ..Default::default()
                 }
             });
-            changed(
+            print_changes(
                 context,
-                &each!(context, publish_schedule, said.care, requests),
-                said.care.preview,
+                &for_each_service!(context, publish_schedule, args.care, requests),
+                args.care.preview,
             )?;
         }
-        Standing::Except(said) => {
+        RecurringCommand::Except(args) => {
             let requests =
-                said.of.names(context, said.practitioner).await?.into_iter().map(|service| {
-                    let (exception, remove) = (Some(said.exception()), said.remove);
+                args.of.names(context, args.practitioner).await?.into_iter().map(|service| {
+                    let (exception, remove) = (Some(args.exception()), args.remove);
                     v1::ExceptScheduleRequest { service, exception, remove, ..Default::default() }
                 });
-            let answers = each!(context, except_schedule, said.care, requests);
-            changed(context, &answers, said.care.preview)?;
-            if answers.is_empty() {
-                match said.practitioner {
-                    Some(number) => context.tell(t!("cli-practitioner-no-shift-check", number)),
-                    None => Notice::NothingFound.tell(context.language),
+            let responses = for_each_service!(context, except_schedule, args.care, requests);
+            print_changes(context, &responses, args.care.preview)?;
+            if responses.is_empty() {
+                match args.practitioner {
+                    Some(number) => {
+                        context.print_notice(t!("cli-practitioner-no-shift-check", number))
+                    }
+                    None => Notice::NothingFound.print(context.language),
                 }
                 return Ok(Exit::NotFound);
             }
         }
     }
-    Ok(Exit::Done)
+    Ok(Exit::Success)
 }
 
-async fn show(context: &Context, of: &Services, exceptions: bool) -> Result<(), Failure> {
-    let found = of.hours(context).await?;
+async fn show(
+    context: &Context,
+    selection: &ServiceSelection,
+    exceptions: bool,
+) -> Result<(), CommandError> {
+    let schedules_found = selection.get_schedules(context).await?;
     if exceptions {
-        let rows: Vec<_> = found.iter().flat_map(schedules::exceptions).collect();
-        context.records(&schedules::EXCEPTION, &rows)?;
-        context.ends(rows.len(), String::new());
+        let rows: Vec<_> = schedules_found.iter().flat_map(schedules::exceptions).collect();
+        context.print_table(&schedules::EXCEPTION, &rows)?;
+        context.print_list_footer(rows.len(), String::new());
     } else {
-        let rows =
-            found.iter().flat_map(|of| of.shifts.iter().map(|one| schedules::shift(of, one)));
-        context.records(&schedules::SHIFT, &rows.collect::<Vec<_>>())?;
-        context.ends(found.len(), String::new());
+        let rows = schedules_found.iter().flat_map(|selection| {
+            selection.shifts.iter().map(|entry| schedules::shift(selection, entry))
+        });
+        context.print_table(&schedules::SHIFT, &rows.collect::<Vec<_>>())?;
+        context.print_list_footer(schedules_found.len(), String::new());
     }
     Ok(())
 }
 
-fn changed(
+fn print_changes(
     context: &Context,
-    answers: &[v1::ScheduleResponse],
+    responses: &[v1::ScheduleResponse],
     preview: bool,
-) -> Result<(), Failure> {
-    context
-        .records(&schedules::CHANGE, &answers.iter().map(schedules::change).collect::<Vec<_>>())?;
+) -> Result<(), CommandError> {
+    context.print_table(
+        &schedules::CHANGE,
+        &responses.iter().map(schedules::change).collect::<Vec<_>>(),
+    )?;
     let mut stranded = BTreeMap::new();
-    let affected = answers.iter().filter(|_| !preview).flat_map(|answer| &answer.affected);
-    for booking in affected.filter_map(|one| one.booking.as_ref()).filter(|one| one.stranded) {
+    let affected = responses.iter().filter(|_| !preview).flat_map(|response| &response.affected);
+    for booking in
+        affected.filter_map(|entry| entry.booking.as_ref()).filter(|entry| entry.stranded)
+    {
         if let Some(Ok(clues)) = booking.service.split('/').nth(1).map(Clues::parse) {
             *stranded.entry(clues).or_default() += 1;
         }
     }
     for (clues, count) in stranded {
-        Notice::Stranded { clues, count }.tell(context.language);
+        Notice::Stranded { clues, count }.print(context.language);
     }
     Ok(())
 }
 
 /// Reports the service at which a multi-service change failed, and the changes already made.
-fn stopped(
+fn report_partial_failure(
     context: &Context,
     service: &str,
-    all: usize,
+    total: usize,
     done: &[v1::ScheduleResponse],
-) -> Result<(), Failure> {
-    if all > 1 {
-        context.tell(t!("cli-stopped-services-changed", service, done_count = done.len(), all));
+) -> Result<(), CommandError> {
+    if total > 1 {
+        context.print_notice(t!(
+            "cli-stopped-services-changed",
+            service,
+            done_count = done.len(),
+            all = total
+        ));
     }
-    if done.is_empty() { Ok(()) } else { changed(context, done, false) }
+    if done.is_empty() { Ok(()) } else { print_changes(context, done, false) }
 }
 
-impl Services {
-    pub(crate) async fn hours(&self, context: &Context) -> Result<Vec<v1::Schedule>, Failure> {
+impl ServiceSelection {
+    pub(crate) async fn get_schedules(
+        &self,
+        context: &Context,
+    ) -> Result<Vec<v1::Schedule>, CommandError> {
         let request = v1::GetSchedulesRequest {
             parent: format!("facilities/{}", self.clues),
             consistency: Some(v1::Consistency {
                 want: Some(v1::consistency::Want::Linearizable(true)),
             }),
         };
-        let mut found =
-            asked!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
-        found.retain(|one| {
-            self.service.as_ref().is_none_or(|code| code == wire::names::code(&one.service))
+        let mut schedules_found =
+            rpc!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
+        schedules_found.retain(|entry| {
+            self.service.as_ref().is_none_or(|code| code == wire::names::code(&entry.service))
         });
-        Ok(found)
+        Ok(schedules_found)
     }
 
     /// Returns the selected service, or else all services with a schedule, filtered by practitioner
@@ -338,20 +358,23 @@ impl Services {
         &self,
         context: &Context,
         practitioner: Option<u32>,
-    ) -> Result<Vec<String>, Failure> {
+    ) -> Result<Vec<String>, CommandError> {
         if let Some(code) = &self.service {
             return Ok(vec![format!("facilities/{}/services/{code}", self.clues)]);
         }
-        let mut all = self.hours(context).await?;
+        let mut all = self.get_schedules(context).await?;
         if let Some(number) = practitioner {
-            all.retain(|one| one.shifts.iter().any(|shift| shift.practitioner == number));
+            all.retain(|entry| entry.shifts.iter().any(|shift| shift.practitioner == number));
         }
-        Ok(all.into_iter().map(|one| one.service).collect())
+        Ok(all.into_iter().map(|entry| entry.service).collect())
     }
 }
 
 impl Publish {
-    async fn shifts(&self, context: &Context) -> Result<BTreeMap<String, Vec<v1::Shift>>, Failure> {
+    async fn shifts(
+        &self,
+        context: &Context,
+    ) -> Result<BTreeMap<String, Vec<v1::Shift>>, CommandError> {
         if let Some(file) = &self.file {
             return file::read(context, file, self.clues).await;
         }
@@ -371,9 +394,9 @@ impl Publish {
             practitioner: self.practitioner.unwrap_or_default(),
             quotas: Some(self.quotas.message()),
         };
-        let named = self.clues.zip(self.service.as_ref());
-        let named = named.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
-        Ok(BTreeMap::from([(named.unwrap_or_default(), vec![shift])]))
+        let name = self.clues.zip(self.service.as_ref());
+        let name = name.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
+        Ok(BTreeMap::from([(name.unwrap_or_default(), vec![shift])]))
     }
 }
 
@@ -397,10 +420,13 @@ pub(crate) fn date(day: Option<LocalDate>) -> String {
 }
 
 /// The minutes of `--from` and `--to`, or zeros without them. Rejects "from 9 to 6".
-fn minutes(from: Option<shifts::Hour>, to: Option<shifts::Hour>) -> Result<[u32; 2], PeopleError> {
+fn minutes(
+    from: Option<shifts::TypedTime>,
+    to: Option<shifts::TypedTime>,
+) -> Result<[u32; 2], LocalError> {
     let Some((from, to)) = from.zip(to) else { return Ok([0; 2]) };
     shifts::span([from, to]).map_err(|(end, error)| {
         let (flag, texts) = (["--from", "--to"][end], error.texts());
-        PeopleError::impossible(Texts::each(|language| format!("{flag}: {}", texts.get(language))))
+        LocalError::impossible(Texts::each(|language| format!("{flag}: {}", texts.get(language))))
     })
 }

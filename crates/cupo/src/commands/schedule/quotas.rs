@@ -1,7 +1,7 @@
 //! The slot quota options of `cupo schedule publish`.
 
 use clap::Args;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use wire::v1;
 
@@ -10,19 +10,19 @@ use wire::v1;
 #[group(multiple = true, conflicts_with = "file")]
 pub struct Quotas {
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-quotas-walk-in")))]
+        help = localize(t!("help-schedule-quotas-walk-in")))]
     walk_in: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-quotas-desk")))]
+        help = localize(t!("help-schedule-quotas-desk")))]
     desk: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-quotas-app")))]
+        help = localize(t!("help-schedule-quotas-app")))]
     app: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-quotas-first-visit")))]
+        help = localize(t!("help-schedule-quotas-first-visit")))]
     first_visit: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(t!("help-schedule-quotas-follow-up")))]
+        help = localize(t!("help-schedule-quotas-follow-up")))]
     follow_up: Option<u32>,
 }
 

@@ -1,10 +1,10 @@
 //! `cupo calendar`: URLs for subscribing to appointments from a calendar app.
 
-use crate::commands::booking::keep::bytes;
-use crate::commands::{Context, Failure};
+use crate::commands::booking::keep::person_bytes;
+use crate::commands::{CommandError, Context};
 use clap::{Args, Subcommand};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use output::Cell;
@@ -15,10 +15,10 @@ use wire::v1::{EndCalendarRequest, ShareCalendarRequest, ShareCalendarResponse};
 
 /// Subcommands for calendar subscription URLs.
 #[derive(Debug, Subcommand)]
-pub enum Calendar {
-    #[command(about = say(t!("help-subscription-calendar-share")))]
+pub enum SubscriptionCommand {
+    #[command(about = localize(t!("help-subscription-calendar-share")))]
     Share(Owner),
-    #[command(about = say(t!("help-subscription-calendar-end")))]
+    #[command(about = localize(t!("help-subscription-calendar-end")))]
     End(Owner),
 }
 
@@ -26,18 +26,18 @@ pub enum Calendar {
 #[derive(Debug, Args)]
 pub struct Owner {
     #[arg(value_name = "SERVICE", conflicts_with = "person",
-        help = say(t!("help-subscription-owner-service")))]
+        help = localize(t!("help-subscription-owner-service")))]
     service: Option<String>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(t!("help-whom-number-uuid")))]
+        help = localize(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
 }
 
 sheet! {
     /// The path of a shared calendar.
-    SHARED shared(answer: &ShareCalendarResponse) {
-        "path" t!("column-shared-path") => Cell::text(&answer.path);
-        "revision" t!("column-shared-revision") => Cell::Number(answer.revision);
+    SHARED shared(response: &ShareCalendarResponse) {
+        "path" t!("column-shared-path") => Cell::text(&response.path);
+        "revision" t!("column-shared-revision") => Cell::Number(response.revision);
     }
 }
 
@@ -45,17 +45,17 @@ sheet! {
 ///
 /// # Errors
 /// Fails if the call fails or is rejected.
-pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
-    let (Calendar::Share(of) | Calendar::End(of)) = about;
-    let (service, person) = (of.service.clone().unwrap_or_default(), bytes(of.person));
-    let ((author, request_id), policy_version) = (context.said(), None);
-    if let Calendar::End(_) = about {
+pub async fn run(context: &Context, command: &SubscriptionCommand) -> Result<Exit, CommandError> {
+    let (SubscriptionCommand::Share(owner) | SubscriptionCommand::End(owner)) = command;
+    let (service, person) = (owner.service.clone().unwrap_or_default(), person_bytes(owner.person));
+    let ((author, request_id), policy_version) = (context.author_and_request_id(), None);
+    if let SubscriptionCommand::End(_) = command {
         let request = EndCalendarRequest { service, person, policy_version, author, request_id };
-        let answer = asked!(context, ask, AccessServiceClient::end_calendar, request)?;
-        return context.changed(&request.service, answer.revision);
+        let response = rpc!(context, send, AccessServiceClient::end_calendar, request)?;
+        return context.print_changed(&request.service, response.revision);
     }
     let request = ShareCalendarRequest { service, person, policy_version, author, request_id };
-    let answer = asked!(context, ask, AccessServiceClient::share_calendar, request)?;
-    context.thing(&SHARED, &shared(&answer))?;
-    Ok(Exit::Done)
+    let response = rpc!(context, send, AccessServiceClient::share_calendar, request)?;
+    context.print_record(&SHARED, &shared(&response))?;
+    Ok(Exit::Success)
 }

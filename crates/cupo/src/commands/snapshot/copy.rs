@@ -1,16 +1,16 @@
 //! Backups: checkpoints stored in their own directory, separate from any node.
 
-use crate::commands::{Context, Failure};
+use crate::commands::{CommandError, Context};
 use crate::limits::CHUNK_MESSAGE_BYTES_MAX;
 use crate::messages::Notice;
 use audit::Jurisdiction;
-use client::{Asked, ClientError};
+use client::{Attempt, ClientError};
 use errors::Exit;
 use errors::{Explain, Explanation};
 use i18n::{Texts, t};
-use node::restore::COPY;
+use node::restore::BACKUP_DIR;
 use output::progress;
-use replica::Soundness;
+use replica::IntegrityReport;
 use std::path::Path;
 use std::sync::Arc;
 use store::StoreError;
@@ -23,7 +23,7 @@ use wire::v1::{CopySnapshotRequest, VerifySnapshotResponse};
 
 /// An error in reading or writing a backup.
 #[derive(Debug, thiserror::Error)]
-pub enum CopyError {
+pub enum BackupError {
     /// The directory cannot be used.
     #[error("{directory}: {reason}")]
     Directory {
@@ -33,53 +33,53 @@ pub enum CopyError {
         reason: String,
     },
     /// The backup is corrupt.
-    #[error("{directory}: {damage}")]
-    Damaged {
+    #[error("{directory}: {corruption}")]
+    Corrupt {
         /// The directory's path.
         directory: String,
         /// The description and location of the corruption.
-        damage: String,
+        corruption: String,
     },
     /// The directory has no backup.
     #[error("there is no copy in {directory}")]
-    Nothing {
+    NotFound {
         /// The directory's path.
         directory: String,
     },
 }
 
 /// A backup directory that this process has locked.
-pub(crate) struct Destination {
-    shown: String,
+pub(crate) struct BackupDirectory {
+    path: String,
     checkpoints: Checkpoints,
     _lock: DirectoryLock,
 }
 
-impl Destination {
+impl BackupDirectory {
     /// Opens a backup directory, creating it if needed.
     ///
     /// # Errors
     /// Fails if it cannot be used or contains a corrupt backup.
-    pub fn open(directory: &Path) -> Result<Self, CopyError> {
-        std::fs::create_dir_all(directory).map_err(|error| unusable(directory, &error))?;
-        Self::of(directory)
+    pub fn open(directory: &Path) -> Result<Self, BackupError> {
+        std::fs::create_dir_all(directory).map_err(|error| directory_error(directory, &error))?;
+        Self::open_existing(directory)
     }
 
-    fn of(directory: &Path) -> Result<Self, CopyError> {
-        let lock =
-            DirectoryLock::acquire(directory).map_err(|error| unusable(directory, &error))?;
-        let disk = RealDisk::open(directory).map_err(|error| unusable(directory, &error))?;
-        let shown = directory.display().to_string();
-        let checkpoints = Checkpoints::open(Arc::new(disk), COPY);
-        let checkpoints = checkpoints.map_err(|error| broken(&shown, &error))?;
-        Ok(Self { shown, checkpoints, _lock: lock })
+    fn open_existing(directory: &Path) -> Result<Self, BackupError> {
+        let lock = DirectoryLock::acquire(directory)
+            .map_err(|error| directory_error(directory, &error))?;
+        let disk = RealDisk::open(directory).map_err(|error| directory_error(directory, &error))?;
+        let path = directory.display().to_string();
+        let checkpoints = Checkpoints::open(Arc::new(disk), BACKUP_DIR);
+        let checkpoints = checkpoints.map_err(|error| store_error(&path, &error))?;
+        Ok(Self { path, checkpoints, _lock: lock })
     }
 
     /// Reads back every chunk of a backup, since chunks shared with an earlier one were not
     /// rewritten. Then deletes all backups but this one and the previous one.
-    fn settle(&mut self, copy: &Checkpoint) -> Result<(), StoreError> {
+    fn verify_and_prune(&mut self, backup: &Checkpoint) -> Result<(), StoreError> {
         let reader = self.checkpoints.reader();
-        for chunk in &copy.chunks {
+        for chunk in &backup.chunks {
             reader.chunk(&chunk.hash)?;
         }
         self.checkpoints.collect()?;
@@ -93,42 +93,43 @@ impl Destination {
 /// # Errors
 /// Fails if the server has no checkpoint or denies it for this jurisdiction, the directory cannot
 /// be used, or the backup is corrupt.
-pub(crate) async fn take(
+pub(crate) async fn download(
     context: &Context,
     address: &str,
-    mut destination: Destination,
+    mut destination: BackupDirectory,
     jurisdiction: Jurisdiction,
-) -> Result<(), Failure> {
-    let directory = destination.shown.clone();
-    let fails = |error: StoreError| broken(&directory, &error);
+) -> Result<(), CommandError> {
+    let directory = destination.path.clone();
+    let to_error = |error: StoreError| store_error(&directory, &error);
     let session = context.session.with_servers(vec![address.to_owned()])?;
-    let asking = |asked: Asked| {
-        let request = asked.endless(CopySnapshotRequest { jurisdiction: jurisdiction.to_string() });
-        let client = ClusterServiceClient::new(asked.channel);
+    let open_stream = |attempt: Attempt| {
+        let request =
+            attempt.endless(CopySnapshotRequest { jurisdiction: jurisdiction.to_string() });
+        let client = ClusterServiceClient::new(attempt.channel);
         let mut client = client.max_decoding_message_size(CHUNK_MESSAGE_BYTES_MAX);
         async move { client.copy_snapshot(request).await }
     };
-    let mut parts = session.read(asking).await?;
-    let mut writer = destination.checkpoints.write().map_err(fails)?;
+    let mut parts = session.read(open_stream).await?;
+    let mut writer = destination.checkpoints.write().map_err(to_error)?;
     let (bar, mut bytes) = (progress(0), 0);
     loop {
-        let part = parts.message().await.map_err(|status| session.cut(status))?;
+        let part = parts.message().await.map_err(|status| session.stream_error(status))?;
         match part.and_then(|part| part.part) {
             Some(Part::Chunk(chunk)) => {
                 bar.inc(1);
                 bar.set_length(bar.position() + chunk.remaining_count);
                 bytes += chunk.content.len() as u64;
-                writer.add(&chunk.name, &chunk.content).map_err(fails)?;
+                writer.add(&chunk.name, &chunk.content).map_err(to_error)?;
             }
             Some(Part::End(end)) => {
-                let copy = writer.finish(&end.meta).map_err(fails)?;
-                destination.settle(&copy).map_err(fails)?;
+                let backup = writer.finish(&end.meta).map_err(to_error)?;
+                destination.verify_and_prune(&backup).map_err(to_error)?;
                 bar.finish_and_clear();
                 let (address, revision) = (address.to_owned(), end.revision);
-                Notice::Copied { address, directory, revision, bytes }.tell(context.language);
+                Notice::BackedUp { address, directory, revision, bytes }.print(context.language);
                 return Ok(());
             }
-            None => return Err(ClientError::Incomplete { what: "snapshot" }.into()),
+            None => return Err(ClientError::IncompleteResponse { what: "snapshot" }.into()),
         }
     }
 }
@@ -137,38 +138,41 @@ pub(crate) async fn take(
 ///
 /// # Errors
 /// Fails if there is no backup or the directory cannot be used.
-pub(crate) fn look(directory: &Path) -> Result<VerifySnapshotResponse, CopyError> {
-    let nothing = || CopyError::Nothing { directory: directory.display().to_string() };
-    if !directory.join(COPY).exists() {
-        return Err(nothing());
+pub(crate) fn verify(directory: &Path) -> Result<VerifySnapshotResponse, BackupError> {
+    let not_found = || BackupError::NotFound { directory: directory.display().to_string() };
+    if !directory.join(BACKUP_DIR).exists() {
+        return Err(not_found());
     }
-    let place = Destination::of(directory)?;
-    let found = Soundness::of_checkpoints(&place.checkpoints.reader()).ok_or_else(nothing)?;
+    let backups = BackupDirectory::open_existing(directory)?;
+    let report =
+        IntegrityReport::of_checkpoints(&backups.checkpoints.reader()).ok_or_else(not_found)?;
     Ok(VerifySnapshotResponse {
-        revision: found.revision.0,
-        digest: format!("{:016x}", found.digest.0),
-        recomputed_digest: format!("{:016x}", found.recomputed.0),
-        equal: found.digest == found.recomputed,
-        checkpoint_bytes: found.checkpoint_bytes,
-        journal_revision: found.journal_revision.0,
-        damage: found.damage.unwrap_or_default(),
+        revision: report.revision.0,
+        digest: format!("{:016x}", report.digest.0),
+        recomputed_digest: format!("{:016x}", report.recomputed.0),
+        equal: report.digest == report.recomputed,
+        checkpoint_bytes: report.checkpoint_bytes,
+        journal_revision: report.journal_revision.0,
+        damage: report.corruption.unwrap_or_default(),
     })
 }
 
-fn unusable(directory: &Path, error: &dyn std::error::Error) -> CopyError {
-    CopyError::Directory { directory: directory.display().to_string(), reason: error.to_string() }
+fn directory_error(directory: &Path, error: &dyn std::error::Error) -> BackupError {
+    BackupError::Directory { directory: directory.display().to_string(), reason: error.to_string() }
 }
 
 /// Converts a storage error to a backup error.
-fn broken(directory: &str, error: &StoreError) -> CopyError {
+fn store_error(directory: &str, error: &StoreError) -> BackupError {
     let directory = directory.to_owned();
     match error {
-        StoreError::Damaged { .. } => CopyError::Damaged { directory, damage: error.finding() },
-        other => CopyError::Directory { directory, reason: other.to_string() },
+        StoreError::Corrupt { .. } => {
+            BackupError::Corrupt { directory, corruption: error.describe() }
+        }
+        other => BackupError::Directory { directory, reason: other.to_string() },
     }
 }
 
-impl Explain for CopyError {
+impl Explain for BackupError {
     fn explain(&self) -> Explanation {
         match self {
             Self::Directory { directory, reason } => Explanation::new(
@@ -178,14 +182,14 @@ impl Explain for CopyError {
                 Texts::same(reason),
                 t!("cli-check-permissions-space"),
             ),
-            Self::Damaged { directory, damage } => Explanation::new(
+            Self::Corrupt { directory, corruption } => Explanation::new(
                 Exit::Other,
                 "COPY_DAMAGED",
                 t!("cli-copy-damaged", directory),
-                Texts::same(damage),
+                Texts::same(corruption),
                 t!("cli-make-another-empty"),
             ),
-            Self::Nothing { directory } => Explanation::new(
+            Self::NotFound { directory } => Explanation::new(
                 Exit::NotFound,
                 "NO_COPY",
                 t!("cli-no-copy", directory),

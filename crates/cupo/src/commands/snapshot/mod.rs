@@ -3,15 +3,15 @@
 pub(crate) mod copy;
 pub(crate) mod restore;
 
-use super::snapshot::copy::Destination;
+use super::snapshot::copy::BackupDirectory;
 use super::snapshot::restore::SnapshotRestore;
-use super::{Context, Failure};
+use super::{CommandError, Context};
 use crate::messages::Notice;
 use audit::Jurisdiction;
 use clap::Subcommand;
 use client::{ClientError, call};
 use errors::Exit;
-use i18n::say;
+use i18n::localize;
 use i18n::t;
 use input::values;
 use output::tables;
@@ -21,24 +21,24 @@ use wire::v1::{ErrorReason, SaveSnapshotRequest, VerifySnapshotRequest, VerifySn
 
 /// Subcommands for backups, which act on every server in `--cluster`.
 #[derive(Clone, Debug, Subcommand)]
-pub enum Snapshot {
-    #[command(about = say(t!("help-snapshot-save")))]
+pub enum SnapshotCommand {
+    #[command(about = localize(t!("help-snapshot-save")))]
     Save {
         #[arg(long, value_name = "DIRECTORY",
-            help = say(t!("help-snapshot-save-to")))]
+            help = localize(t!("help-snapshot-save-to")))]
         to: Option<PathBuf>,
         #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
             value_parser = values::jurisdiction, value_name = "MX", requires = "to",
-            help = say(t!("help-country-where-kept")))]
+            help = localize(t!("help-country-where-kept")))]
         jurisdiction: Jurisdiction,
     },
-    #[command(about = say(t!("help-snapshot-verify")))]
+    #[command(about = localize(t!("help-snapshot-verify")))]
     Verify {
         #[arg(long, value_name = "DIRECTORY",
-            help = say(t!("help-snapshot-verify-of")))]
+            help = localize(t!("help-snapshot-verify-of")))]
         of: Option<PathBuf>,
     },
-    #[command(about = say(t!("help-snapshot-restore")))]
+    #[command(about = localize(t!("help-snapshot-restore")))]
     Restore(SnapshotRestore),
 }
 
@@ -47,83 +47,89 @@ pub enum Snapshot {
 ///
 /// # Errors
 /// Fails if the backup directory cannot be used or writing to stdout fails.
-pub async fn run(context: &Context, wanted: Snapshot) -> Result<Exit, Failure> {
-    let well = match wanted {
-        Snapshot::Restore(from) => return restore::run(context, &from).await,
-        Snapshot::Save { to, jurisdiction } => save(context, to.as_deref(), jurisdiction).await?,
-        Snapshot::Verify { of: None } => verify(context).await?,
-        Snapshot::Verify { of: Some(directory) } => verify_copy(context, &directory)?,
+pub async fn run(context: &Context, command: SnapshotCommand) -> Result<Exit, CommandError> {
+    let succeeded = match command {
+        SnapshotCommand::Restore(from) => return restore::run(context, &from).await,
+        SnapshotCommand::Save { to, jurisdiction } => {
+            save(context, to.as_deref(), jurisdiction).await?
+        }
+        SnapshotCommand::Verify { of: None } => verify(context).await?,
+        SnapshotCommand::Verify { of: Some(directory) } => verify_backup(context, &directory)?,
     };
-    Ok(if well { Exit::Done } else { Exit::Other })
+    Ok(if succeeded { Exit::Success } else { Exit::Other })
 }
 
 async fn save(
     context: &Context,
     to: Option<&Path>,
     jurisdiction: Jurisdiction,
-) -> Result<bool, Failure> {
+) -> Result<bool, CommandError> {
     // Check the destination before every server writes its whole state.
-    let to = to.map(Destination::open).transpose()?;
+    let to = to.map(BackupDirectory::open).transpose()?;
     let save = SaveSnapshotRequest {};
-    let answers = context.session.ask_all(call!(ClusterServiceClient::save_snapshot, save)).await;
-    let rows = answers.iter().map(|(address, answer)| {
-        let problem = problem(context, answer);
-        tables::snapshot(address, answer.as_ref().map_err(|_| problem.as_str()))
+    let responses =
+        context.session.broadcast(call!(ClusterServiceClient::save_snapshot, save)).await;
+    let rows = responses.iter().map(|(address, response)| {
+        let problem = problem(context, response);
+        tables::snapshot(address, response.as_ref().map_err(|_| problem.as_str()))
     });
-    context.records(&tables::SNAPSHOT, &rows.collect::<Vec<_>>())?;
-    let saved = answers.iter().filter_map(|(at, answer)| Some((at, answer.as_ref().ok()?)));
-    let furthest = saved.max_by_key(|(_, saved)| saved.revision);
-    if let (Some(destination), Some((address, _))) = (to, furthest) {
-        copy::take(context, address, destination, jurisdiction).await?;
+    context.print_table(&tables::SNAPSHOT, &rows.collect::<Vec<_>>())?;
+    let saved =
+        responses.iter().filter_map(|(address, response)| Some((address, response.as_ref().ok()?)));
+    let newest = saved.max_by_key(|(_, saved)| saved.revision);
+    if let (Some(destination), Some((address, _))) = (to, newest) {
+        copy::download(context, address, destination, jurisdiction).await?;
     }
-    Ok(answers.iter().all(|(_, answer)| answer.is_ok()))
+    Ok(responses.iter().all(|(_, response)| response.is_ok()))
 }
 
-async fn verify(context: &Context) -> Result<bool, Failure> {
+async fn verify(context: &Context) -> Result<bool, CommandError> {
     let request = VerifySnapshotRequest {};
-    let look = call!(ClusterServiceClient::verify_snapshot, request);
-    let mut answers = context.session.ask_all(look).await;
+    let verify_call = call!(ClusterServiceClient::verify_snapshot, request);
+    let mut responses = context.session.broadcast(verify_call).await;
     // Reading years of journal takes longer than a call's timeout, so poll the servers that are
     // still verifying.
-    if answers.iter().any(reads_on) {
-        Notice::Verifying.tell(context.language);
+    if responses.iter().any(is_still_verifying) {
+        Notice::Verifying.print(context.language);
     }
-    while answers.iter().any(reads_on) {
-        let reading = answers.iter().filter(|answer| reads_on(answer));
-        let session = context.session.with_servers(reading.map(|(at, _)| at.clone()).collect())?;
-        let mut later = session.ask_all(look).await.into_iter();
-        for answer in answers.iter_mut().filter(|answer| reads_on(answer)) {
-            *answer =
+    while responses.iter().any(is_still_verifying) {
+        let verifying = responses.iter().filter(|response| is_still_verifying(response));
+        let session = context
+            .session
+            .with_servers(verifying.map(|(address, _)| address.clone()).collect())?;
+        let mut later = session.broadcast(verify_call).await.into_iter();
+        for response in responses.iter_mut().filter(|response| is_still_verifying(response)) {
+            *response =
                 later.next().unwrap_or_else(|| unreachable!("every polled server has a result"));
         }
     }
-    let rows = answers.iter().map(|(address, answer)| {
-        let problem = problem(context, answer);
-        tables::verified(address, answer.as_ref().map_err(|_| problem.as_str()))
+    let rows = responses.iter().map(|(address, response)| {
+        let problem = problem(context, response);
+        tables::verified(address, response.as_ref().map_err(|_| problem.as_str()))
     });
-    context.records(&tables::VERIFIED, &rows.collect::<Vec<_>>())?;
-    Ok(answers.iter().all(|(_, answer)| answer.as_ref().is_ok_and(sound)))
+    context.print_table(&tables::VERIFIED, &rows.collect::<Vec<_>>())?;
+    Ok(responses.iter().all(|(_, response)| response.as_ref().is_ok_and(is_intact)))
 }
 
-fn verify_copy(context: &Context, directory: &Path) -> Result<bool, Failure> {
-    let found = copy::look(directory)?;
-    let shown = directory.display().to_string();
-    context.records(&tables::VERIFIED, &[tables::verified(&shown, Ok(&found))])?;
-    Ok(sound(&found))
+fn verify_backup(context: &Context, directory: &Path) -> Result<bool, CommandError> {
+    let report = copy::verify(directory)?;
+    let path = directory.display().to_string();
+    context.print_table(&tables::VERIFIED, &[tables::verified(&path, Ok(&report))])?;
+    Ok(is_intact(&report))
 }
 
 /// Returns whether a server is still verifying.
-fn reads_on<T>((_, answer): &(String, Result<T, ClientError>)) -> bool {
-    answer.as_ref().is_err_and(|error| error.reason() == Some(ErrorReason::Verifying))
+fn is_still_verifying<T>((_, response): &(String, Result<T, ClientError>)) -> bool {
+    response.as_ref().is_err_and(|error| error.reason() == Some(ErrorReason::Verifying))
 }
 
 /// Returns whether a server's digests match and it found no corruption.
-fn sound(found: &VerifySnapshotResponse) -> bool {
-    found.equal && found.damage.is_empty()
+fn is_intact(report: &VerifySnapshotResponse) -> bool {
+    report.equal && report.damage.is_empty()
 }
 
 /// Describes a server's error in the process's language; empty on success.
-fn problem<T>(context: &Context, answer: &Result<T, ClientError>) -> String {
-    let heard = |error: &ClientError| error.heard().into_language(context.language);
-    answer.as_ref().err().map(heard).unwrap_or_default()
+fn problem<T>(context: &Context, response: &Result<T, ClientError>) -> String {
+    let describe = |error: &ClientError| error.summary().into_language(context.language);
+    response.as_ref().err().map(describe).unwrap_or_default()
 }

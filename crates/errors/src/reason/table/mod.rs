@@ -24,17 +24,17 @@ macro_rules! rows {
             name: stringify!($name),
             code: Code::$code,
             exit: Exit::$exit,
-            again: first(&[$(Duration::from_millis($milliseconds))?]),
-            what: t!($what),
-            remedy: $remedy,
+            retry_after: first(&[$(Duration::from_millis($milliseconds))?]),
+            description: t!($what),
+            hint: $remedy,
             command: concat!($($command)?),
         }),*];
     };
 }
 use rows;
 
-const fn first(lengths: &[Duration]) -> Option<Duration> {
-    if let [length, ..] = lengths { Some(*length) } else { None }
+const fn first(durations: &[Duration]) -> Option<Duration> {
+    if let [duration, ..] = durations { Some(*duration) } else { None }
 }
 
 /// Returns all reasons.
@@ -43,8 +43,9 @@ pub fn all() -> impl Iterator<Item = &'static Reason> {
 }
 
 /// Returns the localised phrase for a metadata key and value.
-pub fn word(key: &str, value: &str) -> Option<Message> {
+pub fn phrase(key: &str, value: &str) -> Option<Message> {
     let all = [words::WORDS, bounds::WORDS, access::WORDS, problems::WORDS].into_iter().flatten();
-    let mut known = all.filter(|(of, said, _)| (*of, *said) == (key, value));
-    known.next().map(|(_, _, message)| *message)
+    let mut matches =
+        all.filter(|(entry_key, entry_value, _)| (*entry_key, *entry_value) == (key, value));
+    matches.next().map(|(_, _, message)| *message)
 }

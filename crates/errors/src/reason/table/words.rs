@@ -3,13 +3,13 @@
 use i18n::{Message, t};
 
 /// A metadata key, a value, and the localised phrase for them.
-pub type Word = (&'static str, &'static str, Message);
+pub type Phrase = (&'static str, &'static str, Message);
 
 /// Makes words: `"key" "value": message;`.
 macro_rules! words {
     ($($key:literal $value:literal: $message:expr;)*) => {
         /// The phrases defined in this file.
-        pub const WORDS: &[crate::reason::table::words::Word] =
+        pub const WORDS: &[crate::reason::table::words::Phrase] =
             &[$(($key, $value, $message)),*];
     };
 }

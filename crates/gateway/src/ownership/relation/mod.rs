@@ -23,13 +23,13 @@
 //! which feed they supply and on whose behalf they read. A citizen with an unverified account can
 //! access only what they booked with it, because the CURP may belong to another person.
 
-use crate::admission::{Proof, Who};
-use crate::errors::Complaint;
+use crate::admission::{Authentication, CallerIdentity};
+use crate::errors::ApiError;
 use ledger::model::{
-    Author, Commitment, Consent, FacilityId, Feature, InstitutionCode, PersonId, Referral, Role,
-    Standing, Status,
+    Author, Commitment, Consent, FacilityId, Feature, InstitutionCode, PersonId, PersonStatus,
+    Referral, Role, Status,
 };
-use ledger::{Event, Refusal, View};
+use ledger::{Event, Rejection, View};
 use std::fmt::Display;
 use wire::convert::referral_message;
 use wire::names;
@@ -37,7 +37,7 @@ use wire::v1::ErrorReason;
 
 /// A resource that a call accesses.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Touched {
+pub(crate) enum Resource {
     /// A facility's own data.
     Facility(FacilityId),
     /// A place at this facility that the caller holds or books.
@@ -59,47 +59,47 @@ pub(crate) enum Touched {
     /// An institution's affiliation feed.
     Feed(InstitutionCode),
     /// A booking, a referral or a consent.
-    Care(Care),
+    CareParties(CareParties),
     /// A user's credentials.
     Login(Author),
     /// Data about all people, such as an export.
-    Everybody,
+    AllPeople,
 }
 
 /// The parties to a booking, referral or consent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Care {
+pub(crate) struct CareParties {
     /// The patient.
     pub person: Option<PersonId>,
     /// The author who created it.
     pub author: Option<Author>,
     /// The facilities involved.
-    pub at: Vec<FacilityId>,
+    pub facilities: Vec<FacilityId>,
     /// Whether a citizen requested the referral. The desks that cover the citizen handle it.
-    pub asked_by_patient: bool,
+    pub requested_by_patient: bool,
 }
 
-impl Care {
+impl CareParties {
     /// Returns the parties that may change a booking.
-    pub fn booking(view: &View, known: &Commitment) -> Self {
-        let referral = known.referral().and_then(|id| view.referral(id));
-        let at = view.service_of(known.place).map(|(_, service)| service.facility);
+    pub fn booking(view: &View, record: &Commitment) -> Self {
+        let referral = record.referral().and_then(|id| view.referral(id));
+        let facility = view.service_of(record.place).map(|(_, service)| service.facility);
         Self {
-            person: known.person,
-            author: known.author,
-            at: at.into_iter().collect(),
-            asked_by_patient: referral.is_some_and(is_asked_by_patient),
+            person: record.person,
+            author: record.author,
+            facilities: facility.into_iter().collect(),
+            requested_by_patient: referral.is_some_and(is_requested_by_patient),
         }
     }
 
     /// Returns the parties that may change a referral.
-    pub fn referral(view: &View, known: &Referral) -> Self {
-        let at = known.origin.into_iter().chain(referral_message::receiver(view, known));
+    pub fn referral(view: &View, record: &Referral) -> Self {
+        let facilities = record.origin.into_iter().chain(referral_message::receiver(view, record));
         Self {
-            person: known.person,
-            author: Some(known.author),
-            at: at.collect(),
-            asked_by_patient: is_asked_by_patient(known),
+            person: record.person,
+            author: Some(record.author),
+            facilities: facilities.collect(),
+            requested_by_patient: is_requested_by_patient(record),
         }
     }
 
@@ -110,197 +110,210 @@ impl Care {
         Self {
             person: Some(consent.person),
             author: attestation.map(|attestation| attestation.recorded_by).or(witness),
-            at: attestation.and_then(|attestation| attestation.facility).into_iter().collect(),
-            asked_by_patient: false,
+            facilities: attestation
+                .and_then(|attestation| attestation.facility)
+                .into_iter()
+                .collect(),
+            requested_by_patient: false,
         }
     }
 
     /// Returns the parties to an ended record from its events. The first author counts as its
     /// creator.
-    pub fn told(events: &[Event]) -> Self {
+    pub fn from_events(events: &[Event]) -> Self {
         Self {
-            person: events.iter().find_map(|event| event.happening.person()),
+            person: events.iter().find_map(|event| event.kind.person()),
             author: events.iter().find_map(|event| event.author),
-            at: events.iter().filter_map(|event| event.facility).collect(),
-            asked_by_patient: false,
+            facilities: events.iter().filter_map(|event| event.facility).collect(),
+            requested_by_patient: false,
         }
     }
 
     /// Adds the parties that may only read: the referral's origin and the facilities with an open
     /// offer.
-    pub fn shown(mut self, view: &View, known: Option<&Referral>) -> Self {
-        let Some(known) = known else { return self };
-        let asked = known.open_offers().filter_map(|offer| view.service(offer.service));
-        self.at.extend(asked.map(|service| service.facility).chain(known.origin));
+    pub fn with_readers(mut self, view: &View, record: Option<&Referral>) -> Self {
+        let Some(record) = record else { return self };
+        let offered_services = record.open_offers().filter_map(|offer| view.service(offer.service));
+        self.facilities
+            .extend(offered_services.map(|service| service.facility).chain(record.origin));
         self
     }
 }
 
-fn is_asked_by_patient(known: &Referral) -> bool {
-    known.author.role == Role::Citizen
+fn is_requested_by_patient(record: &Referral) -> bool {
+    record.author.role == Role::Citizen
 }
 
 /// Whether the person's identity has yet to be established.
 fn is_provisional(view: &View, person: PersonId) -> bool {
-    let standing = view.person(person).map(|(_, person)| person.standing);
-    matches!(standing, Ok(Standing::Unidentified | Standing::Newborn))
+    let status = view.person(person).map(|(_, person)| person.status);
+    matches!(status, Ok(PersonStatus::Unidentified | PersonStatus::Newborn))
 }
 
 /// A feed makes an institution cover a person, so a staff login needs the policy's permission.
-fn may_feed(view: &View, author: Author) -> Result<(), Complaint> {
+fn may_feed(view: &View, author: Author) -> Result<(), ApiError> {
     let is_listed = view.policy().is_some_and(|(_, policy)| policy.feeders().contains(&author));
     // Below this level no policy can list a feeder, and existing feeds must keep running.
     if is_listed || !view.level().supports(Feature::AffiliationFeeders) {
         return Ok(());
     }
-    Err(Complaint::with(ErrorReason::FeedNotPermitted, &[("login", &author)]))
+    Err(ApiError::with(ErrorReason::FeedNotPermitted, &[("login", &author)]))
 }
 
 /// Returns the error for an action reserved for other roles.
-fn for_others(mine: Author, roles: &str) -> Complaint {
-    let facts: [(&str, &dyn Display); 2] = [("login", &mine), ("roles", &roles)];
-    Complaint::with(ErrorReason::OtherRole, &facts)
+fn wrong_role(caller: Author, roles: &str) -> ApiError {
+    let facts: [(&str, &dyn Display); 2] = [("login", &caller), ("roles", &roles)];
+    ApiError::with(ErrorReason::OtherRole, &facts)
 }
 
-impl Who {
+impl CallerIdentity {
     /// Rejects access to a resource that the caller does not own, according to their authenticated
     /// role.
-    pub fn judge(&self, view: &View, touched: &Touched) -> Result<(), Complaint> {
-        let Some(author) = self.author else { return Self::stranger(touched) };
-        if let Touched::Login(whose) = touched {
-            return if *whose == author { Ok(()) } else { Err(for_others(author, "operator")) };
+    pub fn authorize(&self, view: &View, resource: &Resource) -> Result<(), ApiError> {
+        let Some(author) = self.author else { return Self::authorize_anonymous(resource) };
+        if let Resource::Login(owner) = resource {
+            return if *owner == author { Ok(()) } else { Err(wrong_role(author, "operator")) };
         }
         match author.role {
-            Role::Citizen => self.judge_citizen(view, author, touched),
-            Role::Operator | Role::Auditor => match touched {
-                Touched::Feed(code) => self.on_behalf_of(view, Some(*code)).map(drop),
+            Role::Citizen => self.authorize_citizen(view, author, resource),
+            Role::Operator | Role::Auditor => match resource {
+                Resource::Feed(code) => self.on_behalf_of(view, Some(*code)).map(drop),
                 _ => Ok(()),
             },
-            Role::Desk | Role::Facility => self.judge_staff(view, author, touched),
+            Role::Desk | Role::Facility => self.authorize_staff(view, author, resource),
         }
     }
 
     /// An anonymous caller may only search for places, without naming a patient.
-    fn stranger(touched: &Touched) -> Result<(), Complaint> {
-        match touched {
-            Touched::Place(_) => Ok(()),
+    fn authorize_anonymous(resource: &Resource) -> Result<(), ApiError> {
+        match resource {
+            Resource::Place(_) => Ok(()),
             _ => Err(ErrorReason::LoginMissing.into()),
         }
     }
 
-    fn judge_citizen(
+    fn authorize_citizen(
         &self,
         view: &View,
         author: Author,
-        touched: &Touched,
-    ) -> Result<(), Complaint> {
-        let is_theirs = match touched {
-            Touched::Place(_) => true,
-            Touched::Care(care) if !self.has(care.author) => {
+        resource: &Resource,
+    ) -> Result<(), ApiError> {
+        let is_owner = match resource {
+            Resource::Place(_) => true,
+            Resource::CareParties(care) if !self.may_see(care.author) => {
                 return Err(ErrorReason::AccountUnverified.into());
             }
-            Touched::Overcapacity | Touched::Triage => {
-                return Err(for_others(author, "desk, facility, operator"));
+            Resource::Overcapacity | Resource::Triage => {
+                return Err(wrong_role(author, "desk, facility, operator"));
             }
-            Touched::Patient(person) | Touched::Record(person) => self.is_for(view, *person),
-            Touched::Representation(one, other) => {
+            Resource::Patient(person) | Resource::Record(person) => self.is_for(view, *person),
+            Resource::Representation(one, other) => {
                 self.is_for(view, *one) || self.is_for(view, *other)
             }
             // A booking without a patient belongs to its author.
-            Touched::Care(Care { person: None, author: taken, .. }) => {
-                taken.is_some_and(|theirs| theirs == author)
+            Resource::CareParties(CareParties { person: None, author: creator, .. }) => {
+                creator.is_some_and(|theirs| theirs == author)
             }
-            Touched::Care(Care { person: Some(person), .. }) => self.is_for(view, *person),
+            Resource::CareParties(CareParties { person: Some(person), .. }) => {
+                self.is_for(view, *person)
+            }
             _ => false,
         };
-        if is_theirs {
+        if is_owner {
             return Ok(());
         }
-        Err(Complaint::with(ErrorReason::NotYourself, &[("login", &author)]))
+        Err(ApiError::with(ErrorReason::NotYourself, &[("login", &author)]))
     }
 
-    fn judge_staff(&self, view: &View, author: Author, touched: &Touched) -> Result<(), Complaint> {
-        match touched {
-            Touched::Patient(_) | Touched::Overcapacity | Touched::Triage => Ok(()),
-            Touched::Place(_) if author.role == Role::Desk => Ok(()),
-            Touched::Place(facility) | Touched::Facility(facility) => {
+    fn authorize_staff(
+        &self,
+        view: &View,
+        author: Author,
+        resource: &Resource,
+    ) -> Result<(), ApiError> {
+        match resource {
+            Resource::Patient(_) | Resource::Overcapacity | Resource::Triage => Ok(()),
+            Resource::Place(_) if author.role == Role::Desk => Ok(()),
+            Resource::Place(facility) | Resource::Facility(facility) => {
                 if self.works_at(view, *facility) {
                     return Ok(());
                 }
-                let asked = names::facility_name(view, *facility);
-                Err(self.elsewhere(author, asked.trim_start_matches("facilities/")))
+                let requested = names::facility_name(view, *facility);
+                Err(self.other_facility_error(author, requested.trim_start_matches("facilities/")))
             }
-            Touched::Identity(person)
+            Resource::Identity(person)
                 if is_provisional(view, *person) && self.has_admitted(view, *person) =>
             {
                 Ok(())
             }
-            Touched::Death(person) if self.has_admitted(view, *person) => Ok(()),
-            Touched::Record(person)
-            | Touched::Representation(person, _)
-            | Touched::Identity(person)
-            | Touched::Death(person) => self.covers(view, author, *person),
-            Touched::Feed(code) => {
+            Resource::Death(person) if self.has_admitted(view, *person) => Ok(()),
+            Resource::Record(person)
+            | Resource::Representation(person, _)
+            | Resource::Identity(person)
+            | Resource::Death(person) => self.covers(view, author, *person),
+            Resource::Feed(code) => {
                 self.on_behalf_of(view, Some(*code))?;
                 may_feed(view, author)
             }
-            Touched::Care(care) => {
-                let took = care.author == Some(author);
+            Resource::CareParties(care) => {
+                let is_author = care.author == Some(author);
                 let covers = |person| self.covers(view, author, person).is_ok();
-                let with_them = care.person.is_some_and(|person| {
+                let is_attending = care.person.is_some_and(|person| {
                     self.is_for(view, person) && (self.credential_presented || covers(person))
                 });
-                let asked = care.asked_by_patient
+                let requested = care.requested_by_patient
                     && author.role == Role::Desk
                     && care.person.is_none_or(covers);
-                let here = || care.at.iter().any(|facility| self.works_at(view, *facility));
-                if took || with_them || asked || here() {
+                let is_involved =
+                    || care.facilities.iter().any(|facility| self.works_at(view, *facility));
+                if is_author || is_attending || requested || is_involved() {
                     return Ok(());
                 }
-                Err(Refusal::NotYours.into())
+                Err(Rejection::NotYours.into())
             }
-            Touched::Login(_) | Touched::Everybody => Err(Refusal::RoleMissing.into()),
+            Resource::Login(_) | Resource::AllPeople => Err(Rejection::RoleMissing.into()),
         }
     }
 
     /// Whether the person has arrived at the caller's facility and has not left.
     fn has_admitted(&self, view: &View, person: PersonId) -> bool {
         let all = view.owned_by(person).filter_map(|id| view.commitment(id));
-        let mut at = all
-            .filter(|one| one.status == Status::Arrived)
-            .filter_map(|one| view.service_of(one.place));
-        at.any(|(_, service)| self.works_at(view, service.facility))
+        let mut services = all
+            .filter(|commitment| commitment.status == Status::Arrived)
+            .filter_map(|commitment| view.service_of(commitment.place));
+        services.any(|(_, service)| self.works_at(view, service.facility))
     }
 
     /// Returns whether the caller is a citizen with an unverified account.
     pub fn is_unverified(&self) -> bool {
-        let caller = self.proof.caller();
+        let caller = self.authentication.caller();
         caller.is_some_and(|caller| caller.author.role == Role::Citizen && !caller.verified)
     }
 
     /// Returns whether the caller may see their person's records created by this author.
-    pub fn has(&self, author: Option<Author>) -> bool {
+    pub fn may_see(&self, author: Option<Author>) -> bool {
         !self.is_unverified() || author == self.author
     }
 
     /// Rejects staff if only other institutions cover the person.
-    pub fn covers(&self, view: &View, author: Author, person: PersonId) -> Result<(), Complaint> {
-        let answering = view.answering(person, view.moment()).unwrap_or_default();
+    pub fn covers(&self, view: &View, author: Author, person: PersonId) -> Result<(), ApiError> {
+        let covering = view.covering_institutions(person, view.moment()).unwrap_or_default();
         let own = self.own_institution(view);
-        let is_own = answering.iter().any(|(code, _)| Some(*code) == own);
-        if answering.is_empty() || is_own {
+        let is_own = covering.iter().any(|(code, _)| Some(*code) == own);
+        if covering.is_empty() || is_own {
             return Ok(());
         }
-        let asked: Vec<String> = answering.iter().map(|(code, _)| code.to_string()).collect();
+        let requested: Vec<String> = covering.iter().map(|(code, _)| code.to_string()).collect();
         let login = own.map_or_else(|| author.to_string(), |code| code.to_string());
-        let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &asked.join(", "))];
-        Err(Complaint::with(ErrorReason::NotYourInstitution, &facts))
+        let facts: [(&str, &dyn Display); 2] =
+            [("login", &login), ("asked", &requested.join(", "))];
+        Err(ApiError::with(ErrorReason::NotYourInstitution, &facts))
     }
 
     /// Returns whether this person is the caller, or the patient being attended.
     fn is_for(&self, view: &View, person: PersonId) -> bool {
-        let now = |id| view.person(id).map_or(id, |(now, _)| now);
-        self.person.is_some_and(|own| now(own) == now(person))
+        let resolve = |id| view.person(id).map_or(id, |(resolve, _)| resolve);
+        self.person.is_some_and(|own| resolve(own) == resolve(person))
     }
 
     /// Returns whether the caller acts for a facility: their own, or any of their institution's if
@@ -308,12 +321,12 @@ impl Who {
     fn works_at(&self, view: &View, facility: FacilityId) -> bool {
         match self.facility {
             Some(own) => {
-                let own = view.resolve(&own).map(|own| view.survivor(own));
-                own == Some(view.survivor(facility))
+                let own = view.resolve(&own).map(|own| view.surviving_facility(own));
+                own == Some(view.surviving_facility(facility))
             }
             None => {
-                let theirs = view.facility(facility).map(|found| found.profile.institution);
-                theirs.is_some() && theirs == self.institution
+                let institution = view.facility(facility).map(|record| record.profile.institution);
+                institution.is_some() && institution == self.institution
             }
         }
     }
@@ -321,15 +334,15 @@ impl Who {
     /// Returns the caller's institution: from their credentials, or else from their facility.
     pub fn own_institution(&self, view: &View) -> Option<InstitutionCode> {
         let facility = || view.facility(view.resolve(&self.facility?)?);
-        self.institution.or_else(|| facility().map(|found| found.profile.institution))
+        self.institution.or_else(|| facility().map(|record| record.profile.institution))
     }
 
-    fn elsewhere(&self, author: Author, asked: &str) -> Complaint {
+    fn other_facility_error(&self, author: Author, requested: &str) -> ApiError {
         let own = self.facility.map(|own| own.to_string());
         let own = own.or_else(|| self.institution.map(|own| own.to_string()));
         let login = own.unwrap_or_else(|| author.to_string());
-        let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &asked)];
-        Complaint::with(ErrorReason::NotYourFacility, &facts)
+        let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &requested)];
+        ApiError::with(ErrorReason::NotYourFacility, &facts)
     }
 
     /// Returns the institution on whose behalf the caller reads personal data; by default their
@@ -340,22 +353,22 @@ impl Who {
     pub fn on_behalf_of(
         &self,
         view: &View,
-        asked: Option<InstitutionCode>,
-    ) -> Result<Option<InstitutionCode>, Complaint> {
-        let Some(author) = self.proven() else {
-            let believed = self.proof == Proof::Word;
-            return if believed { Ok(asked) } else { Err(ErrorReason::LoginMissing.into()) };
+        requested: Option<InstitutionCode>,
+    ) -> Result<Option<InstitutionCode>, ApiError> {
+        let Some(author) = self.authenticated() else {
+            let is_trusted = self.authentication == Authentication::TrustedLoopback;
+            return if is_trusted { Ok(requested) } else { Err(ErrorReason::LoginMissing.into()) };
         };
         let own = self.own_institution(view);
-        let register = matches!(author.role, Role::Operator | Role::Auditor);
-        match asked {
-            None if author.role.looks_in_own_right() => Ok(None),
+        let is_national = matches!(author.role, Role::Operator | Role::Auditor);
+        match requested {
+            None if author.role.reads_without_institution() => Ok(None),
             None => Ok(own),
-            Some(_) if asked == own || (register && own.is_none()) => Ok(asked),
+            Some(_) if requested == own || (is_national && own.is_none()) => Ok(requested),
             Some(code) => {
                 let login = own.map_or_else(|| author.to_string(), |own| own.to_string());
                 let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &code)];
-                Err(Complaint::with(ErrorReason::NotYourInstitution, &facts))
+                Err(ApiError::with(ErrorReason::NotYourInstitution, &facts))
             }
         }
     }

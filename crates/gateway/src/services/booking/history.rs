@@ -1,14 +1,16 @@
 //! Booking history, as far as this node's index has caught up.
 
-use crate::admission::Call;
-use crate::disclosure::Looker;
-use crate::errors::Complaint;
-use crate::ownership::relation::{Care, Touched};
+use crate::admission::CallContext;
+use crate::disclosure::Reader;
+use crate::errors::ApiError;
+use crate::ownership::relation::{CareParties, Resource};
 use crate::pagination;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::Revision;
-use replica::history::{By, HistoryEntry, HistoryQuery, HistoryToken, PAGE_ENTRIES_MAX};
+use replica::history::{
+    HistoryEntry, HistoryQuery, HistorySubject, HistoryToken, PAGE_ENTRIES_MAX,
+};
 use std::sync::Arc;
 use std::time::Duration;
 use v1::list_booking_history_request::By as Asked;
@@ -17,47 +19,48 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// The number of polls, and their interval, while waiting for the index: two seconds in total.
-const FOLLOWED_LOOKS: u32 = 80;
-/// See [`FOLLOWED_LOOKS`].
-const FOLLOWED_PAUSE: Duration = Duration::from_millis(25);
+const INDEX_POLLS: u32 = 80;
+/// See [`INDEX_POLLS`].
+const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(25);
 
 /// Returns a page of booking history.
 pub(crate) async fn page(
-    edge: &Arc<Edge>,
-    call: &Call,
-    asked: &v1::ListBookingHistoryRequest,
-) -> Result<v1::ListBookingHistoryResponse, Complaint> {
-    let view = edge.replica.view();
-    let limit = pagination::size(asked.page_size, PAGE_ENTRIES_MAX)?;
-    let (mut by, mut also) = (by(&view, asked)?, Vec::new());
-    if let By::Person(person) = &mut by {
-        also = view.numbers_of(*person);
-        *person = also.remove(0);
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
+    input: &v1::ListBookingHistoryRequest,
+) -> Result<v1::ListBookingHistoryResponse, ApiError> {
+    let view = gateway.replica.view();
+    let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
+    let (mut subject, mut merged) = (by(&view, input)?, Vec::new());
+    if let HistorySubject::Person(person) = &mut subject {
+        merged = view.ids_of(*person);
+        *person = merged.remove(0);
     }
-    let query = HistoryQuery { by, also, after: after(&asked.page_token)?, limit };
-    if let By::Person(person) = &query.by {
-        let (author, institution_code) = (asked.author.as_ref(), &asked.institution_code);
-        edge.look_back(call, *person, Looker { author, institution_code }).await?;
+    let query =
+        HistoryQuery { subject, merged, after: parse_page_token(&input.page_token)?, limit };
+    if let HistorySubject::Person(person) = &query.subject {
+        let (author, institution_code) = (input.author.as_ref(), &input.institution_code);
+        gateway.record_history_read(call, *person, Reader { author, institution_code }).await?;
     }
-    if let By::Facility { facility, .. } = &query.by {
-        edge.own(call, &view, &Touched::Facility(*facility))?;
+    if let HistorySubject::Facility { facility, .. } = &query.subject {
+        gateway.check_ownership(call, &view, &Resource::Facility(*facility))?;
     }
-    followed(edge, view.revision()).await;
+    wait_for_index(gateway, view.revision()).await;
     // The index reads from disk.
-    let replica = edge.replica.clone();
+    let replica = gateway.replica.clone();
     let read = tokio::task::spawn_blocking(move || replica.history(&query));
     let page = read.await.map_err(|_| ErrorReason::Stopping)??;
-    if let Some(Asked::Name(_)) = &asked.by {
+    if let Some(Asked::Name(_)) = &input.by {
         for entry in &page.entries {
             let referral = || view.commitment(entry.commitment)?.referral();
             let referral = referral().and_then(|id| view.referral(id));
-            let care = Care::told(&entry.events).shown(&view, referral);
-            edge.own(call, &view, &Touched::Care(care))?;
+            let care = CareParties::from_events(&entry.events).with_readers(&view, referral);
+            gateway.check_ownership(call, &view, &Resource::CareParties(care))?;
         }
     }
-    if !matches!(asked.by, Some(Asked::Person(_))) {
+    if !matches!(input.by, Some(Asked::Person(_))) {
         let people = page.entries.iter().flat_map(|entry| &entry.events);
-        edge.listed(call, people.filter_map(|event| event.happening.person()));
+        gateway.record_listed_people(call, people.filter_map(|event| event.kind.person()));
     }
     let histories = page.entries.iter().map(|entry| history(&view, entry)).collect();
     let next = page.next.map_or_else(String::new, |token| audit::hexadecimal(&token.to_bytes()));
@@ -67,31 +70,31 @@ pub(crate) async fn page(
 
 /// Waits briefly for the index to reach `revision`, so that a caller finds a booking just made. The
 /// index follows the journal, which is written with a short delay.
-pub(crate) async fn followed(edge: &Edge, revision: Revision) {
-    for _ in 0..FOLLOWED_LOOKS {
-        if edge.replica.history_revision().is_none_or(|known| known >= revision) {
+pub(crate) async fn wait_for_index(gateway: &GatewayState, revision: Revision) {
+    for _ in 0..INDEX_POLLS {
+        if gateway.replica.history_revision().is_none_or(|indexed| indexed >= revision) {
             return;
         }
-        tokio::time::sleep(FOLLOWED_PAUSE).await;
+        tokio::time::sleep(INDEX_POLL_INTERVAL).await;
     }
 }
 
-fn by(view: &View, asked: &v1::ListBookingHistoryRequest) -> Result<By, InputError> {
+fn by(view: &View, input: &v1::ListBookingHistoryRequest) -> Result<HistorySubject, InputError> {
     let missing = |field| FieldError::new(field, Problem::Missing);
-    Ok(match &asked.by {
+    Ok(match &input.by {
         None => return Err(missing("by").into()),
-        Some(Asked::Person(bytes)) => {
-            By::Person(request::person("person", bytes)?.ok_or_else(|| missing("person"))?)
-        }
-        Some(Asked::Name(name)) => By::Commitment(names::commitment("name", name)?),
-        Some(Asked::FacilityTimes(given)) => {
-            let moment = |field, given: &Option<prost_types::Timestamp>| {
-                time::moment(field, given.as_ref().ok_or_else(|| missing(field))?)
+        Some(Asked::Person(bytes)) => HistorySubject::Person(
+            request::person("person", bytes)?.ok_or_else(|| missing("person"))?,
+        ),
+        Some(Asked::Name(name)) => HistorySubject::Commitment(names::commitment("name", name)?),
+        Some(Asked::FacilityTimes(value)) => {
+            let moment = |field, value: &Option<prost_types::Timestamp>| {
+                time::moment(field, value.as_ref().ok_or_else(|| missing(field))?)
             };
-            By::Facility {
-                facility: names::facility(view, "facility_times.facility", &given.facility)?,
-                from: moment("facility_times.start_time", &given.start_time)?,
-                until: moment("facility_times.end_time", &given.end_time)?,
+            HistorySubject::Facility {
+                facility: names::facility(view, "facility_times.facility", &value.facility)?,
+                from: moment("facility_times.start_time", &value.start_time)?,
+                until: moment("facility_times.end_time", &value.end_time)?,
             }
         }
     })
@@ -102,12 +105,12 @@ fn history(view: &View, entry: &HistoryEntry) -> v1::BookingHistory {
         name: names::booking_name(entry.commitment),
         id: entry.commitment.0,
         stranded: view.is_stranded(entry.commitment),
-        events: entry.events.iter().map(|happened| event::message(view, happened)).collect(),
+        events: entry.events.iter().map(|record| event::message(view, record)).collect(),
     }
 }
 
 /// Parses a request's page token; `None` for the first page.
-pub(crate) fn after(text: &str) -> Result<Option<HistoryToken>, Complaint> {
+pub(crate) fn parse_page_token(text: &str) -> Result<Option<HistoryToken>, ApiError> {
     if text.is_empty() {
         return Ok(None);
     }
@@ -134,8 +137,8 @@ mod tests {
     fn hexadecimal_tokens_are_decoded() {
         let bytes = [0, 1, 0xab, 0xff];
         assert_eq!(from_hexadecimal("0001abff").as_deref(), Some(&bytes[..]));
-        for wrong in ["0", "xy", "é1"] {
-            assert_eq!(from_hexadecimal(wrong), None, "{wrong}");
+        for invalid in ["0", "xy", "é1"] {
+            assert_eq!(from_hexadecimal(invalid), None, "{invalid}");
         }
     }
 }

@@ -1,13 +1,13 @@
 //! Reads of holds and bookings.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
-use crate::live::live_of;
-use crate::ownership::relation::{Care, Touched};
-use crate::pagination::{self, Room};
+use crate::live::live_commitments;
+use crate::ownership::relation::{CareParties, Resource};
+use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::next_page;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use calendar::schedule::at;
 use calendar::{DAY_MINUTES, Zone};
 use ledger::model::{CommitmentId, Purpose};
@@ -16,40 +16,41 @@ use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Returns a live or recently ended hold or booking.
 pub(crate) async fn find(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::GetBookingRequest,
-) -> Result<v1::GetBookingResponse, Complaint> {
-    let id = names::commitment("name", &asked.name)?;
-    let view = edge.read(call, asked.consistency.as_ref()).await?;
-    let found = view
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetBookingRequest,
+) -> Result<v1::GetBookingResponse, ApiError> {
+    let id = names::commitment("name", &input.name)?;
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let booking = view
         .commitment(id)
-        .ok_or_else(|| InputError::unknown("name", &asked.name, view.missing_commitment(id)))?;
-    let referral = found.referral().and_then(|id| view.referral(id));
-    let care = Care::booking(&view, found).shown(&view, referral);
-    edge.own(call, &view, &Touched::Care(care))?;
-    edge.told(call, found.person, None, Purpose::Booking);
-    let commitment = Some(commitment::message(&view, id, found));
+        .ok_or_else(|| InputError::unknown("name", &input.name, view.missing_commitment(id)))?;
+    let referral = booking.referral().and_then(|id| view.referral(id));
+    let care = CareParties::booking(&view, booking).with_readers(&view, referral);
+    gateway.check_ownership(call, &view, &Resource::CareParties(care))?;
+    gateway.record_disclosure_async(call, booking.person, None, Purpose::Booking);
+    let commitment = Some(commitment::message(&view, id, booking));
     let teleconsultation =
-        crate::services::teleconsultations::message(&view, call, id, edge.now(&view));
+        crate::services::teleconsultations::message(&view, call, id, gateway.now(&view));
     Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
 }
 
 /// Lists a facility's live holds and bookings, by service and id.
 pub(crate) async fn live(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListBookingsRequest,
-) -> Result<v1::ListBookingsResponse, Complaint> {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListBookingsRequest,
+) -> Result<v1::ListBookingsResponse, ApiError> {
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let of = v1::ListBookingsRequest { parent: asked.parent.clone(), ..Default::default() };
-    let filter = pagination::filter(&of);
-    let page = edge.page::<[u64; 2]>(call, &asked.page_token, filter, consistency);
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
+    let filter_request =
+        v1::ListBookingsRequest { parent: input.parent.clone(), ..Default::default() };
+    let filter = pagination::filter(&filter_request);
+    let page = gateway.page::<[u64; 2]>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
-    let facility = names::facility(&view, "parent", &asked.parent)?;
-    edge.own(call, &view, &Touched::Facility(facility))?;
-    let mut keys: Vec<_> = live_of(&view, facility)
+    let facility = names::facility(&view, "parent", &input.parent)?;
+    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    let mut keys: Vec<_> = live_commitments(&view, facility)
         .into_iter()
         .filter_map(|id| {
             let (service, _) = view.service_of(view.commitment(id)?.place)?;
@@ -58,61 +59,72 @@ pub(crate) async fn live(
         .collect();
     keys.sort_unstable();
     let (mut commitments, mut people) = (Vec::new(), Vec::new());
-    let (mut next, mut room) = (None, Room::new(size));
+    let (mut next, mut capacity) = (None, PageCapacity::new(size));
     for key in keys {
         let id = CommitmentId(key[1]);
-        let Some(found) = view.commitment(id) else { continue };
-        let told = commitment::message(&view, id, found);
-        if !room.takes(&told) {
+        let Some(booking) = view.commitment(id) else { continue };
+        let message = commitment::message(&view, id, booking);
+        if !capacity.try_add(&message) {
             next = Some(key);
             break;
         }
-        people.extend(found.person);
-        commitments.push(told);
+        people.extend(booking.person);
+        commitments.push(message);
     }
-    edge.listed_at(call, facility, people);
+    gateway.record_facility_listing(call, facility, people);
     let next_page_token = next_page(&view, next, filter);
     Ok(v1::ListBookingsResponse { commitments, next_page_token, revision: view.revision().0 })
 }
 
 /// Lists one practitioner's live holds and bookings on one day, by time.
 pub(crate) async fn practitioner_day(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::GetPractitionerDayRequest,
-) -> Result<v1::GetPractitionerDayResponse, Complaint> {
-    if asked.practitioner == 0 {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetPractitionerDayRequest,
+) -> Result<v1::GetPractitionerDayResponse, ApiError> {
+    if input.practitioner == 0 {
         return Err(FieldError::new("practitioner", Problem::Missing).into());
     }
-    let view = edge.read(call, asked.consistency.as_ref()).await?;
-    let id = names::facility(&view, "parent", &asked.parent)?;
-    edge.own(call, &view, &Touched::Facility(id))?;
-    let facility = view.facility(id).ok_or(ledger::Refusal::UnknownFacility)?;
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let id = names::facility(&view, "parent", &input.parent)?;
+    gateway.check_ownership(call, &view, &Resource::Facility(id))?;
+    let facility = view.facility(id).ok_or(ledger::Rejection::UnknownFacility)?;
     let zone = Zone::parse(&facility.profile.zone);
     let zone = zone.map_err(|_| FieldError::new("facility.time_zone", Problem::Zone))?;
-    let day = match asked.date.as_str() {
-        "" => zone.local(edge.now(&view)).date.day(),
+    let day = match input.date.as_str() {
+        "" => zone.local(gateway.now(&view)).date.day(),
         date => time::day("date", date)?,
     };
     let moment = |minute| at(zone, day, minute).map_err(|_| FieldError::new("date", Problem::Date));
     let (from, until) = (moment(0)?, moment(DAY_MINUTES)?);
 
     let services = facility.services.iter().filter_map(|(_, id)| view.service(*id));
-    let agendas = services.flat_map(|one| one.agendas.iter()).filter_map(|id| view.agenda(*id));
-    let (mut found, mut slots) = (Vec::new(), 0);
+    let agendas =
+        services.flat_map(|service| service.agendas.iter()).filter_map(|id| view.agenda(*id));
+    let (mut entries, mut slots) = (Vec::new(), 0);
     for agenda in agendas {
-        let today = agenda.between(from, until);
-        let is_theirs = |index: &u16| agenda.practitioner(*index) == Some(asked.practitioner);
-        slots += today.clone().filter(is_theirs).filter(|at| !agenda.is_dropped(*at)).count();
-        let live = agenda.taken.live().iter().filter(|(_, at)| today.contains(at) && is_theirs(at));
-        found.extend(live.map(|(id, at)| (agenda.shape.slot_start(*at), *id)));
+        let today = agenda.slots_between(from, until);
+        let is_practitioners =
+            |index: &u16| agenda.practitioner(*index) == Some(input.practitioner);
+        slots +=
+            today.clone().filter(is_practitioners).filter(|at| !agenda.is_dropped(*at)).count();
+        let live =
+            agenda.taken.live().iter().filter(|(_, at)| today.contains(at) && is_practitioners(at));
+        entries.extend(live.map(|(id, at)| (agenda.shape.slot_start(*at), *id)));
     }
-    found.sort_unstable();
-    found.truncate(PAGE_SIZE_MAX);
-    let known = || found.iter().filter_map(|(_, id)| Some((*id, view.commitment(*id)?)));
-    edge.listed_at(call, id, known().filter_map(|(_, booking)| booking.person));
+    entries.sort_unstable();
+    entries.truncate(PAGE_SIZE_MAX);
+    let booking_records =
+        || entries.iter().filter_map(|(_, id)| Some((*id, view.commitment(*id)?)));
+    gateway.record_facility_listing(
+        call,
+        id,
+        booking_records().filter_map(|(_, booking)| booking.person),
+    );
     Ok(v1::GetPractitionerDayResponse {
-        bookings: known().map(|(id, booking)| commitment::message(&view, id, booking)).collect(),
+        bookings: booking_records()
+            .map(|(id, booking)| commitment::message(&view, id, booking))
+            .collect(),
         date: time::day_text(day),
         revision: view.revision().0,
         slots: u32::try_from(slots).unwrap_or(u32::MAX),

@@ -7,32 +7,32 @@ pub(crate) mod stranded;
 mod visit_problem;
 
 use super::{appointments, envelopes, teleconsultations};
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::ownership::relation::{Care, Touched};
-use crate::state::{Changed, Edge};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::ownership::relation::{CareParties, Resource};
+use crate::state::{AppliedChange, GatewayState};
 use crate::streams;
-use crate::streams::bookings::{self, Answers};
+use crate::streams::bookings::{self, BookingResponses};
 use ledger::model::{CommitmentId, Ending, Moment, Place, RequestId, Revision, Status as Stands};
 use ledger::operations::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release,
     ShredEnvelope,
 };
-use ledger::{Act, Done, Granted, Outcome, Refusal, View};
+use ledger::{Done, Granted, Operation, Outcome, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
-use wire::Changing;
+use wire::MutatingRequest;
 use wire::convert::{booking, commitment, place, request};
 use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{FieldError, names, time, v1};
 
 /// The booking service.
-pub(crate) struct Booking(pub Arc<Edge>);
+pub(crate) struct Booking(pub Arc<GatewayState>);
 
 impl BookingService for Booking {
-    type StreamBookingsStream = Answers;
+    type StreamBookingsStream = BookingResponses;
 
     unary! {
         exchange_bookings(&ExchangeBookingsRequest) -> ChangeResponse = appointments::exchange;
@@ -46,7 +46,7 @@ impl BookingService for Booking {
         confirm_attendance(&ConfirmAttendanceRequest) -> ChangeResponse = appointments::attend;
         join_waiting_list(&JoinWaitingListRequest) -> ChangeResponse = appointments::join;
         leave_waiting_list(&LeaveWaitingListRequest) -> ChangeResponse = appointments::leave;
-        get_waiting_list(&GetWaitingListRequest) -> GetWaitingListResponse = appointments::waiting;
+        get_waiting_list(&GetWaitingListRequest) -> GetWaitingListResponse = appointments::waiting_list;
         get_booking(&GetBookingRequest) -> GetBookingResponse = list::find;
         get_stranded_bookings(&GetStrandedBookingsRequest) -> GetStrandedBookingsResponse =
             stranded::list;
@@ -62,80 +62,87 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::SearchPlacesRequest>,
     ) -> Result<Response<v1::SearchPlacesResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let found = async {
-            let view = self.0.read(&call, asked.consistency.as_ref()).await?;
-            self.0.search_for(&call, &view, asked).await
+        let (call, input) = self.0.begin(request)?;
+        let result = async {
+            let view = self.0.read(&call, input.consistency.as_ref()).await?;
+            self.0.search_for(&call, &view, input).await
         };
-        call.answer(found.await)
+        call.respond(result.await)
     }
 
     async fn create_hold(
         &self,
         request: Request<v1::CreateHoldRequest>,
     ) -> Result<Response<v1::GrantResponse>, Status> {
-        let (call, mut asked) = self.0.begin(request)?;
-        asked.person = call.who.patient(asked.person);
+        let (call, mut input) = self.0.begin(request)?;
+        input.person = call.caller.patient(input.person);
         let held = async {
-            let act = |view: &View, asked: &_| booking::hold(view, asked).map(Act::Hold);
-            let changed = self.0.change(&call, &asked, act).await?;
-            let view = self.0.at_least(&call, changed.revision).await;
+            let operation =
+                |view: &View, input: &_| booking::hold(view, input).map(Operation::Hold);
+            let changed = self.0.change(&call, &input, operation).await?;
+            let view = self.0.view_at_least(&call, changed.revision).await;
             let view = view.unwrap_or_else(|| self.0.replica.view());
-            let legs = |leg: usize, choice: usize| asked.legs.get(leg)?.candidates.get(choice);
-            let mut response = granted(&view, &changed, Stands::Held, legs)?;
+            let requested_place =
+                |item: usize, choice: usize| input.legs.get(item)?.candidates.get(choice);
+            let mut response = granted(&view, &changed, Stands::Held, requested_place)?;
             response.expire_time = expiry(&view, &changed.done).and_then(time::timestamp);
-            response.in_the_way = self.0.in_the_way(&call, &changed, taken(&changed)).await;
+            response.in_the_way =
+                self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
             Ok(response)
         };
-        call.answer(held.await)
+        call.respond(held.await)
     }
 
     async fn book(
         &self,
         request: Request<v1::BookRequest>,
     ) -> Result<Response<v1::GrantResponse>, Status> {
-        let (call, mut asked) = self.0.begin(request)?;
-        asked.person = call.who.patient(asked.person);
+        let (call, mut input) = self.0.begin(request)?;
+        input.person = call.caller.patient(input.person);
         let booked = async {
-            let act = |view: &View, asked: &_| booking::book(view, asked).map(Act::Hold);
-            let changed = self.0.change(&call, &asked, act).await?;
-            let legs = |leg: usize, choice: usize| asked.legs.get(leg)?.candidates.get(choice);
-            let told =
-                self.0.replica.look_up(|view| granted(view, &changed, Stands::Booked, legs))?;
-            let in_the_way = self.0.in_the_way(&call, &changed, taken(&changed)).await;
-            Ok(v1::GrantResponse { in_the_way, ..told })
+            let operation =
+                |view: &View, input: &_| booking::book(view, input).map(Operation::Hold);
+            let changed = self.0.change(&call, &input, operation).await?;
+            let requested_place =
+                |item: usize, choice: usize| input.legs.get(item)?.candidates.get(choice);
+            let response = self
+                .0
+                .replica
+                .look_up(|view| granted(view, &changed, Stands::Booked, requested_place))?;
+            let in_the_way = self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
+            Ok(v1::GrantResponse { in_the_way, ..response })
         };
-        call.answer(booked.await)
+        call.respond(booked.await)
     }
 
     async fn confirm_hold(
         &self,
         request: Request<v1::ConfirmHoldRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let confirmed = async {
-            let commitment = names::commitment("name", &asked.name)?;
-            let act = |_: &View, asked: &v1::ConfirmHoldRequest| {
-                let fencing = Revision(asked.fencing);
-                Ok(Act::Confirm(Confirm { commitment, fencing }))
+            let commitment = names::commitment("name", &input.name)?;
+            let operation = |_: &View, input: &v1::ConfirmHoldRequest| {
+                let fencing = Revision(input.fencing);
+                Ok(Operation::Confirm(Confirm { commitment, fencing }))
             };
-            let changed = self.0.change(&call, &asked, act).await?;
-            let in_the_way = self.0.in_the_way(&call, &changed, [commitment]).await;
+            let changed = self.0.change(&call, &input, operation).await?;
+            let in_the_way = self.0.conflicts(&call, &changed, [commitment]).await;
             let revision = changed.revision.0;
             Ok(v1::ChangeResponse { revision, in_the_way, ..Default::default() })
         };
-        call.answer(confirmed.await)
+        call.respond(confirmed.await)
     }
 
     async fn release_hold(
         &self,
         request: Request<v1::ReleaseHoldRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, asked| {
-                Ok(Act::Release(Release { commitment, fencing: Revision(asked.fencing) }))
+            |input| &input.name,
+            |commitment, input| {
+                Ok(Operation::Release(Release { commitment, fencing: Revision(input.fencing) }))
             },
         )
         .await
@@ -145,10 +152,10 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::CancelBookingRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, _| Ok(Act::Cancel(Cancel { commitment })),
+            |input| &input.name,
+            |commitment, _| Ok(Operation::Cancel(Cancel { commitment })),
         )
         .await
     }
@@ -157,10 +164,10 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::RecordArrivalRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, _| Ok(Act::Arrive(Arrive { commitment })),
+            |input| &input.name,
+            |commitment, _| Ok(Operation::Arrive(Arrive { commitment })),
         )
         .await
     }
@@ -169,10 +176,10 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::RecordDischargeRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, _| Ok(Act::Discharge(Discharge { commitment })),
+            |input| &input.name,
+            |commitment, _| Ok(Operation::Discharge(Discharge { commitment })),
         )
         .await
     }
@@ -181,10 +188,10 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::RecordFulfilmentRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, _| Ok(Act::Fulfil(Fulfil { commitment })),
+            |input| &input.name,
+            |commitment, _| Ok(Operation::Fulfil(Fulfil { commitment })),
         )
         .await
     }
@@ -193,10 +200,10 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::RecordNoShowRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, _| Ok(Act::NoShow(NoShow { commitment })),
+            |input| &input.name,
+            |commitment, _| Ok(Operation::NoShow(NoShow { commitment })),
         )
         .await
     }
@@ -205,12 +212,12 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::DisputeBookingRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, asked| {
-                let reason = booking::reason("reason", &asked.reason)?;
-                Ok(Act::Dispute(Dispute { commitment, reason }))
+            |input| &input.name,
+            |commitment, input| {
+                let reason = booking::reason("reason", &input.reason)?;
+                Ok(Operation::Dispute(Dispute { commitment, reason }))
             },
         )
         .await
@@ -220,17 +227,17 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::ExtendHoldRequest>,
     ) -> Result<Response<v1::ExtendHoldResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let extended = async {
-            let act = |_: &View, asked: &v1::ExtendHoldRequest| {
-                Ok(Act::Extend(Extend {
-                    commitment: names::commitment("name", &asked.name)?,
-                    fencing: Revision(asked.fencing),
-                    seconds: asked.hold_seconds,
+            let operation = |_: &View, input: &v1::ExtendHoldRequest| {
+                Ok(Operation::Extend(Extend {
+                    commitment: names::commitment("name", &input.name)?,
+                    fencing: Revision(input.fencing),
+                    seconds: input.hold_seconds,
                 }))
             };
-            let changed = self.0.change(&call, &asked, act).await?;
-            let view = self.0.at_least(&call, changed.revision).await;
+            let changed = self.0.change(&call, &input, operation).await?;
+            let view = self.0.view_at_least(&call, changed.revision).await;
             let expiry = view.and_then(|view| expiry(&view, &changed.done));
             Ok(v1::ExtendHoldResponse {
                 fencing: grant(&changed)?.fencing.0,
@@ -238,40 +245,44 @@ impl BookingService for Booking {
                 expire_time: expiry.and_then(time::timestamp),
             })
         };
-        call.answer(extended.await)
+        call.respond(extended.await)
     }
 
     async fn transfer_booking(
         &self,
         request: Request<v1::TransferBookingRequest>,
     ) -> Result<Response<v1::GrantResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
+        let (call, input) = self.0.begin(request)?;
         let moved = async {
-            let act = |view: &View, asked: &_| booking::transfer(view, asked).map(Act::Transfer);
-            let changed = self.0.change(&call, &asked, act).await?;
-            let candidate = |_: usize, choice: usize| asked.candidates.get(choice);
-            let mut told = self
+            let operation =
+                |view: &View, input: &_| booking::transfer(view, input).map(Operation::Transfer);
+            let changed = self.0.change(&call, &input, operation).await?;
+            let candidate = |_: usize, choice: usize| input.candidates.get(choice);
+            let mut response = self
                 .0
                 .replica
                 .look_up(|view| granted(view, &changed, Stands::Booked, candidate))?;
-            if told.grants.len() > 1 {
-                let view = self.0.at_least(&call, changed.revision).await;
-                told.grants.iter_mut().for_each(|side| followed(view.as_deref(), side));
+            if response.grants.len() > 1 {
+                let view = self.0.view_at_least(&call, changed.revision).await;
+                response
+                    .grants
+                    .iter_mut()
+                    .for_each(|participant| set_current_place(view.as_deref(), participant));
             }
-            let in_the_way = self.0.in_the_way(&call, &changed, taken(&changed)).await;
-            Ok(v1::GrantResponse { in_the_way, ..told })
+            let in_the_way = self.0.conflicts(&call, &changed, created_commitments(&changed)).await;
+            Ok(v1::GrantResponse { in_the_way, ..response })
         };
-        call.answer(moved.await)
+        call.respond(moved.await)
     }
 
     async fn shred_envelope(
         &self,
         request: Request<v1::ShredEnvelopeRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
+        self.change_commitment(
             request,
-            |asked| &asked.name,
-            |commitment, _| Ok(Act::ShredEnvelope(ShredEnvelope { commitment })),
+            |input| &input.name,
+            |commitment, _| Ok(Operation::ShredEnvelope(ShredEnvelope { commitment })),
         )
         .await
     }
@@ -280,43 +291,45 @@ impl BookingService for Booking {
         &self,
         request: Request<Streaming<v1::StreamBookingsRequest>>,
     ) -> Result<Response<Self::StreamBookingsStream>, Status> {
-        let payer = streams::payer(&request);
+        let payer = streams::rate_limit_key(&request);
         let (call, messages) = self.0.begin(request)?;
-        call.answer(bookings::open(&self.0, call, payer, messages))
+        call.respond(bookings::open(&self.0, call, payer, messages))
     }
 }
 
 impl Booking {
     /// Applies a change to one commitment, and responds with only the revision.
-    async fn one<T: Changing + Send + Sync>(
+    async fn change_commitment<T: MutatingRequest + Send + Sync>(
         &self,
         request: Request<T>,
         name: fn(&T) -> &str,
-        act: fn(CommitmentId, &T) -> Result<Act, FieldError>,
+        operation: fn(CommitmentId, &T) -> Result<Operation, FieldError>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let (call, asked) = self.0.begin(request)?;
-        let act = |_: &View, asked: &T| {
-            let commitment = names::commitment("name", name(asked))?;
-            Ok(act(commitment, asked)?)
+        let (call, input) = self.0.begin(request)?;
+        let operation = |_: &View, input: &T| {
+            let commitment = names::commitment("name", name(input))?;
+            Ok(operation(commitment, input)?)
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        call.respond(self.0.change_without_result(&call, &input, operation).await)
     }
 }
 
 /// Reverts a status recorded by mistake. After a cancellation, also lists the later visits of the
 /// series that could not be restored.
 async fn correct(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::CorrectBookingRequest,
-) -> Result<v1::ChangeResponse, Complaint> {
-    let commitment = names::commitment("name", &asked.name)?;
-    let ended = commitment::recorded("recorded", asked.recorded)?;
-    let act = Correct { commitment, ended, reason: booking::reason("reason", &asked.reason)? };
-    let changed = edge.change(call, asked, |_, _| Ok(Act::Correct(act.clone()))).await?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::CorrectBookingRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
+    let commitment = names::commitment("name", &input.name)?;
+    let ended = commitment::parse_correctable_status("recorded", input.recorded)?;
+    let operation =
+        Correct { commitment, ended, reason: booking::reason("reason", &input.reason)? };
+    let changed =
+        gateway.change(call, input, |_, _| Ok(Operation::Correct(operation.clone()))).await?;
     let mut still_cancelled = Vec::new();
     if ended == Some(Ending::Cancelled)
-        && let Some(view) = edge.at_least(call, changed.revision).await
+        && let Some(view) = gateway.view_at_least(call, changed.revision).await
     {
         let visits = series::cancelled_from(&view, commitment).into_iter();
         still_cancelled.extend(visits.map(names::booking_name));
@@ -327,16 +340,16 @@ async fn correct(
 /// Builds the grant response, resolving the places from the request.
 fn granted<'a>(
     view: &View,
-    changed: &Changed,
+    changed: &AppliedChange,
     status: Stands,
-    asked: impl Fn(usize, usize) -> Option<&'a v1::Place>,
-) -> Result<v1::GrantResponse, Complaint> {
+    requested_place: impl Fn(usize, usize) -> Option<&'a v1::Place>,
+) -> Result<v1::GrantResponse, ApiError> {
     let grant = grant(changed)?;
-    let taken = |leg: usize, choice: usize| -> Option<Place> {
-        place::from_message(view, asked(leg, choice)?).ok()
+    let place_of = |item: usize, choice: usize| -> Option<Place> {
+        place::from_message(view, requested_place(item, choice)?).ok()
     };
     Ok(v1::GrantResponse {
-        grants: booking::grants(view, grant, status, taken),
+        grants: booking::grants(view, grant, status, place_of),
         fencing: grant.fencing.0,
         revision: changed.revision.0,
         ..Default::default()
@@ -345,27 +358,32 @@ fn granted<'a>(
 
 /// Sets the new place of a participant in a moved teleconsultation; empty if this node does not
 /// know it yet.
-fn followed(view: Option<&View>, side: &mut v1::Grant) {
-    let found = view.and_then(|view| Some((view, view.commitment(CommitmentId(side.id))?.place)));
-    let told = found.map(|(view, at)| (names::place_name(view, at), place::number(at)));
-    (side.place, side.place_number) = told.unwrap_or_default();
+fn set_current_place(view: Option<&View>, participant: &mut v1::Grant) {
+    let current =
+        view.and_then(|view| Some((view, view.commitment(CommitmentId(participant.id))?.place)));
+    let location = current.map(|(view, current_place)| {
+        (names::place_name(view, current_place), place::number(current_place))
+    });
+    (participant.place, participant.place_number) = location.unwrap_or_default();
 }
 
-fn grant(changed: &Changed) -> Result<&Granted, Complaint> {
+fn grant(changed: &AppliedChange) -> Result<&Granted, ApiError> {
     match &changed.done {
         Done::Granted(granted) => Ok(granted),
-        _ => Err(Refusal::Internal.into()),
+        _ => Err(Rejection::Internal.into()),
     }
 }
 
 /// Returns the commitments that a change created.
-pub(super) fn taken(changed: &Changed) -> impl Iterator<Item = CommitmentId> + use<> {
+pub(super) fn created_commitments(
+    changed: &AppliedChange,
+) -> impl Iterator<Item = CommitmentId> + use<> {
     let granted = match &changed.done {
         Done::Granted(granted) => Some(*granted),
         _ => None,
     };
     let numbers =
-        |granted: Granted| (0..u64::from(granted.legs)).map(move |leg| granted.first.0 + leg);
+        |granted: Granted| (0..u64::from(granted.items)).map(move |item| granted.first.0 + item);
     granted.into_iter().flat_map(numbers).map(CommitmentId)
 }
 
@@ -382,24 +400,28 @@ fn expiry(view: &View, done: &Done) -> Option<Moment> {
 
 /// Returns a request's outcome, from a linearizable view.
 async fn look_up(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::LookUpRequestRequest,
-) -> Result<v1::LookUpRequestResponse, Complaint> {
-    let uuid = request::uuid("request_id", &asked.request_id)?;
-    let id = match asked.sequence {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::LookUpRequestRequest,
+) -> Result<v1::LookUpRequestResponse, ApiError> {
+    let uuid = request::uuid("request_id", &input.request_id)?;
+    let id = match input.sequence {
         0 => RequestId::Unique(uuid),
         sequence => RequestId::Stream { stream: uuid, sequence },
     };
-    let view = edge.replica.read(replica::Consistency::Linearizable, call.until).await?;
-    let receipt = view.receipt(&id).ok_or(ErrorReason::UnknownRequest)?;
+    let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
+    let receipt = view.cached_outcome(&id).ok_or(ErrorReason::UnknownRequest)?;
     if let Outcome::Done(Done::Granted(granted)) = &receipt.outcome
-        && let Some(known) = view.commitment(granted.first)
+        && let Some(record) = view.commitment(granted.first)
     {
         // The response includes the fencing token, so check ownership.
-        edge.own(call, &view, &Touched::Care(Care::booking(&view, known)))?;
+        gateway.check_ownership(
+            call,
+            &view,
+            &Resource::CareParties(CareParties::booking(&view, record)),
+        )?;
     }
     let applied = ledger::Applied { revision: receipt.revision, outcome: receipt.outcome.clone() };
-    let outcome = Some(outcome::message(asked.sequence, &applied));
+    let outcome = Some(outcome::message(input.sequence, &applied));
     Ok(v1::LookUpRequestResponse { outcome, revision: view.revision().0 })
 }

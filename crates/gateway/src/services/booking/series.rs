@@ -1,49 +1,60 @@
 //! Booking, cancelling and moving a series of visits.
 
 use super::visit_problem::Visits;
-use crate::admission::Call;
-use crate::errors::Complaint;
+use crate::admission::CallContext;
+use crate::errors::ApiError;
 use crate::search::slots::{booker, zone_of};
 use crate::services::appointments::patient;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::model::{Added, CommitmentId, Ending, Place, Status};
+use ledger::model::{CommitmentId, Ending, Place, Since, Status};
 use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
-use ledger::{Act, Done, Refusal, View};
+use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
 use replica::Consistency;
 use wire::convert::commitment;
-use wire::convert::schedule::{YEAR_WEEKS, bits, within};
+use wire::convert::schedule::{YEAR_WEEKS, bits, in_range};
 use wire::{FieldError, Problem, names, time, v1};
 
 /// Books a series of visits at the same local time.
 pub(super) async fn book(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::BookSeriesRequest,
-) -> Result<v1::BookSeriesResponse, Complaint> {
-    let person = patient(call, &asked.person)?;
-    let count = within("count", asked.count, 1, SERIES_VISITS_MAX as u16)?;
-    let every_weeks = within("every_weeks", asked.every_weeks.max(1), 1, YEAR_WEEKS)?;
-    let weekdays = bits("weekdays", &asked.weekdays, 7)?;
-    let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
-    let place = slot(&view, &asked.place)?;
-    let (service, known) = view.service_of(place).ok_or(Refusal::UnknownSlot)?;
-    let (zone, first_start) = (zone_of(&view, known)?, view.start_of(place));
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::BookSeriesRequest,
+) -> Result<v1::BookSeriesResponse, ApiError> {
+    let person = patient(call, &input.person)?;
+    let count = in_range("count", input.count, 1, SERIES_VISITS_MAX as u16)?;
+    let every_weeks = in_range("every_weeks", input.every_weeks.max(1), 1, YEAR_WEEKS)?;
+    let weekdays = bits("weekdays", &input.weekdays, 7)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let place = slot(&view, &input.place)?;
+    let (service, service_record) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
+    let (zone, first_start) = (zone_of(&view, service_record)?, view.start_of(place));
     let starts = calendar::schedule::series(zone, first_start, weekdays, every_weeks);
     let starts = starts.take(count.into()).collect();
-    let (best_effort, practitioner) = (asked.best_effort, Added(view.practitioner(place)));
-    let act = BookSeries { service, person, starts, best_effort, practitioner };
-    let booker = booker(&view, call, call.who.author(asked.author.as_ref())?);
-    let (now, moving) = (edge.now(&view), &[][..]);
-    let series =
-        Visits { view: &view, service: known, zone, first_start, person, booker, now, moving };
+    let (best_effort, practitioner) = (input.best_effort, Since(view.practitioner(place)));
+    let operation = BookSeries { service, person, starts, best_effort, practitioner };
+    let booker = booker(&view, call, call.caller.author(input.author.as_ref())?);
+    let (now, moving) = (gateway.now(&view), &[][..]);
+    let series = Visits {
+        view: &view,
+        service: service_record,
+        zone,
+        first_start,
+        person,
+        booker,
+        now,
+        moving,
+    };
 
-    let changed = edge.change(call, asked, |_, _| Ok(Act::BookSeries(act.clone()))).await;
-    let changed = changed.map_err(|complaint| series.explain(complaint))?;
-    let Done::Series { first, booked } = changed.done else { return Err(Refusal::Internal.into()) };
+    let changed =
+        gateway.change(call, input, |_, _| Ok(Operation::BookSeries(operation.clone()))).await;
+    let changed = changed.map_err(|error| series.explain(error))?;
+    let Done::Series { first, booked } = changed.done else {
+        return Err(Rejection::Internal.into());
+    };
     let mut names = (first.0..).map(CommitmentId).map(names::booking_name);
-    let visits = act.starts.iter().enumerate().map(|(index, start)| {
+    let visits = operation.starts.iter().enumerate().map(|(index, start)| {
         let is_booked = booked >> index & 1 == 1;
         v1::Visit {
             start_time: time::timestamp(*start),
@@ -57,14 +68,17 @@ pub(super) async fn book(
 
 /// Cancels a visit and the later ones in its series.
 pub(super) async fn cancel(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::CancelSeriesRequest,
-) -> Result<v1::SeriesResponse, Complaint> {
-    let commitment = names::commitment("name", &asked.name)?;
-    let act = Act::CancelSeries(CancelSeries { commitment });
-    let changed = edge.change(call, asked, |_, _| Ok(act.clone())).await?;
-    let view = edge.at_least(call, changed.revision).await.unwrap_or_else(|| edge.replica.view());
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::CancelSeriesRequest,
+) -> Result<v1::SeriesResponse, ApiError> {
+    let commitment = names::commitment("name", &input.name)?;
+    let operation = Operation::CancelSeries(CancelSeries { commitment });
+    let changed = gateway.change(call, input, |_, _| Ok(operation.clone())).await?;
+    let view = gateway
+        .view_at_least(call, changed.revision)
+        .await
+        .unwrap_or_else(|| gateway.replica.view());
     let ended_at = |id| view.commitment(id).map(|visit| visit.deadline);
     let mut cancelled = cancelled_from(&view, commitment);
     cancelled.retain(|id| ended_at(*id) == ended_at(commitment));
@@ -74,50 +88,55 @@ pub(super) async fn cancel(
 
 /// Moves a visit and the later ones in its series.
 pub(super) async fn transfer(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::TransferSeriesRequest,
-) -> Result<v1::SeriesResponse, Complaint> {
-    let commitment = names::commitment("name", &asked.name)?;
-    let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
-    let place = slot(&view, &asked.place)?;
-    let (_, service) = view.service_of(place).ok_or(Refusal::UnknownSlot)?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::TransferSeriesRequest,
+) -> Result<v1::SeriesResponse, ApiError> {
+    let commitment = names::commitment("name", &input.name)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let place = slot(&view, &input.place)?;
+    let (_, service) = view.service_of(place).ok_or(Rejection::UnknownSlot)?;
     let series = Visits {
         view: &view,
         service,
         zone: zone_of(&view, service)?,
         first_start: view.start_of(place),
         person: view.commitment(commitment).and_then(|visit| visit.person),
-        booker: booker(&view, call, call.who.author(asked.author.as_ref())?),
-        now: edge.now(&view),
+        booker: booker(&view, call, call.caller.author(input.author.as_ref())?),
+        now: gateway.now(&view),
         moving: &view.this_and_following(commitment),
     };
 
-    let act = Act::TransferSeries(TransferSeries { commitment, place });
-    let changed = edge.change(call, asked, |_, _| Ok(act.clone())).await;
-    let changed = changed.map_err(|complaint| series.explain(complaint))?;
-    let Done::Series { first, booked } = changed.done else { return Err(Refusal::Internal.into()) };
+    let operation = Operation::TransferSeries(TransferSeries { commitment, place });
+    let changed = gateway.change(call, input, |_, _| Ok(operation.clone())).await;
+    let changed = changed.map_err(|error| series.explain(error))?;
+    let Done::Series { first, booked } = changed.done else {
+        return Err(Rejection::Internal.into());
+    };
     let moved = (first.0..first.0 + u64::from(booked.count_ones())).map(CommitmentId);
-    let after = edge.at_least(call, changed.revision).await.unwrap_or_else(|| edge.replica.view());
+    let after = gateway
+        .view_at_least(call, changed.revision)
+        .await
+        .unwrap_or_else(|| gateway.replica.view());
     Ok(v1::SeriesResponse {
         bookings: messages(&after, moved.clone().collect()),
         revision: changed.revision.0,
-        in_the_way: edge.in_the_way(call, &changed, moved).await,
+        in_the_way: gateway.conflicts(call, &changed, moved).await,
     })
 }
 
 /// Returns the recently cancelled visits of a booking's series, from that booking's time on.
 pub(super) fn cancelled_from(view: &View, id: CommitmentId) -> Vec<CommitmentId> {
-    let Some(own) = view.commitment(id) else { return Vec::new() };
-    let visits = own.series().into_iter().flat_map(|series| view.visits_of(series));
+    let Some(booking) = view.commitment(id) else { return Vec::new() };
+    let visits = booking.series().into_iter().flat_map(|series| view.visits_of(series));
     let cancelled = visits.filter(|(_, visit)| {
         visit.status == Status::Ended(Ending::Cancelled)
-            && view.start_of(visit.place) >= view.start_of(own.place)
+            && view.start_of(visit.place) >= view.start_of(booking.place)
     });
     cancelled.map(|(id, _)| id).collect()
 }
 
-fn slot(view: &View, name: &str) -> Result<Place, Complaint> {
+fn slot(view: &View, name: &str) -> Result<Place, ApiError> {
     let place = names::place(view, "place", name)?;
     if let Place::Bed(_) = place {
         let pattern = "facilities/{clues}/slots/{agenda}-{index}";

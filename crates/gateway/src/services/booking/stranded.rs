@@ -1,21 +1,21 @@
 //! Blocked slots and their stranded bookings, with alternative places for them.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::limits::{NEXT_PLACES, NEXT_SLOTS_TRIED, PAGE_SIZE_MAX, STRANDED_MAX};
-use crate::live::live_of;
-use crate::ownership::relation::{Care, Touched};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{ALTERNATIVE_SLOTS_TRIED, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_MAX};
+use crate::live::live_commitments;
+use crate::ownership::relation::{CareParties, Resource};
 use crate::ownership::touched;
 use crate::search::slots::zone_of;
 use crate::services::capacity::Window;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use calendar::{LocalDate, Zone};
 use ledger::model::{
     Booker, Commitment, CommitmentId, Day, Moment, Place, Quota, RequestId, ServiceId, ServiceKind,
     SlotId, Status,
 };
 use ledger::operations::BlockSlots;
-use ledger::{Act, Command, Outcome, Refusal, View};
+use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -25,71 +25,71 @@ use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Blocks or unblocks slots, and returns the bookings in the blocked ones.
 pub(crate) async fn block(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::BlockSlotsRequest,
-) -> Result<v1::ChangeResponse, Complaint> {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::BlockSlotsRequest,
+) -> Result<v1::ChangeResponse, ApiError> {
     // Closing a day must cover all slots that exist now, so read linearizably.
-    let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
-    let blocks = blocks(&view, asked)?;
+    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+    let blocks = blocks(&view, input)?;
     if blocks.is_empty() {
-        return Err(Refusal::UnknownSlot.into());
+        return Err(Rejection::UnknownSlot.into());
     }
     for block in &blocks {
-        let touched = touched::by(&view, &Act::BlockSlots(block.clone()))?;
-        touched.iter().try_for_each(|touched| edge.own(call, &view, touched))?;
+        let resource = touched::of_operation(&view, &Operation::BlockSlots(block.clone()))?;
+        resource.iter().try_for_each(|resource| gateway.check_ownership(call, &view, resource))?;
     }
-    if asked.preview {
+    if input.preview {
         return Ok(v1::ChangeResponse {
             revision: view.revision().0,
-            stranded: booked(edge, call, &view, &blocks),
+            stranded: booked(gateway, call, &view, &blocks),
             ..Default::default()
         });
     }
-    let id = RequestId::Unique(request::uuid("request_id", &asked.request_id)?);
-    let author = call.who.author(asked.author.as_ref())?;
-    let presence = edge.presence(call)?;
-    let policy = request::policy(asked.policy_version);
+    let id = RequestId::Unique(request::uuid("request_id", &input.request_id)?);
+    let author = call.caller.author(input.author.as_ref())?;
+    let caller = gateway.presence(call)?;
+    let policy = request::policy(input.policy_version);
     // Blocking is idempotent, so only the first command needs a request id.
     let ids = std::iter::once(id).chain(std::iter::repeat(RequestId::Natural));
     let commands = blocks.iter().zip(ids).map(|(block, request)| {
-        let act = Act::BlockSlots(block.clone());
-        Command { request, not_after: call.not_after, author, presence, policy, act }
+        let operation = Operation::BlockSlots(block.clone());
+        Command { request, not_after: call.not_after, author, caller, policy, operation }
     });
-    let applied = edge.propose(&call.who, commands.collect(), call.until).await?;
+    let applied = gateway.propose(&call.caller, commands.collect(), call.deadline).await?;
     let mut revision = None;
-    for one in applied {
-        let one = one?;
-        match one.outcome {
-            Outcome::Done(_) => revision = revision.max(Some(one.revision)),
-            Outcome::Refused(refusal) => return Err(refusal.into()),
+    for item in applied {
+        let item = item?;
+        match item.outcome {
+            Outcome::Done(_) => revision = revision.max(Some(item.revision)),
+            Outcome::Rejected(rejection) => return Err(rejection.into()),
         }
     }
     let revision = revision.ok_or(ErrorReason::OutcomeUnknown)?;
-    let view = edge.at_least(call, revision).await.unwrap_or(view);
+    let view = gateway.view_at_least(call, revision).await.unwrap_or(view);
     let closed: Vec<BlockSlots> = blocks.into_iter().filter(|block| block.blocked).collect();
-    let stranded = booked(edge, call, &view, &closed);
+    let stranded = booked(gateway, call, &view, &closed);
     Ok(v1::ChangeResponse { revision: revision.0, stranded, ..Default::default() })
 }
 
 /// Returns the slots that a request selects, grouped by agenda.
-fn blocks(view: &View, asked: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>, InputError> {
-    let Some(window) = &asked.window else {
-        return Ok(vec![agenda::block("block", asked.block.as_ref())?]);
+fn blocks(view: &View, input: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>, InputError> {
+    let Some(window) = &input.window else {
+        return Ok(vec![agenda::block("block", input.block.as_ref())?]);
     };
-    if asked.block.is_some() {
-        return Err(FieldError::new("window", Problem::Count { given: 2, max: 1 }).into());
+    if input.block.is_some() {
+        return Err(FieldError::new("window", Problem::Count { actual: 2, max: 1 }).into());
     }
     let id = names::service(view, "window.service", &window.service)?;
-    let moment = |field: &str, given: &Option<prost_types::Timestamp>| {
-        let given = given.as_ref().ok_or_else(|| FieldError::new(field, Problem::Missing))?;
-        time::moment(field, given)
+    let moment = |field: &str, value: &Option<prost_types::Timestamp>| {
+        let value = value.as_ref().ok_or_else(|| FieldError::new(field, Problem::Missing))?;
+        time::moment(field, value)
     };
     let start = moment("window.start_time", &window.start_time)?;
     let end = moment("window.end_time", &window.end_time)?;
     let agendas = view.service(id).into_iter().flat_map(|service| service.agendas.iter());
     let blocks = agendas.filter_map(|agenda| {
-        let slots = view.agenda(*agenda)?.between(start, end);
+        let slots = view.agenda(*agenda)?.slots_between(start, end);
         let (first, count) = (slots.start, slots.end.checked_sub(slots.start).filter(|n| *n > 0)?);
         Some(BlockSlots { agenda: *agenda, first, count, blocked: window.blocked })
     });
@@ -97,117 +97,143 @@ fn blocks(view: &View, asked: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>,
 }
 
 /// Returns the holds and bookings in these blocks, sorted by time.
-fn booked(edge: &Edge, call: &Call, view: &View, blocks: &[BlockSlots]) -> Vec<v1::Commitment> {
-    let mut found = Vec::new();
+fn booked(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &View,
+    blocks: &[BlockSlots],
+) -> Vec<v1::Commitment> {
+    let mut matches_found = Vec::new();
     for block in blocks {
         let slots = block.first..block.first.saturating_add(block.count);
         let live = view.agenda(block.agenda).into_iter().flat_map(|agenda| agenda.taken.live());
-        found.extend(live.filter(|(_, slot)| slots.contains(slot)).filter_map(|(id, _)| {
-            let known = view.commitment(*id)?;
-            let waits = matches!(known.status, Status::Held | Status::Booked);
-            waits.then_some((view.start_of(known.place), *id))
-        }));
+        matches_found.extend(live.filter(|(_, slot)| slots.contains(slot)).filter_map(
+            |(id, _)| {
+                let booking_record = view.commitment(*id)?;
+                let is_pending = matches!(booking_record.status, Status::Held | Status::Booked);
+                is_pending.then_some((view.start_of(booking_record.place), *id))
+            },
+        ));
     }
-    found.sort_unstable();
-    found.truncate(PAGE_SIZE_MAX);
-    let known = || found.iter().filter_map(|(_, id)| Some((*id, view.commitment(*id)?)));
-    edge.listed(call, known().filter_map(|(_, known)| known.person));
-    known().map(|(id, known)| commitment::message(view, id, known)).collect()
+    matches_found.sort_unstable();
+    matches_found.truncate(PAGE_SIZE_MAX);
+    let booking_record =
+        || matches_found.iter().filter_map(|(_, id)| Some((*id, view.commitment(*id)?)));
+    gateway.record_listed_people(
+        call,
+        booking_record().filter_map(|(_, booking_record)| booking_record.person),
+    );
+    booking_record()
+        .map(|(id, booking_record)| commitment::message(view, id, booking_record))
+        .collect()
 }
 
 /// Lists the stranded bookings, each with the best alternative places.
 pub(crate) async fn list(
-    edge: &Edge,
-    call: &Call,
-    asked: &v1::GetStrandedBookingsRequest,
-) -> Result<v1::GetStrandedBookingsResponse, Complaint> {
-    let view = edge.read(call, asked.consistency.as_ref()).await?;
-    let mut found = wanted(edge, call, &view, &asked.parent)?;
-    found.sort_unstable();
-    let total = u32::try_from(found.len()).unwrap_or(u32::MAX);
-    let (mut bookings, mut given, mut people) = (Vec::new(), Vec::new(), Vec::new());
-    let caller = crate::search::slots::booker(&view, call, call.who.author);
-    for (start, id) in found.into_iter().take(STRANDED_MAX) {
-        let Some(known) = view.commitment(id) else { continue };
-        let moving = Moving { view: &view, id, known, caller, now: edge.now(&view), given: &given };
-        let own = view.service_of(known.place).map(|(service, _)| service);
-        let mut places: Vec<_> = own.into_iter().flat_map(|own| moving.at(own)).collect();
-        if places.len() < NEXT_PLACES {
-            let others = elsewhere(edge, &view, known, caller, start).await.into_iter();
-            let firsts = others.filter_map(|other| moving.at(other).into_iter().next());
-            places.extend(firsts.take(NEXT_PLACES - places.len()));
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: &v1::GetStrandedBookingsRequest,
+) -> Result<v1::GetStrandedBookingsResponse, ApiError> {
+    let view = gateway.read(call, input.consistency.as_ref()).await?;
+    let mut matches_found = selected_bookings(gateway, call, &view, &input.parent)?;
+    matches_found.sort_unstable();
+    let total = u32::try_from(matches_found.len()).unwrap_or(u32::MAX);
+    let (mut bookings, mut suggested, mut people) = (Vec::new(), Vec::new(), Vec::new());
+    let caller = crate::search::slots::booker(&view, call, call.caller.author);
+    for (start, id) in matches_found.into_iter().take(STRANDED_MAX) {
+        let Some(booking_record) = view.commitment(id) else { continue };
+        let rescheduling = Rescheduling {
+            view: &view,
+            id,
+            booking_record,
+            caller,
+            now: gateway.now(&view),
+            suggested: &suggested,
+        };
+        let own = view.service_of(booking_record.place).map(|(service, _)| service);
+        let mut places: Vec<_> =
+            own.into_iter().flat_map(|own| rescheduling.slots_at(own)).collect();
+        if places.len() < ALTERNATIVES_MAX {
+            let others =
+                other_services(gateway, &view, booking_record, caller, start).await.into_iter();
+            let firsts = others.filter_map(|other| rescheduling.slots_at(other).into_iter().next());
+            places.extend(firsts.take(ALTERNATIVES_MAX - places.len()));
         }
-        given.extend(places.first().map(|slot| (*slot, id)));
+        suggested.extend(places.first().map(|slot| (*slot, id)));
         let slot = |slot: &SlotId| {
             let agenda = view.agenda(slot.agenda)?;
             Some(agenda::slot_message(&view, slot.agenda, agenda, slot.index))
         };
-        people.extend(known.person);
+        people.extend(booking_record.person);
         bookings.push(v1::StrandedBooking {
-            booking: Some(commitment::message(&view, id, known)),
+            booking: Some(commitment::message(&view, id, booking_record)),
             places: places.iter().filter_map(slot).collect(),
         });
     }
-    edge.listed(call, people);
+    gateway.record_listed_people(call, people);
     Ok(v1::GetStrandedBookingsResponse { bookings, total, revision: view.revision().0 })
 }
 
 /// Returns one appointment, or a facility's stranded ones, with their start times.
-fn wanted(
-    edge: &Edge,
-    call: &Call,
+fn selected_bookings(
+    gateway: &GatewayState,
+    call: &CallContext,
     view: &View,
     parent: &str,
-) -> Result<Vec<(Moment, CommitmentId)>, Complaint> {
+) -> Result<Vec<(Moment, CommitmentId)>, ApiError> {
     if parent.starts_with("bookings/") {
         let id = names::commitment("parent", parent)?;
         let unknown = || InputError::unknown("parent", parent, view.missing_commitment(id));
-        let known = view.commitment(id).ok_or_else(unknown)?;
-        edge.own(call, view, &Touched::Care(Care::booking(view, known)))?;
-        return Ok(vec![(view.start_of(known.place), id)]);
+        let booking_record = view.commitment(id).ok_or_else(unknown)?;
+        gateway.check_ownership(
+            call,
+            view,
+            &Resource::CareParties(CareParties::booking(view, booking_record)),
+        )?;
+        return Ok(vec![(view.start_of(booking_record.place), id)]);
     }
     let facility = names::facility(view, "parent", parent)?;
-    edge.own(call, view, &Touched::Facility(facility))?;
-    let live = live_of(view, facility);
+    gateway.check_ownership(call, view, &Resource::Facility(facility))?;
+    let live = live_commitments(view, facility);
     let stranded = live.into_iter().filter_map(|id| {
-        let known = view.commitment(id).filter(|_| view.is_stranded(id))?;
-        Some((view.start_of(known.place), id))
+        let booking_record = view.commitment(id).filter(|_| view.is_stranded(id))?;
+        Some((view.start_of(booking_record.place), id))
     });
     Ok(stranded.collect())
 }
 
 /// An appointment for which alternative slots are sought.
-struct Moving<'a> {
+struct Rescheduling<'a> {
     view: &'a View,
     id: CommitmentId,
-    known: &'a Commitment,
+    booking_record: &'a Commitment,
     caller: Booker,
     now: Moment,
     /// The slots already suggested for other appointments.
-    given: &'a [(SlotId, CommitmentId)],
+    suggested: &'a [(SlotId, CommitmentId)],
 }
 
-impl Moving<'_> {
+impl Rescheduling<'_> {
     /// Returns the next suitable slots of a service.
-    fn at(&self, service: ServiceId) -> Vec<SlotId> {
-        let Self { view, id, known, caller, now, given } = *self;
-        let Place::Slot(own) = known.place else { return Vec::new() };
+    fn slots_at(&self, service: ServiceId) -> Vec<SlotId> {
+        let Self { view, id, booking_record, caller, now, suggested } = *self;
+        let Place::Slot(own) = booking_record.place else { return Vec::new() };
         let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
         let (hours, show_full) = (None, false);
         // A follow-up visit keeps its quota, and slots reserved for the counter are never
         // suggested.
-        let follows = service == agenda.service
+        let is_follow_up = service == agenda.service
             && caller.counter == Some(agenda.facility)
             && agenda.quota(own.index) == Some(Quota::FollowUp);
-        let booker = Booker { counter: None, follows, ..caller };
+        let booker = Booker { counter: None, is_follow_up, ..caller };
         let free = self.free_days(service).into_iter().flat_map(|(earliest, latest)| {
             let window = Window { hours, earliest, latest, from: [0; 2], show_full, booker, now };
-            window.slots(view, service, NEXT_SLOTS_TRIED + given.len())
+            window.slots(view, service, ALTERNATIVE_SLOTS_TRIED + suggested.len())
         });
         let free = free.map(|(_, slot)| slot).filter(|slot| *slot != own);
-        let open = free.filter(|slot| has_more(view, *slot, given));
-        open.filter(|slot| view.fits(id, Place::Slot(*slot), caller, now))
-            .take(NEXT_PLACES)
+        let open = free.filter(|slot| has_capacity(view, *slot, suggested));
+        open.filter(|slot| view.can_move_to(id, Place::Slot(*slot), caller, now))
+            .take(ALTERNATIVES_MAX)
             .collect()
     }
 
@@ -216,28 +242,31 @@ impl Moving<'_> {
     /// keeps its spacing: a full gap after the previous visit, and two thirds of one before the
     /// next.
     fn free_days(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
-        let Self { view, id, known, now, given, .. } = *self;
-        let Some(there) = view.service(service) else { return Vec::new() };
-        let zone = zone_of(view, there).unwrap_or(Zone::CAPITAL);
-        let theirs = known.person.into_iter().flat_map(|person| view.owned_by(person));
-        let others = theirs.filter(|other| known.joined(id).all(|side| side != *other));
+        let Self { view, id, booking_record, now, suggested, .. } = *self;
+        let Some(target) = view.service(service) else { return Vec::new() };
+        let zone = zone_of(view, target).unwrap_or(Zone::CAPITAL);
+        let owned = booking_record.person.into_iter().flat_map(|person| view.owned_by(person));
+        let others = owned
+            .filter(|other| booking_record.group_ids(id).all(|participant| participant != *other));
         let places = others.filter_map(|other| {
-            let sent = given.iter().find(|(_, sent)| *sent == other);
+            let sent = suggested.iter().find(|(_, sent)| *sent == other);
             let stays = view.commitment(other).filter(|_| !view.is_stranded(other));
-            let place = sent.map(|(slot, _)| Place::Slot(*slot)).or(stays.map(|one| one.place))?;
+            let place = sent.map(|(slot, _)| Place::Slot(*slot)).or(stays.map(|item| item.place))?;
             Some((place, view.commitment(other)?.series()))
         });
         let alike = places.filter(|(place, _)| {
-            view.service_of(*place).is_some_and(|(_, one)| one.profile.kind == there.profile.kind)
+            view.service_of(*place)
+                .is_some_and(|(_, item)| item.profile.kind == target.profile.kind)
         });
         let day_of = |place| zone.local(view.start_of(place)).date.day().0;
-        let gap = known.series().map_or(1, |series| series_gap(view, series, day_of));
+        let gap = booking_record.series().map_or(1, |series| series_gap(view, series, day_of));
         let kept_clear = alike.map(|(place, series)| {
-            let (day, gap) = (day_of(place), if series == known.series() { gap } else { 1 });
+            let (day, gap) =
+                (day_of(place), if series == booking_record.series() { gap } else { 1 });
             (day.saturating_sub(gap - gap / 3 - 1), day.saturating_add(gap))
         });
-        let begins = |day| zone.midnight(LocalDate::of(Day(day)));
-        let (mut free, mut from) = (Vec::new(), view.start_of(known.place).max(now));
+        let begins = |day| zone.midnight(LocalDate::from_day(Day(day)));
+        let (mut free, mut from) = (Vec::new(), view.start_of(booking_record.place).max(now));
         for (first, next) in kept_clear.collect::<BTreeSet<_>>() {
             let (Some(start), Some(end)) = (begins(first), begins(next)) else { continue };
             free.extend((from < start).then_some((from, start)));
@@ -252,12 +281,12 @@ impl Moving<'_> {
 fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) -> u16 {
     let is_original = |visit: &Commitment| {
         view.service_of(visit.place).is_some()
-            && visit.rare.as_ref().is_none_or(|rare| rare.transferred_from.is_none())
+            && visit.extras.as_ref().is_none_or(|extras| extras.transferred_from.is_none())
     };
     let days_of = |only_original: bool| -> BTreeSet<u16> {
         let visits = view.visits_of(series).map(|(_, visit)| visit);
         let visits = visits
-            .filter(|one| if only_original { is_original(one) } else { one.status.is_live() });
+            .filter(|item| if only_original { is_original(item) } else { item.status.is_live() });
         visits.map(|visit| day_of(visit.place)).collect()
     };
     let smallest =
@@ -267,43 +296,49 @@ fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) 
 }
 
 /// Returns whether a slot has capacity beyond the appointments already directed to it.
-fn has_more(view: &View, slot: SlotId, given: &[(SlotId, CommitmentId)]) -> bool {
-    let sent = given.iter().filter(|(other, _)| *other == slot).count();
+fn has_capacity(view: &View, slot: SlotId, suggested: &[(SlotId, CommitmentId)]) -> bool {
+    let sent = suggested.iter().filter(|(other, _)| *other == slot).count();
     view.agenda(slot.agenda).is_some_and(|agenda| usize::from(agenda.available(slot.index)) > sent)
 }
 
 /// Returns the nearest other services of the same kind that have capacity and that the patient may
 /// use.
-async fn elsewhere(
-    edge: &Edge,
+async fn other_services(
+    gateway: &GatewayState,
     view: &Arc<View>,
-    known: &Commitment,
+    booking_record: &Commitment,
     caller: Booker,
     from: Moment,
 ) -> Vec<ServiceId> {
-    let Some((own, found)) = view.service_of(known.place) else { return Vec::new() };
+    let Some((own, matches_found)) = view.service_of(booking_record.place) else {
+        return Vec::new();
+    };
     let need = |specialty: i32| v1::SlotNeed {
         specialty,
-        earliest_time: time::timestamp(from.max(edge.now(view))),
+        earliest_time: time::timestamp(from.max(gateway.now(view))),
         latest_time: None,
     };
-    let kind = match found.profile.kind {
+    let kind = match matches_found.profile.kind {
         ServiceKind::Bed(_) => return Vec::new(),
-        ServiceKind::Outpatient(one) => v1::need::Kind::Outpatient(need(one.0.into())),
-        ServiceKind::Teleconsultation(one) => v1::need::Kind::Teleconsultation(need(one.0.into())),
+        ServiceKind::Outpatient(item) => v1::need::Kind::Outpatient(need(item.0.into())),
+        ServiceKind::Teleconsultation(item) => {
+            v1::need::Kind::Teleconsultation(need(item.0.into()))
+        }
     };
-    let near =
-        view.facility(found.facility).map(|here| place::position_message(here.profile.position));
-    let asked = v1::SearchPlacesRequest {
+    let near = view
+        .facility(matches_found.facility)
+        .map(|here| place::position_message(here.profile.position));
+    let input = v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near, ..Default::default() }),
-        person: request::person_bytes(known.person),
-        known_at: names::facility_name(view, found.facility),
+        person: request::person_bytes(booking_record.person),
+        known_at: names::facility_name(view, matches_found.facility),
         ..Default::default()
     };
     let booker = Booker { counter: None, ..caller };
     // List the booking even if the search fails.
-    let Ok(answer) = edge.search(view, &asked, booker).await else { return Vec::new() };
-    let found = answer.candidates.into_iter();
-    let services = found.filter_map(|one| names::service(view, "service", &one.service).ok());
+    let Ok(response) = gateway.search(view, &input, booker).await else { return Vec::new() };
+    let matches_found = response.candidates.into_iter();
+    let services =
+        matches_found.filter_map(|item| names::service(view, "service", &item.service).ok());
     services.filter(|service| *service != own).collect()
 }

@@ -1,11 +1,11 @@
 //! Explains why a visit of a series cannot be booked. The ledger reports only its time; holidays
 //! and closures need the calendar.
 
-use crate::errors::Complaint;
+use crate::errors::ApiError;
 use calendar::{Zone, holiday};
 use ledger::limits::{DAILY_VISITS_MAX, SAME_DAY_SECONDS};
 use ledger::model::{Agenda, Booker, CommitmentId, Moment, PersonId, Place, Service, Status};
-use ledger::{Refusal, View};
+use ledger::{Rejection, View};
 use wire::time;
 use wire::v1::{ErrorReason, VisitProblem};
 
@@ -25,14 +25,14 @@ pub(super) struct Visits<'a> {
 
 impl Visits<'_> {
     /// Adds the cause to a rejected series.
-    pub fn explain(&self, complaint: Complaint) -> Complaint {
-        let (Complaint::Refused(Refusal::SeriesBroken { starts })
-        | Complaint::RefusedAt(Refusal::SeriesBroken { starts }, _)) = complaint
+    pub fn explain(&self, error: ApiError) -> ApiError {
+        let (ApiError::Rejected(Rejection::SeriesBroken { starts })
+        | ApiError::RejectedAt(Rejection::SeriesBroken { starts }, _)) = error
         else {
-            return complaint;
+            return error;
         };
         let cause = self.problem(starts).as_str_name().trim_start_matches("VISIT_PROBLEM_");
-        Complaint::with(
+        ApiError::with(
             ErrorReason::SeriesBroken,
             &[("starts", &time::text(starts)), ("cause", &cause), ("timeZone", &self.zone)],
         )
@@ -43,29 +43,31 @@ impl Visits<'_> {
     pub fn problem(&self, start: Moment) -> VisitProblem {
         let agendas = self.service.agendas.iter().filter_map(|id| self.view.agenda(*id));
         let slots = agendas.filter_map(|agenda| {
-            let index = agenda.between(start, Moment::MAX).next()?;
+            let index = agenda.slots_between(start, Moment::MAX).next()?;
             let exists = agenda.shape.slot_start(index) == start && !agenda.is_dropped(index);
             exists.then_some((agenda, index))
         });
         // Of several slots, the one that passed the most checks determines the cause.
-        let furthest = slots.map(|(agenda, index)| self.of_slot(agenda, index)).max();
+        let furthest = slots.map(|(agenda, index)| self.slot_problem(agenda, index)).max();
         match furthest {
             _ if start <= self.now => VisitProblem::Past,
             Some(problem) => problem,
-            None => self.of_day(start),
+            None => self.day_problem(start),
         }
     }
 
-    fn of_slot(&self, agenda: &Agenda, index: u16) -> VisitProblem {
+    fn slot_problem(&self, agenda: &Agenda, index: u16) -> VisitProblem {
         let slot = agenda.shape.opening(index);
-        let booker = Booker { follows: slot.start > self.first_start, ..self.booker };
+        let booker = Booker { is_follow_up: slot.start > self.first_start, ..self.booker };
         let others = agenda.taken.live().iter();
-        let taken = others.filter(|(id, at)| *at == index && !self.moving.contains(id)).count();
+        let taken = others
+            .filter(|(id, slot_index)| *slot_index == index && !self.moving.contains(id))
+            .count();
         if agenda.blocked.contains(&index) {
             return VisitProblem::Closed;
         } else if taken >= agenda.capacity(index).into() {
             return VisitProblem::Full;
-        } else if !agenda.is_for(index, booker, self.now) {
+        } else if !agenda.quota_admits(index, booker, self.now) {
             return VisitProblem::OtherQuota;
         } else if agenda.is_busy(index) {
             return VisitProblem::PractitionerBusy;
@@ -75,38 +77,38 @@ impl Visits<'_> {
         for id in owned.filter(|id| !self.moving.contains(id)) {
             let visit = self.view.commitment(id).filter(|visit| visit.status != Status::Held);
             let Some(Place::Slot(other)) = visit.map(|visit| visit.place) else { continue };
-            let Some(theirs) = self.view.agenda(other.agenda) else { continue };
-            let time = theirs.shape.opening(other.index);
+            let Some(other_agenda) = self.view.agenda(other.agenda) else { continue };
+            let time = other_agenda.shape.opening(other.index);
             if time.start < slot.end && slot.start < time.end {
                 return VisitProblem::PatientBusy;
             }
             let is_close = time.start.seconds().abs_diff(slot.start.seconds()) < SAME_DAY_SECONDS;
-            same_day += usize::from(is_close && theirs.service == agenda.service);
+            same_day += usize::from(is_close && other_agenda.service == agenda.service);
         }
         // Otherwise another request took the slot after this view was read.
         if same_day >= DAILY_VISITS_MAX { VisitProblem::TooManyVisits } else { VisitProblem::Full }
     }
 
     /// Returns why the schedule has no slot at this time.
-    fn of_day(&self, start: Moment) -> VisitProblem {
-        let Some(known) = &self.service.timetable.0 else { return VisitProblem::NoSlot };
+    fn day_problem(&self, start: Moment) -> VisitProblem {
+        let Some(timetable) = &self.service.timetable.0 else { return VisitProblem::NoSlot };
         let local = self.zone.local(start);
         let (day, minute) = (local.date.day(), local.time.second_of_day() / 60);
         let own_holidays = self.view.holidays_at(self.service.facility);
         let is_holiday =
-            holiday(local.date).is_some() || own_holidays.iter().any(|one| one.day == day);
-        let mut closures = known.schedule.closures.iter();
-        let is_closed = closures.any(|one| {
-            let (from, until) = (u32::from(one.from_minute), u32::from(one.until_minute));
-            (one.first..=one.last).contains(&day)
+            holiday(local.date).is_some() || own_holidays.iter().any(|entry| entry.day == day);
+        let mut closures = timetable.schedule.closures.iter();
+        let is_closed = closures.any(|entry| {
+            let (from, until) = (u32::from(entry.from_minute), u32::from(entry.until_minute));
+            (entry.first..=entry.last).contains(&day)
                 && from <= minute
                 && (minute < until || until <= from)
         });
-        if start >= known.horizon.until {
+        if start >= timetable.horizon.until {
             VisitProblem::BeyondHorizon
         } else if is_closed {
             VisitProblem::Closed
-        } else if is_holiday && known.schedule.shifts.iter().any(|shift| !shift.on_holidays) {
+        } else if is_holiday && timetable.schedule.shifts.iter().any(|shift| !shift.on_holidays) {
             VisitProblem::Holiday
         } else {
             VisitProblem::NoSlot

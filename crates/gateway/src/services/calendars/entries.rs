@@ -6,7 +6,7 @@ use crate::limits::{
     CALENDAR_SERVICE_PAST_SECONDS,
 };
 use ledger::model::{CalendarOwner, CommitmentId, Ending, Modality, Moment, Place, Status};
-use replica::history::{By, HistoryError};
+use replica::history::{HistoryError, HistorySubject};
 use std::collections::{BTreeMap, BTreeSet};
 use wire::convert::commitment;
 use wire::{time, v1};
@@ -27,7 +27,8 @@ pub(super) fn feed(
             CalendarOwner::OfPerson { .. } => of_visit(index, id)?,
             CalendarOwner::AtService { .. } => of_booking(index, id)?,
         };
-        entries.extend(entry.map(|it| ((it.start_time.map(|time| time.seconds), it.id), it)));
+        entries
+            .extend(entry.map(|item| ((item.start_time.map(|time| time.seconds), item.id), item)));
         if entries.len() == CALENDAR_ENTRIES_MAX {
             break;
         }
@@ -46,16 +47,22 @@ fn candidates(
     let (live, by, from, until, only): (Vec<_>, _, _, _, _) = match owner {
         CalendarOwner::OfPerson { person } => {
             let from = ago(CALENDAR_PERSON_PAST_SECONDS);
-            (view.owned_by(person).collect(), By::Person(person), from, Moment::MAX, None)
+            (
+                view.owned_by(person).collect(),
+                HistorySubject::Person(person),
+                from,
+                Moment::MAX,
+                None,
+            )
         }
         CalendarOwner::AtService { service } => {
-            let Some(found) = view.service(service) else { return Ok(BTreeSet::new()) };
+            let Some(record) = view.service(service) else { return Ok(BTreeSet::new()) };
             let from = ago(CALENDAR_SERVICE_PAST_SECONDS);
             // A visit can be recorded as fulfilled shortly before its slot starts.
             let until = now.plus_seconds(ledger::limits::ARRIVAL_EARLY_SECONDS_MAX);
-            let by = By::Facility { facility: found.facility, from, until };
+            let by = HistorySubject::Facility { facility: record.facility, from, until };
             let until = now.plus_seconds(CALENDAR_AHEAD_SECONDS);
-            (view.live_of(found).collect(), by, from, until, Some(service))
+            (view.live_commitments_of(record).collect(), by, from, until, Some(service))
         }
     };
     let live = live.into_iter().filter_map(|id| {
@@ -64,8 +71,9 @@ fn candidates(
     });
     let history = index.query(by)?;
     let recent = history.iter().filter_map(|entry| Booking::replay(&entry.events));
-    let recent = recent.filter(|it| it.start >= from && only.is_none_or(|only| only == it.service));
-    let all = live.chain(recent.map(|it| (it.start, it.id)));
+    let recent =
+        recent.filter(|item| item.start >= from && only.is_none_or(|only| only == item.service));
+    let all = live.chain(recent.map(|item| (item.start, item.id)));
     Ok(all.filter(|(start, _)| *start < until).collect())
 }
 
@@ -75,11 +83,13 @@ pub(super) fn of_visit(
     index: &mut Index,
     id: CommitmentId,
 ) -> Result<Option<v1::CalendarEntry>, HistoryError> {
-    let Some(booking) = shown(index, id)? else { return Ok(None) };
-    let sides = index.sides(&booking)?;
-    let first = sides.iter().find(|side| is_shown(side.status)).unwrap_or(&booking);
-    let timed = sides.iter().find(|side| index.is_remote(side)).unwrap_or(first);
-    build(index, first, timed, &sides).map(Some)
+    let Some(booking) = visible_booking(index, id)? else { return Ok(None) };
+    let participants = index.participants(&booking)?;
+    let first =
+        participants.iter().find(|participant| is_visible(participant.status)).unwrap_or(&booking);
+    let time_source =
+        participants.iter().find(|participant| index.is_remote(participant)).unwrap_or(first);
+    build(index, first, time_source, &participants).map(Some)
 }
 
 /// Returns the entry in a service's calendar, with the time of the service's own slot.
@@ -87,17 +97,17 @@ fn of_booking(
     index: &mut Index,
     id: CommitmentId,
 ) -> Result<Option<v1::CalendarEntry>, HistoryError> {
-    let Some(booking) = shown(index, id)? else { return Ok(None) };
-    let sides = index.sides(&booking)?;
-    build(index, &booking, &booking, &sides).map(Some)
+    let Some(booking) = visible_booking(index, id)? else { return Ok(None) };
+    let participants = index.participants(&booking)?;
+    build(index, &booking, &booking, &participants).map(Some)
 }
 
-fn shown(index: &mut Index, id: CommitmentId) -> Result<Option<Booking>, HistoryError> {
-    Ok(index.booking(id)?.filter(|booking| is_shown(booking.status)))
+fn visible_booking(index: &mut Index, id: CommitmentId) -> Result<Option<Booking>, HistoryError> {
+    Ok(index.booking(id)?.filter(|booking| is_visible(booking.status)))
 }
 
 /// Whether an appointment is booked, or was still booked when its time came.
-const fn is_shown(status: Status) -> bool {
+const fn is_visible(status: Status) -> bool {
     matches!(
         status,
         Status::Booked
@@ -109,24 +119,26 @@ const fn is_shown(status: Status) -> bool {
 fn build(
     index: &mut Index,
     booking: &Booking,
-    timed: &Booking,
-    sides: &[Booking],
+    time_source: &Booking,
+    participants: &[Booking],
 ) -> Result<v1::CalendarEntry, HistoryError> {
     let (uid, sequence) = index.identity(booking)?;
-    let specialist = sides.iter().find(|side| index.is_remote(side));
+    let specialist = participants.iter().find(|participant| index.is_remote(participant));
     let modality = specialist
-        .and_then(|side| commitment::remote_at(&index.view, side.service, side.modality))
+        .and_then(|participant| {
+            commitment::teleconsultation_at(&index.view, participant.service, participant.modality)
+        })
         .map(|(modality, _)| modality);
     Ok(v1::CalendarEntry {
         id: booking.id.0,
         grant_time: time::timestamp(booking.granted),
-        start_time: time::timestamp(timed.start),
-        end_time: index.end(timed)?.and_then(time::timestamp),
+        start_time: time::timestamp(time_source.start),
+        end_time: index.end(time_source)?.and_then(time::timestamp),
         stranded: index.view.is_stranded(booking.id),
         uid,
         sequence,
         modality: modality.map_or(0, |modality| modality as i32),
         from_home: modality == Some(Modality::Telephone)
-            || (modality == Some(Modality::Video) && sides.len() < 2),
+            || (modality == Some(Modality::Video) && participants.len() < 2),
     })
 }

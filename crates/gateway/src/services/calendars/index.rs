@@ -3,12 +3,14 @@
 
 use crate::limits::CALENDAR_HISTORY_PAGES_MAX;
 use ledger::model::{
-    CommitmentId, Ending, Joint, Modality, Moment, PersonId, Place, Revision, ServiceClass,
+    CommitmentId, Ending, GroupPosition, Modality, Moment, PersonId, Place, Revision, ServiceClass,
     ServiceId, SlotId, Status,
 };
-use ledger::{Event, Happening, Scheduled, View};
+use ledger::{Event, EventKind, ScheduleEvent, View};
 use replica::Replica;
-use replica::history::{By, HistoryEntry, HistoryError, HistoryQuery, PAGE_ENTRIES_MAX, Trail};
+use replica::history::{
+    HistoryEntry, HistoryError, HistoryQuery, HistorySubject, PAGE_ENTRIES_MAX, Trail,
+};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -23,13 +25,13 @@ pub(super) struct Booking {
     pub status: Status,
     /// The modality that was set on it, if any.
     pub modality: Option<Modality>,
-    joint: Joint,
+    joint: GroupPosition,
     person: Option<PersonId>,
     moved_from: Option<CommitmentId>,
     /// The revision at which it was accepted, if a waiting list offered it.
     accepted: Option<Revision>,
     /// The revisions between which a change of its slot affected it.
-    held: (Revision, Revision),
+    active_revisions: (Revision, Revision),
     /// The number of its own events that a calendar could show.
     changes: usize,
 }
@@ -40,23 +42,23 @@ impl Booking {
         let mut booking = events.iter().find_map(Self::granted)?;
         let mut is_offer = false;
         for event in events {
-            match event.happening {
-                Happening::Scheduled(Scheduled::PlaceOffered { .. }) => is_offer = true,
-                Happening::Booked { .. } => {
+            match event.kind {
+                EventKind::Schedule(ScheduleEvent::PlaceOffered { .. }) => is_offer = true,
+                EventKind::Booked { .. } => {
                     booking.status = Status::Booked;
                     booking.accepted = is_offer.then_some(event.revision);
                 }
-                Happening::Corrected { .. } => {
+                EventKind::Corrected { .. } => {
                     (booking.status, booking.changes) = (Status::Booked, booking.changes + 1);
                 }
-                Happening::Ended { ending, .. } => {
+                EventKind::Ended { ending, .. } => {
                     (booking.status, booking.changes) =
                         (Status::Ended(ending), booking.changes + 1);
                     if ending == Ending::Transferred {
-                        booking.held.1 = event.revision;
+                        booking.active_revisions.1 = event.revision;
                     }
                 }
-                Happening::Scheduled(Scheduled::ModalitySet { modality, .. }) => {
+                EventKind::Schedule(ScheduleEvent::ModalitySet { modality, .. }) => {
                     (booking.modality, booking.changes) = (Some(modality), booking.changes + 1);
                 }
                 _ => {}
@@ -66,17 +68,17 @@ impl Booking {
     }
 
     fn granted(event: &Event) -> Option<Self> {
-        let Happening::Granted {
+        let EventKind::Granted {
             commitment,
             place: Place::Slot(slot),
             service,
             start,
-            joint,
+            group,
             booked,
             person,
             transferred_from,
             ..
-        } = event.happening
+        } = event.kind
         else {
             return None;
         };
@@ -88,32 +90,32 @@ impl Booking {
             granted: event.moment,
             status: if booked { Status::Booked } else { Status::Held },
             modality: None,
-            joint,
+            joint: group,
             person,
             moved_from: transferred_from,
             accepted: None,
-            held: (event.revision, Revision(u64::MAX)),
+            active_revisions: (event.revision, Revision(u64::MAX)),
             changes: 0,
         })
     }
 
     /// Builds a booking from the ledger alone, for when the journal no longer has its grant.
-    fn remembered(view: &View, id: CommitmentId) -> Option<Self> {
-        let found = view.commitment(id)?;
-        let Place::Slot(slot) = found.place else { return None };
+    fn from_ledger(view: &View, id: CommitmentId) -> Option<Self> {
+        let record = view.commitment(id)?;
+        let Place::Slot(slot) = record.place else { return None };
         Some(Self {
             id,
             slot,
-            service: view.service_of(found.place)?.0,
-            start: view.start_of(found.place),
-            granted: found.granted,
-            status: found.status,
-            modality: found.modality(),
-            joint: found.joint,
-            person: found.person,
+            service: view.service_of(record.place)?.0,
+            start: view.start_of(record.place),
+            granted: record.granted,
+            status: record.status,
+            modality: record.modality(),
+            joint: record.group,
+            person: record.person,
             moved_from: None,
             accepted: None,
-            held: (Revision::ZERO, Revision(u64::MAX)),
+            active_revisions: (Revision::ZERO, Revision(u64::MAX)),
             changes: 0,
         })
     }
@@ -138,13 +140,13 @@ impl Index {
     }
 
     /// The results of a query, without events that are newer than the view.
-    pub fn query(&self, mut by: By) -> Result<Vec<HistoryEntry>, HistoryError> {
-        let mut also = Vec::new();
-        if let By::Person(person) = &mut by {
-            also = self.view.numbers_of(*person);
-            *person = also.remove(0);
+    pub fn query(&self, mut subject: HistorySubject) -> Result<Vec<HistoryEntry>, HistoryError> {
+        let mut merged = Vec::new();
+        if let HistorySubject::Person(person) = &mut subject {
+            merged = self.view.ids_of(*person);
+            *person = merged.remove(0);
         }
-        let mut query = HistoryQuery { by, also, after: None, limit: PAGE_ENTRIES_MAX };
+        let mut query = HistoryQuery { subject, merged, after: None, limit: PAGE_ENTRIES_MAX };
         let mut entries = Vec::new();
         for _ in 0..CALENDAR_HISTORY_PAGES_MAX {
             let page = self.replica.history(&query)?;
@@ -163,35 +165,36 @@ impl Index {
     /// The booking with this number; `None` for a bed, or if it is no longer retained.
     pub fn booking(&mut self, id: CommitmentId) -> Result<Option<Booking>, HistoryError> {
         if !self.bookings.contains_key(&id) {
-            let entries = self.query(By::Commitment(id))?;
+            let entries = self.query(HistorySubject::Commitment(id))?;
             let events: Vec<_> = entries.into_iter().flat_map(|entry| entry.events).collect();
-            let found = Booking::replay(&events).or_else(|| Booking::remembered(&self.view, id));
-            self.bookings.insert(id, found);
+            let record = Booking::replay(&events).or_else(|| Booking::from_ledger(&self.view, id));
+            self.bookings.insert(id, record);
         }
         Ok(self.bookings[&id].clone())
     }
 
     /// Returns the bookings granted with this one that overlap it, itself included, sorted by id.
-    pub fn sides(&mut self, booking: &Booking) -> Result<Vec<Booking>, HistoryError> {
+    pub fn participants(&mut self, booking: &Booking) -> Result<Vec<Booking>, HistoryError> {
         let first = booking.id.0.saturating_sub(booking.joint.index.into());
-        let (end, mut sides) = (self.end(booking)?, Vec::new());
+        let (end, mut participants) = (self.end(booking)?, Vec::new());
         for id in (first..first + u64::from(booking.joint.count)).map(CommitmentId) {
             let Some(other) = self.booking(id)? else { continue };
             let overlaps = Some(other.start) < end && Some(booking.start) < self.end(&other)?;
             if overlaps || other.start == booking.start {
-                sides.push(other);
+                participants.push(other);
             }
         }
-        Ok(sides)
+        Ok(participants)
     }
 
     /// When a booking's slot ends; `None` if neither the ledger nor the index has its agenda.
     pub fn end(&mut self, booking: &Booking) -> Result<Option<Moment>, HistoryError> {
-        let mut length = self.view.agenda(booking.slot.agenda).map(|it| it.shape.length_seconds);
+        let mut length =
+            self.view.agenda(booking.slot.agenda).map(|agenda| agenda.shape.length_seconds);
         if length.is_none() {
             let trail = self.trail(Trail::Agenda(booking.slot.agenda))?;
-            length = trail.iter().find_map(|event| match &event.happening {
-                Happening::AgendaPublished { shape, .. } => Some(shape.length_seconds),
+            length = trail.iter().find_map(|event| match &event.kind {
+                EventKind::AgendaPublished { shape, .. } => Some(shape.length_seconds),
                 _ => None,
             });
         }
@@ -204,8 +207,8 @@ impl Index {
     pub fn identity(&mut self, booking: &Booking) -> Result<(String, u32), HistoryError> {
         let (mut link, mut changes) = (booking.clone(), 0);
         loop {
-            for side in self.sides(&link)? {
-                changes += side.changes + self.slot_changes(&side)?;
+            for participant in self.participants(&link)? {
+                changes += participant.changes + self.slot_changes(&participant)?;
             }
             match self.predecessor(&link)? {
                 Some(earlier) => link = earlier,
@@ -225,9 +228,10 @@ impl Index {
         let Some((person, accepted)) = booking.person.zip(booking.accepted) else {
             return Ok(None);
         };
-        let history = self.query(By::Person(person))?;
+        let history = self.query(HistorySubject::Person(person))?;
         let mut others = history.iter().filter_map(|entry| Booking::replay(&entry.events));
-        Ok(others.find(|other| other.held.1 == accepted && other.accepted != Some(accepted)))
+        Ok(others
+            .find(|other| other.active_revisions.1 == accepted && other.accepted != Some(accepted)))
     }
 
     /// Counts the closures and reopenings of a booking's slot. For a teleconsultation it adds the
@@ -237,15 +241,15 @@ impl Index {
         if self.is_remote(booking) {
             trails.push(self.trail(Trail::Schedule(booking.service))?);
         }
-        let affects = |event: &&Event| match event.happening {
-            Happening::SlotsBlocked { first, count, .. }
-            | Happening::Scheduled(Scheduled::SlotsDropped { first, count, .. }) => {
+        let affects = |event: &&Event| match event.kind {
+            EventKind::SlotsBlocked { first, count, .. }
+            | EventKind::Schedule(ScheduleEvent::SlotsDropped { first, count, .. }) => {
                 booking.slot.index.checked_sub(first).is_some_and(|offset| offset < count)
             }
-            Happening::Scheduled(Scheduled::Put { .. }) => true,
+            EventKind::Schedule(ScheduleEvent::Put { .. }) => true,
             _ => false,
         };
-        let (from, until) = booking.held;
+        let (from, until) = booking.active_revisions;
         let events = trails.iter().flat_map(|trail| trail.iter());
         Ok(events.filter(|event| (from..=until).contains(&event.revision)).filter(affects).count())
     }

@@ -1,82 +1,90 @@
 //! Paginated lists of referrals, offers and counter-referrals.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::limits::{PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
-use crate::live::live_of;
-use crate::ownership::relation::{Care, Touched};
-use crate::pagination::{self, Room};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
+use crate::live::live_commitments;
+use crate::ownership::relation::{CareParties, Resource};
+use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::next_page;
-use crate::state::Edge;
+use crate::state::GatewayState;
 use ledger::View;
 use ledger::model::{
     FacilityId, Moment, Offer, OfferAnswer, PersonId, Referral, ReferralId, Role, ServiceId, Stage,
 };
-use router::Atlas;
+use router::ServiceIndex;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use wire::convert::{referral, referral_message};
 use wire::{names, v1};
 
 /// A referral's sort key: urgency, time and id.
-type Order = [u64; 3];
+type SortKey = [u64; 3];
 
 /// Referrals in list order, each with its sort key.
-type Walk<'a> = Box<dyn Iterator<Item = (Order, ReferralId, &'a Referral)> + 'a>;
+type SortedReferrals<'a> = Box<dyn Iterator<Item = (SortKey, ReferralId, &'a Referral)> + 'a>;
 
 /// Returns a page of referrals.
 pub(crate) async fn referrals(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListReferralsRequest,
-) -> Result<v1::ListReferralsResponse, Complaint> {
-    let stage = referral::stage("stage", asked.stage)?;
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListReferralsRequest,
+) -> Result<v1::ListReferralsResponse, ApiError> {
+    let stage = referral::stage("stage", input.stage)?;
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let token = asked.page_token.clone();
-    let of = v1::ListReferralsRequest {
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
+    let token = input.page_token.clone();
+    let query = v1::ListReferralsRequest {
         page_size: 0,
         page_token: String::new(),
         consistency: None,
-        ..asked
+        ..input
     };
-    let filter = pagination::filter(&of);
-    let (view, from) = edge.page::<Order>(call, &token, filter, consistency).await?;
-    let origin = referral::facility(&view, "origin", &of.origin)?;
-    let own = |found: &Referral| is_own(edge, call, &view, found);
-    let atlas = if of.state.is_empty() { Arc::default() } else { edge.map.of(&view).await };
-    let fits = |found: &Referral| {
-        let here = origin.is_none_or(|id| is_at(&view, found.origin, id));
+    let filter = pagination::filter(&query);
+    let (view, from) = gateway.page::<SortKey>(call, &token, filter, consistency).await?;
+    let origin = referral::facility(&view, "origin", &query.origin)?;
+    let visible = |record: &Referral| is_visible(gateway, call, &view, record);
+    let index = if query.state.is_empty() {
+        Arc::default()
+    } else {
+        gateway.service_index.get(&view).await
+    };
+    let is_match = |record: &Referral| {
+        let here = origin.is_none_or(|id| is_at(&view, record.origin, id));
         let at = match stage {
-            None => found.stage.is_open(),
-            Some(wanted) => referral_message::stage(found.stage) == wanted,
+            None => record.stage.is_open(),
+            Some(wanted) => referral_message::stage(record.stage) == wanted,
         };
         here && at
-            && (!of.escalated || found.escalated.is_some())
-            && (of.state.is_empty() || is_in(&view, &atlas, found, &of.state))
-            && own(found)
+            && (!query.escalated || record.escalated.is_some())
+            && (query.state.is_empty() || is_in_state(&view, &index, record, &query.state))
+            && visible(record)
     };
     let by_number = |_: &Referral| [0, 0];
-    let citizen = call.who.proven().filter(|author| author.role == Role::Citizen);
-    let walk: Walk<'_> = if citizen.is_some() {
-        let own = call.who.person.into_iter().flat_map(|person| view.referrals_of(person));
-        keyed(own, by_number, from)
-    } else if let Some(facility) = referral::facility(&view, "asked", &of.asked)? {
-        let ids = concerning(&view, facility).into_iter();
+    let citizen = call.caller.authenticated().filter(|author| author.role == Role::Citizen);
+    let sorted: SortedReferrals<'_> = if citizen.is_some() {
+        let visible = call.caller.person.into_iter().flat_map(|person| view.referrals_of(person));
+        keyed(visible, by_number, from)
+    } else if let Some(facility) = referral::facility(&view, "asked", &query.asked)? {
+        let ids = referrals_involving(&view, facility).into_iter();
         keyed(ids.filter_map(|id| Some((id, view.referral(id)?))), by_number, from)
-    } else if of.escalated {
-        let since = |found: &Referral| found.escalated.map_or(0, Moment::micros);
-        keyed(view.escalated(), move |found| [found.pressing() as u64, since(found)], from)
+    } else if query.escalated {
+        let since = |record: &Referral| record.escalated.map_or(0, Moment::micros);
+        keyed(
+            view.escalated(),
+            move |record| [record.escalation_priority() as u64, since(record)],
+            from,
+        )
     } else if let Some(stage) = stage.and_then(referral::open_stage) {
-        keyed(view.referrals_at(stage), |found| [0, found.since.micros()], from)
+        keyed(view.referrals_at(stage), |record| [0, record.since.micros()], from)
     } else {
         keyed(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
-    let (mut referrals, people, next) = page(&view, walk, size, fits);
-    if of.without_people {
-        referrals.iter_mut().for_each(|one| one.person.clear());
+    let (mut referrals, people, next) = page(&view, sorted, size, is_match);
+    if query.without_people {
+        referrals.iter_mut().for_each(|item| item.person.clear());
     } else {
-        edge.listed(call, people);
+        gateway.record_listed_people(call, people);
     }
     let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
     Ok(v1::ListReferralsResponse { referrals, next_page_token, revision })
@@ -84,119 +92,129 @@ pub(crate) async fn referrals(
 
 /// Returns a page of referrals whose counter-referral is due.
 pub(crate) async fn returns(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListReturnsRequest,
-) -> Result<v1::ListReturnsResponse, Complaint> {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListReturnsRequest,
+) -> Result<v1::ListReturnsResponse, ApiError> {
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let token = asked.page_token.clone();
-    let of = v1::ListReturnsRequest {
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
+    let token = input.page_token.clone();
+    let query = v1::ListReturnsRequest {
         page_size: 0,
         page_token: String::new(),
         consistency: None,
-        ..asked
+        ..input
     };
-    let filter = pagination::filter(&of);
-    let (view, from) = edge.page::<Order>(call, &token, filter, consistency).await?;
-    let owes = referral::facility(&view, "parent", &of.parent)?;
-    let origin = referral::facility(&view, "origin", &of.origin)?;
-    let fits = |found: &Referral| {
-        origin.is_none_or(|id| is_at(&view, found.origin, id))
-            && owes.is_none_or(|id| is_at(&view, referral_message::receiver(&view, found), id))
-            && is_own(edge, call, &view, found)
+    let filter = pagination::filter(&query);
+    let (view, from) = gateway.page::<SortKey>(call, &token, filter, consistency).await?;
+    let receiver = referral::facility(&view, "parent", &query.parent)?;
+    let origin = referral::facility(&view, "origin", &query.origin)?;
+    let is_match = |record: &Referral| {
+        origin.is_none_or(|id| is_at(&view, record.origin, id))
+            && receiver.is_none_or(|id| is_at(&view, referral_message::receiver(&view, record), id))
+            && is_visible(gateway, call, &view, record)
     };
     let owed = view.referrals_at(Stage::ReturnOwed);
-    let walk = keyed(owed, |found| [0, found.since.micros()], from);
-    let (referrals, people, next) = page(&view, walk, size, fits);
-    edge.listed(call, people);
+    let sorted = keyed(owed, |record| [0, record.since.micros()], from);
+    let (referrals, people, next) = page(&view, sorted, size, is_match);
+    gateway.record_listed_people(call, people);
     let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
     Ok(v1::ListReturnsResponse { referrals, next_page_token, revision })
 }
 
 /// Returns a page of the offers that a facility must answer.
 pub(crate) async fn offers(
-    edge: &Edge,
-    call: &Call,
-    asked: v1::ListOffersRequest,
-) -> Result<v1::ListOffersResponse, Complaint> {
+    gateway: &GatewayState,
+    call: &CallContext,
+    input: v1::ListOffersRequest,
+) -> Result<v1::ListOffersResponse, ApiError> {
     let (size, consistency) =
-        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let of = v1::ListOffersRequest { parent: asked.parent.clone(), ..Default::default() };
-    let filter = pagination::filter(&of);
-    let page = edge.page::<[u64; 3]>(call, &asked.page_token, filter, consistency);
+        (pagination::page_size(input.page_size, PAGE_SIZE_MAX)?, input.consistency);
+    let query = v1::ListOffersRequest { parent: input.parent.clone(), ..Default::default() };
+    let filter = pagination::filter(&query);
+    let page = gateway.page::<[u64; 3]>(call, &input.page_token, filter, consistency);
     let (view, from) = page.await?;
-    let facility = names::facility(&view, "parent", &asked.parent)?;
-    edge.own(call, &view, &Touched::Facility(facility))?;
-    let services = view.facility(facility).into_iter().flat_map(|found| found.services.iter());
+    let facility = names::facility(&view, "parent", &input.parent)?;
+    gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+    let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
     let services: BTreeSet<_> = services.map(|(_, service)| *service).collect();
     let open = services.into_iter().flat_map(|service| {
         let offered = view.offered_to(service);
-        offered.flat_map(move |(id, found)| {
-            let here = unanswered(found, service);
-            here.map(move |offer| ([service.0.into(), id.0, offer.number.into()], id, found, offer))
+        offered.flat_map(move |(id, record)| {
+            let here = unanswered(record, service);
+            here.map(move |offer| {
+                ([service.0.into(), id.0, offer.number.into()], id, record, offer)
+            })
         })
     });
-    let (mut offers, mut next, mut room) = (Vec::new(), None, Room::new(size));
-    for (key, id, found, offer) in open.skip_while(|(key, ..)| *key < from) {
-        let told = referral_message::asked(&view, id, found, offer);
-        if !room.takes(&told) {
+    let (mut offers, mut next, mut capacity) = (Vec::new(), None, PageCapacity::new(size));
+    for (key, id, record, offer) in open.skip_while(|(key, ..)| *key < from) {
+        let message = referral_message::pending_offer_message(&view, id, record, offer);
+        if !capacity.try_add(&message) {
             next = Some(key);
             break;
         }
-        offers.push(told);
+        offers.push(message);
     }
     let next_page_token = next_page(&view, next, filter);
     Ok(v1::ListOffersResponse { offers, next_page_token, revision: view.revision().0 })
 }
 
 /// Returns whether the caller may see a referral. Lists omit the others.
-pub(crate) fn is_own(edge: &Edge, call: &Call, view: &View, found: &Referral) -> bool {
-    let care = || Care::referral(view, found).shown(view, Some(found));
-    !call.who.own_only || edge.own(call, view, &Touched::Care(care())).is_ok()
+pub(crate) fn is_visible(
+    gateway: &GatewayState,
+    call: &CallContext,
+    view: &View,
+    record: &Referral,
+) -> bool {
+    let care = || CareParties::referral(view, record).with_readers(view, Some(record));
+    !call.caller.own_only
+        || gateway.check_ownership(call, view, &Resource::CareParties(care())).is_ok()
 }
 
 /// Returns whether a referral belongs to this state, whose desks handle it.
-fn is_in(view: &View, atlas: &Atlas, found: &Referral, state: &str) -> bool {
-    let near = || atlas.nearest_facility(found.need.kind.class(), found.need.near?);
-    let facility = found.origin.or_else(near).and_then(|id| view.facility(id));
+fn is_in_state(view: &View, index: &ServiceIndex, record: &Referral, state: &str) -> bool {
+    let near = || index.nearest_facility(record.need.kind.class(), record.need.near?);
+    let facility = record.origin.or_else(near).and_then(|id| view.facility(id));
     facility.is_some_and(|facility| facility.clues.state().eq_ignore_ascii_case(state))
 }
 
 /// Returns whether `facility` is `here`, following any merges since it referred or accepted.
 fn is_at(view: &View, facility: Option<FacilityId>, here: FacilityId) -> bool {
-    facility.is_some_and(|id| view.survivor(id) == here)
+    facility.is_some_and(|id| view.surviving_facility(id) == here)
 }
 
 /// Returns a service's unanswered offers. An accepted offer needs no action, even if the place was
 /// gone by then.
-fn unanswered(found: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
-    let open = found.open_offers();
+fn unanswered(record: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
+    let open = record.open_offers();
     open.filter(move |offer| offer.service == service && offer.answer == OfferAnswer::Open)
 }
 
 /// Returns the referrals for which a facility has an offer to answer, holds a place or has the
 /// patient.
-fn concerning(view: &View, facility: FacilityId) -> BTreeSet<ReferralId> {
-    let services = view.facility(facility).into_iter().flat_map(|found| found.services.iter());
-    let asked = services.flat_map(|(_, service)| {
+fn referrals_involving(view: &View, facility: FacilityId) -> BTreeSet<ReferralId> {
+    let services = view.facility(facility).into_iter().flat_map(|record| record.services.iter());
+    let offered_ids = services.flat_map(|(_, service)| {
         let offered = view.offered_to(*service);
-        offered.filter(|(_, found)| unanswered(found, *service).next().is_some()).map(|(id, _)| id)
+        offered
+            .filter(|(_, record)| unanswered(record, *service).next().is_some())
+            .map(|(id, _)| id)
     });
-    let live = live_of(view, facility).into_iter();
+    let live = live_commitments(view, facility).into_iter();
     let received = live.filter_map(|id| view.commitment(id)?.referral());
-    asked.chain(received).collect()
+    offered_ids.chain(received).collect()
 }
 
 /// Attaches sort keys to an ordered list and skips to the key `from`.
 fn keyed<'a>(
     list: impl Iterator<Item = (ReferralId, &'a Referral)> + 'a,
     key: impl Fn(&Referral) -> [u64; 2] + 'a,
-    from: Order,
-) -> Walk<'a> {
-    let all = list.map(move |(id, found)| {
-        let [first, then] = key(found);
-        ([first, then, id.0], id, found)
+    from: SortKey,
+) -> SortedReferrals<'a> {
+    let all = list.map(move |(id, record)| {
+        let [first, then] = key(record);
+        ([first, then, id.0], id, record)
     });
     Box::new(all.skip_while(move |(key, ..)| *key < from))
 }
@@ -205,19 +223,22 @@ fn keyed<'a>(
 /// matches.
 fn page(
     view: &View,
-    walk: Walk<'_>,
+    sorted: SortedReferrals<'_>,
     size: usize,
-    fits: impl Fn(&Referral) -> bool,
-) -> (Vec<v1::Referral>, Vec<PersonId>, Option<Order>) {
-    let (mut page, mut people, mut room, mut next) = (vec![], vec![], Room::new(size), None);
-    for (looked_at, (key, id, found)) in walk.enumerate() {
-        let told = fits(found).then(|| referral_message::brief(view, id, found));
-        if looked_at >= PAGE_LOOKED_AT_MAX || told.as_ref().is_some_and(|told| !room.takes(told)) {
+    is_match: impl Fn(&Referral) -> bool,
+) -> (Vec<v1::Referral>, Vec<PersonId>, Option<SortKey>) {
+    let (mut page, mut people, mut capacity, mut next) =
+        (vec![], vec![], PageCapacity::new(size), None);
+    for (scanned, (key, id, record)) in sorted.enumerate() {
+        let message = is_match(record).then(|| referral_message::summary_message(view, id, record));
+        if scanned >= PAGE_SCANNED_MAX
+            || message.as_ref().is_some_and(|message| !capacity.try_add(message))
+        {
             next = Some(key);
             break;
         }
-        people.extend(told.as_ref().and(found.person));
-        page.extend(told);
+        people.extend(message.as_ref().and(record.person));
+        page.extend(message);
     }
     (page, people, next)
 }

@@ -1,97 +1,98 @@
 //! An export of the journal: header, batches, signed heads, end.
 
-use crate::admission::Call;
-use crate::errors::Complaint;
-use crate::limits::{EXPORT_PIECE_BYTES, JOURNAL_BATCHES_PER_STEP};
-use crate::standing::{OfTree, ahead, end_of};
-use crate::state::Edge;
-use crate::streams::{Answer, destination, until_closing};
+use crate::admission::CallContext;
+use crate::errors::ApiError;
+use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
+use crate::standing::{TreeResult, ahead, head_at};
+use crate::state::GatewayState;
+use crate::streams::{ResponseStream, destination, until_closing};
 use audit::SignedHead;
 use audit::export::{self, Base, Header};
 use audit::limits::BATCHES_PER_HEAD;
 use futures::{StreamExt, stream};
-use ledger::model::{Extract, Revision, Text};
-use ledger::operations::HandOut;
+use ledger::model::{ExportKind, Revision, Text};
+use ledger::operations::RecordExport;
 use replica::Leaves;
-use replica::history::{HistoryError, Standing, Tree};
+use replica::history::{HistoryError, Tree, TreeHead};
 use std::sync::Arc;
 use wire::v1;
 use wire::v1::ErrorReason;
 
 /// An export, as a stream of chunks.
-pub(crate) type Export = Answer<v1::ExportResponse>;
+pub(crate) type Export = ResponseStream<v1::ExportResponse>;
 
 /// Opens an export.
 pub(crate) async fn open(
-    edge: &Arc<Edge>,
-    call: &Call,
-    asked: v1::ExportRequest,
-) -> Result<Export, Complaint> {
-    let permit = edge.admission.stream()?;
-    let to = destination(edge, &asked.jurisdiction)?;
-    let (base, end) = edge.of_tree(move |tree| range(tree, &asked)).await??;
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
+    input: v1::ExportRequest,
+) -> Result<Export, ApiError> {
+    let permit = gateway.admission.stream_permit()?;
+    let to = destination(gateway, &input.jurisdiction)?;
+    let (base, end) = gateway.read_tree(move |tree| range(tree, &input)).await??;
     let (first, last) = (Revision(base.revision + 1), end.revision);
     let country = Text::new(to.as_str()).unwrap_or_default();
-    let what = HandOut { extract: Extract::Journal, first, last, to: country };
-    edge.hand_out(call, None, what).await?;
-    let own = edge.attestation()?;
+    let export = RecordExport { kind: ExportKind::Journal, first, last, to: country };
+    gateway.record_export(call, None, export).await?;
+    let identity = gateway.attestation()?;
     let header = Header {
-        cluster: own.cluster.clone(),
-        incarnation: edge.replica.view().incarnation(),
-        node: own.node,
-        from: own.jurisdiction,
+        cluster: identity.cluster.clone(),
+        incarnation: gateway.replica.view().incarnation(),
+        node: identity.node,
+        from: identity.jurisdiction,
         to,
         last: end.revision.0,
-        key: own.signer.key(),
+        key: identity.signer.key(),
         base,
     };
     let language = call.language;
-    let leaves = edge.replica.leaves(Revision(header.base.revision + 1));
+    let leaves = gateway.replica.leaves(Revision(header.base.revision + 1));
     let (out, batches) = (export::begin(&header), 0);
-    let exporter = Exporter { edge: Arc::clone(edge), header, leaves, out, batches, ended: false };
-    let pieces = stream::unfold(Some(exporter), |exporter| async move {
+    let exporter =
+        Exporter { gateway: Arc::clone(gateway), header, leaves, out, batches, ended: false };
+    let chunks = stream::unfold(Some(exporter), |exporter| async move {
         match exporter?.next().await {
-            Ok(next) => next.map(|(piece, exporter)| (Ok(piece), Some(exporter))),
-            Err(complaint) => Some((Err(complaint), None)),
+            Ok(next) => next.map(|(chunk, exporter)| (Ok(chunk), Some(exporter))),
+            Err(error) => Some((Err(error), None)),
         }
     });
-    let pieces = pieces.map(move |piece| {
-        let _as_long_as_the_stream = &permit;
-        let content = piece.map_err(|complaint: Complaint| complaint.status(language))?;
+    let chunks = chunks.map(move |chunk| {
+        let _permit = &permit;
+        let content = chunk.map_err(|error: ApiError| error.status(language))?;
         Ok(v1::ExportResponse { content: content.into() })
     });
-    Ok(until_closing(edge, call, pieces))
+    Ok(until_closing(gateway, call, chunks))
 }
 
 /// Returns the tree state before the export's first batch and after its last.
 fn range(
     tree: &Tree<'_>,
-    asked: &v1::ExportRequest,
-) -> Result<OfTree<(Base, Standing)>, HistoryError> {
-    let end = match end_of(tree, Some(asked.last).filter(|last| *last > 0))? {
+    input: &v1::ExportRequest,
+) -> Result<TreeResult<(Base, TreeHead)>, HistoryError> {
+    let end = match head_at(tree, Some(input.last).filter(|last| *last > 0))? {
         Ok(end) => end,
-        Err(complaint) => return Ok(Err(complaint)),
+        Err(error) => return Ok(Err(error)),
     };
-    let first = if asked.first == 0 { tree.first() } else { Revision(asked.first) };
+    let first = if input.first == 0 { tree.first() } else { Revision(input.first) };
     let before = match tree.leaf_of(first)? {
         Some(leaf) if leaf.number < end.batches => leaf.number,
         _ => return ahead(tree).map(Err),
     };
-    let (Some(at), Some(frontier)) = (tree.standing(before)?, tree.frontier(before)?) else {
+    let (Some(tree_head), Some(frontier)) = (tree.head_at(before)?, tree.frontier(before)?) else {
         return ahead(tree).map(Err);
     };
     let base = Base {
-        revision: at.revision.0,
-        chain: at.chain,
-        events: at.events,
-        moment: at.moment.micros(),
+        revision: tree_head.revision.0,
+        chain: tree_head.chain,
+        events: tree_head.events,
+        moment: tree_head.moment.micros(),
         tree: frontier,
     };
     Ok(Ok((base, end)))
 }
 
 struct Exporter {
-    edge: Arc<Edge>,
+    gateway: Arc<GatewayState>,
     header: Header,
     leaves: Leaves,
     /// Encoded bytes not yet sent.
@@ -101,25 +102,25 @@ struct Exporter {
 }
 
 impl Exporter {
-    async fn next(mut self) -> Result<Option<(Vec<u8>, Self)>, Complaint> {
-        while !self.ended && self.out.len() < EXPORT_PIECE_BYTES {
+    async fn next(mut self) -> Result<Option<(Vec<u8>, Self)>, ApiError> {
+        while !self.ended && self.out.len() < EXPORT_CHUNK_BYTES {
             let step = tokio::task::spawn_blocking(move || self.step().map(|()| self));
             self = step.await.map_err(|_| ErrorReason::Stopping)??;
         }
         if self.out.is_empty() {
             return Ok(None);
         }
-        let rest = self.out.split_off(EXPORT_PIECE_BYTES.min(self.out.len()));
-        let piece = std::mem::replace(&mut self.out, rest);
-        Ok(Some((piece, self)))
+        let rest = self.out.split_off(EXPORT_CHUNK_BYTES.min(self.out.len()));
+        let chunk = std::mem::replace(&mut self.out, rest);
+        Ok(Some((chunk, self)))
     }
 
     /// Encodes some batches, and the trailer after the last one.
-    fn step(&mut self) -> Result<(), Complaint> {
+    fn step(&mut self) -> Result<(), ApiError> {
         for _ in 0..JOURNAL_BATCHES_PER_STEP {
             let Some(batch) = self.leaves.next() else {
                 let problem = "the journal ends before the index does".to_owned();
-                return Err(Complaint::failed(ErrorReason::HistoryUnavailable, problem));
+                return Err(ApiError::failed(ErrorReason::HistoryUnavailable, problem));
             };
             let batch = batch?;
             let (first, last) = (batch.first().0, batch.last().0);
@@ -131,20 +132,20 @@ impl Exporter {
                 export::head(&mut self.out, &head);
             }
             if is_last {
-                let signer = &self.edge.attestation()?.signer;
+                let signer = &self.gateway.attestation()?.signer;
                 export::end(&mut self.out, &self.header, self.batches, signer);
                 self.ended = true;
                 return Ok(());
             }
-            if self.out.len() >= EXPORT_PIECE_BYTES {
+            if self.out.len() >= EXPORT_CHUNK_BYTES {
                 return Ok(());
             }
         }
         Ok(())
     }
 
-    fn sign(&self, revision: u64) -> Result<SignedHead, Complaint> {
-        let at = self.edge.replica.tree(|tree| end_of(tree, Some(revision)))??;
-        self.edge.sign(at)
+    fn sign(&self, revision: u64) -> Result<SignedHead, ApiError> {
+        let tree_head = self.gateway.replica.tree(|tree| head_at(tree, Some(revision)))??;
+        self.gateway.sign(tree_head)
     }
 }

@@ -5,17 +5,17 @@ mod export;
 
 pub(crate) use export::{Export, open as export};
 
-use super::{Answer, of_register, until_closing};
-use crate::admission::Call;
-use crate::disclosure::Looker;
-use crate::errors::Complaint;
-use crate::limits::{EVENTS_PER_MESSAGE_MAX, JOURNAL_BATCHES_PER_STEP, JOURNAL_LOOK_INTERVAL};
-use crate::ownership::relation::Touched;
-use crate::state::Edge;
+use super::{ResponseStream, is_operator_or_auditor, until_closing};
+use crate::admission::CallContext;
+use crate::disclosure::Reader;
+use crate::errors::ApiError;
+use crate::limits::{EVENTS_PER_MESSAGE_MAX, JOURNAL_BATCHES_PER_STEP, JOURNAL_POLL_INTERVAL};
+use crate::ownership::relation::Resource;
+use crate::state::GatewayState;
 use futures::{StreamExt, stream};
-use ledger::model::{Extract, FacilityId, Revision, Text};
-use ledger::operations::HandOut;
-use ledger::{Event, Happening};
+use ledger::model::{ExportKind, FacilityId, Revision, Text};
+use ledger::operations::RecordExport;
+use ledger::{Event, EventKind};
 use prost::bytes::Bytes;
 use replica::Leaves;
 use std::sync::Arc;
@@ -24,80 +24,81 @@ use wire::v1::ErrorReason;
 use wire::{names, v1};
 
 /// A stream of event messages.
-pub(crate) type Events = Answer<v1::TailEventsResponse>;
+pub(crate) type Events = ResponseStream<v1::TailEventsResponse>;
 
 /// Opens an event stream.
 pub(crate) async fn events(
-    edge: &Arc<Edge>,
-    call: &Call,
-    asked: &v1::TailEventsRequest,
-) -> Result<Events, Complaint> {
-    let permit = edge.admission.stream()?;
-    let view = edge.replica.view();
-    let facility = match asked.facility.as_str() {
+    gateway: &Arc<GatewayState>,
+    call: &CallContext,
+    input: &v1::TailEventsRequest,
+) -> Result<Events, ApiError> {
+    let permit = gateway.admission.stream_permit()?;
+    let view = gateway.replica.view();
+    let facility = match input.facility.as_str() {
         "" => None,
         name => Some(names::facility(&view, "facility", name)?),
     };
     let mut people = Vec::new();
-    if let (Some(facility), true) = (facility, asked.person.is_empty()) {
-        edge.own(call, &view, &Touched::Facility(facility))?;
-        edge.read_list(call, facility);
+    if let (Some(facility), true) = (facility, input.person.is_empty()) {
+        gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+        gateway.record_list_read(call, facility);
     }
-    if let Some(person) = request::person("person", &asked.person)? {
-        let (author, institution_code) = (asked.asked_by.as_ref(), &asked.institution_code);
-        edge.look_back(call, person, Looker { author, institution_code }).await?;
-        let numbers = edge.replica.view().numbers_of(person).into_iter();
+    if let Some(person) = request::person("person", &input.person)? {
+        let (author, institution_code) = (input.asked_by.as_ref(), &input.institution_code);
+        gateway.record_history_read(call, person, Reader { author, institution_code }).await?;
+        let numbers = gateway.replica.view().ids_of(person).into_iter();
         people = numbers.map(|number| request::person_bytes(Some(number))).collect();
-    } else if facility.is_none() || of_register(call, asked.asked_by.as_ref())? {
-        let (extract, first, to) = (Extract::Events, Revision(asked.first), Text::default());
-        let what = HandOut { extract, first, last: view.revision(), to };
-        edge.hand_out(call, asked.asked_by.as_ref(), what).await?;
+    } else if facility.is_none() || is_operator_or_auditor(call, input.asked_by.as_ref())? {
+        let (kind, first, to) = (ExportKind::Events, Revision(input.first), Text::default());
+        let export = RecordExport { kind, first, last: view.revision(), to };
+        gateway.record_export(call, input.asked_by.as_ref(), export).await?;
     }
-    let interest = Interest { facility, people, author: asked.author };
-    let kept = edge.replica.first_kept();
-    let seen = match Revision(asked.first) {
-        Revision::ZERO => Revision(kept.0.saturating_sub(1)),
-        first if first < kept => return Err(Complaint::compacted(kept)),
+    let filter = EventFilter { facility, people, author: input.author };
+    let first_retained = gateway.replica.first_retained();
+    let last_sent = match Revision(input.first) {
+        Revision::ZERO => Revision(first_retained.0.saturating_sub(1)),
+        first if first < first_retained => return Err(ApiError::compacted(first_retained)),
         Revision(first) => Revision(first - 1),
     };
-    let until = (!asked.follow).then(|| view.revision());
-    let lister = Lister { edge: Arc::clone(edge), interest, seen, leaves: None, until };
+    let until = (!input.follow).then(|| view.revision());
+    let reader =
+        EventReader { gateway: Arc::clone(gateway), filter, last_sent, leaves: None, until };
     let language = call.language;
-    let messages = stream::unfold(Some(lister), |lister| async move {
-        match lister?.next().await {
-            Ok(next) => next.map(|(message, lister)| (Ok(message), Some(lister))),
-            Err(complaint) => Some((Err(complaint), None)),
+    let messages = stream::unfold(Some(reader), |reader| async move {
+        match reader?.next().await {
+            Ok(next) => next.map(|(message, reader)| (Ok(message), Some(reader))),
+            Err(error) => Some((Err(error), None)),
         }
     });
     let messages = messages.map(move |message| {
-        let _as_long_as_the_stream = &permit;
-        message.map_err(|complaint| complaint.status(language))
+        let _permit = &permit;
+        message.map_err(|error| error.status(language))
     });
-    Ok(until_closing(edge, call, messages))
+    Ok(until_closing(gateway, call, messages))
 }
 
 /// Returns whether an event is a death that ends a booking at this facility. The facility's
 /// reminders need it, or they would announce the cancellation to the dead patient.
 fn ends_booking(event: &Event, batch: &[Event], facility: Option<FacilityId>) -> bool {
-    let Happening::PersonDied { mistake: None, .. } = event.happening else { return false };
+    let EventKind::PersonDied { mistake: None, .. } = event.kind else { return false };
     batch.iter().any(|other| {
         (other.revision, other.facility) == (event.revision, facility)
-            && matches!(other.happening, Happening::Ended { person: Some(_), .. })
+            && matches!(other.kind, EventKind::Ended { person: Some(_), .. })
     })
 }
 
 /// The event filter.
 #[derive(Clone)]
-struct Interest {
+struct EventFilter {
     facility: Option<FacilityId>,
     /// The ids of the person to filter by; empty for all people.
     people: Vec<Bytes>,
     author: Option<v1::Author>,
 }
 
-impl Interest {
-    fn covers(&self, told: &v1::Event) -> bool {
-        let names_person = match &told.happening {
+impl EventFilter {
+    fn covers(&self, message: &v1::Event) -> bool {
+        let matches_person = match &message.happening {
             Some(v1::event::Happening::Commitment(change)) => self.people.contains(&change.person),
             Some(v1::event::Happening::Person(change)) => {
                 self.people.contains(&change.person) || self.people.contains(&change.into)
@@ -106,77 +107,77 @@ impl Interest {
             Some(v1::event::Happening::Referral(change)) => self.people.contains(&change.person),
             _ => false,
         };
-        (self.people.is_empty() || names_person)
-            && (self.author.is_none() || told.author == self.author)
+        (self.people.is_empty() || matches_person)
+            && (self.author.is_none() || message.author == self.author)
     }
 }
 
-struct Lister {
-    edge: Arc<Edge>,
-    interest: Interest,
+struct EventReader {
+    gateway: Arc<GatewayState>,
+    filter: EventFilter,
     /// The last revision sent.
-    seen: Revision,
+    last_sent: Revision,
     leaves: Option<Leaves>,
     /// The last revision to send, which is the newest at the time of the request; `None` when
     /// following.
     until: Option<Revision>,
 }
 
-impl Lister {
+impl EventReader {
     /// Returns the next message, or `None` at the end. The journal lags slightly, until it is
     /// synced.
-    async fn next(mut self) -> Result<Option<(v1::TailEventsResponse, Self)>, Complaint> {
+    async fn next(mut self) -> Result<Option<(v1::TailEventsResponse, Self)>, ApiError> {
         loop {
-            let before = self.seen;
+            let before = self.last_sent;
             let step = tokio::task::spawn_blocking(move || self.step());
-            let (found, lister) = step.await.map_err(|_| ErrorReason::Stopping)?;
-            self = lister;
-            let events = found?;
-            if !events.is_empty() || self.seen > before && self.leaves.is_some() {
-                let revision = self.seen.0;
+            let (result, reader) = step.await.map_err(|_| ErrorReason::Stopping)?;
+            self = reader;
+            let events = result?;
+            if !events.is_empty() || self.last_sent > before && self.leaves.is_some() {
+                let revision = self.last_sent.0;
                 return Ok(Some((v1::TailEventsResponse { events, revision }, self)));
             }
             if self.leaves.is_some() {
                 continue;
             }
-            if self.until.is_some_and(|until| self.seen >= until) {
+            if self.until.is_some_and(|until| self.last_sent >= until) {
                 return Ok(None);
             }
-            tokio::time::sleep(JOURNAL_LOOK_INTERVAL).await;
+            tokio::time::sleep(JOURNAL_POLL_INTERVAL).await;
         }
     }
 
     /// Reads some batches.
-    fn step(mut self) -> (Result<Vec<v1::Event>, Complaint>, Self) {
-        let from = self.seen.next();
-        let mut leaves = self.leaves.take().unwrap_or_else(|| self.edge.replica.leaves(from));
-        let view = self.edge.replica.view();
-        let mut told = Vec::new();
+    fn step(mut self) -> (Result<Vec<v1::Event>, ApiError>, Self) {
+        let from = self.last_sent.next();
+        let mut leaves = self.leaves.take().unwrap_or_else(|| self.gateway.replica.leaves(from));
+        let view = self.gateway.replica.view();
+        let mut matching = Vec::new();
         for _ in 0..JOURNAL_BATCHES_PER_STEP {
-            if told.len() >= EVENTS_PER_MESSAGE_MAX {
+            if matching.len() >= EVENTS_PER_MESSAGE_MAX {
                 break;
             }
             // At the end, drop the reader; it is reopened when the journal has grown.
-            let Some(batch) = leaves.next() else { return (Ok(told), self) };
+            let Some(batch) = leaves.next() else { return (Ok(matching), self) };
             let read = batch.and_then(|batch| Ok((batch.first(), batch.last(), batch.events()?)));
             let (first, last, events) = match read {
                 Ok(read) => read,
                 Err(error) => return (Err(error.into()), self),
             };
             // The next entries may have been pruned since the stream was opened.
-            if first > self.seen.next() {
-                return (Err(Complaint::compacted(first)), self);
+            if first > self.last_sent.next() {
+                return (Err(ApiError::compacted(first)), self);
             }
-            let Interest { facility, .. } = self.interest;
-            let wanted = events.iter().filter(|event| {
+            let EventFilter { facility, .. } = self.filter;
+            let selected = events.iter().filter(|event| {
                 let is_local = event.facility == facility || ends_booking(event, &events, facility);
                 event.revision >= from && (facility.is_none() || is_local)
             });
-            let messages = wanted.map(|happened| event::message(&view, happened));
-            told.extend(messages.filter(|message| self.interest.covers(message)));
-            self.seen = last;
+            let messages = selected.map(|record| event::message(&view, record));
+            matching.extend(messages.filter(|message| self.filter.covers(message)));
+            self.last_sent = last;
         }
         self.leaves = Some(leaves);
-        (Ok(told), self)
+        (Ok(matching), self)
     }
 }

@@ -4,17 +4,17 @@
 mod item;
 
 use super::batch::Batch;
-use super::happenings::{self, Interest, Told};
-use super::{Answer, broken, until_closing};
-use crate::admission::{Call, Payer, Who};
-use crate::errors::Complaint;
+use super::happenings::{self, EventFilter, WatchUpdate};
+use super::{ResponseStream, receive_error, until_closing};
+use crate::admission::{CallContext, CallerIdentity, RateLimitKey};
+use crate::errors::ApiError;
 use crate::limits::{
     BATCH_MAX, BULK_TIMEOUT_DEFAULT, CAPACITY_BYTES_MAX, STATE_PER_MESSAGE_MAX,
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
-use crate::live::live_of;
-use crate::ownership::relation::Touched;
-use crate::state::Edge;
+use crate::live::live_commitments;
+use crate::ownership::relation::Resource;
+use crate::state::GatewayState;
 use futures::{Stream, StreamExt, TryStreamExt, stream};
 use i18n::Language;
 use ledger::model::{Author, FacilityId, Moment, PolicyVersion, Revision};
@@ -28,95 +28,100 @@ use wire::convert::{capacity, commitment, request};
 use wire::{FieldError, InputError, Problem, names, v1};
 
 /// The response stream.
-pub(crate) type FacilityStream = Answer<v1::StreamCapacityResponse>;
+pub(crate) type FacilityStream = ResponseStream<v1::StreamCapacityResponse>;
 
 /// Opens a stream. Its first message identifies the facility.
 pub(crate) fn open(
-    edge: &Arc<Edge>,
-    call: Call,
-    payer: Payer,
+    gateway: &Arc<GatewayState>,
+    call: CallContext,
+    rate_limit_key: RateLimitKey,
     mut messages: Streaming<v1::StreamCapacityRequest>,
-) -> Result<FacilityStream, Complaint> {
-    let permit = edge.admission.stream()?;
-    let shared = Arc::clone(edge);
+) -> Result<FacilityStream, ApiError> {
+    let permit = gateway.admission.stream_permit()?;
+    let shared = Arc::clone(gateway);
     let opened = stream::once(async move {
         let language = call.language;
         let first = messages.message().await;
-        let first = first.map_err(|status| broken(status, language, CAPACITY_BYTES_MAX))?;
+        let first = first.map_err(|status| receive_error(status, language, CAPACITY_BYTES_MAX))?;
         let Some(first) = first else {
             return Ok(stream::empty().left_stream());
         };
-        let opening = Opening::read(&shared, &call, payer, &first).await;
-        let opening = opening.map_err(|complaint| complaint.status(language))?;
-        Ok::<_, Status>(opening.run(first, messages, language).right_stream())
+        let start = StreamStart::read(&shared, &call, rate_limit_key, &first).await;
+        let start = start.map_err(|error| error.status(language))?;
+        Ok::<_, Status>(start.run(first, messages, language).right_stream())
     });
-    let down = opened.try_flatten().map(move |message| {
-        let _as_long_as_the_stream = &permit;
+    let responses = opened.try_flatten().map(move |message| {
+        let _permit = &permit;
         Ok(v1::StreamCapacityResponse { message: Some(message?) })
     });
-    Ok(until_closing(edge, &call, down))
+    Ok(until_closing(gateway, &call, responses))
 }
 
 /// The stream's sender, from its first message.
 #[derive(Clone, Copy)]
-struct Speaker {
+struct StreamSender {
     facility: Option<FacilityId>,
     stream: u128,
     author: Option<Author>,
     policy: Option<PolicyVersion>,
-    payer: Payer,
-    who: Who,
+    rate_limit_key: RateLimitKey,
+    caller: CallerIdentity,
 }
 
 /// A stream that is about to begin.
-struct Opening {
-    edge: Arc<Edge>,
-    speaker: Speaker,
+struct StreamStart {
+    gateway: Arc<GatewayState>,
+    sender: StreamSender,
     /// The initial messages: the opening, and the live commitments unless the stream resumes.
     head: Vec<Down>,
     /// The watch and its start revision, for a single-facility stream.
     changes: Option<(Watch, Revision)>,
 }
 
-impl Opening {
+impl StreamStart {
     async fn read(
-        edge: &Arc<Edge>,
-        call: &Call,
-        payer: Payer,
+        gateway: &Arc<GatewayState>,
+        call: &CallContext,
+        rate_limit_key: RateLimitKey,
         first: &v1::StreamCapacityRequest,
-    ) -> Result<Self, Complaint> {
+    ) -> Result<Self, ApiError> {
         let stream = request::uuid("stream_id", &first.stream_id)?;
-        let author = call.who.author(first.author.as_ref())?;
+        let author = call.caller.author(first.author.as_ref())?;
         let policy = request::policy(first.policy_version);
-        let (view, facility) = find(edge, call, &first.facility).await?;
+        let (view, facility) = find(gateway, call, &first.facility).await?;
         if let Some(facility) = facility {
-            edge.own(call, &view, &Touched::Facility(facility))?;
-            edge.read_list(call, facility);
+            gateway.check_ownership(call, &view, &Resource::Facility(facility))?;
+            gateway.record_list_read(call, facility);
         }
-        let speaker = Speaker { facility, stream, author, policy, payer, who: call.who };
-        let edge = Arc::clone(edge);
-        let mut head = vec![Down::Opened(opened(&edge, &view, facility))];
+        let sender =
+            StreamSender { facility, stream, author, policy, rate_limit_key, caller: call.caller };
+        let gateway = Arc::clone(gateway);
+        let mut head = vec![Down::Opened(opened(&gateway, &view, facility))];
         let Some(facility) = facility else {
-            return Ok(Self { edge, speaker, head, changes: None });
+            return Ok(Self { gateway, sender, head, changes: None });
         };
         let resumed = match first.resume_after_revision.map(Revision) {
-            Some(revision) => match edge.watch_after(revision, call.until).await {
+            Some(revision) => match gateway.watch_after(revision, call.deadline).await {
                 // The events since then are compacted, so send the current state instead.
-                Err(gone) if gone.reason() == v1::ErrorReason::RevisionCompacted => None,
-                watching => Some((watching?, revision)),
+                Err(error) if error.reason() == v1::ErrorReason::RevisionCompacted => None,
+                watch => Some((watch?, revision)),
             },
             None => None,
         };
         let changes = match resumed {
             Some(resumed) => resumed,
             None => {
-                let people = live_of(&view, facility).into_iter();
-                edge.listed_at(call, facility, people.filter_map(|id| view.commitment(id)?.person));
+                let people = live_commitments(&view, facility).into_iter();
+                gateway.record_facility_listing(
+                    call,
+                    facility,
+                    people.filter_map(|id| view.commitment(id)?.person),
+                );
                 head.extend(live(&view, facility).into_iter().map(Down::Live));
-                (edge.replica.watch(view.revision())?, view.revision())
+                (gateway.replica.watch(view.revision())?, view.revision())
             }
         };
-        Ok(Self { edge, speaker, head, changes: Some(changes) })
+        Ok(Self { gateway, sender, head, changes: Some(changes) })
     }
 
     /// Returns the response stream, which ends after the facility's last message is answered.
@@ -126,60 +131,63 @@ impl Opening {
         messages: Streaming<v1::StreamCapacityRequest>,
         language: Language,
     ) -> impl Stream<Item = Result<Down, Status>> + Send {
-        let Self { edge, speaker, head, changes } = self;
-        let interest = Interest { facility: speaker.facility, message: happenings::everything };
+        let Self { gateway, sender, head, changes } = self;
+        let filter = EventFilter { facility: sender.facility, message: happenings::any_event };
         let changes = match changes {
-            Some((watching, from)) => {
-                happenings::told(Arc::clone(&edge), watching, from, interest).left_stream()
+            Some((watch, from)) => {
+                happenings::updates(Arc::clone(&gateway), watch, from, filter).left_stream()
             }
             None => stream::pending().right_stream(),
         };
-        let changes = changes.map(move |told| match told {
-            Ok(Told::Events(events)) => Ok(Down::Events(events)),
-            Ok(Told::Bookmark(bookmark)) => Ok(Down::Bookmark(bookmark)),
-            Err(complaint) => Err(complaint.status(language)),
+        let changes = changes.map(move |update| match update {
+            Ok(WatchUpdate::Events(events)) => Ok(Down::Events(events)),
+            Ok(WatchUpdate::Bookmark(bookmark)) => Ok(Down::Bookmark(bookmark)),
+            Err(error) => Err(error.status(language)),
         });
-        let up = Up { edge: Arc::clone(&edge), speaker, last: 0 };
+        let parser = InboundParser { gateway: Arc::clone(&gateway), sender, last: 0 };
         let messages = stream::once(ready(Ok(first))).chain(messages);
         // Parse sequentially, so that updates to one resource stay in order.
-        let read = stream::unfold((up, messages), move |(mut up, mut messages)| async move {
-            let message = match messages.next().await? {
-                Ok(message) => up.read(&message).await.map_err(|error| error.status(language)),
-                Err(status) => Err(broken(status, language, CAPACITY_BYTES_MAX)),
-            };
-            Some((message, (up, messages)))
-        });
-        let answers = read
+        let read =
+            stream::unfold((parser, messages), move |(mut parser, mut messages)| async move {
+                let message = match messages.next().await? {
+                    Ok(message) => {
+                        parser.read(&message).await.map_err(|error| error.status(language))
+                    }
+                    Err(status) => Err(receive_error(status, language, CAPACITY_BYTES_MAX)),
+                };
+                Some((message, (parser, messages)))
+            });
+        let outcome_messages = read
             .map(move |message| {
-                let edge = Arc::clone(&edge);
-                async move { Ok(Down::Outcomes(message?.carry_out(&edge).await)) }
+                let gateway = Arc::clone(&gateway);
+                async move { Ok(Down::Outcomes(message?.propose(&gateway).await)) }
             })
             .buffered(STREAM_MESSAGES_IN_FLIGHT_MAX)
-            .try_filter(|answer| ready(!is_empty(answer)));
-        let answers = answers.map(Some).chain(stream::once(ready(None)));
-        let body = stream::select(answers, changes.map(Some));
+            .try_filter(|response| ready(!is_empty(response)));
+        let outcome_messages = outcome_messages.map(Some).chain(stream::once(ready(None)));
+        let body = stream::select(outcome_messages, changes.map(Some));
         let body = body.take_while(|item| ready(item.is_some())).filter_map(ready);
         stream::iter(head.into_iter().map(Ok)).chain(body)
     }
 }
 
-fn is_empty(answer: &Down) -> bool {
-    matches!(answer, Down::Outcomes(outcomes) if outcomes.outcomes.is_empty())
+fn is_empty(response: &Down) -> bool {
+    matches!(response, Down::Outcomes(outcomes) if outcomes.outcomes.is_empty())
 }
 
 /// Resolves a stream's facility, retrying in a linearizable view if it is not found.
 async fn find(
-    edge: &Edge,
-    call: &Call,
+    gateway: &GatewayState,
+    call: &CallContext,
     name: &str,
-) -> Result<(Arc<View>, Option<FacilityId>), Complaint> {
-    let view = edge.replica.view();
+) -> Result<(Arc<View>, Option<FacilityId>), ApiError> {
+    let view = gateway.replica.view();
     if name.is_empty() {
         return Ok((view, None));
     }
     match names::facility(&view, "facility", name) {
         Err(InputError::Unknown { .. }) => {
-            let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
+            let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
             let facility = names::facility(&view, "facility", name)?;
             Ok((view, Some(facility)))
         }
@@ -187,11 +195,12 @@ async fn find(
     }
 }
 
-fn opened(edge: &Edge, view: &View, facility: Option<FacilityId>) -> v1::StreamOpened {
-    let now = edge.now(view);
-    let services = facility.and_then(|id| view.facility(id)).map(|found| found.services.as_slice());
+fn opened(gateway: &GatewayState, view: &View, facility: Option<FacilityId>) -> v1::StreamOpened {
+    let now = gateway.now(view);
+    let services =
+        facility.and_then(|id| view.facility(id)).map(|record| record.services.as_slice());
     let capacities = services.unwrap_or_default().iter().filter_map(|(_, id)| {
-        view.service(*id).and_then(|found| capacity::message(view, *id, found, now))
+        view.service(*id).and_then(|record| capacity::message(view, *id, record, now))
     });
     v1::StreamOpened {
         incarnation: view.incarnation(),
@@ -202,7 +211,7 @@ fn opened(edge: &Edge, view: &View, facility: Option<FacilityId>) -> v1::StreamO
 
 /// Returns a facility's live commitments, split into messages.
 fn live(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
-    let ids = live_of(view, facility);
+    let ids = live_commitments(view, facility);
     let part = |ids: &[_]| v1::LiveCommitments {
         commitments: ids
             .iter()
@@ -222,9 +231,9 @@ fn live(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
 }
 
 /// The parser of the facility's incoming messages.
-struct Up {
-    edge: Arc<Edge>,
-    speaker: Speaker,
+struct InboundParser {
+    gateway: Arc<GatewayState>,
+    sender: StreamSender,
     /// The last item's sequence number.
     last: u64,
 }
@@ -233,35 +242,42 @@ struct Up {
 struct Message {
     sequences: Vec<u64>,
     batch: Batch,
-    until: Instant,
-    refused: Option<Complaint>,
+    deadline: Instant,
+    rejection: Option<ApiError>,
 }
 
-impl Up {
+impl InboundParser {
     /// Parses a message. An invalid item gets an error outcome; an invalid message ends the stream.
     /// Unknown references are resolved again in a linearizable view.
-    async fn read(&mut self, message: &v1::StreamCapacityRequest) -> Result<Message, Complaint> {
-        let given = message.items.len();
-        if given > BATCH_MAX {
-            return Err(Complaint::batch_too_large(given, BATCH_MAX));
+    async fn read(&mut self, message: &v1::StreamCapacityRequest) -> Result<Message, ApiError> {
+        let count = message.items.len();
+        if count > BATCH_MAX {
+            return Err(ApiError::batch_too_large(count, BATCH_MAX));
         }
-        let refused = self.edge.admission.budgets.pace(self.speaker.payer, given).await.err();
+        let rejection = self
+            .gateway
+            .admission
+            .rate_limiters
+            .throttle(self.sender.rate_limit_key, count)
+            .await
+            .err();
         let micros = u64::try_from(BULK_TIMEOUT_DEFAULT.as_micros()).unwrap_or(u64::MAX);
-        let not_after = Moment::from_micros(self.edge.clock.now().micros().saturating_add(micros));
-        let until = Instant::now() + BULK_TIMEOUT_DEFAULT;
-        let mut commands = self.commands(&self.edge.replica.view(), &message.items, not_after);
+        let not_after =
+            Moment::from_micros(self.gateway.clock.now().micros().saturating_add(micros));
+        let deadline = Instant::now() + BULK_TIMEOUT_DEFAULT;
+        let mut commands = self.commands(&self.gateway.replica.view(), &message.items, not_after);
         if commands.iter().any(|command| matches!(command, Err(InputError::Unknown { .. }))) {
-            let view = self.edge.replica.read(Consistency::Linearizable, until).await?;
+            let view = self.gateway.replica.read(Consistency::Linearizable, deadline).await?;
             commands = self.commands(&view, &message.items, not_after);
         }
         self.last = message.items.iter().fold(self.last, |last, item| last.max(item.sequence));
-        let mut batch = Batch::with_capacity(self.speaker.who, given);
+        let mut batch = Batch::with_capacity(self.sender.caller, count);
         commands.into_iter().for_each(|command| batch.push(command));
         Ok(Message {
             sequences: message.items.iter().map(|item| item.sequence).collect(),
-            refused,
+            rejection,
             batch,
-            until,
+            deadline,
         })
     }
 
@@ -272,25 +288,25 @@ impl Up {
         items: &[v1::CapacityItem],
         not_after: Moment,
     ) -> Vec<Result<Command, InputError>> {
-        let mut before = self.last;
+        let mut previous = self.last;
         let command = |item: &v1::CapacityItem| {
-            if item.sequence <= before {
-                return Err(FieldError::new("sequence", Problem::NotIncreasing { before }).into());
+            if item.sequence <= previous {
+                return Err(FieldError::new("sequence", Problem::NotIncreasing { previous }).into());
             }
-            before = item.sequence;
-            self.speaker.command(view, item, not_after)
+            previous = item.sequence;
+            self.sender.command(view, item, not_after)
         };
         items.iter().map(command).collect()
     }
 }
 
 impl Message {
-    async fn carry_out(self, edge: &Edge) -> v1::Outcomes {
-        let mut answered = self.batch.carry_out(edge, self.until, self.refused).await;
-        for (outcome, sequence) in answered.outcomes.iter_mut().zip(self.sequences) {
+    async fn propose(self, gateway: &GatewayState) -> v1::Outcomes {
+        let mut result = self.batch.propose(gateway, self.deadline, self.rejection).await;
+        for (outcome, sequence) in result.outcomes.iter_mut().zip(self.sequences) {
             outcome.sequence = sequence;
         }
-        let retry_after_millis = answered.retry_after_millis;
-        v1::Outcomes { outcomes: answered.outcomes, retry_after_millis }
+        let retry_after_millis = result.retry_after_millis;
+        v1::Outcomes { outcomes: result.outcomes, retry_after_millis }
     }
 }

@@ -3,12 +3,12 @@
 mod property;
 mod random_request;
 
-use crate::callers::{Asked, HOSPITAL, Served};
+use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::people::{by_curp, curp};
 use crate::permission::{OPERATOR, later, policy};
-use crate::tokens::{citizen, login};
+use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
-use auth::Login;
+use auth::TokenClaims;
 use ledger::model::{Clues, Role};
 use prost::bytes::Bytes;
 use tonic::{Request, Response, Status};
@@ -21,16 +21,16 @@ use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 use wire::v1::{self, Purpose};
 
 /// A hospital of IMS, which covers Ana. The outsiders work at [`HOSPITAL`], of IMB.
-const HERS: &str = "OCIMS000010";
+const HER_HOSPITAL: &str = "OCIMS000010";
 /// The CURP of a sample person, without its check digit.
 const ANA: &str = "XEXA400413MOCXXXA";
 
 /// Ana, who has booking 0 at her own hospital, consent 0 for a third institution, and referral 0.
-struct Scene {
-    served: Served,
+struct Scenario {
+    node: AuthenticatedNode,
     ana: Uuid,
     /// The services as Ana calls them.
-    own: Asked,
+    own: Connection,
 }
 
 /// The error reason of a response; empty on success.
@@ -65,7 +65,7 @@ fn at_counter() -> Option<v1::Utterance> {
     Some(v1::Utterance { channel: v1::Channel::Counter.into(), witness: Some(17) })
 }
 
-fn grant(institution: &str, given: Option<v1::Utterance>) -> v1::GrantConsentRequest {
+fn grant(institution: &str, statement: Option<v1::Utterance>) -> v1::GrantConsentRequest {
     let purposes = [Purpose::Availability, Purpose::Booking, Purpose::ReferralDocuments];
     let scope = v1::Scope {
         purposes: purposes.map(Into::into).into(),
@@ -74,22 +74,28 @@ fn grant(institution: &str, given: Option<v1::Utterance>) -> v1::GrantConsentReq
         until_time: Some(later(30 * 86_400)),
     };
     let (person, scope) = (by_curp(&curp(ANA)), Some(scope));
-    v1::GrantConsentRequest { person, scope, given, request_id: request_id(), ..Default::default() }
+    v1::GrantConsentRequest {
+        person,
+        scope,
+        given: statement,
+        request_id: request_id(),
+        ..Default::default()
+    }
 }
 
-impl Scene {
+impl Scenario {
     async fn new() -> Self {
-        let served = Served::new().await;
-        let world = &served.world;
+        let node = AuthenticatedNode::new().await;
+        let world = &node.world;
         world.put_institution("IMS").await;
         world.put_institution("IST").await;
-        let hospital = crate::world::hospital(HERS, 4);
+        let hospital = crate::world::hospital(HER_HOSPITAL, 4);
         world.import(vec![v1::FacilityRecord { institution_code: "IMS".into(), ..hospital }]).await;
-        world.report(HERS, 1, 4).await;
-        let (ana, own) = citizen(&served, 8, ANA).await;
-        let scene = Self { served, ana, own };
-        scene.put_policy(None, Vec::new()).await;
-        let operator = scene.served.signed_in(&login(1, Role::Operator));
+        world.report(HER_HOSPITAL, 1, 4).await;
+        let (ana, own) = citizen(&node, 8, ANA).await;
+        let scenario = Self { node, ana, own };
+        scenario.put_policy(None, Vec::new()).await;
+        let operator = scenario.node.signed_in(&token_claims(1, Role::Operator));
         let mut register = People::new(operator);
         register.feed_affiliations(feed("IMS", &curp(ANA))).await.expect("operators feed");
         let change = v1::change_credential_request::Change::Issue.into();
@@ -98,12 +104,15 @@ impl Scene {
             v1::ChangeCredentialRequest { person, change, request_id, ..Default::default() };
         register.change_credential(issue).await.expect("her first credential");
 
-        Bookings::new(scene.own.clone()).book(book(&ward(HERS))).await.expect("book a bed");
+        Bookings::new(scenario.own.clone())
+            .book(book(&ward(HER_HOSPITAL)))
+            .await
+            .expect("book a bed");
         let in_app = Some(v1::Utterance { channel: v1::Channel::App.into(), witness: None });
-        let granted = Consents::new(scene.own.clone()).grant_consent(grant("IST", in_app)).await;
+        let granted = Consents::new(scenario.own.clone()).grant_consent(grant("IST", in_app)).await;
         granted.expect("she grants her own consent");
-        scene.refer(&scene.own).await;
-        scene
+        scenario.refer(&scenario.own).await;
+        scenario
     }
 
     async fn put_policy(&self, replaces: Option<u32>, affiliation_feeders: Vec<v1::Author>) {
@@ -122,15 +131,15 @@ impl Scene {
             author: Some(OPERATOR),
             request_id: request_id(),
         };
-        self.served.world.policies().await.put_policy(put).await.expect("the policy is valid");
+        self.node.world.policies().await.put_policy(put).await.expect("the policy is valid");
     }
 
-    fn staff(&self, principal: u64, role: Role, clues: &str) -> Asked {
+    fn staff(&self, principal: u64, role: Role, clues: &str) -> Connection {
         let facility = Clues::parse(clues).ok();
-        self.served.signed_in(&Login { facility, ..login(principal, role) })
+        self.node.signed_in(&TokenClaims { facility, ..token_claims(principal, role) })
     }
 
-    fn outsider(&self) -> Asked {
+    fn outsider(&self) -> Connection {
         self.staff(17, Role::Desk, HOSPITAL)
     }
 
@@ -146,14 +155,14 @@ impl Scene {
         request
     }
 
-    async fn refer(&self, caller: &Asked) -> v1::ReferralChangeResponse {
+    async fn refer(&self, caller: &Connection) -> v1::ReferralChangeResponse {
         let (person, need, request_id) = (self.number(), Some(need()), request_id());
         let request = v1::CreateReferralRequest { person, need, request_id, ..Default::default() };
         let created = Referrals::new(caller.clone()).create_referral(request).await;
         created.expect("any patient may be referred").into_inner()
     }
 
-    async fn history(&self, caller: &Asked) -> String {
+    async fn history(&self, caller: &Connection) -> String {
         let by = Some(v1::list_booking_history_request::By::Person(self.number()));
         let request = v1::ListBookingHistoryRequest { by, ..Default::default() };
         outcome(Bookings::new(caller.clone()).list_booking_history(self.with_ana(request)).await)
@@ -164,7 +173,7 @@ impl Scene {
         v1::BookRequest { person, triage, another: true, ..book(&ward(HOSPITAL)) }
     }
 
-    async fn death(&self, caller: &Asked) -> String {
+    async fn death(&self, caller: &Connection) -> String {
         let (person, request_id) = (by_curp(&curp(ANA)), request_id());
         let request = v1::RecordDeathRequest { person, request_id, ..Default::default() };
         outcome(People::new(caller.clone()).record_death(self.with_ana(request)).await)
@@ -179,14 +188,16 @@ impl Scene {
 
 #[tokio::test]
 async fn staff_statement_books_once_and_needs_a_colleague_for_records() {
-    let scene = Scene::new().await;
-    let (id, mut bookings) = (scene.record_statement().await, Bookings::new(scene.outsider()));
-    assert_eq!(scene.history(&scene.outsider()).await, "NEEDS_PERMISSION");
-    assert_eq!(outcome(bookings.book(scene.bed(v1::Triage::Green)).await), "");
-    assert_eq!(outcome(bookings.book(scene.bed(v1::Triage::Green)).await), "NEEDS_PERMISSION");
+    let scenario = Scenario::new().await;
+    let (id, mut bookings) =
+        (scenario.record_statement().await, Bookings::new(scenario.outsider()));
+    assert_eq!(scenario.history(&scenario.outsider()).await, "NEEDS_PERMISSION");
+    assert_eq!(outcome(bookings.book(scenario.bed(v1::Triage::Green)).await), "");
+    assert_eq!(outcome(bookings.book(scenario.bed(v1::Triage::Green)).await), "NEEDS_PERMISSION");
     let (person, purpose) = (by_curp(&curp(ANA)), Purpose::Booking.into());
     let verify = v1::VerifyRequest { person, purpose, ..Default::default() };
-    let verified = People::new(scene.outsider()).verify(verify).await.expect("verify the person");
+    let verified =
+        People::new(scenario.outsider()).verify(verify).await.expect("verify the person");
     let verified = verified.into_inner();
     assert!(verified.permitted && verified.institution_codes.is_empty(), "{verified:?}");
 
@@ -195,62 +206,64 @@ async fn staff_statement_books_once_and_needs_a_colleague_for_records() {
     {
         let request =
             v1::CountersignConsentRequest { id, request_id: request_id(), ..Default::default() };
-        let mut signer = Consents::new(scene.staff(principal, Role::Desk, clues));
+        let mut signer = Consents::new(scenario.staff(principal, Role::Desk, clues));
         assert_eq!(outcome(signer.countersign_consent(request).await), expected);
     }
-    assert_eq!(scene.history(&scene.outsider()).await, "");
+    assert_eq!(scenario.history(&scenario.outsider()).await, "");
 }
 
 #[tokio::test]
 async fn only_the_persons_own_credential_is_evidence() {
-    let scene = Scene::new().await;
-    let (other, _) = citizen(&scene.served, 9, "XEXB400413HOCXXXA").await;
-    let mut consents = Consents::new(scene.outsider());
-    let unwitnessed = at_counter().map(|given| v1::Utterance { witness: None, ..given });
+    let scenario = Scenario::new().await;
+    let (other, _) = citizen(&scenario.node, 9, "XEXB400413HOCXXXA").await;
+    let mut consents = Consents::new(scenario.outsider());
+    let unwitnessed = at_counter().map(|statement| v1::Utterance { witness: None, ..statement });
     let mut present = async |credential_code| {
         let request = v1::GrantConsentRequest { credential_code, ..grant("IMB", unwitnessed) };
         outcome(consents.grant_consent(request).await)
     };
     let code = crate::citizens::credential_code;
-    for forged in [code(2, scene.ana, 1), code(1, scene.ana, 2), code(1, other, 1), "x".into()] {
+    for forged in
+        [code(2, scenario.ana, 1), code(1, scenario.ana, 2), code(1, other, 1), "x".into()]
+    {
         assert_eq!(present(forged).await, "INVALID_ARGUMENT");
     }
-    assert_eq!(scene.history(&scene.outsider()).await, "NEEDS_PERMISSION");
-    assert_eq!(present(code(1, scene.ana, 1)).await, "");
-    assert_eq!(scene.history(&scene.outsider()).await, "");
+    assert_eq!(scenario.history(&scenario.outsider()).await, "NEEDS_PERMISSION");
+    assert_eq!(present(code(1, scenario.ana, 1)).await, "");
+    assert_eq!(scenario.history(&scenario.outsider()).await, "");
 }
 
 #[tokio::test]
 async fn outsider_revokes_only_what_their_facility_recorded() {
-    let scene = Scene::new().await;
-    let statement = scene.record_statement().await;
-    let code = crate::citizens::credential_code(1, scene.ana, 1);
+    let scenario = Scenario::new().await;
+    let statement = scenario.record_statement().await;
+    let code = crate::citizens::credential_code(1, scenario.ana, 1);
     for (id, code, expected) in [(0, "", "NOT_YOURS"), (statement, "", ""), (0, &code, "")] {
-        let (given, credential_code, request_id) = (at_counter(), code.into(), request_id());
+        let (statement, credential_code, request_id) = (at_counter(), code.into(), request_id());
         let request = v1::RevokeConsentRequest {
             id,
-            given,
+            given: statement,
             credential_code,
             request_id,
             ..Default::default()
         };
-        let mut colleague = Consents::new(scene.staff(19, Role::Desk, HOSPITAL));
-        assert_eq!(outcome(colleague.revoke_consent(scene.with_ana(request)).await), expected);
+        let mut colleague = Consents::new(scenario.staff(19, Role::Desk, HOSPITAL));
+        assert_eq!(outcome(colleague.revoke_consent(scenario.with_ana(request)).await), expected);
     }
 }
 
 #[tokio::test]
 async fn dispute_reaches_the_auditor_with_the_clerk_who_recorded_it() {
-    let scene = Scene::new().await;
-    let id = scene.record_statement().await;
+    let scenario = Scenario::new().await;
+    let id = scenario.record_statement().await;
     let dispute =
         || v1::DisputeConsentRequest { id, request_id: request_id(), ..Default::default() };
     let by_outsider =
-        Consents::new(scene.outsider()).dispute_consent(scene.with_ana(dispute())).await;
+        Consents::new(scenario.outsider()).dispute_consent(scenario.with_ana(dispute())).await;
     assert_eq!(outcome(by_outsider), "NOT_YOUR_INSTITUTION");
-    assert_eq!(outcome(Consents::new(scene.own.clone()).dispute_consent(dispute()).await), "");
+    assert_eq!(outcome(Consents::new(scenario.own.clone()).dispute_consent(dispute()).await), "");
 
-    let auditor = Consents::new(scene.served.signed_in(&login(2, Role::Auditor)));
+    let auditor = Consents::new(scenario.node.signed_in(&token_claims(2, Role::Auditor)));
     let open = async || {
         let listed =
             auditor.clone().list_consent_disputes(v1::ListConsentDisputesRequest::default()).await;
@@ -268,60 +281,65 @@ async fn dispute_reaches_the_auditor_with_the_clerk_who_recorded_it() {
 
 #[tokio::test]
 async fn outsider_cannot_keep_a_booking_whose_consent_was_disputed() {
-    let scene = Scene::new().await;
-    let id = scene.record_statement().await;
-    let booked = Bookings::new(scene.outsider()).book(scene.bed(v1::Triage::Green)).await;
+    let scenario = Scenario::new().await;
+    let id = scenario.record_statement().await;
+    let booked = Bookings::new(scenario.outsider()).book(scenario.bed(v1::Triage::Green)).await;
     let name = booked.expect("the statement covers it").into_inner().grants[0].name.clone();
     let dispute = v1::DisputeConsentRequest { id, request_id: request_id(), ..Default::default() };
-    Consents::new(scene.own.clone())
+    Consents::new(scenario.own.clone())
         .dispute_consent(dispute)
         .await
         .expect("she disputes her own consent");
-    for (disposal, expected) in
+    for (disposition, expected) in
         [(v1::Disposal::Keep, "NOT_YOUR_INSTITUTION"), (v1::Disposal::Release, "")]
     {
-        let (name, disposal, given, request_id) =
-            (name.clone(), disposal.into(), at_counter(), request_id());
-        let request =
-            v1::DecideBookingRequest { name, disposal, given, request_id, ..Default::default() };
+        let (name, disposition, statement, request_id) =
+            (name.clone(), disposition.into(), at_counter(), request_id());
+        let request = v1::DecideBookingRequest {
+            name,
+            disposal: disposition,
+            given: statement,
+            request_id,
+            ..Default::default()
+        };
         assert_eq!(
-            outcome(Consents::new(scene.outsider()).decide_booking(request).await),
+            outcome(Consents::new(scenario.outsider()).decide_booking(request).await),
             expected
         );
     }
-    let mut covering = Consents::new(scene.staff(20, Role::Desk, HERS));
+    let mut covering = Consents::new(scenario.staff(20, Role::Desk, HER_HOSPITAL));
     assert_eq!(outcome(covering.get_consent(v1::GetConsentRequest { id }).await), "");
 }
 
 #[tokio::test]
 async fn death_needs_coverage_or_an_arrival() {
-    let scene = Scene::new().await;
-    let booked = Bookings::new(scene.outsider()).book(scene.bed(v1::Triage::Red)).await;
+    let scenario = Scenario::new().await;
+    let booked = Bookings::new(scenario.outsider()).book(scenario.bed(v1::Triage::Red)).await;
     let name = booked.expect("an emergency needs no consent").into_inner().grants[0].name.clone();
-    assert_eq!(scene.death(&scene.outsider()).await, "NOT_YOUR_INSTITUTION");
+    assert_eq!(scenario.death(&scenario.outsider()).await, "NOT_YOUR_INSTITUTION");
     let close = v1::CloseReferralRequest {
-        name: scene.refer(&scene.outsider()).await.name,
+        name: scenario.refer(&scenario.outsider()).await.name,
         reason: v1::CloseReason::Died.into(),
         request_id: request_id(),
         ..Default::default()
     };
-    let closed = Referrals::new(scene.outsider()).close_referral(close).await;
+    let closed = Referrals::new(scenario.outsider()).close_referral(close).await;
     assert_eq!(outcome(closed), "NOT_YOUR_INSTITUTION");
 
     let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
-    let mut ward = Bookings::new(scene.staff(30, Role::Facility, HOSPITAL));
+    let mut ward = Bookings::new(scenario.staff(30, Role::Facility, HOSPITAL));
     ward.record_arrival(arrival).await.expect("she has arrived");
-    assert_eq!(scene.death(&scene.outsider()).await, "");
+    assert_eq!(scenario.death(&scenario.outsider()).await, "");
 }
 
 #[tokio::test]
 async fn feed_needs_the_policys_permission() {
-    let scene = Scene::new().await;
+    let scenario = Scenario::new().await;
     let send = async || {
-        outcome(People::new(scene.outsider()).feed_affiliations(feed("IMB", &curp(ANA))).await)
+        outcome(People::new(scenario.outsider()).feed_affiliations(feed("IMB", &curp(ANA))).await)
     };
     assert_eq!(send().await, "FEED_NOT_PERMITTED");
-    scene
+    scenario
         .put_policy(Some(1), vec![v1::Author { principal: 17, role: v1::Role::Desk.into() }])
         .await;
     assert_eq!(send().await, "");
@@ -329,9 +347,9 @@ async fn feed_needs_the_policys_permission() {
 
 #[tokio::test]
 async fn citizen_cannot_set_triage() {
-    let scene = Scene::new().await;
-    let mut bookings = Bookings::new(scene.own.clone());
-    assert_eq!(outcome(bookings.book(scene.bed(v1::Triage::Red)).await), "OTHER_ROLE");
+    let scenario = Scenario::new().await;
+    let mut bookings = Bookings::new(scenario.own.clone());
+    assert_eq!(outcome(bookings.book(scenario.bed(v1::Triage::Red)).await), "OTHER_ROLE");
     let (legs, triage, request_id) =
         (vec![leg(&ward(HOSPITAL))], v1::Triage::Red.into(), request_id());
     let hold = v1::CreateHoldRequest { legs, triage, request_id, ..Default::default() };
@@ -340,31 +358,34 @@ async fn citizen_cannot_set_triage() {
 
 #[tokio::test]
 async fn citizens_referral_is_visible_to_covering_desks_only() {
-    let scene = Scene::new().await;
+    let scenario = Scenario::new().await;
     for (desk, expected) in
-        [(scene.outsider(), "NOT_YOURS"), (scene.staff(20, Role::Desk, HERS), "")]
+        [(scenario.outsider(), "NOT_YOURS"), (scenario.staff(20, Role::Desk, HER_HOSPITAL), "")]
     {
         let get = v1::GetReferralRequest { name: "referrals/0".into(), ..Default::default() };
-        assert_eq!(outcome(Referrals::new(desk).get_referral(scene.with_ana(get)).await), expected);
+        assert_eq!(
+            outcome(Referrals::new(desk).get_referral(scenario.with_ana(get)).await),
+            expected
+        );
     }
-    assert_eq!(scene.refer(&scene.outsider()).await.others, [""; 0]);
+    assert_eq!(scenario.refer(&scenario.outsider()).await.others, [""; 0]);
 }
 
 #[tokio::test]
 async fn auditor_cannot_enter_a_judicial_order() {
-    let scene = Scene::new().await;
-    let mut auditor = Policies::new(scene.served.signed_in(&login(2, Role::Auditor)));
+    let scenario = Scenario::new().await;
+    let mut auditor = Policies::new(scenario.node.signed_in(&token_claims(2, Role::Auditor)));
     assert_eq!(outcome(auditor.enter_order(v1::EnterOrderRequest::default()).await), "OTHER_ROLE");
 }
 
 #[tokio::test]
 async fn search_needs_no_person_although_a_booking_does() {
-    let scene = Scene::new().await;
+    let scenario = Scenario::new().await;
     let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
     let need = Some(v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..need() });
-    let mut bookings = Bookings::new(scene.outsider());
-    let found =
+    let mut bookings = Bookings::new(scenario.outsider());
+    let response =
         bookings.search_places(v1::SearchPlacesRequest { need, ..Default::default() }).await;
-    assert_eq!(found.expect("a search needs no person").into_inner().candidates.len(), 3);
+    assert_eq!(response.expect("a search needs no person").into_inner().candidates.len(), 3);
     assert_eq!(outcome(bookings.book(book(&ward(HOSPITAL))).await), "PERSON_MISSING");
 }

@@ -4,8 +4,8 @@
 //! `CUPO_SEED=N` adds another seed.
 
 use super::random_request::Filler;
-use super::{ANA, Bookings, Consents, HOSPITAL, People, Referrals, Scene, outcome};
-use crate::callers::Asked;
+use super::{ANA, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
+use crate::callers::Connection;
 use crate::people::{by_curp, curp};
 use http_body_util::{BodyExt, Full};
 use ledger::View;
@@ -42,7 +42,7 @@ fn methods() -> Vec<MethodDescriptor> {
 
 /// Calls a method, and returns the response message if the call succeeded.
 async fn call(
-    caller: &Asked,
+    caller: &Connection,
     method: &MethodDescriptor,
     request: &impl Message,
     present: Option<String>,
@@ -64,32 +64,32 @@ async fn call(
 /// Formats what the outsider must not be able to change: Ana's record, consent, booking and
 /// referral.
 fn protected(view: &View, ana: PersonId) -> String {
-    let referral = view.referral(ReferralId(0)).map(|one| (one.stage, one.triage));
+    let referral = view.referral(ReferralId(0)).map(|record| (record.stage, record.triage));
     let (consent, booking) = (view.consent(ConsentId(0)), view.commitment(CommitmentId(0)));
     format!("{:?}\n{consent:?}\n{booking:?}\n{referral:?}", view.person(ana))
 }
 
 /// Returns the reads of Ana's data that succeed for a caller.
-async fn readable(scene: &Scene, caller: &Asked) -> Vec<&'static str> {
+async fn readable(scenario: &Scenario, caller: &Connection) -> Vec<&'static str> {
     let person = || by_curp(&curp(ANA));
     let (mut people, mut consents) = (People::new(caller.clone()), Consents::new(caller.clone()));
-    let record = scene.with_ana(v1::GetPersonRequest { person: person(), ..Default::default() });
+    let record = scenario.with_ana(v1::GetPersonRequest { person: person(), ..Default::default() });
     let permissions =
-        scene.with_ana(v1::GetPermissionsRequest { person: person(), ..Default::default() });
-    let booking =
-        scene.with_ana(v1::GetBookingRequest { name: "bookings/0".into(), ..Default::default() });
-    let referral =
-        scene.with_ana(v1::GetReferralRequest { name: "referrals/0".into(), ..Default::default() });
+        scenario.with_ana(v1::GetPermissionsRequest { person: person(), ..Default::default() });
+    let booking = scenario
+        .with_ana(v1::GetBookingRequest { name: "bookings/0".into(), ..Default::default() });
+    let referral = scenario
+        .with_ana(v1::GetReferralRequest { name: "referrals/0".into(), ..Default::default() });
     let reads = [
         ("record", outcome(people.get_person(record).await)),
         ("permissions", outcome(consents.get_permissions(permissions).await)),
         (
             "consent",
-            outcome(consents.get_consent(scene.with_ana(v1::GetConsentRequest { id: 0 })).await),
+            outcome(consents.get_consent(scenario.with_ana(v1::GetConsentRequest { id: 0 })).await),
         ),
         ("booking", outcome(Bookings::new(caller.clone()).get_booking(booking).await)),
         ("referral", outcome(Referrals::new(caller.clone()).get_referral(referral).await)),
-        ("history", scene.history(caller).await),
+        ("history", scenario.history(caller).await),
     ];
     for (read, reason) in &reads {
         let denials = ["", "NEEDS_PERMISSION", "NOT_YOURS", "NOT_YOUR_INSTITUTION"];
@@ -103,19 +103,19 @@ async fn readable(scene: &Scene, caller: &Asked) -> Vec<&'static str> {
 fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
     let hospital = view.resolve(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
     let places = view.owned_by(ana).filter_map(|id| view.commitment(id));
-    let here =
-        places.filter(|one| view.service_of(one.place).map(|(_, at)| at.facility) == hospital);
+    let at_hospital = places
+        .filter(|record| view.service_of(record.place).map(|(_, at)| at.facility) == hospital);
     let mut has_arrived = false;
-    for commitment in here {
+    for commitment in at_hospital {
         let basis = commitment.basis().expect("a cross-institution commitment has a basis");
         let is_recorded = match basis.kind {
             BasisKind::Emergency => {
                 let mut owed = view.justifications_from(JustificationId(basis.reference));
                 justified || owed.next().is_some_and(|(id, _)| id.0 == basis.reference)
             }
-            BasisKind::Consent => {
-                view.consent(ConsentId(basis.reference)).is_some_and(|one| one.is_lone_statement())
-            }
+            BasisKind::Consent => view
+                .consent(ConsentId(basis.reference))
+                .is_some_and(|record| record.is_lone_statement()),
             BasisKind::ConsentRequest | BasisKind::Kept => true,
             BasisKind::JudicialOrder => false,
         };
@@ -127,29 +127,35 @@ fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
 
 /// Makes random calls, and returns the names of the methods that succeeded.
 async fn run(seed: u64, role: Role) -> BTreeSet<String> {
-    let (scene, methods, mut rng) = (Scene::new().await, methods(), StdRng::seed_from_u64(seed));
+    let (scenario, methods, mut rng) =
+        (Scenario::new().await, methods(), StdRng::seed_from_u64(seed));
     let (outsider, replica) =
-        (scene.staff(17, role, HOSPITAL), &scene.served.world.nodes[0].replica);
-    let ana = wire::convert::request::person("", &scene.number()).ok().flatten().expect("a number");
+        (scenario.staff(17, role, HOSPITAL), &scenario.node.world.nodes[0].replica);
+    let ana =
+        wire::convert::request::person("", &scenario.number()).ok().flatten().expect("a number");
     let view = async || {
-        let until = replica::Instant::now() + std::time::Duration::from_secs(30);
+        let deadline = replica::Instant::now() + std::time::Duration::from_secs(30);
         replica
-            .read(replica::Consistency::Linearizable, until)
+            .read(replica::Consistency::Linearizable, deadline)
             .await
             .expect("the node is the leader")
     };
-    assert_eq!(readable(&scene, &scene.own).await.len(), 6, "Ana can read all of her own data");
+    assert_eq!(
+        readable(&scenario, &scenario.own).await.len(),
+        6,
+        "Ana can read all of her own data"
+    );
     let before = protected(&*view().await, ana);
     let (mut people, mut succeeded, mut has_arrived) =
-        (vec![scene.number()], BTreeSet::new(), false);
+        (vec![scenario.number()], BTreeSet::new(), false);
     for (principal, sample) in [(40, "XEXC400413HOCXXXA"), (41, "XEXD400413HOCXXXA")] {
-        let (number, _) = crate::tokens::citizen(&scene.served, principal, sample).await;
+        let (number, _) = crate::tokens::citizen(&scenario.node, principal, sample).await;
         people.push(Bytes::copy_from_slice(number.as_bytes()));
     }
     for _ in 0..CALLS_PER_SEED {
         let method = methods.choose(&mut rng).expect("there are methods");
         let request = Filler::request(method, &*view().await, &people, &mut rng);
-        let present = rng.random_ratio(3, 4).then(|| scene.ana.to_string());
+        let present = rng.random_ratio(3, 4).then(|| scenario.ana.to_string());
         let Some(response) = call(&outsider, method, &request, present).await else { continue };
         if method.name() == "RegisterPerson" {
             people.push(v1::PersonResponse::decode(response).expect("decode the response").number);
@@ -162,7 +168,7 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
         }
         let context = format!("seed {seed}, {role:?}, after {} {request:?}", method.name());
         assert_eq!(protected(&view, ana), before, "{context}");
-        assert_eq!(readable(&scene, &outsider).await, [""; 0], "{context}");
+        assert_eq!(readable(&scenario, &outsider).await, [""; 0], "{context}");
         has_arrived = check_bases(&view, ana, succeeded.contains("Justify"));
     }
     succeeded

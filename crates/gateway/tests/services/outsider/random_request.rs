@@ -1,7 +1,7 @@
 //! Builds a plausible random request for any method from its descriptor, so that new methods and
 //! fields are covered without a change here.
 
-use super::{ANA, HERS, need};
+use super::{ANA, HER_HOSPITAL, need};
 use crate::callers::HOSPITAL;
 use crate::people::{by_curp, curp};
 use crate::permission::later;
@@ -36,7 +36,8 @@ impl<'a> Filler<'a> {
         people: &'a [Bytes],
         rng: &'a mut StdRng,
     ) -> DynamicMessage {
-        let live = view.commitments_from(CommitmentId(0)).filter(|(_, one)| one.status.is_live());
+        let live =
+            view.commitments_from(CommitmentId(0)).filter(|(_, record)| record.status.is_live());
         let live: Vec<_> = live.collect();
         let (id, commitment) = live.choose(rng).expect("the patient's own booking is live");
         let name = match method.parent_service().name() {
@@ -91,7 +92,7 @@ impl<'a> Filler<'a> {
             "Need" => need().encode_to_vec(),
             "PersonReference" => self.reference().encode_to_vec(),
             "Place" => {
-                let name = ward([HOSPITAL, HOSPITAL, HERS].choose(self.rng)?);
+                let name = ward([HOSPITAL, HOSPITAL, HER_HOSPITAL].choose(self.rng)?);
                 v1::Place { place: Some(v1::place::Place::Name(name)) }.encode_to_vec()
             }
             _ => return Some(self.message(descriptor)),

@@ -9,7 +9,7 @@ use calendar::schedule::lay_out;
 use gateway::Settings;
 use ledger::model::Moment;
 use ledger::operations::PutSchedule;
-use ledger::{Act, Command};
+use ledger::{Command, Operation};
 use std::sync::Arc;
 use std::time::Duration;
 use wire::v1;
@@ -26,7 +26,7 @@ async fn put_in(world: &World, zone: &str) {
 /// days.
 pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishScheduleRequest) {
     crate::world::clock::fix();
-    let world = World::tuned(1, Settings::default()).await;
+    let world = World::with_settings(1, Settings::default()).await;
     world.newest_level().await;
     put_in(&world, zone).await;
     let today = Zone::CAPITAL.local(world.nodes[0].replica.view().moment()).date;
@@ -42,7 +42,7 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
         ..Default::default()
     };
     let now = Zone::parse(zone).expect("a zone").local(world.nodes[0].replica.view().moment());
-    let asked = v1::PublishScheduleRequest {
+    let request = v1::PublishScheduleRequest {
         service: ROOM.to_owned(),
         shifts: vec![shift],
         horizon_days: Some(horizon_days),
@@ -50,14 +50,14 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
         request_id: request_id(),
         ..Default::default()
     };
-    world.capacity().await.publish_schedule(asked.clone()).await.expect("publish the schedule");
-    (world, asked)
+    world.capacity().await.publish_schedule(request.clone()).await.expect("publish the schedule");
+    (world, request)
 }
 
 pub async fn slots(world: &World) -> Vec<v1::Slot> {
-    let asked =
+    let request =
         v1::ListSlotsRequest { parent: ROOM.to_owned(), page_size: 1_000, ..Default::default() };
-    world.capacity().await.list_slots(asked).await.expect("a list").into_inner().slots
+    world.capacity().await.list_slots(request).await.expect("a list").into_inner().slots
 }
 
 /// Returns the local hour of a timestamp in a zone.
@@ -68,10 +68,10 @@ pub fn hour(zone: &str, time: Option<prost_types::Timestamp>) -> u32 {
 }
 
 /// Polls until a worker has produced a result.
-pub async fn soon<T>(mut found: impl AsyncFnMut() -> Option<T>) -> T {
+pub async fn eventually<T>(mut poll: impl AsyncFnMut() -> Option<T>) -> T {
     for _ in 0..1_200 {
-        if let Some(found) = found().await {
-            return found;
+        if let Some(poll) = poll().await {
+            return poll;
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
@@ -80,18 +80,18 @@ pub async fn soon<T>(mut found: impl AsyncFnMut() -> Option<T>) -> T {
 
 #[tokio::test]
 async fn slots_keep_local_time_all_year_and_retry_is_idempotent() {
-    let (world, asked) = clinic("America/Tijuana", 366).await;
+    let (world, request) = clinic("America/Tijuana", 366).await;
     let before = slots(&world).await;
     let hours = before.iter().map(|slot| hour(&slot.time_zone, slot.start_time));
     assert_eq!(hours.collect::<Vec<_>>(), [8, 9].repeat(361));
-    world.capacity().await.publish_schedule(asked.clone()).await.expect("retry the request");
+    world.capacity().await.publish_schedule(request.clone()).await.expect("retry the request");
     assert_eq!(slots(&world).await, before);
 
-    let shifts = vec![asked.shifts[0].clone(); 2];
-    let twice = v1::PublishScheduleRequest { shifts, request_id: request_id(), ..asked };
-    let refused =
+    let shifts = vec![request.shifts[0].clone(); 2];
+    let twice = v1::PublishScheduleRequest { shifts, request_id: request_id(), ..request };
+    let error =
         world.capacity().await.publish_schedule(twice).await.expect_err("the shifts overlap");
-    assert!(refused.message().contains("8:00"), "{refused:?}");
+    assert!(error.message().contains("8:00"), "{error:?}");
 }
 
 #[tokio::test]
@@ -101,7 +101,7 @@ async fn closure_lists_bookings_and_needs_strand_to_proceed() {
     world.booking().await.book(book(&first)).await.expect("book the slot");
     let first_date = hours.shifts[0].first_date.clone();
     let except = async |preview, strand, remove| {
-        let asked = v1::ExceptScheduleRequest {
+        let request = v1::ExceptScheduleRequest {
             service: ROOM.to_owned(),
             exception: Some(v1::ScheduleException {
                 first_date: first_date.clone(),
@@ -113,9 +113,9 @@ async fn closure_lists_bookings_and_needs_strand_to_proceed() {
             request_id: request_id(),
             ..Default::default()
         };
-        let answer = world.capacity().await.except_schedule(asked).await;
-        let told = answer.map_err(|refused| reason(&refused))?.into_inner();
-        Ok::<_, String>((told.opened, told.removed, told.affected.len()))
+        let response = world.capacity().await.except_schedule(request).await;
+        let result = response.map_err(|error| reason(&error))?.into_inner();
+        Ok::<_, String>((result.opened, result.removed, result.affected.len()))
     };
     assert_eq!(except(true, false, false).await, Ok((0, 2, 1)));
     assert_eq!(except(false, false, false).await, Err("WOULD_STRAND".into()));
@@ -144,13 +144,13 @@ async fn booking_of_a_removed_agenda_has_no_time_or_zone() {
     hours.shifts[0].last_date = first.plus_days(7).expect("a day").to_string();
     hours.request_id = request_id();
     world.capacity().await.publish_schedule(hours).await.expect("no booking is affected");
-    let found = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
-    let found = found
+    let fetched = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
+    let fetched = fetched
         .expect("the ended hold is retained")
         .into_inner()
         .commitment
         .expect("the response has the commitment");
-    assert_eq!((found.slot_start_time, &*found.time_zone), (None, ""));
+    assert_eq!((fetched.slot_start_time, &*fetched.time_zone), (None, ""));
 }
 
 #[tokio::test]
@@ -162,25 +162,30 @@ async fn zone_change_reports_old_and_new_appointment_times() {
     let zone = "America/Cancun";
     put_in(&world, zone).await;
     let mut capacity = world.capacity().await;
-    let asked =
+    let request =
         v1::GetSchedulesRequest { parent: format!("facilities/{CLINIC}"), consistency: None };
-    assert!(capacity.get_schedules(asked).await.expect("hours").into_inner().schedules[0].outdated);
-    let asked = |strand| v1::RecomputeScheduleRequest {
+    assert!(
+        capacity.get_schedules(request).await.expect("hours").into_inner().schedules[0].outdated
+    );
+    let request = |strand| v1::RecomputeScheduleRequest {
         service: ROOM.to_owned(),
         strand,
         request_id: request_id(),
         ..Default::default()
     };
-    let refused =
-        capacity.recompute_schedule(asked(false)).await.expect_err("two bookings are affected");
-    assert_eq!(reason(&refused), "WOULD_STRAND");
-    let done =
-        capacity.recompute_schedule(asked(true)).await.expect("stranding is accepted").into_inner();
-    let told = done.affected.into_iter().map(|one| {
-        let booking = one.booking.expect("the entry has a booking");
-        (hour(zone, one.same_clock_time), hour(zone, booking.slot_start_time), booking.stranded)
+    let error =
+        capacity.recompute_schedule(request(false)).await.expect_err("two bookings are affected");
+    assert_eq!(reason(&error), "WOULD_STRAND");
+    let done = capacity
+        .recompute_schedule(request(true))
+        .await
+        .expect("stranding is accepted")
+        .into_inner();
+    let result = done.affected.into_iter().map(|item| {
+        let booking = item.booking.expect("the entry has a booking");
+        (hour(zone, item.same_clock_time), hour(zone, booking.slot_start_time), booking.stranded)
     });
-    assert_eq!(told.collect::<Vec<_>>(), [(8, 9, false), (9, 10, true)]);
+    assert_eq!(result.collect::<Vec<_>>(), [(8, 9, false), (9, 10, true)]);
     assert!(!done.schedule.expect("the response has the schedule").outdated);
     assert!(slots(&world).await.iter().all(|slot| [8, 9].contains(&hour(zone, slot.start_time))));
 }
@@ -192,30 +197,32 @@ async fn leader_opens_days_that_are_due() {
     // Simulate a cluster that was down for weeks.
     let view = replica.view();
     let service = wire::names::service(&view, "", ROOM).expect("the service exists");
-    let known = view.service(service).and_then(|one| one.timetable.0.as_deref()).expect("hours");
-    let mut late = known.clone();
+    let timetable_before =
+        view.service(service).and_then(|item| item.timetable.0.as_deref()).expect("hours");
+    let mut late = timetable_before.clone();
     late.schedule.shifts[0].last.0 += 20;
-    let (there, last) = (Zone::CAPITAL.into(), known.horizon.until);
+    let (calendar, last) = (Zone::CAPITAL.into(), timetable_before.horizon.until);
     let (_, shapes) =
-        lay_out(&late.schedule, there, view.moment(), last).expect("lay out the schedule");
+        lay_out(&late.schedule, calendar, view.moment(), last).expect("lay out the schedule");
     let open: usize = shapes.iter().map(|shape| shape.slots() as usize).sum();
     late.schedule.horizon_days += 20;
     late.horizon.next = Moment::ZERO;
     let (timetable, sessions) = (Arc::new(late), Default::default());
-    let act = PutSchedule {
+    let operation = PutSchedule {
         practitioners: Default::default(),
         service,
         timetable,
         shapes,
         sessions,
-        strands: false,
+        allow_stranding: false,
     };
-    let until = tokio::time::Instant::now() + Duration::from_secs(60);
+    let deadline = tokio::time::Instant::now() + Duration::from_secs(60);
     replica
-        .propose(vec![Command::natural(Act::PutSchedule(act))], until)
+        .propose(vec![Command::unkeyed(Operation::PutSchedule(operation))], deadline)
         .await
         .expect("propose the schedule");
-    let after = soon(async || Some(slots(&world).await.len()).filter(|now| *now > open)).await;
+    let after =
+        eventually(async || Some(slots(&world).await.len()).filter(|now| *now > open)).await;
     assert_eq!(after, before + 2 * 20);
 }
 
@@ -235,10 +242,13 @@ async fn holiday_and_practitioner_absence_remove_slots() {
         let exception =
             Some(v1::ScheduleException { first_date: day(0), practitioner, ..Default::default() });
         let (service, request_id) = (ROOM.to_owned(), request_id());
-        let asked =
+        let request =
             v1::ExceptScheduleRequest { service, exception, request_id, ..Default::default() };
-        let told = world.capacity().await.except_schedule(asked).await;
-        assert_eq!(told.map(|told| told.into_inner().removed).map_err(|no| reason(&no)), removed);
+        let result = world.capacity().await.except_schedule(request).await;
+        assert_eq!(
+            result.map(|result| result.into_inner().removed).map_err(|status| reason(&status)),
+            removed
+        );
     }
     let (display_name, source) = ("Aniversario".to_owned(), "Circular 1".to_owned());
     let days = vec![v1::Holiday { date: day(2), display_name, source }];
@@ -247,11 +257,11 @@ async fn holiday_and_practitioner_absence_remove_slots() {
         display_name: "IMB".to_owned(),
         holidays: Some(v1::Holidays { days }),
     });
-    let asked =
+    let request =
         v1::PutInstitutionRequest { institution, request_id: request_id(), ..Default::default() };
-    world.catalogue().await.put_institution(asked).await.expect("add the holiday");
+    world.catalogue().await.put_institution(request).await.expect("add the holiday");
     let (service, request_id) = (ROOM.to_owned(), request_id());
-    let asked = v1::RecomputeScheduleRequest { service, request_id, ..Default::default() };
-    world.capacity().await.recompute_schedule(asked).await.expect("no booking is affected");
+    let request = v1::RecomputeScheduleRequest { service, request_id, ..Default::default() };
+    world.capacity().await.recompute_schedule(request).await.expect("no booking is affected");
     assert_eq!(slots(&world).await.len(), open.len() - 4);
 }

@@ -19,7 +19,7 @@ async fn practitioner_has_one_patient_at_a_time_across_services() {
     let room = record
         .services
         .iter()
-        .find(|one| one.code == "room")
+        .find(|item| item.code == "room")
         .expect("the hospital has a room")
         .clone();
     record.services.push(v1::ServiceRecord { code: "annex".to_owned(), ..room });
@@ -35,8 +35,8 @@ async fn practitioner_has_one_patient_at_a_time_across_services() {
     let other = v1::PublishScheduleRequest { service: annex.clone(), ..held_by(&hours, &[7]) };
     capacity.publish_schedule(other).await.expect("publish the second service's schedule");
     let mut in_annex = async || {
-        let asked = v1::ListSlotsRequest { parent: annex.clone(), ..Default::default() };
-        capacity.list_slots(asked).await.expect("a list").into_inner().slots
+        let request = v1::ListSlotsRequest { parent: annex.clone(), ..Default::default() };
+        capacity.list_slots(request).await.expect("a list").into_inner().slots
     };
     let (room, before) = (slots(&world).await, in_annex().await);
     assert_eq!(room[..4].iter().map(|slot| slot.practitioner).collect::<Vec<_>>(), [7, 8, 7, 8]);
@@ -45,17 +45,17 @@ async fn practitioner_has_one_patient_at_a_time_across_services() {
         desk.book(book(&slot.name)).await.expect("the practitioner is free");
     }
     for slot in [&before[0], &room[2]] {
-        let refused = desk.book(book(&slot.name)).await.expect_err("the practitioner is busy");
-        assert_eq!(reason(&refused), "PRACTITIONER_BUSY");
+        let error = desk.book(book(&slot.name)).await.expect_err("the practitioner is busy");
+        assert_eq!(reason(&error), "PRACTITIONER_BUSY");
     }
     assert_eq!(in_annex().await, before[2..]);
-    let asked = v1::GetPractitionerDayRequest {
+    let request = v1::GetPractitionerDayRequest {
         parent: format!("facilities/{CLINIC}"),
         practitioner: 7,
         date: hours.shifts[0].first_date.clone(),
         consistency: None,
     };
-    let day = desk.get_practitioner_day(asked).await.expect("a list").into_inner();
+    let day = desk.get_practitioner_day(request).await.expect("a list").into_inner();
     let places: Vec<_> = day.bookings.iter().map(|booking| &booking.place).collect();
     assert_eq!((places, day.slots), (vec![&room[0].name, &before[1].name], 4));
 }
@@ -71,9 +71,10 @@ async fn blocked_times_are_listed_with_the_schedule() {
     capacity.block_slots(close).await.expect("block three slots");
 
     let parent = format!("facilities/{CLINIC}");
-    let found = capacity.get_schedules(v1::GetSchedulesRequest { parent, consistency: None }).await;
-    let times = found.expect("a list").into_inner().schedules.remove(0).blocked_times;
-    let minutes: Vec<_> = times.iter().map(|one| (one.from_minute, one.until_minute)).collect();
+    let response =
+        capacity.get_schedules(v1::GetSchedulesRequest { parent, consistency: None }).await;
+    let times = response.expect("a list").into_inner().schedules.remove(0).blocked_times;
+    let minutes: Vec<_> = times.iter().map(|item| (item.from_minute, item.until_minute)).collect();
     assert_eq!(minutes, [(480, 600), (480, 540)]);
     assert_eq!(times[0].first_date, hours.shifts[0].first_date);
 }

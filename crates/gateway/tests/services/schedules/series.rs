@@ -17,10 +17,10 @@ async fn rejected_series_names_its_cause() {
     let (world, _) = clinic(ZONE, 20).await;
     let (all, mut desk) = (slots(&world).await, world.booking().await);
     let far = v1::BookSeriesRequest { every_weeks: 3, ..weekly(&all[2], 2) };
-    let refused = desk.book_series(far).await.expect_err("day 25 is not open");
-    assert_eq!(reason(&refused), "SERIES_BROKEN");
-    assert!(refused.message().contains("horizon"), "{refused:?}");
-    let metadata = refused.get_details_error_info().expect("the error has ErrorInfo").metadata;
+    let error = desk.book_series(far).await.expect_err("day 25 is not open");
+    assert_eq!(reason(&error), "SERIES_BROKEN");
+    assert!(error.message().contains("horizon"), "{error:?}");
+    let metadata = error.get_details_error_info().expect("the error has ErrorInfo").metadata;
     assert_eq!((&*metadata["cause"], &*metadata["timeZone"]), ("BEYOND_HORIZON", ZONE));
 
     desk.book(book(&all[16].name)).await.expect("book the slot");
@@ -42,31 +42,31 @@ async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
     let name = visits.visits[1].booking.clone();
 
     let place = all[14 + 7].name.clone();
-    let asked = v1::TransferSeriesRequest {
+    let request = v1::TransferSeriesRequest {
         name: name.clone(),
         place,
         request_id: request_id(),
         ..Default::default()
     };
     let moved = desk
-        .transfer_series(asked)
+        .transfer_series(request)
         .await
         .expect("move the series by three days")
         .into_inner()
         .bookings;
-    let hours: Vec<_> = moved.iter().map(|one| hour(ZONE, one.slot_start_time)).collect();
+    let hours: Vec<_> = moved.iter().map(|item| hour(ZONE, item.slot_start_time)).collect();
     assert_eq!(hours, [9; 39]);
     let old = desk.get_booking(v1::GetBookingRequest { name, consistency: None }).await;
     let old = old.expect("the old booking is retained").into_inner().commitment.unwrap_or_default();
     assert_eq!((old.transferred_to, old.series), (moved[0].name.clone(), moved[0].series.clone()));
 
     let name = moved[1].name.clone();
-    let asked = v1::CancelSeriesRequest {
+    let request = v1::CancelSeriesRequest {
         name: name.clone(),
         request_id: request_id(),
         ..Default::default()
     };
-    let ended = desk.cancel_series(asked).await.expect("cancel the series").into_inner().bookings;
+    let ended = desk.cancel_series(request).await.expect("cancel the series").into_inner().bookings;
     let statuses: Vec<_> = ended.iter().map(v1::Commitment::status).collect();
     assert_eq!(statuses, [CommitmentStatus::Cancelled; 38]);
 
@@ -96,9 +96,9 @@ async fn stranded_series_keeps_its_gaps() {
     world.capacity().await.block_slots(close).await.expect("block the slots");
 
     let parent = ROOM.replace("/services/room", "");
-    let asked = v1::GetStrandedBookingsRequest { parent, ..Default::default() };
-    let found = desk.get_stranded_bookings(asked).await.expect("a list").into_inner().bookings;
-    let day = |slot: &v1::Slot| all.iter().position(|one| one.name == slot.name).map(|at| at / 2);
-    let days: Vec<_> = found.iter().map(|one| day(&one.places[0])).collect();
+    let request = v1::GetStrandedBookingsRequest { parent, ..Default::default() };
+    let stranded = desk.get_stranded_bookings(request).await.expect("a list").into_inner().bookings;
+    let day = |slot: &v1::Slot| all.iter().position(|item| item.name == slot.name).map(|at| at / 2);
+    let days: Vec<_> = stranded.iter().map(|item| day(&item.places[0])).collect();
     assert_eq!(days, [Some(9), Some(21)]);
 }

@@ -6,9 +6,10 @@ use bytes::Bytes;
 use gateway::{Gateway, Settings};
 use ledger::model::{BedArea, BedType, ServiceKind, Specialty};
 use ledger::operations::{PutFacility, PutService};
-use replica::history::MemoryRoom;
+use replica::history::MemoryStorage;
 use replica::{
-    Election, Instant, Member, Network, NodeId, Pact, Parts, PeerCall, Replica, Unreachable,
+    ClusterIdentity, Dependencies, ElectionTiming, Instant, Member, Network, NodeId, PeerCall,
+    Replica, Unreachable,
 };
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -41,13 +42,13 @@ impl Network for Mesh {
         to: &Member,
         call: PeerCall,
         body: Bytes,
-        until: Instant,
+        deadline: Instant,
     ) -> Result<Bytes, Unreachable> {
         let peer = self.0.lock().expect("the lock is not poisoned").get(&to.id.0).cloned();
         let not_sent = |reason: String| Unreachable::NotSent { reason };
         let peer = peer.ok_or_else(|| not_sent("the peer is down".to_owned()))?;
-        match tokio::time::timeout_at(until, peer.answer(call, body)).await {
-            Ok(answer) => answer.map_err(|error| not_sent(error.to_string())),
+        match tokio::time::timeout_at(deadline, peer.handle_peer_call(call, body)).await {
+            Ok(response) => response.map_err(|error| not_sent(error.to_string())),
             Err(_) => Err(Unreachable::Unknown { reason: "timed out".to_owned() }),
         }
     }
@@ -70,12 +71,12 @@ pub struct World {
 impl World {
     /// Starts a cluster of `nodes` nodes with one institution.
     pub async fn new(nodes: u64) -> Self {
-        Self::tuned(nodes, Settings { dispatch: false, ..Settings::default() }).await
+        Self::with_settings(nodes, Settings { dispatch: false, ..Settings::default() }).await
     }
 
     /// Like `new`, with the given gateway settings.
-    pub async fn tuned(nodes: u64, settings: Settings) -> Self {
-        let world = Self::unfounded(nodes, settings).await;
+    pub async fn with_settings(nodes: u64, settings: Settings) -> Self {
+        let world = Self::uninitialized(nodes, settings).await;
         let members = (1..=nodes).map(member).collect();
         world.nodes[0].replica.initialize(members).await.expect("bootstrap the cluster");
         world.put_institution("IMB").await;
@@ -87,7 +88,7 @@ impl World {
     }
 
     /// Starts nodes that are not yet in a cluster.
-    pub async fn unfounded(nodes: u64, settings: Settings) -> Self {
+    pub async fn uninitialized(nodes: u64, settings: Settings) -> Self {
         let mesh = Mesh::default();
         let mut served = Vec::new();
         for id in 1..=nodes {
@@ -103,12 +104,12 @@ impl World {
     }
 
     /// Disconnects a node from the network.
-    pub fn cut(&self, node: u64) {
+    pub fn disconnect(&self, node: u64) {
         self.mesh.0.lock().expect("the lock is not poisoned").remove(&node);
     }
 
     /// Reconnects a node to the network.
-    pub fn mend(&self, node: u64) {
+    pub fn reconnect(&self, node: u64) {
         let replica = self.nodes[node as usize - 1].replica.clone();
         self.mesh.0.lock().expect("the lock is not poisoned").insert(node, replica);
     }
@@ -153,12 +154,12 @@ impl World {
             name: format!("institutions/{code}"),
             display_name: format!("Institución {code}"),
         };
-        let asked = v1::PutInstitutionRequest {
+        let request = v1::PutInstitutionRequest {
             institution: Some(institution),
             request_id: request_id(),
             ..Default::default()
         };
-        self.catalogue().await.put_institution(asked).await.expect("register the institution");
+        self.catalogue().await.put_institution(request).await.expect("register the institution");
     }
 
     /// Registers a hospital with confirmed beds `ward` and a consulting room `room`.
@@ -168,13 +169,13 @@ impl World {
     }
 
     pub async fn import(&self, facilities: Vec<v1::FacilityRecord>) -> Vec<v1::Outcome> {
-        let asked = v1::ImportFacilitiesRequest {
+        let request = v1::ImportFacilitiesRequest {
             facilities,
             request_id: request_id(),
             ..Default::default()
         };
-        let answer = self.catalogue().await.import_facilities(asked).await;
-        answer.expect("import the facilities").into_inner().outcomes
+        let response = self.catalogue().await.import_facilities(request).await;
+        response.expect("import the facilities").into_inner().outcomes
     }
 
     /// Reports `available` free beds in a hospital's ward.
@@ -183,11 +184,13 @@ impl World {
         let message =
             v1::StreamCapacityRequest { stream_id: request_id(), items, ..Default::default() };
         let mut capacity = self.capacity().await;
-        let asked = tokio_stream::once(message);
-        let mut down = capacity.stream_capacity(asked).await.expect("open the stream").into_inner();
-        while let Some(message) = down.message().await.expect("the stream has no error") {
-            if let Some(v1::stream_capacity_response::Message::Outcomes(said)) = message.message {
-                return said.outcomes.into_iter().next().expect("one item has one outcome");
+        let request = tokio_stream::once(message);
+        let mut incoming =
+            capacity.stream_capacity(request).await.expect("open the stream").into_inner();
+        while let Some(message) = incoming.message().await.expect("the stream has no error") {
+            if let Some(v1::stream_capacity_response::Message::Outcomes(reported)) = message.message
+            {
+                return reported.outcomes.into_iter().next().expect("one item has one outcome");
             }
         }
         panic!("the report got no outcome")
@@ -216,9 +219,9 @@ pub fn member(id: u64) -> Member {
 
 /// Returns replica settings with fast elections.
 pub fn settings(id: u64) -> replica::Settings {
-    let pact = Pact { cluster: 7, fingerprint: [3; 32] };
-    let mut settings = replica::Settings::new(NodeId(id), pact, 1, u128::from(id));
-    settings.election = Election {
+    let identity = ClusterIdentity { cluster: 7, fingerprint: [3; 32] };
+    let mut settings = replica::Settings::new(NodeId(id), identity, 1, u128::from(id));
+    settings.election = ElectionTiming {
         heartbeat: Duration::from_millis(50),
         wait_min: Duration::from_millis(200),
         wait_max: Duration::from_millis(400),
@@ -229,9 +232,9 @@ pub fn settings(id: u64) -> replica::Settings {
 
 async fn start(id: u64, mesh: &Mesh) -> Replica {
     let settings = settings(id);
-    let mut parts = Parts::new(
+    let mut parts = Dependencies::new(
         Arc::new(MemoryDisk::new(id)),
-        Box::new(MemoryRoom),
+        Box::new(MemoryStorage),
         Arc::new(mesh.clone()),
         Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
     );
@@ -261,7 +264,7 @@ pub fn request_id() -> String {
 }
 
 pub fn hospital(clues: &str, beds: u32) -> v1::FacilityRecord {
-    let ward = BedType { censable: false, ..BedType::usual(BedArea::General) };
+    let ward = BedType { censable: false, ..BedType::standard(BedArea::General) };
     let services = vec![
         PutService::new("ward", ServiceKind::Bed(ward)).with_beds(beds),
         PutService::new("room", ServiceKind::Outpatient(Specialty(8))),
@@ -300,7 +303,7 @@ pub fn book(place: &str) -> v1::BookRequest {
 }
 
 /// Wraps a message in a request with this timeout.
-pub fn within<T>(seconds: u64, message: T) -> Request<T> {
+pub fn with_timeout<T>(seconds: u64, message: T) -> Request<T> {
     let mut request = Request::new(message);
     request.set_timeout(Duration::from_secs(seconds));
     request

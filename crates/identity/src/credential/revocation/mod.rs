@@ -2,7 +2,7 @@
 
 mod rice;
 
-use crate::credential::{Content, Issuer, PublishedKeys, Signed, claims, integer};
+use crate::credential::{ContentKind, Issuer, PublishedKeys, SignedMessage, claims, integer};
 use crate::day::{DAY_SECONDS, Day};
 use crate::error::ListError;
 use crate::limits::{REVOCATION_LIST_BYTES_MAX, REVOCATIONS_MAX};
@@ -41,7 +41,7 @@ impl RevocationList {
         next_update_seconds: u64,
         revoked: impl IntoIterator<Item = (PersonId, u16)>,
     ) -> Result<Self, ListError> {
-        Self::bounded(issued_at_seconds, next_update_seconds, revoked, REVOCATIONS_MAX)
+        Self::with_limit(issued_at_seconds, next_update_seconds, revoked, REVOCATIONS_MAX)
     }
 
     /// Signs the list as a COSE_Sign1 of CWT claims, with the entries as Rice-coded deltas.
@@ -56,7 +56,7 @@ impl RevocationList {
         let claims = claims.into_iter().map(|(label, value)| (Value::from(label), value));
         let payload = Value::Map(claims.collect()).to_vec();
         let payload = payload.expect("integer and byte claims always serialize");
-        issuer.sign(Content::Revocations, payload)
+        issuer.sign(ContentKind::Revocations, payload)
     }
 
     /// Parses a list and verifies that a published key signed it during that key's signing period.
@@ -68,10 +68,11 @@ impl RevocationList {
         if bytes.len() > REVOCATION_LIST_BYTES_MAX {
             return Err(malformed);
         }
-        let message = Signed::read(Content::Revocations, bytes).map_err(|_| malformed.clone())?;
+        let message =
+            SignedMessage::read(ContentKind::Revocations, bytes).map_err(|_| malformed.clone())?;
         let id = message.key();
         let published = keys.key(id).ok_or(ListError::UnknownKey { id })?;
-        if !message.is_by(published.key()) {
+        if !message.is_signed_by(published.key()) {
             return Err(ListError::Signature { id });
         }
         let list = Self::from_claims(message.payload()).ok_or(malformed)?;
@@ -106,7 +107,7 @@ impl RevocationList {
         self.next_update_seconds
     }
 
-    fn bounded(
+    fn with_limit(
         issued_at_seconds: u64,
         next_update_seconds: u64,
         revoked: impl IntoIterator<Item = (PersonId, u16)>,
@@ -133,17 +134,17 @@ impl RevocationList {
         if labels != [CwtClaimName::Exp.to_i64(), CwtClaimName::Iat.to_i64(), COUNT, ENTRIES] {
             return None;
         }
-        let moment = |value: &Value| u64::try_from(integer(value)?).ok();
+        let timestamp = |value: &Value| u64::try_from(integer(value)?).ok();
         let count = usize::try_from(integer(&count.1)?).ok()?;
         if count > REVOCATIONS_MAX {
             return None;
         }
-        let found = Self {
-            issued_at_seconds: moment(&issued.1)?,
-            next_update_seconds: moment(&next.1)?,
+        let list = Self {
+            issued_at_seconds: timestamp(&issued.1)?,
+            next_update_seconds: timestamp(&next.1)?,
             entries: rice::decode(count, entries.1.as_bytes()?)?,
         };
-        (found.issued_at_seconds < found.next_update_seconds).then_some(found)
+        (list.issued_at_seconds < list.next_update_seconds).then_some(list)
     }
 }
 

@@ -9,15 +9,15 @@
 pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
     let Some(width) = width(numbers.len()) else { return Vec::new() };
     let mut bits = Writer::default();
-    let mut least = 0;
+    let mut lower_bound = 0;
     for number in numbers {
-        let difference = number - least;
+        let difference = number - lower_bound;
         for _ in 0..difference >> width {
             bits.push(1, 1);
         }
         bits.push(0, 1);
         bits.push(difference & low_bits(width), width);
-        least = number.saturating_add(1);
+        lower_bound = number.saturating_add(1);
     }
     bits.finish()
 }
@@ -29,21 +29,21 @@ pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
     if bits_min > bytes.len().checked_mul(8)? {
         return None;
     }
-    let mut bits = Reader { bytes, at: 0 };
+    let mut bits = Reader { bytes, position: 0 };
     let mut numbers = Vec::with_capacity(count);
     // Lower bound of the next number; `None` after `u64::MAX`.
-    let mut least = Some(0_u64);
+    let mut lower_bound = Some(0_u64);
     for _ in 0..count {
         let mut high = 0_u64;
         while bits.take(1)? == 1 {
             high += 1;
         }
         let high = high.checked_mul(1 << width)?;
-        let number = least?.checked_add(high)?.checked_add(bits.take(width)?)?;
+        let number = lower_bound?.checked_add(high)?.checked_add(bits.take(width)?)?;
         numbers.push(number);
-        least = number.checked_add(1);
+        lower_bound = number.checked_add(1);
     }
-    bits.is_spent().then_some(numbers)
+    bits.is_exhausted().then_some(numbers)
 }
 
 /// Returns the width of the low part: the bits of the mean delta, minus one.
@@ -59,25 +59,25 @@ fn low_bits(width: u32) -> u64 {
 struct Writer {
     bytes: Vec<u8>,
     /// Pending bits that do not yet fill a byte; the latest is the least significant.
-    rest: u128,
-    rest_bits: u32,
+    pending: u128,
+    pending_bits: u32,
 }
 
 impl Writer {
     /// Appends the lowest bits of a number, at most 64.
     fn push(&mut self, number: u64, bits: u32) {
-        self.rest = self.rest << bits | u128::from(number);
-        self.rest_bits += bits;
-        while self.rest_bits >= 8 {
-            self.rest_bits -= 8;
-            self.bytes.push((self.rest >> self.rest_bits & 0xff) as u8);
+        self.pending = self.pending << bits | u128::from(number);
+        self.pending_bits += bits;
+        while self.pending_bits >= 8 {
+            self.pending_bits -= 8;
+            self.bytes.push((self.pending >> self.pending_bits & 0xff) as u8);
         }
-        self.rest &= (1 << self.rest_bits) - 1;
+        self.pending &= (1 << self.pending_bits) - 1;
     }
 
     fn finish(mut self) -> Vec<u8> {
-        if self.rest_bits > 0 {
-            self.push(0, 8 - self.rest_bits);
+        if self.pending_bits > 0 {
+            self.push(0, 8 - self.pending_bits);
         }
         self.bytes
     }
@@ -86,7 +86,7 @@ impl Writer {
 struct Reader<'a> {
     bytes: &'a [u8],
     /// Index of the next bit.
-    at: usize,
+    position: usize,
 }
 
 impl Reader<'_> {
@@ -95,20 +95,20 @@ impl Reader<'_> {
         let mut number = 0_u64;
         let mut left = bits as usize;
         while left > 0 {
-            let byte = *self.bytes.get(self.at / 8)?;
-            let ahead = 8 - self.at % 8;
-            let taken = ahead.min(left);
-            let part = u64::from(byte) >> (ahead - taken) & ((1 << taken) - 1);
+            let byte = *self.bytes.get(self.position / 8)?;
+            let available = 8 - self.position % 8;
+            let taken = available.min(left);
+            let part = u64::from(byte) >> (available - taken) & ((1 << taken) - 1);
             number = number << taken | part;
-            self.at += taken;
+            self.position += taken;
             left -= taken;
         }
         Some(number)
     }
 
     /// Returns whether only the zero padding of the last byte remains.
-    fn is_spent(&mut self) -> bool {
-        let left = self.bytes.len() * 8 - self.at;
+    fn is_exhausted(&mut self) -> bool {
+        let left = self.bytes.len() * 8 - self.position;
         left < 8 && self.take(left as u32) == Some(0)
     }
 }

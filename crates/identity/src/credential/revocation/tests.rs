@@ -3,8 +3,8 @@
 use super::*;
 use crate::credential::PublishedKey;
 use crate::credential::Verifier;
-use crate::fresh::Fresh;
-use crate::key_text::hexadecimal;
+use crate::fresh::RandomBytes;
+use crate::key_text::to_hex;
 use proptest::prelude::*;
 use std::num::NonZeroU128;
 
@@ -17,7 +17,7 @@ fn person(number: u128) -> PersonId {
 }
 
 fn issuer(seed: u8) -> Issuer {
-    Issuer::generate(&Fresh::new([seed; 32]))
+    Issuer::generate(&RandomBytes::new([seed; 32]))
 }
 
 fn keys() -> PublishedKeys {
@@ -36,7 +36,7 @@ fn list(count: u128) -> RevocationList {
 fn signed_list_matches_golden_bytes() {
     let signed = list(3).sign(&issuer(1));
     assert_eq!(
-        hexadecimal(&signed),
+        to_hex(&signed),
         concat!(
             "d284582ca301270378206170706c69636174696f6e2f766e642e6375706f2e7265766f636174696f",
             "6e73044434750f98a05832a4041a69f53e80061a69f3ed003a00011170033a000111715818ab3280",
@@ -66,8 +66,8 @@ fn list_size_is_near_the_theoretical_minimum() {
     #[track_caller]
     fn check(count: u128, bytes_max: usize) {
         let signed = list(count).sign(&issuer(1));
-        let found = RevocationList::read(&signed, &keys());
-        assert_eq!(found.map(|found| found.count() as u128), Ok(count));
+        let actual = RevocationList::read(&signed, &keys());
+        assert_eq!(actual.map(|actual| actual.count() as u128), Ok(count));
         assert!(signed.len() <= bytes_max, "{} bytes for {count}", signed.len());
     }
     // About 150 bytes of overhead, plus 65.5 - log2(count) bits per entry.
@@ -79,17 +79,17 @@ fn list_size_is_near_the_theoretical_minimum() {
 
 #[test]
 fn new_rejects_bad_times_and_too_many_entries() {
-    let moments = |issued_at_seconds, next_update_seconds| {
-        let found = RevocationList::new(issued_at_seconds, next_update_seconds, []);
+    let check_times = |issued_at_seconds, next_update_seconds| {
+        let actual = RevocationList::new(issued_at_seconds, next_update_seconds, []);
         let expected = ListError::Moments { issued_at_seconds, next_update_seconds };
-        assert_eq!(found, Err(expected));
+        assert_eq!(actual, Err(expected));
     };
-    moments(ISSUED, ISSUED);
-    moments(NEXT, ISSUED);
-    moments(ISSUED, u64::MAX);
-    let bounded = |most| {
+    check_times(ISSUED, ISSUED);
+    check_times(NEXT, ISSUED);
+    check_times(ISSUED, u64::MAX);
+    let bounded = |limit| {
         let thousand = (1..=1_000).map(|number| (person(number), 1));
-        RevocationList::bounded(ISSUED, NEXT, thousand, most)
+        RevocationList::with_limit(ISSUED, NEXT, thousand, limit)
     };
     assert_eq!(bounded(999), Err(ListError::Count { at_least: 1_000 }));
     assert_eq!(bounded(1_000), Ok(list(1_000)));
@@ -110,8 +110,8 @@ fn invalid_lists_fail_with_specific_errors() {
     let early = RevocationList::new(0, 1, []).expect("times are in order").sign(&issuer(1));
     check(&early, ListError::KeyNotInUse { id, issued: Day(0) });
     let payload = Value::Map(Vec::new()).to_vec().expect("a map serializes");
-    let odd = issuer(1).sign(Content::Revocations, payload);
-    check(&odd, ListError::Malformed { bytes: odd.len() });
+    let malformed = issuer(1).sign(ContentKind::Revocations, payload);
+    check(&malformed, ListError::Malformed { bytes: malformed.len() });
     let long = vec![0; REVOCATION_LIST_BYTES_MAX + 1];
     check(&long, ListError::Malformed { bytes: long.len() });
 }
@@ -121,11 +121,11 @@ fn an_older_list_does_not_replace_a_newer() {
     let mut verifier = Verifier::new(keys());
     let newer =
         RevocationList::new(ISSUED + 1, NEXT, [(person(1), 1)]).expect("times are in order");
-    verifier.take_list(&newer.sign(&issuer(1))).expect("signed by a published key");
+    verifier.set_revocation_list(&newer.sign(&issuer(1))).expect("signed by a published key");
     let older = list(0).sign(&issuer(1));
     let (issued_at_seconds, held_seconds) = (ISSUED, ISSUED + 1);
     let expected = ListError::Older { issued_at_seconds, held_seconds };
-    assert_eq!(verifier.take_list(&older).map(drop), Err(expected));
+    assert_eq!(verifier.set_revocation_list(&older).map(drop), Err(expected));
     assert_eq!(verifier.list(), Some(&newer));
 }
 

@@ -4,7 +4,7 @@ use super::Line;
 use super::archive::{self, Layout};
 use super::error::TableError;
 use super::limits::{LINE_BYTES_MAX, LOADED_CELLS_MAX};
-use super::sheet_value::shown;
+use super::sheet_value::to_text;
 use calamine::{
     DataType, Dimensions, Reader, SheetVisible, Sheets, Xls, XlsError, XlsOptions,
     open_workbook_auto_from_rs,
@@ -19,14 +19,14 @@ const COLUMNS_MAX: u32 = 1_024;
 
 /// The magic bytes of workbooks: ZIP for current formats, OLE for legacy and password-protected
 /// ones.
-const BEGINNINGS: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
+const MAGIC_BYTES: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
 
 /// The number of trailing bytes of a ZIP archive that are searched for its file names.
-const NAMES_BYTES: usize = 64 << 10;
+const ZIP_DIRECTORY_BYTES: usize = 64 << 10;
 
 /// Returns whether the bytes start like a workbook. Other ZIP archives also match.
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
-    BEGINNINGS.iter().any(|start| bytes.starts_with(start))
+    MAGIC_BYTES.iter().any(|start| bytes.starts_with(start))
 }
 
 /// An open workbook that is within the size limits.
@@ -37,10 +37,10 @@ pub(super) struct Workbook<'a> {
 
 impl<'a> Workbook<'a> {
     pub fn open(bytes: &'a [u8]) -> Result<Self, TableError> {
-        if bytes.starts_with(BEGINNINGS[0]) {
+        if bytes.starts_with(MAGIC_BYTES[0]) {
             let layout = archive::inspect(bytes)?;
             let book =
-                open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| unknown(bytes))?;
+                open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| open_error(bytes))?;
             return Ok(Self { book, layout });
         }
         let mut options = XlsOptions::default();
@@ -50,7 +50,7 @@ impl<'a> Workbook<'a> {
             Err(XlsError::CellLimitExceeded { .. }) => {
                 Err(TableError::TooManyCells { cells_max: LOADED_CELLS_MAX })
             }
-            Err(_) => Err(unknown(bytes)),
+            Err(_) => Err(open_error(bytes)),
         }
     }
 
@@ -65,13 +65,13 @@ impl<'a> Workbook<'a> {
         self.layout.has_hidden_rows
     }
 
-    /// Passes the non-empty rows of a sheet to `take`, until it breaks.
+    /// Passes the non-empty rows of a sheet to `on_line`, until it breaks.
     pub fn each_row(
         &mut self,
         name: &str,
-        take: impl FnMut(&Line<'_>) -> ControlFlow<()>,
+        on_line: impl FnMut(&Line<'_>) -> ControlFlow<()>,
     ) -> Result<(), TableError> {
-        let mut rows = Rows::new(self.merges(name), take);
+        let mut rows = RowAssembler::new(self.merges(name), on_line);
         match &mut self.book {
             Sheets::Xlsx(book) => {
                 // A chart has no cells.
@@ -96,14 +96,14 @@ impl<'a> Workbook<'a> {
                 for (down, right, value) in range.used_cells() {
                     let [down, right] =
                         [down, right].map(|at| u32::try_from(at).unwrap_or(u32::MAX));
-                    let place = (top.saturating_add(down), left.saturating_add(right));
-                    if rows.add(place, value)?.is_break() {
+                    let position = (top.saturating_add(down), left.saturating_add(right));
+                    if rows.add(position, value)?.is_break() {
                         return Ok(());
                     }
                 }
             }
         }
-        rows.end().map(drop)
+        rows.finish_row().map(drop)
     }
 
     /// Returns the merged ranges of a sheet. A chart has none, and a corrupt sheet fails later when
@@ -122,18 +122,18 @@ impl<'a> Workbook<'a> {
 }
 
 /// Returns the error for a ZIP or OLE file that cannot be opened.
-fn unknown(bytes: &[u8]) -> TableError {
-    let names = &bytes[bytes.len().saturating_sub(NAMES_BYTES)..];
+fn open_error(bytes: &[u8]) -> TableError {
+    let names = &bytes[bytes.len().saturating_sub(ZIP_DIRECTORY_BYTES)..];
     let has = |name: &[u8]| names.windows(name.len()).any(|part| part == name);
-    if bytes.starts_with(BEGINNINGS[0]) && !has(b"[Content_Types].xml") && !has(b"content.xml") {
-        return TableError::Packed { with: "unzip -p" };
+    if bytes.starts_with(MAGIC_BYTES[0]) && !has(b"[Content_Types].xml") && !has(b"content.xml") {
+        return TableError::Compressed { command: "unzip -p" };
     }
     TableError::workbook("it is corrupt or password-protected")
 }
 
 /// Assembles a stream of cells into rows. A merged cell is repeated in each of its rows, in its
 /// first column.
-struct Rows<F> {
+struct RowAssembler<F> {
     cells: Vec<String>,
     /// The length of the text in `cells`.
     bytes: usize,
@@ -143,14 +143,14 @@ struct Rows<F> {
     merges: BTreeMap<(u32, u32), u32>,
     /// The last row and the value of the merged cell that continues in each column.
     continued: BTreeMap<usize, (u32, String)>,
-    take: F,
+    on_line: F,
 }
 
-impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> Rows<F> {
-    fn new(merges: Vec<Dimensions>, take: F) -> Self {
+impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> RowAssembler<F> {
+    fn new(merges: Vec<Dimensions>, on_line: F) -> Self {
         let vertical = merges.into_iter().filter(|merge| merge.end.0 > merge.start.0);
         let merges = vertical.map(|merge| (merge.start, merge.end.0)).collect();
-        Self { cells: Vec::new(), bytes: 0, row: 0, merges, continued: BTreeMap::new(), take }
+        Self { cells: Vec::new(), bytes: 0, row: 0, merges, continued: BTreeMap::new(), on_line }
     }
 
     fn add(
@@ -159,13 +159,13 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> Rows<F> {
         value: &impl DataType,
     ) -> Result<ControlFlow<()>, TableError> {
         if row != self.row {
-            if self.end()?.is_break() {
+            if self.finish_row()?.is_break() {
                 return Ok(ControlFlow::Break(()));
             }
             self.row = row;
         }
         if column < COLUMNS_MAX && !value.is_empty() {
-            let text = shown(value);
+            let text = to_text(value);
             if let Some(last) = self.merges.get(&(row, column)) {
                 self.continued.insert(column as usize, (*last, text.clone()));
             }
@@ -186,7 +186,7 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> Rows<F> {
     }
 
     /// Completes the current row and passes it on, unless it has no value of its own.
-    fn end(&mut self) -> Result<ControlFlow<()>, TableError> {
+    fn finish_row(&mut self) -> Result<ControlFlow<()>, TableError> {
         if self.cells.is_empty() {
             return Ok(ControlFlow::Continue(()));
         }
@@ -203,7 +203,13 @@ impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> Rows<F> {
         let cells = self.cells.drain(..).collect();
         self.bytes = 0;
         let number = u64::from(row) + 1;
-        Ok((self.take)(&Line { number, cells: &cells, raw: "", separator: b'\t', merged: &merged }))
+        Ok((self.on_line)(&Line {
+            number,
+            cells: &cells,
+            raw: "",
+            separator: b'\t',
+            merged: &merged,
+        }))
     }
 }
 

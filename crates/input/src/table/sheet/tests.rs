@@ -1,6 +1,6 @@
 //! Tests of reading workbooks.
 
-use crate::table::tests::{check, told, warnings};
+use crate::table::tests::{check, read_rows, warnings};
 use crate::table::{LINE_BYTES_MAX, TableError};
 use std::io::{Cursor, Write};
 use zip::write::SimpleFileOptions;
@@ -116,7 +116,7 @@ fn reads_first_visible_sheet_and_warns_of_others() {
         check(&book, &[expected]);
         assert!(warnings(&book).ends_with(warning), "{}", warnings(&book));
     }
-    let only_hidden = told(&two_sheets(("hidden", &table("Vieja")), "", ""));
+    let only_hidden = read_rows(&two_sheets(("hidden", &table("Vieja")), "", ""));
     assert!(matches!(only_hidden, Err(TableError::HiddenSheet { sheet }) if sheet == "Portada"));
     assert_eq!(warnings(&workbook(&table("Nueva"))), "");
     let filtered = table("Nueva").replace("<row r=\"2\"", "<row r=\"2\" hidden=\"1\"");
@@ -153,7 +153,7 @@ fn huge_cell_is_rejected_however_it_is_split() {
     let runs = "x</t><t>".repeat(LINE_BYTES_MAX / 8);
     for text in [whole, runs] {
         let book = xlsx(&[&HEADING, &[Value::Text(&text)]], &[]);
-        assert!(matches!(told(&book), Err(TableError::CellTooLarge { .. })));
+        assert!(matches!(read_rows(&book), Err(TableError::CellTooLarge { .. })));
     }
 }
 
@@ -162,7 +162,7 @@ fn declared_size_past_the_limit_is_rejected_before_decompression() {
     let mut book = archive(&[("xl/worksheets/sheet1.xml", "<worksheet/>")]);
     let directory = book.windows(4).position(|magic| magic == b"PK\x01\x02").expect("a directory");
     book[directory + 24..directory + 28].copy_from_slice(&(900_u32 << 20).to_le_bytes());
-    assert!(matches!(told(&book), Err(TableError::ExpandsTooFar { .. })));
+    assert!(matches!(read_rows(&book), Err(TableError::ExpandsTooFar { .. })));
 }
 
 #[test]
@@ -233,9 +233,9 @@ fn ods_text_times_and_merged_cells_are_read() {
 #[test]
 fn ods_repetition_is_limited() {
     let repeated = ods_cell(&"x".repeat(30_000), "table:number-columns-repeated=\"16000\"");
-    assert!(matches!(told(&ods(&[("", repeated)])), Err(TableError::ExpandsTooFar { .. })));
+    assert!(matches!(read_rows(&ods(&[("", repeated)])), Err(TableError::ExpandsTooFar { .. })));
     let gap = "<table:table-cell table:number-columns-repeated=\"90\"/>".to_owned();
     let corner = format!("{gap}{}", ods_cell("x", ""));
     let sparse = ods(&[("table:number-rows-repeated=\"1000000\"", gap), ("", corner)]);
-    assert!(matches!(told(&sparse), Err(TableError::TooManyCells { .. })));
+    assert!(matches!(read_rows(&sparse), Err(TableError::TooManyCells { .. })));
 }

@@ -74,12 +74,12 @@ impl Need {
     /// Whether the need can be searched for: it has a valid origin and, for a slot, a non-empty
     /// time window.
     #[must_use]
-    pub fn is_sound(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         let window = match self.kind {
             NeedKind::Bed { .. } => true,
             NeedKind::Slot { earliest, latest, .. } => earliest < latest,
         };
-        window && self.near.is_some_and(|near| near.is_on_earth())
+        window && self.near.is_some_and(|near| near.is_valid())
     }
 
     /// Whether a service of this kind can meet the need.
@@ -110,7 +110,7 @@ fn suits_age(area: BedArea, needed: AgeGroup, bed: AgeGroup) -> bool {
     let newborn = matches!(area, BedArea::Newborn | BedArea::NeonatalIntensive);
     match needed {
         AgeGroup::Any => newborn || bed != AgeGroup::Paediatric,
-        said => bed == AgeGroup::Any || bed == said,
+        specified => bed == AgeGroup::Any || bed == specified,
     }
 }
 

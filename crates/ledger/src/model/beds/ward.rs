@@ -6,7 +6,7 @@
 //! report does not include*.
 
 use crate::collections::derived::Derived;
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::commitment::{Commitment, Status};
 use crate::model::ids::CommitmentId;
 use crate::model::moment::Moment;
@@ -71,7 +71,7 @@ impl BedCount {
 
 /// A ward's report of its beds.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub struct Statement {
+pub struct WardReport {
     /// The report's sequence number, which increases with each report.
     pub sequence: u64,
     /// The bed counts.
@@ -84,13 +84,13 @@ pub struct Statement {
     pub exceptions: BTreeSet<u64>,
     /// Set for a manual count, which carries no commitment numbers: the watermark of the last full
     /// report, from which the next one may continue.
-    pub reported_through: Added<u64>,
+    pub reported_through: Since<u64>,
 }
 
-impl Statement {
+impl WardReport {
     /// Whether another report has the same figures, regardless of whether they were recounted.
     #[must_use]
-    pub fn says_the_same(&self, other: &Self) -> bool {
+    pub fn has_same_figures(&self, other: &Self) -> bool {
         self.beds == other.beds
             && self.available == other.available
             && self.accounted_through == other.accounted_through
@@ -113,7 +113,7 @@ impl Statement {
 /// A report of more beds than are registered. It is shown to operators, and the excess is not
 /// granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
-pub struct Claim {
+pub struct ExcessClaim {
     /// Beds claimed.
     pub beds: u32,
     /// The sequence number of the report.
@@ -128,15 +128,15 @@ pub struct Ward {
     /// The registered number of beds.
     pub registered: Registered,
     /// The latest report. Beds beyond the confirmed number are not offered: see [`Ward::offered`].
-    pub statement: Option<Statement>,
+    pub report: Option<WardReport>,
     /// The latest report's bed total, if it exceeded the registered number.
-    pub claim: Option<Claim>,
+    pub claim: Option<ExcessClaim>,
     /// The time of the last fresh information: a changed report, a count or a heartbeat. Repeated
     /// figures are fresh only if they were recounted. [`Moment::ZERO`] before the first report and
     /// after the service is closed.
-    pub heard: Moment,
+    pub last_heard: Moment,
     /// The time of the last bed count; the report's arrival time if it specified none.
-    pub counted: Added<Moment>,
+    pub counted: Since<Moment>,
     /// Beds returned by acknowledgement since the report.
     pub returned: u32,
     /// Commitments included in the report that have since ended, and whose beds the ward has not
@@ -146,9 +146,9 @@ pub struct Ward {
     pub last_number: u64,
     /// The newest commitment number at the time of the last fresh report of spare capacity. All
     /// commitments up to it have a bed, including those granted over capacity.
-    pub eased_through: Added<u64>,
+    pub placed_through: Since<u64>,
     /// The number of patients whose recorded arrival contradicts the latest report; unset if zero.
-    pub contradicted: Added<u32>,
+    pub contradicted: Since<u32>,
     /// The live commitments, keyed by their number in this ward.
     pub live: Derived<Arc<BTreeMap<u64, CommitmentId>>>,
     /// The number of live commitments that the report does not include.
@@ -159,21 +159,21 @@ impl Ward {
     /// Whether the latest report includes this commitment; `false` without a report.
     #[must_use]
     pub fn accounts_for(&self, number: u64) -> bool {
-        self.statement.as_ref().is_some_and(|s| s.accounts_for(number))
+        self.report.as_ref().is_some_and(|s| s.accounts_for(number))
     }
 
     /// Returns the latest report if it is still valid. Closing the service invalidates it, but its
     /// sequence number and watermark are retained, so that a delayed older report is not accepted
     /// after reopening.
     #[must_use]
-    pub fn word(&self) -> Option<&Statement> {
-        self.statement.as_ref().filter(|_| self.heard > Moment::ZERO)
+    pub fn current_report(&self) -> Option<&WardReport> {
+        self.report.as_ref().filter(|_| self.last_heard > Moment::ZERO)
     }
 
     /// Returns the time of the last known bed count.
     #[must_use]
     pub fn last_counted(&self) -> Moment {
-        self.counted.0.unwrap_or(self.heard)
+        self.counted.0.unwrap_or(self.last_heard)
     }
 
     /// Returns the free beds before subtracting unreported commitments: those reported available,
@@ -181,12 +181,13 @@ impl Ward {
     /// conservatively assumed to be among the free ones.
     #[must_use]
     pub fn offered(&self) -> u32 {
-        let (Registered::Confirmed(beds), Some(said)) = (self.registered, self.word()) else {
+        let (Registered::Confirmed(beds), Some(report)) = (self.registered, self.current_report())
+        else {
             return 0;
         };
-        let free = said.available.saturating_add(self.returned);
-        let beyond = said.beds.physical_total().saturating_sub(beds.into());
-        free.saturating_sub(u32::try_from(beyond).unwrap_or(u32::MAX))
+        let free = report.available.saturating_add(self.returned);
+        let unconfirmed = report.beds.physical_total().saturating_sub(beds.into());
+        free.saturating_sub(u32::try_from(unconfirmed).unwrap_or(u32::MAX))
     }
 
     /// Places that may be granted now.
@@ -222,23 +223,24 @@ impl Ward {
     /// contradiction.
     pub(crate) fn contradictions<'a>(
         &self,
-        known: impl Fn(CommitmentId) -> Option<&'a Commitment>,
+        lookup: impl Fn(CommitmentId) -> Option<&'a Commitment>,
     ) -> u32 {
-        let Some(said) = &self.statement else { return 0 };
-        let (mut there, mut astray, mut late) = (0_u32, 0_u32, 0_u32);
+        let Some(report) = &self.report else { return 0 };
+        let (mut arrived, mut arrived_unreported, mut late) = (0_u32, 0_u32, 0_u32);
         for (number, id) in self.live.iter() {
-            let Some(one) = known(*id) else { continue };
-            match (one.status, said.accounts_for(*number)) {
-                (Status::Arrived, true) => there += 1,
-                (Status::Arrived, false) => astray += 1,
-                (Status::Booked, true) if one.overdue => late += 1,
+            let Some(commitment) = lookup(*id) else { continue };
+            match (commitment.status, report.accounts_for(*number)) {
+                (Status::Arrived, true) => arrived += 1,
+                (Status::Arrived, false) => arrived_unreported += 1,
+                (Status::Booked, true) if commitment.overdue => late += 1,
                 _ => {}
             }
         }
-        let occupied = said.beds.occupied;
-        let set_aside = said.beds.free.saturating_sub(said.available);
-        let taken_in = late.saturating_sub(set_aside).min(occupied.saturating_sub(there));
-        astray + there.saturating_sub(occupied) + taken_in
+        let occupied = report.beds.occupied;
+        let set_aside = report.beds.free.saturating_sub(report.available);
+        let admitted_unrecorded =
+            late.saturating_sub(set_aside).min(occupied.saturating_sub(arrived));
+        arrived_unreported + arrived.saturating_sub(occupied) + admitted_unrecorded
     }
 
     /// Counts the live commitments that the report does not include.

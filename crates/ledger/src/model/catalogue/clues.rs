@@ -8,7 +8,7 @@ use core::fmt;
 pub struct Clues([u8; 11]);
 
 /// An error from parsing a CLUES. A wrong check digit is only a warning, because 4 % of the codes
-/// in use have one (see [`Clues::check_digit_holds`]).
+/// in use have one (see [`Clues::has_valid_check_digit`]).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CluesError {
     /// The input is not eleven characters long.
@@ -87,7 +87,7 @@ impl Clues {
 
     /// Whether the last character is the check digit of the first ten.
     #[must_use]
-    pub fn check_digit_holds(&self) -> bool {
+    pub fn has_valid_check_digit(&self) -> bool {
         self.0[10] - b'0' == self.check_digit()
     }
 }
@@ -113,7 +113,7 @@ mod tests {
     fn parse_validates_format_and_check_digit() {
         #[track_caller]
         fn check(text: &str, expected: Result<bool, CluesError>) {
-            assert_eq!(Clues::parse(text).map(|c| c.check_digit_holds()), expected, "{text}");
+            assert_eq!(Clues::parse(text).map(|c| c.has_valid_check_digit()), expected, "{text}");
         }
         check("BCIMB000010", Ok(true));
         check("BCIMB000022", Ok(true));

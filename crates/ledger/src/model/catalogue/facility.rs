@@ -4,7 +4,7 @@ use super::clues::Clues;
 use super::institution::InstitutionCode;
 use super::service::ServiceCode;
 use crate::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX, TELEPHONE_BYTES_MAX, ZONE_BYTES_MAX};
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::ids::ServiceId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
@@ -30,21 +30,21 @@ pub struct FacilityProfile {
     pub zone: Text<ZONE_BYTES_MAX>,
     /// Its switchboard number, for use during network outages. An import that omits it keeps the
     /// stored value.
-    pub telephone: Added<Text<TELEPHONE_BYTES_MAX>>,
+    pub telephone: Since<Text<TELEPHONE_BYTES_MAX>>,
     /// Its street address, printed on appointment slips. An import that omits it keeps the stored
     /// value.
-    pub address: Added<Text<ADDRESS_BYTES_MAX>>,
+    pub address: Since<Text<ADDRESS_BYTES_MAX>>,
 }
 
 impl FacilityProfile {
     /// Returns the profile after applying an import. Optional fields that the import omits keep
     /// their values.
     #[must_use]
-    pub fn updated(&self, said: &Self) -> Self {
+    pub fn updated(&self, update: &Self) -> Self {
         Self {
-            telephone: said.telephone.clone().or(&self.telephone),
-            address: said.address.clone().or(&self.address),
-            ..said.clone()
+            telephone: update.telephone.clone().or(&self.telephone),
+            address: update.address.clone().or(&self.address),
+            ..update.clone()
         }
     }
 }
@@ -61,7 +61,7 @@ pub struct Position {
 impl Position {
     /// Whether latitude and longitude are in range.
     #[must_use]
-    pub const fn is_on_earth(self) -> bool {
+    pub const fn is_valid(self) -> bool {
         self.latitude_e6.unsigned_abs() <= 90_000_000
             && self.longitude_e6.unsigned_abs() <= 180_000_000
     }
@@ -122,7 +122,7 @@ pub struct Facility {
     /// Its services, ordered by code.
     pub services: Vec<(ServiceCode, ServiceId)>,
     /// The public keys for encrypting its envelopes.
-    pub envelope_keys: Added<EnvelopeKeys>,
+    pub envelope_keys: Since<EnvelopeKeys>,
 }
 
 impl Facility {

@@ -1,7 +1,7 @@
 //! The institutions of the health sector.
 
 use crate::limits::NAME_BYTES_MAX;
-use crate::model::{Added, Day, Text};
+use crate::model::{Day, Since, Text};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
@@ -45,20 +45,20 @@ pub struct Institution {
     /// Its display name, e.g. "IMSS-Bienestar".
     pub name: Text<NAME_BYTES_MAX>,
     /// Its own holidays. An update that omits them keeps the stored ones.
-    pub holidays: Added<Arc<Holidays>>,
+    pub holidays: Since<Arc<Holidays>>,
 }
 
 impl Institution {
     /// Creates an institution with only a name.
     #[must_use]
     pub const fn named(name: Text<NAME_BYTES_MAX>) -> Self {
-        Self { name, holidays: Added(None) }
+        Self { name, holidays: Since(None) }
     }
 
     /// Returns the institution's own holidays.
     #[must_use]
     pub fn holidays(&self) -> &[Holiday] {
-        self.holidays.0.as_ref().map_or(&[], |all| &all.days)
+        self.holidays.0.as_ref().map_or(&[], |holidays| &holidays.days)
     }
 }
 

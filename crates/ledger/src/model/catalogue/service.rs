@@ -1,16 +1,16 @@
 //! The services of a facility: beds by type, outpatient specialties and teleconsultation.
 
 use crate::collections::derived::Derived;
-use crate::limits::{SERVICE_CODE_BYTES_MAX, TRUST_HALVES_SECONDS};
-use crate::model::added::Added;
-use crate::model::beds::vacancy::Vacancy;
+use crate::limits::{SERVICE_CODE_BYTES_MAX, UNRELIABILITY_HALF_LIFE_SECONDS};
+use crate::model::added::Since;
+use crate::model::beds::vacancy::AvailabilitySummary;
 use crate::model::beds::ward::{Registered, Ward};
 use crate::model::ids::{AgendaId, FacilityId};
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 use crate::model::schedules::attendance::Attendance;
 use crate::model::schedules::schedule::Timetable;
-use crate::model::schedules::waiting::{Waiter, WaitingList};
+use crate::model::schedules::waiting::{WaitingEntry, WaitingList};
 use crate::model::text::Text;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -89,9 +89,9 @@ impl ServiceKind {
 }
 
 /// The descriptive part of a service record, which a catalogue import replaces and queries return
-/// whole. New fields must be wrapped in [`Added`].
+/// whole. New fields must be wrapped in [`Since`].
 ///
-/// [`Added`]: super::Added
+/// [`Since`]: super::Added
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ServiceProfile {
     /// The kind of service, which is immutable.
@@ -108,7 +108,7 @@ impl ServiceProfile {
     /// Returns the profile after applying an import. The kind and any omitted fields keep their
     /// values.
     #[must_use]
-    pub fn updated(&self, _said: &Self) -> Self {
+    pub fn updated(&self, _update: &Self) -> Self {
         Self { kind: self.kind }
     }
 }
@@ -133,7 +133,7 @@ pub struct BedType {
 impl BedType {
     /// Returns the standard bed of an area: censable, for any age, without isolation or ventilator.
     #[must_use]
-    pub const fn usual(area: BedArea) -> Self {
+    pub const fn standard(area: BedArea) -> Self {
         Self { area, age: AgeGroup::Any, isolation: false, ventilator: false, censable: true }
     }
 }
@@ -216,34 +216,34 @@ pub struct Intake {
 pub enum Acceptance {
     /// Staff answer each offer.
     #[default]
-    Asked = 0,
+    Manual = 0,
     /// Every suitable offer is accepted immediately.
     Automatic = 1,
 }
 
-numbered!(Acceptance: Asked, Automatic);
+numbered!(Acceptance: Manual, Automatic);
 
 /// A service's unreliability count: offers that it declined or ignored despite reporting free
 /// capacity. The count halves for each week without a new incident.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct Trust {
+pub struct Unreliability {
     /// The count at the time of the last incident.
-    pub broken: u16,
+    pub count: u16,
     /// The time of the last incident.
     pub since: Moment,
 }
 
-impl Trust {
+impl Unreliability {
     /// Returns the decayed count at `now`.
     #[must_use]
-    pub const fn broken_at(&self, now: Moment) -> u16 {
-        let weeks = now.seconds_since(self.since) / TRUST_HALVES_SECONDS;
-        if weeks >= 16 { 0 } else { self.broken >> weeks }
+    pub const fn count_at(&self, now: Moment) -> u16 {
+        let weeks = now.seconds_since(self.since) / UNRELIABILITY_HALF_LIFE_SECONDS;
+        if weeks >= 16 { 0 } else { self.count >> weeks }
     }
 
     /// Records one more incident.
-    pub const fn break_at(&mut self, now: Moment) {
-        self.broken = self.broken_at(now).saturating_add(1);
+    pub const fn record_incident(&mut self, now: Moment) {
+        self.count = self.count_at(now).saturating_add(1);
         self.since = now;
     }
 }
@@ -278,15 +278,15 @@ pub struct Service {
     /// Its admission rules.
     pub intake: Intake,
     /// Its unreliability count.
-    pub trust: Trust,
+    pub unreliability: Unreliability,
     /// Its bed state, if it is a bed service.
     pub ward: Option<Ward>,
     /// Its schedule, if it has one.
-    pub timetable: Added<Arc<Timetable>>,
+    pub timetable: Since<Arc<Timetable>>,
     /// Its waiting list, if not empty.
-    pub waiting: Added<Arc<WaitingList>>,
+    pub waiting: Since<Arc<WaitingList>>,
     /// Its attendance statistics, if any were recorded.
-    pub attendance: Added<Attendance>,
+    pub attendance: Since<Attendance>,
     /// Its published agendas that have not ended, if it is an appointment service.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }
@@ -294,26 +294,30 @@ pub struct Service {
 impl Service {
     /// Returns the waiting-list entries, oldest first.
     #[must_use]
-    pub fn waiters(&self) -> &[Waiter] {
-        self.waiting.0.as_ref().map_or(&[], |list| &list.waiters)
+    pub fn waiting_entries(&self) -> &[WaitingEntry] {
+        self.waiting.0.as_ref().map_or(&[], |list| &list.entries)
     }
 
     /// Returns a compact summary of the service's availability.
     #[must_use]
-    pub fn vacancy(&self) -> Vacancy {
+    pub fn availability(&self) -> AvailabilitySummary {
         if self.status != ServiceStatus::Open {
-            return Vacancy::Nothing;
+            return AvailabilitySummary::Unavailable;
         }
         match &self.ward {
-            None if self.agendas.is_empty() => Vacancy::Nothing,
-            None => Vacancy::Room { twelfths: 0 },
-            Some(ward) => match (ward.registered, ward.word()) {
-                (Registered::Unknown | Registered::Proposed(_), _) => Vacancy::Nothing,
-                (Registered::Confirmed(_), None) => Vacancy::Unheard,
-                (Registered::Confirmed(_), Some(_)) if ward.available() == 0 => Vacancy::Full,
+            None if self.agendas.is_empty() => AvailabilitySummary::Unavailable,
+            None => AvailabilitySummary::Available { twelfths: 0 },
+            Some(ward) => match (ward.registered, ward.current_report()) {
+                (Registered::Unknown | Registered::Proposed(_), _) => {
+                    AvailabilitySummary::Unavailable
+                }
+                (Registered::Confirmed(_), None) => AvailabilitySummary::Unreported,
+                (Registered::Confirmed(_), Some(_)) if ward.available() == 0 => {
+                    AvailabilitySummary::Full
+                }
                 (Registered::Confirmed(_), Some(_)) => {
                     let twelfths = u32::from(ward.load_permille()) * 12 / 1_000;
-                    Vacancy::Room { twelfths: twelfths.min(11) as u8 }
+                    AvailabilitySummary::Available { twelfths: twelfths.min(11) as u8 }
                 }
             },
         }

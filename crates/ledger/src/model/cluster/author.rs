@@ -1,6 +1,6 @@
 //! The caller of a command and their role.
 
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::ids::FacilityId;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
@@ -33,20 +33,20 @@ impl Author {
 
 /// Optional details about the caller. Unset fields do not affect the digest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct Presence {
+pub struct CallerContext {
     /// The facility where the caller works.
-    pub facility: Added<FacilityId>,
+    pub facility: Since<FacilityId>,
     /// The person on whose behalf the call is made: the caller, or a patient who is present with
     /// the caller.
-    pub person: Added<PersonId>,
+    pub person: Since<PersonId>,
     /// The caller's own person ID, when a citizen acts on behalf of another person.
-    pub representative: Added<PersonId>,
+    pub representative: Since<PersonId>,
 }
 
-impl Presence {
+impl CallerContext {
     /// A context with no field set.
     pub const NONE: Self =
-        Self { facility: Added(None), person: Added(None), representative: Added(None) };
+        Self { facility: Since(None), person: Since(None), representative: Since(None) };
 
     /// Whether no field is set.
     #[must_use]
@@ -88,14 +88,14 @@ impl Role {
 
     /// Parses a lower-case role name.
     #[must_use]
-    pub fn parse(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|role| role.as_str() == word)
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|role| role.as_str() == name)
     }
 
     /// Whether this role reads personal data without acting for an institution: citizens (their own
     /// data), operators and auditors.
     #[must_use]
-    pub const fn looks_in_own_right(self) -> bool {
+    pub const fn reads_without_institution(self) -> bool {
         matches!(self, Self::Citizen | Self::Operator | Self::Auditor)
     }
 }
@@ -106,22 +106,22 @@ pub struct Roles(pub u8);
 
 impl Roles {
     /// All roles, including anonymous callers.
-    pub const ANYBODY: Self = Self(u8::MAX);
+    pub const ANY: Self = Self(u8::MAX);
 
     /// Returns the set of exactly these roles.
     #[must_use]
     pub const fn of(roles: &[Role]) -> Self {
-        let (mut all, mut next) = (0, 0);
+        let (mut mask, mut next) = (0, 0);
         while next < roles.len() {
-            all |= 1 << roles[next] as u8;
+            mask |= 1 << roles[next] as u8;
             next += 1;
         }
-        Self(all)
+        Self(mask)
     }
 
     /// Adds anonymous callers to the set. They use bit 0, which no role has.
     #[must_use]
-    pub const fn or_nobody(self) -> Self {
+    pub const fn or_anonymous(self) -> Self {
         Self(self.0 | 1)
     }
 
@@ -133,7 +133,7 @@ impl Roles {
 
     /// Whether the set allows this caller; `None` is an anonymous caller.
     #[must_use]
-    pub const fn cover(self, author: Option<Author>) -> bool {
+    pub const fn allows(self, author: Option<Author>) -> bool {
         match author {
             Some(author) => self.has(author.role),
             None => self.0 & 1 != 0,

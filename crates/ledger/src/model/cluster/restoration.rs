@@ -23,7 +23,7 @@ pub struct Restoration {
 impl Restoration {
     /// Whether this revision is in the lost range.
     #[must_use]
-    pub const fn lost(&self, revision: Revision) -> bool {
+    pub const fn is_lost(&self, revision: Revision) -> bool {
         self.last.0 < revision.0 && revision.0 < self.first
     }
 }

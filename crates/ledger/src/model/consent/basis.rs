@@ -38,7 +38,7 @@ numbered!(BasisKind: Consent, JudicialOrder, Emergency, ConsentRequest, Kept);
 /// An action on a person's behalf that the policy can permit separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
-pub enum Deed {
+pub enum Action {
     /// Holding a place temporarily.
     Hold = 1,
     /// Booking a place.
@@ -49,20 +49,20 @@ pub enum Deed {
     Disclose = 8,
 }
 
-numbered!(Deed: Hold, Book, Receive, Disclose);
+numbered!(Action: Hold, Book, Receive, Disclose);
 
 /// A set of actions, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct Deeds(pub u8);
+pub struct Actions(pub u8);
 
-impl Deeds {
+impl Actions {
     /// All actions.
     pub const ALL: Self = Self(15);
 
     /// Whether the set contains this action.
     #[must_use]
-    pub const fn has(self, deed: Deed) -> bool {
-        self.0 & deed as u8 != 0
+    pub const fn has(self, action: Action) -> bool {
+        self.0 & action as u8 != 0
     }
 }
 
@@ -101,7 +101,7 @@ impl Purposes {
 
     /// Whether the set is non-empty and has no unknown bits.
     #[must_use]
-    pub const fn is_sound(self) -> bool {
+    pub const fn is_valid(self) -> bool {
         self.0 != 0 && self.0 & !Self::ALL.0 == 0
     }
 }
@@ -115,24 +115,24 @@ impl From<Purpose> for Purposes {
 /// A kind of bulk export, which contains data about all patients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
-pub enum Extract {
+pub enum ExportKind {
     /// A journal range, as a verifiable file.
     Journal = 1,
     /// A list of past events.
     Events = 2,
     /// A backup of the whole state.
-    Copy = 3,
+    Backup = 3,
     /// A stream of future events.
     Watch = 4,
 }
 
-numbered!(Extract: Journal, Events, Copy, Watch);
+numbered!(ExportKind: Journal, Events, Backup, Watch);
 
-impl Extract {
+impl ExportKind {
     /// Whether this export is consumed by unattended clients, which may be anonymous.
     #[must_use]
-    pub const fn goes_to_machines(self) -> bool {
-        matches!(self, Self::Copy | Self::Watch)
+    pub const fn is_automated(self) -> bool {
+        matches!(self, Self::Backup | Self::Watch)
     }
 }
 

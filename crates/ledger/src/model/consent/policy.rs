@@ -1,11 +1,11 @@
 //! The policy: which legal basis permits which action, and from when. It is replicated, versioned
 //! data, so a new decree or an effective date needs no software release.
 
-use super::basis::{BasisKind, Deed, Deeds, Purpose, Purposes, Triage};
+use super::basis::{Action, Actions, BasisKind, Purpose, Purposes, Triage};
 use super::evidence::EvidenceRules;
-use super::records::Disposal;
+use super::records::Disposition;
 use crate::limits::NAME_BYTES_MAX;
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::{Author, Roles};
 use crate::model::moment::Moment;
@@ -34,7 +34,7 @@ pub struct Policy {
     /// Seconds that a patient has to keep or release a booking after revoking its consent.
     pub decide_seconds: u32,
     /// The default disposition if the patient does not decide in time.
-    pub undecided: Disposal,
+    pub default_disposition: Disposition,
     /// Seconds within which an emergency must be justified.
     pub justify_seconds: u32,
     /// The roles that may enter and countersign judicial orders.
@@ -53,11 +53,11 @@ pub struct Policy {
     /// Seconds for which an overdue patient's bed stays booked before it ends as a no-show. For
     /// bookings already overdue when this is set, the period starts then. If unset, the bed stays
     /// booked until a no-show is reported.
-    pub overdue_seconds: Added<u32>,
+    pub overdue_seconds: Since<u32>,
     /// The evidence that a consent needs for each purpose; [`EvidenceRules::DEFAULT`] if unset.
-    pub evidence: Added<EvidenceRules>,
+    pub evidence: Since<EvidenceRules>,
     /// The staff logins that may send their institution's affiliation feed.
-    pub feeders: Added<Arc<Feeders>>,
+    pub feeders: Since<Arc<Feeders>>,
 }
 
 impl Policy {
@@ -88,9 +88,10 @@ pub struct JournalDays(pub u16);
 impl JournalDays {
     /// Returns the time before which entries may be pruned, or `None` if retention is unlimited.
     #[must_use]
-    pub fn kept_from(self, now: Moment) -> Option<Moment> {
-        let kept = u64::from(self.0) * 86_400_000_000;
-        (kept > 0).then(|| Moment::from_micros(now.micros().saturating_sub(kept)))
+    pub fn retained_from(self, now: Moment) -> Option<Moment> {
+        let retention_micros = u64::from(self.0) * 86_400_000_000;
+        (retention_micros > 0)
+            .then(|| Moment::from_micros(now.micros().saturating_sub(retention_micros)))
     }
 }
 
@@ -110,7 +111,7 @@ pub struct Rule {
     /// The kind of legal basis.
     pub basis: BasisKind,
     /// The permitted actions.
-    pub deeds: Deeds,
+    pub actions: Actions,
     /// The permitted purposes.
     pub purposes: Purposes,
     /// Start of validity (inclusive).
@@ -122,13 +123,13 @@ pub struct Rule {
 impl Rule {
     /// Whether the rule covers this action and purpose, ignoring the validity period.
     #[must_use]
-    pub const fn is_about(&self, deed: Deed, purpose: Purpose) -> bool {
-        self.deeds.has(deed) && self.purposes.has(purpose)
+    pub const fn covers(&self, action: Action, purpose: Purpose) -> bool {
+        self.actions.has(action) && self.purposes.has(purpose)
     }
 
     /// Whether `now` is within the validity period.
     #[must_use]
-    pub fn holds_at(&self, now: Moment) -> bool {
+    pub fn is_valid_at(&self, now: Moment) -> bool {
         self.from <= now && now < self.until
     }
 }

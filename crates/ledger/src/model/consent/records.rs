@@ -3,7 +3,7 @@
 use super::basis::{Purpose, Purposes};
 use super::evidence::{Attestation, ConsentDispute};
 use crate::limits::REFERENCE_BYTES_MAX;
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::Author;
 use crate::model::moment::Moment;
@@ -29,13 +29,14 @@ impl Scope {
     /// Whether the scope covers this purpose at this institution, ignoring the validity period.
     #[must_use]
     pub fn covers(&self, institution: InstitutionCode, purpose: Purpose) -> bool {
-        let here = self.institutions.is_empty() || self.institutions.contains(&institution);
-        here && self.purposes.has(purpose)
+        let covers_institution =
+            self.institutions.is_empty() || self.institutions.contains(&institution);
+        covers_institution && self.purposes.has(purpose)
     }
 
     /// Whether `now` is within the validity period.
     #[must_use]
-    pub fn holds_at(&self, now: Moment) -> bool {
+    pub fn is_valid_at(&self, now: Moment) -> bool {
         self.from <= now && now < self.until
     }
 }
@@ -83,9 +84,9 @@ pub struct Consent {
     pub revoked: Moment,
     /// Its evidence. Absent if the caller was not authenticated or the feature level was lower;
     /// such a consent suffices for every purpose in its scope.
-    pub attestation: Added<Attestation>,
+    pub attestation: Since<Attestation>,
     /// The person's report that they did not give it.
-    pub dispute: Added<ConsentDispute>,
+    pub dispute: Since<ConsentDispute>,
 }
 
 impl Consent {
@@ -110,7 +111,7 @@ impl Consent {
     /// Returns the time at which it takes effect: the start of its scope, but not before it was
     /// given.
     #[must_use]
-    pub fn since(&self) -> Moment {
+    pub fn effective_from(&self) -> Moment {
         self.scope.from.max(self.granted)
     }
 }
@@ -127,9 +128,9 @@ pub struct Order {
     /// The court's case number. It must not contain a name.
     pub case: Text<REFERENCE_BYTES_MAX>,
     /// The officer who entered the order.
-    pub entered: Author,
+    pub entered_by: Author,
     /// The second officer, who countersigned it.
-    pub countersigned: Option<Author>,
+    pub countersigned_by: Option<Author>,
     /// The time at which it was ended early; [`Moment::ZERO`] if it was not.
     pub ended: Moment,
 }
@@ -160,14 +161,14 @@ pub struct ConsentRequest {
 /// How to handle the bookings that depend on a revoked consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
-pub enum Disposal {
+pub enum Disposition {
     /// Keep the bookings.
     Keep = 1,
     /// Release the bookings.
     Release = 2,
 }
 
-numbered!(Disposal: Keep, Release);
+numbered!(Disposition: Keep, Release);
 
 /// A pending obligation to justify an emergency cross-institution booking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]

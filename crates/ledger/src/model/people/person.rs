@@ -2,7 +2,7 @@
 //! removable keyed tokens that the gateway computes.
 
 use super::representation::{Representation, Representatives};
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::day::Day;
 use crate::model::moment::Moment;
@@ -37,7 +37,7 @@ pub struct Link {
 /// A person's registration status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
-pub enum Standing {
+pub enum PersonStatus {
     /// Identified by a national identifier.
     Registered = 1,
     /// Temporary record of a newborn.
@@ -52,9 +52,9 @@ pub enum Standing {
     Erased = 6,
 }
 
-numbered!(Standing: Registered, Newborn, Foreigner, Unidentified, Merged, Erased);
+numbered!(PersonStatus: Registered, Newborn, Foreigner, Unidentified, Merged, Erased);
 
-impl Standing {
+impl PersonStatus {
     /// Whether this is a temporary registration.
     #[must_use]
     pub const fn is_temporary(self) -> bool {
@@ -78,9 +78,9 @@ pub struct Affiliation {
 impl Affiliation {
     /// Whether the person is covered on this day.
     #[must_use]
-    pub fn holds_on(&self, day: Day) -> bool {
-        let open = self.until == Day::MAX || day < self.until;
-        self.coverage == Coverage::Active && self.from <= day && open
+    pub fn is_active_on(&self, day: Day) -> bool {
+        let not_ended = self.until == Day::MAX || day < self.until;
+        self.coverage == Coverage::Active && self.from <= day && not_ended
     }
 }
 
@@ -125,7 +125,7 @@ numbered!(CredentialStatus: Active, Suspended, Revoked);
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Person {
     /// The registration status.
-    pub standing: Standing,
+    pub status: PersonStatus,
     /// The newest identifier token.
     pub link: Option<Link>,
     /// One of the person's affiliations; any others are in `rare`.
@@ -133,12 +133,12 @@ pub struct Person {
     /// Their credential.
     pub credential: Option<Credential>,
     /// Rarely used fields, stored separately to keep the common case small.
-    pub rare: Option<Arc<RarePerson>>,
+    pub extras: Option<Arc<PersonExtras>>,
 }
 
 /// The rarely used fields of a person.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct RarePerson {
+pub struct PersonExtras {
     /// Further affiliations.
     pub affiliations: Vec<Affiliation>,
     /// Further links, made by older keys or of temporary identifiers.
@@ -148,102 +148,102 @@ pub struct RarePerson {
     /// The duplicates that were merged into this person.
     pub merged_from: Vec<PersonId>,
     /// The time at which the death was recorded.
-    pub died: Added<Moment>,
+    pub died: Since<Moment>,
     /// The people who may act on this person's behalf.
-    pub representatives: Added<Representatives>,
+    pub representatives: Since<Representatives>,
 }
 
 impl Person {
     /// Creates a record with only a registration status.
     #[must_use]
-    pub const fn new(standing: Standing) -> Self {
-        Self { standing, link: None, affiliation: None, credential: None, rare: None }
+    pub const fn new(status: PersonStatus) -> Self {
+        Self { status, link: None, affiliation: None, credential: None, extras: None }
     }
 
     /// Returns all identifier tokens of the person.
     pub fn links(&self) -> impl Iterator<Item = &Link> {
-        self.link.iter().chain(self.rare.iter().flat_map(|rare| &rare.links))
+        self.link.iter().chain(self.extras.iter().flat_map(|extras| &extras.links))
     }
 
     /// All their affiliations, past and future ones included.
     pub fn affiliations(&self) -> impl Iterator<Item = &Affiliation> {
-        let further = self.rare.iter().flat_map(|rare| &rare.affiliations);
-        self.affiliation.iter().chain(further)
+        let others = self.extras.iter().flat_map(|extras| &extras.affiliations);
+        self.affiliation.iter().chain(others)
     }
 
     /// Returns the person into whom this duplicate was merged.
     #[must_use]
     pub fn merged_into(&self) -> Option<PersonId> {
-        self.rare.as_ref().and_then(|rare| rare.merged_into)
+        self.extras.as_ref().and_then(|extras| extras.merged_into)
     }
 
     /// Returns the duplicates that were merged into this person.
     #[must_use]
     pub fn merged_from(&self) -> &[PersonId] {
-        self.rare.as_ref().map_or(&[], |rare| &rare.merged_from)
+        self.extras.as_ref().map_or(&[], |extras| &extras.merged_from)
     }
 
     /// Whether they have died.
     #[must_use]
     pub fn has_died(&self) -> bool {
-        self.rare.as_ref().is_some_and(|rare| rare.died.0.is_some())
+        self.extras.as_ref().is_some_and(|extras| extras.died.0.is_some())
     }
 
     /// Sets or clears the death record.
-    pub fn put_death(&mut self, died: Option<Moment>) {
-        self.rare_mut().died = Added(died);
-        self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
+    pub fn set_death(&mut self, died: Option<Moment>) {
+        self.extras_mut().died = Since(died);
+        self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
     /// Returns the representatives stored under this ID, including those that are no longer valid.
     #[must_use]
     pub fn representatives(&self) -> &[Representation] {
-        let known = self.rare.as_ref().and_then(|rare| rare.representatives.0.as_ref());
-        known.map_or(&[], |known| &known.all)
+        let existing = self.extras.as_ref().and_then(|extras| extras.representatives.0.as_ref());
+        existing.map_or(&[], |existing| &existing.all)
     }
 
     /// Replaces the representatives.
-    pub(crate) fn put_representatives(&mut self, all: Vec<Representation>) {
-        self.rare_mut().representatives =
-            Added((!all.is_empty()).then_some(Representatives { all }));
-        self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
+    pub(crate) fn set_representatives(&mut self, all: Vec<Representation>) {
+        self.extras_mut().representatives =
+            Since((!all.is_empty()).then_some(Representatives { all }));
+        self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
     /// Returns the rarely used fields for modification, creating them if needed.
-    pub fn rare_mut(&mut self) -> &mut RarePerson {
-        Arc::make_mut(self.rare.get_or_insert_default())
+    pub fn extras_mut(&mut self) -> &mut PersonExtras {
+        Arc::make_mut(self.extras.get_or_insert_default())
     }
 
     /// Adds an identifier token as the newest one.
     pub fn add_link(&mut self, link: Link) {
-        if let Some(before) = self.link.replace(link) {
-            self.rare_mut().links.insert(0, before);
+        if let Some(previous) = self.link.replace(link) {
+            self.extras_mut().links.insert(0, previous);
         }
     }
 
     /// Removes an identifier token.
     pub fn remove_link(&mut self, link: &Link) {
         if self.link.as_ref() == Some(link) {
-            let further = self.rare.as_ref().is_some_and(|rare| !rare.links.is_empty());
-            self.link = further.then(|| self.rare_mut().links.remove(0));
-        } else if self.rare.is_some() {
-            self.rare_mut().links.retain(|known| known != link);
+            let has_others = self.extras.as_ref().is_some_and(|extras| !extras.links.is_empty());
+            self.link = has_others.then(|| self.extras_mut().links.remove(0));
+        } else if self.extras.is_some() {
+            self.extras_mut().links.retain(|existing| existing != link);
         }
         // Free the extras when empty, so that records shrink again after a key rotation.
-        self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
+        self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
     /// Adds an affiliation, replacing any existing one with the same institution.
     pub fn put_affiliation(&mut self, affiliation: Affiliation) {
-        let same = |known: &Affiliation| known.institution == affiliation.institution;
+        let same = |existing: &Affiliation| existing.institution == affiliation.institution;
         match &mut self.affiliation {
             None => self.affiliation = Some(affiliation),
-            Some(known) if same(known) => *known = affiliation,
+            Some(existing) if same(existing) => *existing = affiliation,
             Some(_) => {
-                let further = &mut self.rare_mut().affiliations;
-                match further.iter_mut().find(|known| same(known)) {
-                    Some(known) => *known = affiliation,
-                    None => further.push(affiliation),
+                let others = &mut self.extras_mut().affiliations;
+                match others.iter_mut().find(|existing| same(existing)) {
+                    Some(existing) => *existing = affiliation,
+                    None => others.push(affiliation),
                 }
             }
         }

@@ -1,7 +1,7 @@
 //! The audit record of a routing decision: the inputs that explain why a place was offered.
 
 use crate::limits::{DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX};
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::ids::{PolicyVersion, ServiceId};
 use crate::model::moment::{Moment, Revision};
 use alloc::vec::Vec;
@@ -19,37 +19,37 @@ pub struct Decision {
     /// Whether candidates were ranked by travel time only.
     pub emergency: bool,
     /// The candidates, best first.
-    pub rows: Vec<Row>,
+    pub rows: Vec<RankedCandidate>,
     /// The number of excluded services per reason, sorted by reason code.
     pub excluded: Vec<Excluded>,
     /// The search radius in seconds of road travel; unset for the whole country.
-    pub within_seconds: Added<u32>,
+    pub radius_seconds: Since<u32>,
 }
 
 /// One ranked candidate and the components of its cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
-pub struct Row {
+pub struct RankedCandidate {
     /// The candidate service.
     pub service: ServiceId,
     /// Straight-line distance in metres.
     pub metres: u32,
     /// Travel time in seconds.
-    pub way_seconds: u32,
+    pub travel_seconds: u32,
     /// Wait until the place is available, in seconds.
     pub wait_seconds: u32,
     /// Occupancy in thousandths. An isolation bed counts as full if isolation was not requested.
     pub load_permille: u16,
     /// Seconds since the service last reported.
-    pub heard_seconds: u32,
+    pub report_age_seconds: u32,
     /// The service's unreliability count at the time, after decay.
-    pub broken: u16,
+    pub unreliability: u16,
     /// Discrepancy count: beds reported beyond those registered, beds committed beyond capacity,
     /// and patients whose recorded arrival contradicts the last report.
     pub divergence: u32,
     /// Whether it is at another institution than the person's.
     pub crossing: bool,
     /// Whether the patient is already known at the facility.
-    pub known: bool,
+    pub patient_known: bool,
     /// Total cost, in equivalent seconds of travel.
     pub cost: u32,
 }
@@ -66,7 +66,7 @@ pub struct Excluded {
 impl Decision {
     /// Whether the record is within its size limits and lists each exclusion reason once, in order.
     #[must_use]
-    pub fn is_sound(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         self.rows.len() <= DECISION_ROWS_MAX
             && self.excluded.len() <= DECISION_EXCLUDED_MAX
             && self.excluded.is_sorted_by(|a, b| a.reason < b.reason)

@@ -1,6 +1,6 @@
 //! Offers: requests to a facility to accept a referred patient, with a deadline for the answer.
 
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::commitment::Place;
 use crate::model::consent::basis::Basis;
 use crate::model::ids::{CommitmentId, ServiceId};
@@ -27,7 +27,7 @@ pub struct Offer {
     /// The legal basis at the time of a cross-institution offer. It has no reference yet if the
     /// consent request or justification is created only when an invitation is accepted. The basis
     /// is checked again on acceptance.
-    pub basis: Added<Basis>,
+    pub basis: Since<Basis>,
 }
 
 /// Whether an offered place is reserved until the facility answers.
@@ -46,7 +46,7 @@ pub enum OfferKind {
 impl OfferKind {
     /// Returns the same kind of offer, backed by another commitment.
     #[must_use]
-    pub const fn kept_by(self, commitment: CommitmentId) -> Self {
+    pub const fn with_commitment(self, commitment: CommitmentId) -> Self {
         match self {
             Self::Held(_) => Self::Held(commitment),
             Self::Invited => Self::Invited,
@@ -67,7 +67,7 @@ pub enum OfferAnswer {
     /// It was accepted, and the place is booked.
     Accepted = 3,
     /// The facility declined.
-    Refused(RefusalReason) = 4,
+    Refused(DeclineReason) = 4,
     /// The facility did not answer in time.
     Unanswered = 5,
     /// Another facility accepted first.
@@ -91,7 +91,7 @@ impl OfferAnswer {
 /// text about a patient is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
-pub enum RefusalReason {
+pub enum DeclineReason {
     /// No bed is actually free.
     NoBed = 1,
     /// No staff is available to care for the patient.
@@ -110,16 +110,16 @@ pub enum RefusalReason {
     Other = 8,
 }
 
-numbered!(RefusalReason:
+numbered!(DeclineReason:
     NoBed, NoStaff, NoSpecialist, NoEquipment, Isolation, NeedsHigherLevel, DoesNotMeetCriteria,
     Other,
 );
 
-impl RefusalReason {
+impl DeclineReason {
     /// Whether this reason contradicts the ward's report of free beds. Reasons about the patient's
     /// suitability do not.
     #[must_use]
-    pub const fn contradicts(self) -> bool {
+    pub const fn contradicts_report(self) -> bool {
         !matches!(self, Self::NeedsHigherLevel | Self::DoesNotMeetCriteria)
     }
 }

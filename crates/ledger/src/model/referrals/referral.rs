@@ -24,16 +24,16 @@
 //!
 //! The action after a semicolon happens the policy's expiry time after the escalation, or when the
 //! requested slot window has passed. A referral whose patient occupies a bed never expires: its
-//! owner is reminded until they act. [`Referral::clock`] implements the third column and
+//! owner is reminded until they act. [`Referral::next_deadline`] implements the third column and
 //! `Step::referral_due` the last.
 
 use super::decision::Decision;
 use super::offer::{Offer, OfferAnswer, OfferKind};
 use super::stage::Stage;
 use super::times::ByTriage;
-use super::turn::Turn;
+use super::turn::QueuePriority;
 use crate::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::beds::need::Need;
 use crate::model::cluster::author::Author;
 use crate::model::consent::basis::Triage;
@@ -71,9 +71,9 @@ pub struct Referral {
     pub deadline: Moment,
     /// The time by which the patient should arrive: the bed's arrival deadline or the slot's start.
     /// [`Moment::ZERO`] without a booking.
-    pub expected: Moment,
+    pub expected_arrival: Moment,
     /// The estimated arrival time announced by the transport; [`Moment::ZERO`] if none.
-    pub announced: Moment,
+    pub announced_arrival: Moment,
     /// The time of the last escalation; `None` while the stage's timer is running.
     pub escalated: Option<Moment>,
     /// The hold or booking that it depends on.
@@ -83,13 +83,13 @@ pub struct Referral {
     /// The number of the newest offer.
     pub last_offer: u32,
     /// Services that declined or did not answer. They get no new offer until the search is widened.
-    pub passed: Vec<ServiceId>,
+    pub skipped_services: Vec<ServiceId>,
     /// The routing decision behind the latest offers, or behind finding none.
     pub decision: Option<Arc<Decision>>,
     /// The facility where the patient is already known, if specified.
-    pub known_at: Added<FacilityId>,
+    pub known_at: Since<FacilityId>,
     /// The caller who assigned the triage level, if that happened after the request.
-    pub triaged_by: Added<Author>,
+    pub triaged_by: Since<Author>,
 }
 
 /// The triage level that a rule set derives from a questionnaire. It can raise the urgency assigned
@@ -106,7 +106,7 @@ pub struct Suggestion {
 
 /// The time limits that apply to one referral.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Clocks {
+pub(crate) struct StageTimeouts {
     /// Seconds within which a place must be found, per triage level.
     pub within: ByTriage,
     pub triage_seconds: u64,
@@ -137,18 +137,20 @@ impl Referral {
 
     /// Returns its priority in the queue.
     #[must_use]
-    pub fn turn(&self) -> Turn {
-        Turn::of(self.urgency().unwrap_or(Triage::Blue), self.requested)
+    pub fn queue_priority(&self) -> QueuePriority {
+        QueuePriority::of(self.urgency().unwrap_or(Triage::Blue), self.requested)
     }
 
     /// Returns the priority of an escalation: the patient's urgency until admission, then the
     /// lowest. An untriaged patient may be in danger and counts as at least yellow.
     #[must_use]
-    pub fn pressing(&self) -> Triage {
+    pub fn escalation_priority(&self) -> Triage {
         if self.stage >= Stage::Admitted {
             return Triage::Blue;
         }
-        let suggested = self.suggested.map_or(Triage::Yellow, |one| one.triage.min(Triage::Yellow));
+        let suggested = self
+            .suggested
+            .map_or(Triage::Yellow, |suggestion| suggestion.triage.min(Triage::Yellow));
         self.urgency().unwrap_or(suggested)
     }
 
@@ -171,46 +173,47 @@ impl Referral {
 
     /// Whether its place was booked in an emergency, so that the facility was only notified.
     #[must_use]
-    pub fn was_told(&self) -> bool {
-        let told = |offer: &Offer| matches!(offer.kind, OfferKind::Notified(_));
-        self.offers.iter().any(|offer| offer.answer == OfferAnswer::Accepted && told(offer))
+    pub fn was_notified(&self) -> bool {
+        let is_notified = |offer: &Offer| matches!(offer.kind, OfferKind::Notified(_));
+        self.offers.iter().any(|offer| offer.answer == OfferAnswer::Accepted && is_notified(offer))
     }
 
     /// Returns the time of the next automatic transition: an offer's deadline, the stage's timeout
     /// or, after an escalation, the expiry or next reminder.
-    pub(crate) fn clock(&self, clocks: &Clocks) -> Moment {
-        let answer = self.open_offers().map(|offer| offer.deadline).min();
-        let own = match (self.stage, self.escalated) {
-            (Stage::Closed(_), _) | (_, None) => self.runs_out(clocks),
+    pub(crate) fn next_deadline(&self, timeouts: &StageTimeouts) -> Moment {
+        let offer_deadline = self.open_offers().map(|offer| offer.deadline).min();
+        let stage_timer = match (self.stage, self.escalated) {
+            (Stage::Closed(_), _) | (_, None) => self.stage_deadline(timeouts),
             // Open offers are always allowed to finish.
             (Stage::Offered, Some(_)) => Moment::MAX,
             (Stage::Requested | Stage::Searching, Some(last)) => {
                 // The search cannot succeed after the requested slot window.
-                last.plus_seconds(clocks.expire_seconds).min(self.need.kind.latest())
+                last.plus_seconds(timeouts.expire_seconds).min(self.need.kind.latest())
             }
-            (_, Some(last)) => last.plus_seconds(clocks.expire_seconds),
+            (_, Some(last)) => last.plus_seconds(timeouts.expire_seconds),
         };
-        answer.map_or(own, |answer| answer.min(own))
+        offer_deadline.map_or(stage_timer, |offer_deadline| offer_deadline.min(stage_timer))
     }
 
     /// Returns the time at which the stage times out.
-    fn runs_out(&self, clocks: &Clocks) -> Moment {
+    fn stage_deadline(&self, timeouts: &StageTimeouts) -> Moment {
         match self.stage {
             Stage::Requested => {
-                let suggested = self.suggested.map(|one| clocks.within.of(one.triage));
-                let seconds = clocks.triage_seconds.min(suggested.unwrap_or(u64::MAX));
+                let suggested =
+                    self.suggested.map(|suggestion| timeouts.within.of(suggestion.triage));
+                let seconds = timeouts.triage_seconds.min(suggested.unwrap_or(u64::MAX));
                 self.since.plus_seconds(seconds)
             }
             Stage::Searching | Stage::Offered => {
-                let within = self.urgency().map_or(0, |triage| clocks.within.of(triage));
+                let within = self.urgency().map_or(0, |triage| timeouts.within.of(triage));
                 self.since.plus_seconds(within.max(SEARCH_SECONDS_MIN))
             }
             Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
-                self.expected
+                self.expected_arrival
             }
             Stage::Arrived => self.since.plus_seconds(ARRIVED_SECONDS),
-            Stage::Admitted => self.since.plus_seconds(clocks.expire_seconds),
-            Stage::ReturnOwed => self.since.plus_seconds(clocks.return_seconds),
+            Stage::Admitted => self.since.plus_seconds(timeouts.expire_seconds),
+            Stage::ReturnOwed => self.since.plus_seconds(timeouts.return_seconds),
             Stage::Closed(_) => self.since.plus_seconds(CLOSED_SECONDS),
         }
     }

@@ -28,7 +28,7 @@ pub struct Routing {
     pub age_permille: u16,
     /// The penalty for each offer that a ward declined or ignored despite reporting free beds,
     /// until the count decays.
-    pub refusal_seconds: u32,
+    pub decline_seconds: u32,
     /// The penalty per discrepancy: each bed reported beyond those registered or committed beyond
     /// capacity, and each patient whose recorded arrival contradicts the last report.
     pub divergence_seconds: u32,
@@ -50,7 +50,7 @@ pub struct Detour {
 impl Routing {
     /// Returns the default weights, used without a policy.
     #[must_use]
-    pub fn usual() -> Self {
+    pub fn standard() -> Self {
         Self {
             detour_permille: 1_350,
             // Chiapas, Guerrero and Oaxaca are mountainous.
@@ -62,7 +62,7 @@ impl Routing {
             wait_permille: 20,
             load_seconds: 600,
             age_permille: 250,
-            refusal_seconds: 300,
+            decline_seconds: 300,
             divergence_seconds: 120,
             crossing_seconds: 300,
             newcomer_seconds: 300,
@@ -73,12 +73,12 @@ impl Routing {
     /// positive and do not decrease from town to highway, night travel is no faster, and no penalty
     /// exceeds a day.
     #[must_use]
-    pub fn is_sound(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         let permilles = [self.detour_permille, self.night_permille];
         let roads = permilles.into_iter().chain(self.detours.iter().map(|d| d.permille));
         let weights = [
             self.load_seconds,
-            self.refusal_seconds,
+            self.decline_seconds,
             self.divergence_seconds,
             self.crossing_seconds,
             self.newcomer_seconds,
@@ -98,7 +98,7 @@ impl Routing {
     /// Returns the ratio of road distance to straight-line distance in this state, in thousandths.
     #[must_use]
     pub fn detour(&self, state: u8) -> u16 {
-        let found = self.detours.binary_search_by_key(&state, |detour| detour.state);
-        found.map_or(self.detour_permille, |at| self.detours[at].permille)
+        let position = self.detours.binary_search_by_key(&state, |detour| detour.state);
+        position.map_or(self.detour_permille, |at| self.detours[at].permille)
     }
 }

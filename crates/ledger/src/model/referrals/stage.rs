@@ -65,7 +65,7 @@ impl Stage {
     /// Returns the status that the referral's commitment has at this stage, or `None` if it has no
     /// commitment. An offered referral may have no hold.
     #[must_use]
-    pub const fn commitment(self) -> Option<Status> {
+    pub const fn commitment_status(self) -> Option<Status> {
         match self {
             Self::Offered => Some(Status::Held),
             Self::Accepted | Self::TransportArranged | Self::Departed | Self::Returned => {

@@ -1,11 +1,11 @@
 //! The policy's time limits for the stages of a referral.
 
-use super::reach::Reach;
+use super::reach::SearchRadius;
 use crate::limits::{
     BEDS_PER_SERVICE_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, INVITATIONS_MAX, POLICY_SECONDS_MAX,
-    POLICY_SECONDS_MIN, REACH_SECONDS_MAX, REASON_BYTES_MAX, REFERRAL_INSTITUTIONS_MAX,
+    POLICY_SECONDS_MIN, RADIUS_SECONDS_MAX, REASON_BYTES_MAX, REFERRAL_INSTITUTIONS_MAX,
 };
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::consent::basis::Triage;
 use crate::model::text::Text;
@@ -51,9 +51,9 @@ pub struct ReferralTimes {
     /// Seconds after an escalation until an open referral expires or its owner is reminded again.
     pub expire_seconds: u32,
     /// The search radius settings. If unset, searches cover the whole country from the start.
-    pub reach: Added<Reach>,
+    pub search_radius: Since<SearchRadius>,
     /// The rule for sending emergency patients to a full ward. If unset, that never happens.
-    pub overcapacity: Added<Overcapacity>,
+    pub overcapacity: Since<Overcapacity>,
 }
 
 /// The rule that keeps emergency patients from being turned away or driven past capable hospitals.
@@ -63,7 +63,7 @@ pub struct ReferralTimes {
 pub struct Overcapacity {
     /// The maximum extra travel time to a free bed, compared with the nearest full ward, in
     /// seconds; at most a day.
-    pub way_seconds: u32,
+    pub extra_travel_seconds: u32,
     /// The maximum number of overcapacity patients per ward, including those that the ward declared
     /// itself. Beyond it, the next ward is used.
     pub beds: u32,
@@ -75,7 +75,7 @@ impl ReferralTimes {
     /// Returns the defaults used without a policy. They follow IMSS: triage within 5 minutes, then
     /// 0, 10, 30, 120 and 180 minutes for the five levels.
     #[must_use]
-    pub const fn usual() -> Self {
+    pub const fn standard() -> Self {
         Self {
             within: ByTriage([0, 600, 1_800, 7_200, 10_800]),
             institutions: Vec::new(),
@@ -84,8 +84,8 @@ impl ReferralTimes {
             triage_seconds: 300,
             return_seconds: 7 * 86_400,
             expire_seconds: 30 * 86_400,
-            reach: Added(None),
-            overcapacity: Added(None),
+            search_radius: Since(None),
+            overcapacity: Since(None),
         }
     }
 
@@ -93,8 +93,8 @@ impl ReferralTimes {
     #[must_use]
     pub fn within(&self, institution: Option<InstitutionCode>) -> ByTriage {
         let own = institution.and_then(|code| {
-            let found = self.institutions.binary_search_by_key(&code, |times| times.institution);
-            found.ok().map(|at| self.institutions[at].within)
+            let position = self.institutions.binary_search_by_key(&code, |times| times.institution);
+            position.ok().map(|at| self.institutions[at].within)
         });
         own.unwrap_or(self.within)
     }
@@ -102,7 +102,7 @@ impl ReferralTimes {
     /// Whether the limits are consistent: less urgent levels never have shorter limits, answer
     /// times are valid hold durations, and all values are in range.
     #[must_use]
-    pub fn is_sound(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         let own = self.institutions.iter().map(|times| times.within);
         let mut all = core::iter::once(self.within).chain(own);
         let within = |times: ByTriage| times.0.is_sorted() && times.0[4] <= POLICY_SECONDS_MAX;
@@ -113,11 +113,11 @@ impl ReferralTimes {
             && self.answer.0.iter().all(|s| (HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(s))
             && (1..=INVITATIONS_MAX).contains(&usize::from(self.invitations))
             && seconds.iter().all(|s| (POLICY_SECONDS_MIN..=POLICY_SECONDS_MAX).contains(s))
-            && self.reach.0.is_none_or(|reach| reach.is_sound())
-            && self.overcapacity.0.as_ref().is_none_or(|beyond| {
-                beyond.way_seconds <= REACH_SECONDS_MAX
-                    && (1..=BEDS_PER_SERVICE_MAX).contains(&beyond.beds)
-                    && !beyond.reason.is_empty()
+            && self.search_radius.0.is_none_or(|search_radius| search_radius.is_valid())
+            && self.overcapacity.0.as_ref().is_none_or(|overcapacity| {
+                overcapacity.extra_travel_seconds <= RADIUS_SECONDS_MAX
+                    && (1..=BEDS_PER_SERVICE_MAX).contains(&overcapacity.beds)
+                    && !overcapacity.reason.is_empty()
             })
     }
 }

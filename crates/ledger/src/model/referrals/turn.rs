@@ -9,23 +9,23 @@ use crate::model::referrals::times::QUEUE_HEAD_START;
 /// a head start. A non-emergency request is therefore never overtaken by another one made more than
 /// the largest [`QUEUE_HEAD_START`] later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
-pub struct Turn {
+pub struct QueuePriority {
     /// The priority class: red, orange, or yellow for all levels that can wait.
-    pub before: Triage,
+    pub class: Triage,
     /// The request time plus the delay for its triage level.
     pub at: Moment,
 }
 
-impl Turn {
+impl QueuePriority {
     /// The highest possible priority.
-    pub const FIRST: Self = Self { before: Triage::Red, at: Moment::ZERO };
+    pub const FIRST: Self = Self { class: Triage::Red, at: Moment::ZERO };
     /// The lowest possible priority.
-    pub const LAST: Self = Self { before: Triage::Blue, at: Moment::MAX };
+    pub const LAST: Self = Self { class: Triage::Blue, at: Moment::MAX };
 
     /// Returns the priority of a request with this triage level and request time.
     #[must_use]
-    pub fn of(triage: Triage, asked: Moment) -> Self {
-        let at = asked.plus_seconds(QUEUE_HEAD_START.of(triage));
-        Self { before: triage.min(Triage::Yellow), at }
+    pub fn of(triage: Triage, requested: Moment) -> Self {
+        let at = requested.plus_seconds(QUEUE_HEAD_START.of(triage));
+        Self { class: triage.min(Triage::Yellow), at }
     }
 }

@@ -3,10 +3,10 @@
 
 use super::quota::Sessions;
 use super::staffing::Staffing;
-use super::taken::Taken;
+use super::taken::Occupancy;
 use crate::collections::derived::Derived;
 use crate::limits::UNREPORTED_AFTER_SECONDS;
-use crate::model::added::Added;
+use crate::model::added::Since;
 use crate::model::ids::{FacilityId, ServiceId, SlotId};
 use crate::model::moment::Moment;
 use alloc::collections::BTreeSet;
@@ -74,45 +74,45 @@ impl AgendaShape {
             let slots = first..first + self.columns;
             let last = slots.end.saturating_sub(1);
             // Check individual slots only if the row as a whole overlaps.
-            other.meets(self.slot_start(first), self.slot_end(last))
+            other.overlaps_interval(self.slot_start(first), self.slot_end(last))
                 && (without_gaps
-                    || slots
-                        .into_iter()
-                        .any(|index| other.meets(self.slot_start(index), self.slot_end(index))))
+                    || slots.into_iter().any(|index| {
+                        other.overlaps_interval(self.slot_start(index), self.slot_end(index))
+                    }))
         })
     }
 
     /// Whether any slot overlaps the half-open interval `from..to`.
-    pub(crate) fn meets(&self, from: Moment, to: Moment) -> bool {
-        let next = self.first_from(from);
+    pub(crate) fn overlaps_interval(&self, from: Moment, to: Moment) -> bool {
+        let next = self.first_slot_from(from);
         let before = next.checked_sub(1).and_then(|index| u16::try_from(index).ok());
-        let reaches_in = before.is_some_and(|index| self.slot_end(index) > from);
+        let previous_overlaps = before.is_some_and(|index| self.slot_end(index) > from);
         let begins_within = u16::try_from(next)
             .is_ok_and(|index| next < self.slots() && self.slot_start(index) < to);
-        reaches_in || begins_within
+        previous_overlaps || begins_within
     }
 
     /// Returns the number of slots that start in `from..before`.
     #[must_use]
-    pub fn between(&self, from: Moment, before: Moment) -> u32 {
-        self.first_from(before).saturating_sub(self.first_from(from))
+    pub fn count_between(&self, from: Moment, before: Moment) -> u32 {
+        self.first_slot_from(before).saturating_sub(self.first_slot_from(from))
     }
 
     /// Returns the index of the first slot that starts at or after `moment`, or `slots()` if there
     /// is none.
     #[must_use]
-    pub fn first_from(&self, moment: Moment) -> u32 {
+    pub fn first_slot_from(&self, moment: Moment) -> u32 {
         if moment <= self.start {
             return 0;
         }
-        let since = moment.micros() - self.start.micros();
+        let elapsed_micros = moment.micros() - self.start.micros();
         let step_micros = u64::from(self.step_seconds) * 1_000_000;
         // With a single row, `row_seconds` is ignored.
         let (row, within) = match u64::from(self.row_seconds) * 1_000_000 {
             row_micros if self.rows > 1 && row_micros > 0 => {
-                (since / row_micros, since % row_micros)
+                (elapsed_micros / row_micros, elapsed_micros % row_micros)
             }
-            _ => (0, since),
+            _ => (0, elapsed_micros),
         };
         if row >= u64::from(self.rows) {
             return self.slots();
@@ -135,27 +135,27 @@ pub struct Agenda {
     /// Slots that accept no new commitments (for example, because the doctor is on leave).
     pub blocked: BTreeSet<u16>,
     /// The blocked slots that were removed from the service's schedule.
-    pub dropped: Added<Arc<Dropped>>,
+    pub dropped: Since<Arc<DroppedSlots>>,
     /// Dropped slots that had been blocked manually. Their time stays blocked if the schedule
     /// includes it again.
-    pub closed: Added<Arc<SlotList>>,
+    pub closed: Since<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
-    pub sessions: Added<Arc<Sessions>>,
+    pub sessions: Since<Arc<Sessions>>,
     /// The slot index of each completed visit.
-    pub served: Added<Arc<SlotList>>,
+    pub served: Since<Arc<SlotList>>,
     /// Number of rows already evicted; set only for a *weekly* agenda. A weekly agenda is generated
     /// from a schedule, has one row per week, gains rows as the booking horizon advances, and
     /// evicts past rows one at a time.
-    pub weeks_over: Added<u16>,
+    pub evicted_weeks: Since<u16>,
     /// The practitioners of its slots.
-    pub staffing: Added<Arc<Staffing>>,
+    pub staffing: Since<Arc<Staffing>>,
     /// The commitments in each slot.
-    pub taken: Derived<Taken>,
+    pub taken: Derived<Occupancy>,
 }
 
 /// Slots that were removed from a service's schedule. Only a schedule change reopens them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
-pub struct Dropped {
+pub struct DroppedSlots {
     /// The slot indexes.
     pub slots: BTreeSet<u16>,
 }
@@ -183,63 +183,63 @@ impl Agenda {
     /// Whether the agenda has one row per week.
     #[must_use]
     pub const fn is_weekly(&self) -> bool {
-        self.weeks_over.0.is_some()
+        self.evicted_weeks.0.is_some()
     }
 
     /// Returns the range of slots that have not been evicted.
     #[must_use]
     pub fn slots(&self) -> Range<u16> {
         let rows = |count: u16| count.saturating_mul(self.shape.columns);
-        rows(self.weeks_over.0.unwrap_or(0))..rows(self.shape.rows)
+        rows(self.evicted_weeks.0.unwrap_or(0))..rows(self.shape.rows)
     }
 
     /// Returns the retained slots that start in `from..before`.
     #[must_use]
-    pub fn between(&self, from: Moment, before: Moment) -> Range<u16> {
-        let index = |moment| u16::try_from(self.shape.first_from(moment)).unwrap_or(u16::MAX);
+    pub fn slots_between(&self, from: Moment, before: Moment) -> Range<u16> {
+        let index = |moment| u16::try_from(self.shape.first_slot_from(moment)).unwrap_or(u16::MAX);
         index(from).max(self.slots().start)..index(before)
     }
 
     /// Returns the next slots to evict and their eviction time: the first row of a weekly agenda,
     /// otherwise all slots.
     #[must_use]
-    pub fn next_forgotten(&self) -> (Range<u16>, Moment) {
+    pub fn next_eviction(&self) -> (Range<u16>, Moment) {
         let Range { start, end } = self.slots();
         let end = if self.is_weekly() { start.saturating_add(self.shape.columns) } else { end };
-        let over = self.shape.slot_end(end.saturating_sub(1));
-        (start..end, over.plus_seconds(UNREPORTED_AFTER_SECONDS))
+        let last_end = self.shape.slot_end(end.saturating_sub(1));
+        (start..end, last_end.plus_seconds(UNREPORTED_AFTER_SECONDS))
     }
 
     /// Whether a slot is omitted from listings: it was dropped from a weekly agenda and has no
     /// commitments.
     #[must_use]
     pub fn is_hidden(&self, index: u16) -> bool {
-        self.is_weekly() && self.is_dropped(index) && self.taken.at(index) == 0
+        self.is_weekly() && self.is_dropped(index) && self.taken.count_at(index) == 0
     }
 
     /// Returns the free places in a slot, regardless of its start time. Returns zero if the slot is
     /// blocked or unknown, or its practitioner is busy.
     #[must_use]
     pub fn available(&self, index: u16) -> u8 {
-        if self.is_busy(index) { 0 } else { self.untaken(index) }
+        if self.is_busy(index) { 0 } else { self.unreserved(index) }
     }
 
     /// Like `available`, but ignores whether the practitioner is busy.
-    pub(crate) fn untaken(&self, index: u16) -> u8 {
+    pub(crate) fn unreserved(&self, index: u16) -> u8 {
         if self.blocked.contains(&index) || !self.slots().contains(&index) {
             return 0;
         }
-        self.capacity(index).saturating_sub(self.taken.at(index))
+        self.capacity(index).saturating_sub(self.taken.count_at(index))
     }
 
     /// Returns the index, start time and free places of each available slot that starts in
     /// `from..before`, in time order.
-    pub fn open(
+    pub fn available_slots(
         &self,
         from: Moment,
         before: Moment,
     ) -> impl Iterator<Item = (u16, Moment, u8)> + use<'_> {
-        let slots = self.between(from, before);
+        let slots = self.slots_between(from, before);
         // Avoid a cache miss on the booking counts: most agendas have no slot on a given day.
         let counts = if slots.is_empty() { &[] } else { self.taken.counts_from(slots.start) };
         let mut counts = counts.iter().peekable();
@@ -253,7 +253,7 @@ impl Agenda {
 
     /// Whether the slot exists and has not been evicted.
     #[must_use]
-    pub fn has(&self, slot: SlotId) -> bool {
+    pub fn has_slot(&self, slot: SlotId) -> bool {
         self.slots().contains(&slot.index)
     }
 
@@ -325,7 +325,7 @@ mod tests {
     fn slots_are_found_by_index_and_by_time() {
         #[track_caller]
         fn check(seconds: u64, expected: u32) {
-            assert_eq!(MORNING.first_from(Moment::from_seconds(seconds)), expected);
+            assert_eq!(MORNING.first_slot_from(Moment::from_seconds(seconds)), expected);
         }
         check(0, 0);
         check(1_000_000, 0);
@@ -338,14 +338,14 @@ mod tests {
         check(1_000_000 + 19 * 86_400 + 17 * 1_200 + 1, 360);
         check(9_000_000, 360);
         for index in 0..360 {
-            assert_eq!(MORNING.first_from(MORNING.slot_start(index)), u32::from(index));
+            assert_eq!(MORNING.first_slot_from(MORNING.slot_start(index)), u32::from(index));
         }
         for row_seconds in [0, 1, 1_200, 86_400] {
             let row = AgendaShape { rows: 1, row_seconds, ..MORNING };
             for index in 0..18 {
-                assert_eq!(row.first_from(row.slot_start(index)), u32::from(index));
+                assert_eq!(row.first_slot_from(row.slot_start(index)), u32::from(index));
             }
-            assert_eq!(row.first_from(row.end()), 18);
+            assert_eq!(row.first_slot_from(row.end()), 18);
         }
         assert_eq!(MORNING.slot_end(0).seconds_since(MORNING.slot_start(0)), 900);
         assert_eq!(MORNING.end(), MORNING.slot_end(359));

@@ -21,10 +21,10 @@ impl Attendance {
         declared.min(OVERBOOKING_PERCENT_MAX).min(half as u8)
     }
 
-    /// Adds `by` to the count for `ending`. A negative value undoes an earlier call.
-    pub(crate) fn count(&mut self, ending: Ending, by: i16) {
+    /// Adds `delta` to the count for `ending`. A negative value undoes an earlier call.
+    pub(crate) fn count(&mut self, ending: Ending, delta: i16) {
         let count = if ending == Ending::NoShow { &mut self.no_shows } else { &mut self.fulfilled };
-        *count = count.saturating_add_signed(by);
+        *count = count.saturating_add_signed(delta);
         if self.visits() >= ATTENDANCE_VISITS_MAX {
             *self = Self { fulfilled: self.fulfilled / 2, no_shows: self.no_shows / 2 };
         }

@@ -33,7 +33,7 @@ impl AgendaShape {
     /// Returns a range of slots within one row as a single-row grid, or `None` if the range is
     /// empty.
     #[must_use]
-    pub fn part(&self, slots: Range<u16>) -> Option<Self> {
+    pub fn row_slice(&self, slots: Range<u16>) -> Option<Self> {
         let (start, columns) = (self.slot_start(slots.start), slots.end.checked_sub(slots.start)?);
         (columns > 0).then_some(Self { start, columns, row_seconds: 0, rows: 1, ..*self })
     }
@@ -41,19 +41,19 @@ impl AgendaShape {
     /// Returns each row as a single-row grid.
     pub fn each_row(self) -> impl Iterator<Item = Self> {
         let first = move |row: u16| row.saturating_mul(self.columns);
-        (0..self.rows).filter_map(move |row| self.part(first(row)..first(row + 1)))
+        (0..self.rows).filter_map(move |row| self.row_slice(first(row)..first(row + 1)))
     }
 
     /// Returns the part of a single-row grid whose slots start in `from..before`.
     #[must_use]
     pub fn within(&self, from: Moment, before: Moment) -> Option<Self> {
-        let index = |moment| u16::try_from(self.first_from(moment)).unwrap_or(u16::MAX);
-        self.part(index(from)..index(before))
+        let index = |moment| u16::try_from(self.first_slot_from(moment)).unwrap_or(u16::MAX);
+        self.row_slice(index(from)..index(before))
     }
 
     /// Groups consecutive slots into single-row grids, one for each run of identical, evenly spaced
     /// slots.
-    pub fn of(openings: impl IntoIterator<Item = Opening>) -> Vec<Self> {
+    pub fn from_openings(openings: impl IntoIterator<Item = Opening>) -> Vec<Self> {
         let seconds = |to: Moment, from| u32::try_from(to.seconds_since(from)).unwrap_or(u32::MAX);
         let mut shapes: Vec<Self> = Vec::new();
         for Opening { start, end, capacity } in openings {

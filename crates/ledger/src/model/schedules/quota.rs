@@ -3,7 +3,7 @@
 use crate::limits::{
     COUNTER_LATE_SECONDS_MAX, COUNTER_OPENS_SECONDS, SESSION_PAUSE_SECONDS, WEEK_SECONDS,
 };
-use crate::model::{Added, Agenda, FacilityId, Moment};
+use crate::model::{Agenda, FacilityId, Moment, Since};
 use alloc::vec::Vec;
 
 /// The kind of booking for which a slot is reserved.
@@ -39,7 +39,7 @@ pub struct Quotas {
 
 impl Quotas {
     fn at(self, position: u64) -> Option<Quota> {
-        let all = [
+        let quotas = [
             (Quota::WalkIn, self.walk_in),
             (Quota::Desk, self.desk),
             (Quota::App, self.app),
@@ -47,7 +47,7 @@ impl Quotas {
             (Quota::FollowUp, self.follow_up),
         ];
         let mut end = 0;
-        all.into_iter().find_map(|(quota, count)| {
+        quotas.into_iter().find_map(|(quota, count)| {
             end += u64::from(count);
             (position < end).then_some(quota)
         })
@@ -66,9 +66,9 @@ pub struct Session {
     /// Its slot quotas.
     pub quotas: Quotas,
     /// Recurrence data, set only in a weekly agenda.
-    pub weekly: Added<Weekly>,
+    pub weekly: Since<Weekly>,
     /// In a command: the practitioner to whose slots it applies. Agendas do not store it.
-    pub practitioner: Added<u32>,
+    pub practitioner: Since<u32>,
 }
 
 /// A session's recurrence in a weekly agenda, whose weeks are opened one at a time.
@@ -82,9 +82,9 @@ pub struct Weekly {
 
 impl Session {
     /// Returns the single occurrence `weeks` weeks later.
-    fn after(&self, weeks: u64) -> Self {
+    fn weeks_later(&self, weeks: u64) -> Self {
         let later = |moment: Moment| moment.plus_seconds(weeks * u64::from(WEEK_SECONDS));
-        let weekly = Added(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
+        let weekly = Since(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
         Self { from: later(self.from), until: later(self.until), weekly, ..*self }
     }
 
@@ -93,15 +93,16 @@ impl Session {
     }
 
     /// Returns each occurrence.
-    pub fn each(self) -> impl Iterator<Item = Self> {
-        (0..=self.last_week()).map(move |weeks| self.after(weeks))
+    pub fn occurrences(self) -> impl Iterator<Item = Self> {
+        (0..=self.last_week()).map(move |weeks| self.weeks_later(weeks))
     }
 
     /// Merges time-ordered single sessions that recur in consecutive weeks into repeating sessions.
-    pub(crate) fn repeating(all: impl Iterator<Item = Self>) -> Vec<Self> {
+    pub(crate) fn merge_recurring(sessions: impl Iterator<Item = Self>) -> Vec<Self> {
         let mut list: Vec<Self> = Vec::new();
-        for next in all {
-            let last = list.last_mut().filter(|last| last.after(last.last_week() + 1) == next);
+        for next in sessions {
+            let last =
+                list.last_mut().filter(|last| last.weeks_later(last.last_week() + 1) == next);
             match last.and_then(|last| last.weekly.0.as_mut()) {
                 Some(last) => last.repeats += 1,
                 None => list.push(next),
@@ -130,7 +131,7 @@ pub struct Booker {
     /// The facility at whose counter the caller works.
     pub counter: Option<FacilityId>,
     /// Whether the visit is known to be a follow-up.
-    pub follows: bool,
+    pub is_follow_up: bool,
 }
 
 impl Agenda {
@@ -140,8 +141,8 @@ impl Agenda {
         let start = self.shape.slot_start(index);
         let last = list[..list.partition_point(|session| session.from <= start)].last()?;
         let weeks = start.seconds_since(last.from) / u64::from(WEEK_SECONDS);
-        let found = last.after(weeks.min(last.last_week()));
-        (start < found.until).then(|| (found, start.seconds_since(found.from)))
+        let session = last.weeks_later(weeks.min(last.last_week()));
+        (start < session.until).then(|| (session, start.seconds_since(session.from)))
     }
 
     /// Returns the slot's quota, or `None` if it is unrestricted.
@@ -154,8 +155,8 @@ impl Agenda {
     /// Returns the start of the first available slot in `from..before`. Walk-in slots are ignored,
     /// because they stay free until their day however busy the clinic is.
     #[must_use]
-    pub fn first_open(&self, from: Moment, before: Moment) -> Option<Moment> {
-        let mut open = self.open(from, before);
+    pub fn first_available(&self, from: Moment, before: Moment) -> Option<Moment> {
+        let mut open = self.available_slots(from, before);
         open.find(|(index, ..)| self.quota(*index) != Some(Quota::WalkIn))
             .map(|(_, start, _)| start)
     }
@@ -164,14 +165,14 @@ impl Agenda {
     #[must_use]
     #[inline]
     pub fn capacity(&self, index: u16) -> u8 {
-        let overbooked = self.sessions.0.as_ref().filter(|all| all.overbooking > 0);
-        let extra = overbooked.and_then(|all| self.extra(index, all.overbooking));
+        let overbooked = self.sessions.0.as_ref().filter(|sessions| sessions.overbooking > 0);
+        let extra = overbooked.and_then(|sessions| self.extra(index, sessions.overbooking));
         self.shape.capacity.saturating_add(extra.unwrap_or(0))
     }
 
     fn extra(&self, index: u16, percent: u8) -> Option<u8> {
         let (session, seconds) = self.session(index)?;
-        let percent = session.weekly.0.map_or(percent, |own| own.overbooking);
+        let percent = session.weekly.0.map_or(percent, |weekly| weekly.overbooking);
         let step = u64::from(session.step_seconds);
         let position = seconds.checked_div(step).filter(|_| seconds.is_multiple_of(step))?;
         let share = u64::from(self.shape.capacity) * u64::from(percent);
@@ -181,24 +182,26 @@ impl Agenda {
     /// Whether the slot's quota admits this booker. Once the counter has opened, its staff may book
     /// any remaining slot of the session.
     #[must_use]
-    pub fn is_for(&self, index: u16, booker: Booker, now: Moment) -> bool {
+    pub fn quota_admits(&self, index: u16, booker: Booker, now: Moment) -> bool {
         let Some(quota) = self.quota(index) else { return true };
-        let here = booker.counter == Some(self.facility);
+        let at_own_counter = booker.counter == Some(self.facility);
         let admits = match quota {
             Quota::WalkIn => false,
             Quota::Desk => !booker.is_public,
             Quota::App => booker.is_public,
-            Quota::FirstVisit => !booker.follows,
-            Quota::FollowUp => booker.follows || here,
+            Quota::FirstVisit => !booker.is_follow_up,
+            Quota::FollowUp => booker.is_follow_up || at_own_counter,
         };
         let soon = now.plus_seconds(COUNTER_OPENS_SECONDS);
-        admits || (here && self.session(index).is_some_and(|(session, _)| session.from <= soon))
+        admits
+            || (at_own_counter
+                && self.session(index).is_some_and(|(session, _)| session.from <= soon))
     }
 
     /// Returns the time at which booking closes for a slot: its start or, at the counter, the end
     /// of its session. If no session is recorded, the slot's row counts as the session.
     #[must_use]
-    pub fn closes(&self, index: u16, booker: Booker) -> Moment {
+    pub fn booking_closes_at(&self, index: u16, booker: Booker) -> Moment {
         let shape = &self.shape;
         if booker.counter != Some(self.facility) {
             return shape.slot_start(index);
@@ -215,20 +218,21 @@ impl Agenda {
     /// Returns the places left in a slot at `now`. Once the slot has started, completed visits
     /// still count as used.
     #[must_use]
-    pub fn left(&self, index: u16, now: Moment) -> u8 {
+    pub fn remaining(&self, index: u16, now: Moment) -> u8 {
         if self.is_busy(index) { 0 } else { self.unused(index, now) }
     }
 
     /// Like `left`, but ignores whether the practitioner is busy.
     pub(crate) fn unused(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
-        let used = served.map_or(0, |all| all.slots.iter().filter(|one| **one == index).count());
-        self.untaken(index).saturating_sub(u8::try_from(used).unwrap_or(u8::MAX))
+        let used =
+            served.map_or(0, |served| served.slots.iter().filter(|slot| **slot == index).count());
+        self.unreserved(index).saturating_sub(u8::try_from(used).unwrap_or(u8::MAX))
     }
 
     /// Returns the places left in a slot, or zero if its quota excludes this booker.
     #[must_use]
-    pub fn left_for(&self, index: u16, booker: Booker, now: Moment) -> u8 {
-        if self.is_for(index, booker, now) { self.left(index, now) } else { 0 }
+    pub fn remaining_for(&self, index: u16, booker: Booker, now: Moment) -> u8 {
+        if self.quota_admits(index, booker, now) { self.remaining(index, now) } else { 0 }
     }
 }

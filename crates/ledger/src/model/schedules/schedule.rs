@@ -5,7 +5,7 @@
 //! local time.
 
 use crate::limits::{EXCEPTIONS_PER_SCHEDULE_MAX, SHIFTS_MAX, ZONE_BYTES_MAX};
-use crate::model::{Added, Contact, Day, Moment, Quotas, Revision, Text};
+use crate::model::{Contact, Day, Moment, Quotas, Revision, Since, Text};
 use alloc::vec::Vec;
 
 /// A recurring block of working hours.
@@ -35,9 +35,9 @@ pub struct Shift {
     /// Whether it is held on official holidays too.
     pub on_holidays: bool,
     /// Its slot quotas.
-    pub quotas: Added<Quotas>,
+    pub quotas: Since<Quotas>,
     /// The staff number of the practitioner who works it.
-    pub practitioner: Added<u32>,
+    pub practitioner: Since<u32>,
 }
 
 /// A range of days that is closed, entirely or for the same hours of each day.
@@ -52,7 +52,7 @@ pub struct Closure {
     /// The minute at which it ends; on the next day unless it is after `from_minute`.
     pub until_minute: u16,
     /// The absent practitioner. If set, only their shifts lose slots.
-    pub practitioner: Added<u32>,
+    pub practitioner: Since<u32>,
 }
 
 /// A service's schedule, as specified by the clinic.
@@ -69,15 +69,15 @@ pub struct Schedule {
     /// The minute of the day at which one more day opens for booking.
     pub release_minute: u16,
     /// The maximum overbooking percentage that the clinic accepts to offset no-shows.
-    pub overbooking: Added<u8>,
+    pub overbooking: Since<u8>,
     /// The contact details for its teleconsultations.
-    pub contact: Added<Contact>,
+    pub contact: Since<Contact>,
 }
 
 impl Schedule {
     /// Whether it is within the size limits.
     #[must_use]
-    pub const fn is_bounded(&self) -> bool {
+    pub const fn is_within_limits(&self) -> bool {
         self.shifts.len() <= SHIFTS_MAX
             && self.extras.len() + self.closures.len() <= EXCEPTIONS_PER_SCHEDULE_MAX
     }
@@ -106,15 +106,15 @@ pub struct Horizon {
 impl Horizon {
     /// The seconds ahead of UTC at a moment, extrapolated beyond the known offsets.
     pub(crate) fn nearest_offset(&self, at: Moment) -> i32 {
-        let known = self.offsets.iter().rfind(|offset| offset.from <= at);
-        known.or(self.offsets.first()).map_or(0, |offset| offset.seconds)
+        let latest = self.offsets.iter().rfind(|offset| offset.from <= at);
+        latest.or(self.offsets.first()).map_or(0, |offset| offset.seconds)
     }
 
     /// Returns the UTC offset in seconds that was used to generate a slot starting at this time.
     #[must_use]
     pub fn offset_at(&self, start: Moment) -> Option<i32> {
-        let known = self.offsets.iter().rfind(|offset| offset.from <= start);
-        known.filter(|_| start < self.until).map(|offset| offset.seconds)
+        let latest = self.offsets.iter().rfind(|offset| offset.from <= start);
+        latest.filter(|_| start < self.until).map(|offset| offset.seconds)
     }
 }
 
@@ -132,5 +132,5 @@ pub struct Timetable {
     /// The revision of its last change.
     pub version: Revision,
     /// Set if all its slots were assigned to the practitioners of their shifts.
-    pub staffed: Added<bool>,
+    pub staffed: Since<bool>,
 }

@@ -59,7 +59,7 @@ impl Agenda {
     ) -> impl Iterator<Item = u16> + use<'_> {
         let length = u64::from(self.shape.length_seconds) * 1_000_000;
         let earliest = Moment::from_micros((time.start.micros() + 1).saturating_sub(length));
-        let overlapping = self.between(earliest, time.end);
+        let overlapping = self.slots_between(earliest, time.end);
         overlapping.filter(move |index| self.practitioner(*index) == Some(practitioner))
     }
 }

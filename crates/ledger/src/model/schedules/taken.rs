@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 /// The live commitments of an agenda, and their count per slot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Taken(Option<Arc<Lists>>);
+pub struct Occupancy(Option<Arc<Lists>>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Lists {
@@ -16,7 +16,7 @@ struct Lists {
     counts: Vec<(u16, u8)>,
 }
 
-impl Taken {
+impl Occupancy {
     /// The live commitments in the order in which they were granted, each with its slot.
     #[must_use]
     pub fn live(&self) -> &[(CommitmentId, u16)] {
@@ -37,7 +37,7 @@ impl Taken {
 
     /// How many commitments a slot has.
     #[must_use]
-    pub fn at(&self, index: u16) -> u8 {
+    pub fn count_at(&self, index: u16) -> u8 {
         let next = self.counts_from(index).first();
         next.filter(|(slot, _)| *slot == index).map_or(0, |(_, count)| *count)
     }

@@ -1,6 +1,6 @@
 //! Waiting lists for appointments.
 
-use crate::limits::{WAITER_NOTICE_SECONDS, WAITER_OFFERS_MAX};
+use crate::limits::{WAITING_NOTICE_SECONDS, WAITING_OFFERS_MAX};
 use crate::model::{Author, CommitmentId, Moment, PersonId, Place};
 use alloc::vec::Vec;
 
@@ -8,12 +8,12 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct WaitingList {
     /// The entries, oldest first.
-    pub waiters: Vec<Waiter>,
+    pub entries: Vec<WaitingEntry>,
 }
 
 /// A patient's entry on a waiting list.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub struct Waiter {
+pub struct WaitingEntry {
     /// The patient, by the ID that they had when they joined.
     pub person: PersonId,
     /// The caller who added the entry. Holds for it are made in this caller's name.
@@ -30,16 +30,16 @@ pub struct Waiter {
     pub hold: Option<CommitmentId>,
 }
 
-impl Waiter {
+impl WaitingEntry {
     /// Returns the earliest start of a slot that can be offered at `now`.
     #[must_use]
-    pub fn wants_from(&self, now: Moment) -> Moment {
-        self.earliest.max(now.plus_seconds(WAITER_NOTICE_SECONDS))
+    pub fn earliest_offer(&self, now: Moment) -> Moment {
+        self.earliest.max(now.plus_seconds(WAITING_NOTICE_SECONDS))
     }
 
     /// Whether the entry's time window has passed or it has used all its offers.
     #[must_use]
-    pub fn is_spent(&self, now: Moment) -> bool {
-        self.latest <= self.wants_from(now) || self.offered.len() >= WAITER_OFFERS_MAX
+    pub fn is_exhausted(&self, now: Moment) -> bool {
+        self.latest <= self.earliest_offer(now) || self.offered.len() >= WAITING_OFFERS_MAX
     }
 }

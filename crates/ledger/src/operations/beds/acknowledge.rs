@@ -1,10 +1,10 @@
 //! Acknowledge that an ended commitment's bed is free again.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::ServiceId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Frees the bed of a commitment that the ward's last report counted as taken and that has ended
 /// since. A newer report makes the acknowledgement unnecessary.
@@ -19,27 +19,27 @@ pub struct Acknowledge {
 }
 
 impl Acknowledge {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::WrongKind`],
-    /// [`Refusal::OtherIncarnation`], [`Refusal::NothingToReturn`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::WrongKind`],
+    /// [`Rejection::OtherIncarnation`], [`Rejection::NothingToReturn`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = u64::from(self.service.0);
-        let known = step.state.services.get(service).ok_or(Refusal::UnknownService)?;
-        let (facility, Some(ward)) = (known.facility, &known.ward) else {
-            return Err(Refusal::WrongKind);
+        let record = context.state.services.get(service).ok_or(Rejection::UnknownService)?;
+        let (facility, Some(ward)) = (record.facility, &record.ward) else {
+            return Err(Rejection::WrongKind);
         };
-        if self.incarnation != step.state.incarnation {
-            return Err(Refusal::OtherIncarnation { incarnation: step.state.incarnation });
+        if self.incarnation != context.state.incarnation {
+            return Err(Rejection::OtherIncarnation { incarnation: context.state.incarnation });
         }
         // A bed is returned only once, and only against the report that counted it as taken. A
         // newer report clears `awaiting_return`.
-        let Some(sequence) = ward.statement.as_ref().map(|statement| statement.sequence) else {
-            return Err(Refusal::NothingToReturn);
+        let Some(sequence) = ward.report.as_ref().map(|statement| statement.sequence) else {
+            return Err(Rejection::NothingToReturn);
         };
         if !ward.awaiting_return.contains(&self.number) {
-            return Err(Refusal::NothingToReturn);
+            return Err(Rejection::NothingToReturn);
         }
 
-        let changed = step.state.services.update(service, |service| {
+        let changed = context.state.services.update(service, |service| {
             let Some(ward) = &mut service.ward else {
                 unreachable!("the service was checked to have a ward")
             };
@@ -47,12 +47,12 @@ impl Acknowledge {
             ward.returned += 1;
             (ward.available(), ward.overcommitted())
         });
-        step.state.note_vacancy(self.service);
+        context.state.refresh_availability(self.service);
         let (available, overcommitted) = changed.unwrap_or_default();
         let (service, number) = (self.service, self.number);
-        step.happened(Some(facility), Happening::Returned { service, number });
-        let changed = Happening::BedsChanged { service, available, overcommitted, sequence };
-        step.happened(Some(facility), changed);
+        context.emit(Some(facility), EventKind::Returned { service, number });
+        let changed = EventKind::BedsChanged { service, available, overcommitted, sequence };
+        context.emit(Some(facility), changed);
         Ok(Done::Plain)
     }
 }

@@ -1,12 +1,12 @@
 //! Confirm how many beds a service has.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::BEDS_PER_SERVICE_MAX;
 use crate::model::ServiceId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Sets a service's confirmed number of beds. Reports are trusted up to that number.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -18,27 +18,27 @@ pub struct ConfirmCapacity {
 }
 
 impl ConfirmCapacity {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::OutOfBounds`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let service = step.state.open_service(self.service)?;
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::OutOfBounds`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let service = context.state.open_service(self.service)?;
         let facility = service.facility;
         if service.ward.is_none() {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
         if self.beds == 0 || self.beds > BEDS_PER_SERVICE_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Beds });
+            return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
 
-        step.state.services.update(u64::from(self.service.0), |service| {
+        context.state.services.update(u64::from(self.service.0), |service| {
             let Some(ward) = &mut service.ward else {
                 unreachable!("the service was checked to have a ward")
             };
             ward.confirm(self.beds);
         });
-        step.state.note_vacancy(self.service);
+        context.state.refresh_availability(self.service);
         let (service, beds) = (self.service, self.beds);
-        step.happened(Some(facility), Happening::CapacityConfirmed { service, beds });
+        context.emit(Some(facility), EventKind::CapacityConfirmed { service, beds });
         Ok(Done::Plain)
     }
 }

@@ -1,11 +1,11 @@
 //! Record a manual bed count.
 
-use super::report::{Report, judge_counted};
+use super::report::{Report, check_count_time};
 use crate::limits::EXCEPTIONS_MAX;
-use crate::model::{Added, BedCount, Moment, ServiceId, Statement, Ward};
+use crate::model::{BedCount, Moment, ServiceId, Since, Ward, WardReport};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{State, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
 /// A bed count without report or commitment numbers, made by a person or by a client without a
@@ -24,49 +24,49 @@ pub struct CountBeds {
 }
 
 impl CountBeds {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::CountedOutside`], then
-    /// [`Refusal::NeverReported`] for an unchanged count, or [`Refusal::Inconsistent`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let service = step.state.open_service(self.service)?;
-        let ward = service.ward.as_ref().ok_or(Refusal::WrongKind)?;
-        let counted = self.counted.unwrap_or(step.moment);
-        judge_counted(ward, counted, step.moment)?;
-        let counted = counted.min(step.moment);
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::CountedOutside`], then
+    /// [`Rejection::NeverReported`] for an unchanged count, or [`Rejection::Inconsistent`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let service = context.state.open_service(self.service)?;
+        let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
+        let counted = self.counted.unwrap_or(context.moment);
+        check_count_time(ward, counted, context.moment)?;
+        let counted = counted.min(context.moment);
         let Some(beds) = self.beds else {
-            ward.word().ok_or(Refusal::NeverReported)?;
-            self.write(step, |ward| {
-                ward.heard = ward.heard.max(counted);
-                ward.counted = Added(Some(counted));
+            ward.current_report().ok_or(Rejection::NeverReported)?;
+            self.write(context, |ward| {
+                ward.last_heard = ward.last_heard.max(counted);
+                ward.counted = Since(Some(counted));
             });
             return Ok(Done::Plain);
         };
-        let (accounted_through, exceptions) = who_was_there(step.state, ward, counted);
-        let said = ward.statement.as_ref();
+        let (accounted_through, exceptions) = included_commitments(context.state, ward, counted);
+        let last_report = ward.report.as_ref();
         let report = Report {
             service: self.service,
             // Keep the sequence number, so that a reporting client can continue with its next one.
-            sequence: said.map_or(0, |said| said.sequence),
-            incarnation: step.state.incarnation,
+            sequence: last_report.map_or(0, |last_report| last_report.sequence),
+            incarnation: context.state.incarnation,
             beds,
             available: self.available,
             accounted_through,
             exceptions,
-            counted: Added(Some(counted)),
+            counted: Since(Some(counted)),
         };
-        let watermark = said.map_or(0, Statement::watermark);
-        let beds = report.judge_numbers()?;
-        let done = report.believe(step, beds);
-        self.write(step, |ward| {
-            if let Some(said) = &mut ward.statement {
-                said.reported_through = Added(Some(watermark));
+        let watermark = last_report.map_or(0, WardReport::watermark);
+        let beds = report.validate_counts()?;
+        let done = report.store(context, beds);
+        self.write(context, |ward| {
+            if let Some(last_report) = &mut ward.report {
+                last_report.reported_through = Since(Some(watermark));
             }
         });
         Ok(done)
     }
 
-    fn write(&self, step: &mut Step<'_>, change: impl FnOnce(&mut Ward)) {
-        step.state.services.update(u64::from(self.service.0), |service| {
+    fn write(&self, context: &mut ApplyContext<'_>, change: impl FnOnce(&mut Ward)) {
+        context.state.services.update(u64::from(self.service.0), |service| {
             service.ward.as_mut().map(change);
         });
     }
@@ -74,10 +74,11 @@ impl CountBeds {
 
 /// Returns the commitments that a count at this time includes, as a watermark and its exceptions.
 /// If there are too many exceptions, later commitments are left out, which offers fewer beds.
-fn who_was_there(state: &State, ward: &Ward, counted: Moment) -> (u64, Vec<u64>) {
+fn included_commitments(state: &State, ward: &Ward, counted: Moment) -> (u64, Vec<u64>) {
     let (mut through, mut within, mut others) = (0, 0, Vec::new());
     for (number, id) in ward.live.iter() {
-        if state.commitments.get(id.0).is_some_and(|one| one.was_there(counted)) {
+        if state.commitments.get(id.0).is_some_and(|commitment| commitment.had_arrived_by(counted))
+        {
             (through, within) = (*number, others.len());
         } else if others.len() < EXCEPTIONS_MAX {
             others.push(*number);

@@ -2,8 +2,8 @@
 
 use crate::model::FacilityId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Records that a facility checked its last reports and they are still accurate. It refreshes every
@@ -17,31 +17,33 @@ pub struct Heartbeat {
 }
 
 impl Heartbeat {
-    /// Rejections, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::OtherIncarnation`], [`Refusal::NeverReported`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let facility = step.state.open_facility(self.facility)?;
-        if self.incarnation != step.state.incarnation {
-            return Err(Refusal::OtherIncarnation { incarnation: step.state.incarnation });
+    /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::OtherIncarnation`], [`Rejection::NeverReported`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let facility = context.state.open_facility(self.facility)?;
+        if self.incarnation != context.state.incarnation {
+            return Err(Rejection::OtherIncarnation { incarnation: context.state.incarnation });
         }
         let reported: Vec<_> = facility
             .services
             .iter()
             .map(|(_, id)| u64::from(id.0))
             .filter(|id| {
-                let service = step.state.services.get(*id);
-                service.and_then(|s| s.ward.as_ref()).is_some_and(|ward| ward.word().is_some())
+                let service = context.state.services.get(*id);
+                service
+                    .and_then(|s| s.ward.as_ref())
+                    .is_some_and(|ward| ward.current_report().is_some())
             })
             .collect();
         if reported.is_empty() {
-            return Err(Refusal::NeverReported);
+            return Err(Rejection::NeverReported);
         }
 
-        let heard = step.moment;
+        let now = context.moment;
         for service in reported {
-            step.state.services.update(service, |service| {
+            context.state.services.update(service, |service| {
                 if let Some(ward) = &mut service.ward {
-                    ward.heard = heard;
+                    ward.last_heard = now;
                 }
             });
         }

@@ -1,16 +1,17 @@
 //! Report a ward's beds.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::{
     BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
 };
 use crate::model::{
-    Added, BedCount, Claim, FacilityId, Feature, Moment, Registered, ServiceId, Statement, Ward,
+    BedCount, ExcessClaim, FacilityId, Feature, Moment, Registered, ServiceId, Since, Ward,
+    WardReport,
 };
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{State, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 
 /// A ward's bed counts, and the commitments that those counts include.
@@ -33,158 +34,170 @@ pub struct Report {
     pub exceptions: Vec<u64>,
     /// The time of the count, which determines the report's age. If unset, a report with unchanged
     /// figures does not count as fresh.
-    pub counted: Added<Moment>,
+    pub counted: Since<Moment>,
 }
 
 impl Report {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::OtherIncarnation`],
-    /// [`Refusal::OutOfBounds`]; then an older report returns [`Done::Stale`]; then
-    /// [`Refusal::Inconsistent`], [`Refusal::WatermarkWentBack`], [`Refusal::WatermarkAhead`],
-    /// [`Refusal::CountedOutside`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let service = step.state.open_service(self.service)?;
-        let ward = service.ward.as_ref().ok_or(Refusal::WrongKind)?;
-        if self.incarnation != step.state.incarnation {
-            return Err(Refusal::OtherIncarnation { incarnation: step.state.incarnation });
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::OtherIncarnation`],
+    /// [`Rejection::OutOfBounds`]; then an older report returns [`Done::Stale`]; then
+    /// [`Rejection::Inconsistent`], [`Rejection::WatermarkWentBack`], [`Rejection::WatermarkAhead`],
+    /// [`Rejection::CountedOutside`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let service = context.state.open_service(self.service)?;
+        let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;
+        if self.incarnation != context.state.incarnation {
+            return Err(Rejection::OtherIncarnation { incarnation: context.state.incarnation });
         }
         if self.sequence > REPORT_SEQUENCE_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::ReportSequence });
+            return Err(Rejection::OutOfBounds { bound: Limit::ReportSequence });
         }
-        if let Some(last) = ward.statement.as_ref().filter(|s| s.sequence >= self.sequence) {
+        if let Some(last) = ward.report.as_ref().filter(|s| s.sequence >= self.sequence) {
             return Ok(Done::Stale { sequence: last.sequence });
         }
-        let beds = self.judge_numbers()?;
-        self.judge_watermark(ward)?;
+        let beds = self.validate_counts()?;
+        self.check_watermark(ward)?;
         if let Some(counted) = self.counted.0 {
-            judge_counted(ward, counted, step.moment)?;
+            check_count_time(ward, counted, context.moment)?;
         }
-        Ok(self.believe(step, beds))
+        Ok(self.store(context, beds))
     }
 
     /// Stores a validated report with a total of `beds` beds.
-    pub(crate) fn believe(&self, step: &mut Step<'_>, beds: u32) -> Done {
-        let service = step.state.services.get(u64::from(self.service.0));
+    pub(crate) fn store(&self, context: &mut ApplyContext<'_>, beds: u32) -> Done {
+        let service = context.state.services.get(u64::from(self.service.0));
         let Some((facility, ward)) = service.and_then(|s| Some((s.facility, s.ward.as_ref()?)))
         else {
             unreachable!("the service was checked to have a ward")
         };
         match ward.registered {
             Registered::Confirmed(registered) if beds > registered => {
-                self.write_claim(step, facility, beds, registered);
-                self.write(step, facility, true);
+                self.write_claim(context, facility, beds, registered);
+                self.write(context, facility, true);
                 Done::ClaimHeld { registered }
             }
-            Registered::Confirmed(_) => self.write(step, facility, false),
+            Registered::Confirmed(_) => self.write(context, facility, false),
             Registered::Unknown | Registered::Proposed(_) => {
-                self.propose(step, facility, beds);
-                self.write(step, facility, false);
+                self.propose(context, facility, beds);
+                self.write(context, facility, false);
                 Done::Proposed { beds }
             }
         }
     }
 
     /// Checks that the report is self-consistent, and returns its total number of beds.
-    pub(crate) fn judge_numbers(&self) -> Result<u32, Refusal> {
+    pub(crate) fn validate_counts(&self) -> Result<u32, Rejection> {
         let total = self.beds.physical_total();
         let bound = if let Some(bound) = self.beds.contradiction(self.available) {
             bound
         } else if self.exceptions.len() > EXCEPTIONS_MAX
             || self.exceptions.iter().any(|n| *n == 0 || *n > self.accounted_through)
         {
-            Bound::Exceptions
+            Limit::Exceptions
         } else {
             return Ok(u32::try_from(total).unwrap_or(u32::MAX));
         };
-        Err(Refusal::Inconsistent { bound })
+        Err(Rejection::Inconsistent { bound })
     }
 
-    fn judge_watermark(&self, ward: &Ward) -> Result<(), Refusal> {
-        let before = ward.statement.as_ref().map_or(0, Statement::watermark);
+    fn check_watermark(&self, ward: &Ward) -> Result<(), Rejection> {
+        let before = ward.report.as_ref().map_or(0, WardReport::watermark);
         if self.accounted_through < before {
-            return Err(Refusal::WatermarkWentBack { accounted_through: before });
+            return Err(Rejection::WatermarkWentBack { accounted_through: before });
         }
         if self.accounted_through > ward.last_number {
-            return Err(Refusal::WatermarkAhead { last_number: ward.last_number });
+            return Err(Rejection::WatermarkAhead { last_number: ward.last_number });
         }
         Ok(())
     }
 
     /// Replaces the ward's previous report and acknowledgements.
-    fn write(&self, step: &mut Step<'_>, facility: FacilityId, claims: bool) -> Done {
-        let (moment, is_kept) = (step.moment, step.state.level.supports(Feature::BedCounts));
-        let State { services, commitments, .. } = &mut *step.state;
+    fn write(
+        &self,
+        context: &mut ApplyContext<'_>,
+        facility: FacilityId,
+        has_excess: bool,
+    ) -> Done {
+        let (moment, records_count_time) =
+            (context.moment, context.state.level.supports(Feature::BedCounts));
+        let State { services, commitments, .. } = &mut *context.state;
         let written = services.update(u64::from(self.service.0), |service| {
             let Some(ward) = &mut service.ward else {
                 unreachable!("the service was checked to have a ward")
             };
             let before = (ward.available(), ward.overcommitted());
-            let statement = self.statement();
+            let report = self.to_ward_report();
             // Unchanged figures are fresh only if they were recounted: 45 % of hospitals' daily
             // reports repeat the previous day's.
-            let repeats = ward.word().is_some_and(|last| last.says_the_same(&statement));
-            let unsaid = if repeats { ward.last_counted() } else { moment };
-            let counted = self.counted.0.map_or(unsaid, |counted| counted.min(moment));
-            ward.heard = if repeats { ward.heard.max(counted) } else { counted };
-            ward.counted = Added(is_kept.then_some(counted));
-            ward.statement = Some(statement);
-            ward.claim = ward.claim.filter(|_| claims);
+            let repeats = ward.current_report().is_some_and(|last| last.has_same_figures(&report));
+            let default_time = if repeats { ward.last_counted() } else { moment };
+            let counted = self.counted.0.map_or(default_time, |counted| counted.min(moment));
+            ward.last_heard = if repeats { ward.last_heard.max(counted) } else { counted };
+            ward.counted = Since(records_count_time.then_some(counted));
+            ward.report = Some(report);
+            ward.claim = ward.claim.filter(|_| has_excess);
             ward.returned = 0;
             ward.awaiting_return.clear();
             ward.unaccounted.0 = ward.count_unaccounted();
-            let astray = ward.contradictions(|id| commitments.get(id.0));
-            ward.contradicted = Added((astray > 0).then_some(astray));
+            let contradicted = ward.contradictions(|id| commitments.get(id.0));
+            ward.contradicted = Since((contradicted > 0).then_some(contradicted));
             let now = (ward.available(), ward.overcommitted());
             if now != before && now.0 > 0 {
-                ward.eased_through = Added(Some(ward.last_number));
+                ward.placed_through = Since(Some(ward.last_number));
             }
             (before, now)
         });
-        step.state.note_vacancy(self.service);
+        context.state.refresh_availability(self.service);
         let (before, (available, overcommitted)) = written.unwrap_or_default();
         if before != (available, overcommitted) {
             let (service, sequence) = (self.service, self.sequence);
-            let changed = Happening::BedsChanged { service, available, overcommitted, sequence };
-            step.happened(Some(facility), changed);
+            let changed = EventKind::BedsChanged { service, available, overcommitted, sequence };
+            context.emit(Some(facility), changed);
         }
         if overcommitted > 0 { Done::Overcommitted { by: overcommitted } } else { Done::Plain }
     }
 
-    fn statement(&self) -> Statement {
-        Statement {
+    fn to_ward_report(&self) -> WardReport {
+        WardReport {
             sequence: self.sequence,
             beds: self.beds,
             available: self.available,
             accounted_through: self.accounted_through,
             exceptions: self.exceptions.iter().copied().collect(),
-            reported_through: Added(None),
+            reported_through: Since(None),
         }
     }
 
     /// Records a report of more beds than are registered, for operators to review.
-    fn write_claim(&self, step: &mut Step<'_>, facility: FacilityId, beds: u32, registered: u32) {
-        let (service, at) = (self.service, step.moment);
-        let new = step.state.services.update(u64::from(service.0), |service| {
+    fn write_claim(
+        &self,
+        context: &mut ApplyContext<'_>,
+        facility: FacilityId,
+        beds: u32,
+        registered: u32,
+    ) {
+        let (service, at) = (self.service, context.moment);
+        let new = context.state.services.update(u64::from(service.0), |service| {
             let ward = service.ward.as_mut()?;
-            let claim = Claim { beds, sequence: self.sequence, at };
+            let claim = ExcessClaim { beds, sequence: self.sequence, at };
             let before = ward.claim.replace(claim);
             before.is_none_or(|before| before.beds != beds).then_some(())
         });
         if new.flatten().is_some() {
-            step.happened(Some(facility), Happening::ClaimHeld { service, beds, registered });
+            context.emit(Some(facility), EventKind::ClaimHeld { service, beds, registered });
         }
     }
 
-    fn propose(&self, step: &mut Step<'_>, facility: FacilityId, beds: u32) {
+    fn propose(&self, context: &mut ApplyContext<'_>, facility: FacilityId, beds: u32) {
         let service = self.service;
-        let new = step.state.services.update(u64::from(service.0), |service| {
+        let new = context.state.services.update(u64::from(service.0), |service| {
             let ward = service.ward.as_mut()?;
             let before = core::mem::replace(&mut ward.registered, Registered::Proposed(beds));
             (before != ward.registered).then_some(())
         });
-        step.state.note_vacancy(service);
+        context.state.refresh_availability(service);
         if new.flatten().is_some() {
-            step.happened(Some(facility), Happening::CapacityProposed { service, beds });
+            context.emit(Some(facility), EventKind::CapacityProposed { service, beds });
         }
     }
 }
@@ -192,14 +205,14 @@ impl Report {
 impl BedCount {
     /// Returns the check that these counts fail, given the number of free and usable beds.
     #[must_use]
-    pub fn contradiction(&self, available: u32) -> Option<Bound> {
+    pub fn contradiction(&self, available: u32) -> Option<Limit> {
         let total = self.physical_total();
         if total != self.usable_total() {
-            Some(Bound::BedTotals)
+            Some(Limit::BedTotals)
         } else if total > u64::from(BEDS_PER_SERVICE_MAX) {
-            Some(Bound::Beds)
+            Some(Limit::Beds)
         } else if available > self.free.min(self.open) {
-            Some(Bound::Available)
+            Some(Limit::Available)
         } else {
             None
         }
@@ -208,11 +221,11 @@ impl BedCount {
 
 /// Checks that a count's time is neither in the future nor before the previous count, allowing for
 /// clock skew.
-pub(crate) fn judge_counted(ward: &Ward, counted: Moment, now: Moment) -> Result<(), Refusal> {
+pub(crate) fn check_count_time(ward: &Ward, counted: Moment, now: Moment) -> Result<(), Rejection> {
     let last = ward.last_counted();
     let is_ahead = counted > now.plus_seconds(COUNTED_SKEW_SECONDS);
     if is_ahead || counted == Moment::ZERO || counted.plus_seconds(COUNTED_SKEW_SECONDS) < last {
-        return Err(Refusal::CountedOutside { from: last, until: now });
+        return Err(Rejection::CountedOutside { from: last, until: now });
     }
     Ok(())
 }

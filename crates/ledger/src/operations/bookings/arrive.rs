@@ -1,10 +1,10 @@
 //! Record a patient's arrival.
 
-use crate::events::Happening;
-use crate::model::{Added, CommitmentId, Deed, Feature, Moment, Place, Status};
+use crate::events::EventKind;
+use crate::model::{Action, CommitmentId, Feature, Moment, Place, Since, Status};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records that the patient has arrived at the facility.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -14,36 +14,37 @@ pub struct Arrive {
 }
 
 impl Arrive {
-    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::TooEarly`], then a
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::TooEarly`], then a
     /// legal denial if the booking's basis has expired. Idempotent, so a retry after a lost
     /// response succeeds.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.booking(self.commitment)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.active_booking(self.commitment)?;
         if booking.status == Status::Arrived {
             return Ok(Done::Plain);
         }
-        step.may_have_come(booking.place)?;
-        let basis = step.still_permitted(self.commitment, Deed::Receive)?;
+        context.check_not_too_early(booking.place)?;
+        let basis = context.basis_for(self.commitment, Action::Receive)?;
 
-        step.rebase(self.commitment, basis);
+        context.set_basis(self.commitment, basis);
         if matches!(booking.place, Place::Bed(_)) {
             // The length of stay is unknown, so an occupied bed has no deadline.
-            step.state.set_deadline(self.commitment, Moment::MAX);
+            context.state.set_deadline(self.commitment, Moment::MAX);
         }
-        let (is_kept, moment) = (step.state.level.supports(Feature::BedCounts), step.moment);
-        step.state.commitments.update(self.commitment.0, |booking| {
+        let (records_arrival_time, moment) =
+            (context.state.level.supports(Feature::BedCounts), context.moment);
+        context.state.commitments.update(self.commitment.0, |booking| {
             booking.status = Status::Arrived;
             booking.overdue = false;
-            if is_kept && matches!(booking.place, Place::Bed(_)) {
-                booking.rare_mut().arrived = Added(Some(moment));
+            if records_arrival_time && matches!(booking.place, Place::Bed(_)) {
+                booking.extras_mut().arrived = Since(Some(moment));
             }
         });
-        let facility = step.whereabouts(booking.place).1;
-        let (commitment, crossing) = (self.commitment, step.crossing(self.commitment));
-        step.happened(Some(facility), Happening::Arrived { commitment, crossing });
-        step.reached(commitment);
-        step.bedded(commitment);
-        step.remember_settled(commitment);
+        let facility = context.locate(booking.place).1;
+        let (commitment, crossing) = (self.commitment, context.crossing(self.commitment));
+        context.emit(Some(facility), EventKind::Arrived { commitment, crossing });
+        context.on_arrival(commitment);
+        context.on_bed_occupied(commitment);
+        context.record_closed_referrals(commitment);
         Ok(Done::Plain)
     }
 }

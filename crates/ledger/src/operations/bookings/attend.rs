@@ -1,8 +1,8 @@
 //! Confirm attendance at an appointment.
 
 use crate::model::{Commitment, CommitmentId, Place, Status};
-use crate::state::Step;
-use crate::{Done, Refusal, Scheduled};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection, ScheduleEvent};
 
 /// Records that a patient will attend. A patient who will not attend cancels instead; not
 /// confirming has no effect.
@@ -14,32 +14,32 @@ pub struct Attend {
 
 impl Attend {
     /// Idempotent. Rejections: those of an [upcoming](Step::upcoming) appointment.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.upcoming(self.commitment)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.upcoming(self.commitment)?;
 
-        if booking.rare.is_none_or(|rare| rare.attending.0.is_none()) {
-            step.scheduled(Scheduled::Attending { commitment: self.commitment });
+        if booking.extras.is_none_or(|rare| rare.attendance_confirmed_at.0.is_none()) {
+            context.apply_schedule_event(ScheduleEvent::Attending { commitment: self.commitment });
         }
         Ok(Done::Plain)
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Returns an appointment that has not started. Rejections, in order: those of a
-    /// [booking](Step::booking), [`Refusal::WrongKind`] for a bed, [`Refusal::AlreadyArrived`],
-    /// [`Refusal::SlotBegun`], and [`Refusal::Blocked`], so that a patient does not travel to a
+    /// [booking](ApplyContext::active_booking), [`Rejection::WrongKind`] for a bed, [`Rejection::AlreadyArrived`],
+    /// [`Rejection::SlotBegun`], and [`Rejection::Blocked`], so that a patient does not travel to a
     /// closed slot.
-    pub(crate) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
-        let booking = self.booking(id)?;
-        let Place::Slot(slot) = booking.place else { return Err(Refusal::WrongKind) };
+    pub(crate) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
+        let booking = self.active_booking(id)?;
+        let Place::Slot(slot) = booking.place else { return Err(Rejection::WrongKind) };
         if booking.status == Status::Arrived {
-            return Err(Refusal::AlreadyArrived);
+            return Err(Rejection::AlreadyArrived);
         }
         if self.state.start_of(booking.place) <= self.moment {
-            return Err(Refusal::SlotBegun);
+            return Err(Rejection::SlotBegun);
         }
         if self.state.agenda_of(slot)?.blocked.contains(&slot.index) {
-            return Err(Refusal::Blocked);
+            return Err(Rejection::Blocked);
         }
         Ok(booking)
     }

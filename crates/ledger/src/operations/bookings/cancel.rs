@@ -2,8 +2,8 @@
 
 use crate::model::{Commitment, CommitmentId, Ending, Status};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Cancels a booking and the rest of its group, before the patient has arrived.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -13,24 +13,24 @@ pub struct Cancel {
 }
 
 impl Cancel {
-    /// Rejections, in order: those of a [booking](Step::booking), then [`Refusal::AlreadyArrived`]
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), then [`Rejection::AlreadyArrived`]
     /// for any member of its group.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.booking(self.commitment)?;
-        let arrived = booking
-            .joined(self.commitment)
-            .any(|one| step.state.known(one).is_ok_and(|c| c.status == Status::Arrived));
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.active_booking(self.commitment)?;
+        let arrived = booking.group_ids(self.commitment).any(|member| {
+            context.state.find_commitment(member).is_ok_and(|c| c.status == Status::Arrived)
+        });
         if arrived {
-            return Err(Refusal::AlreadyArrived);
+            return Err(Rejection::AlreadyArrived);
         }
 
-        for one in booking.joined(self.commitment) {
+        for member in booking.group_ids(self.commitment) {
             // A member may have ended already, for example if the patient missed the first visit.
-            if let Ok(&Commitment { place, status, .. }) = step.state.known(one)
+            if let Ok(&Commitment { place, status, .. }) = context.state.find_commitment(member)
                 && status.is_live()
             {
-                step.end(one, Ending::Cancelled);
-                step.pass_on(place);
+                context.end(member, Ending::Cancelled);
+                context.offer_to_waiting_list(place);
             }
         }
         Ok(Done::Plain)

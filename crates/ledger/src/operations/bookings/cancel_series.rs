@@ -1,8 +1,8 @@
 //! Cancel the rest of a series.
 
 use crate::model::{CommitmentId, Ending};
-use crate::state::Step;
-use crate::{Done, Refusal};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection};
 use alloc::vec::Vec;
 
 /// Cancels a visit and the following booked visits of its series in one commit.
@@ -14,13 +14,13 @@ pub struct CancelSeries {
 
 impl CancelSeries {
     /// Rejections: those of the [rest of a series](Step::rest_of_series).
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let visits = step.rest_of_series(self.commitment)?;
-        let places = visits.iter().map(|id| Ok(step.state.known(*id)?.place));
-        let places = places.collect::<Result<Vec<_>, Refusal>>()?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let visits = context.rest_of_series(self.commitment)?;
+        let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
+        let places = places.collect::<Result<Vec<_>, Rejection>>()?;
 
-        visits.into_iter().for_each(|id| step.end(id, Ending::Cancelled));
-        places.into_iter().for_each(|place| step.pass_on(place));
+        visits.into_iter().for_each(|id| context.end(id, Ending::Cancelled));
+        places.into_iter().for_each(|place| context.offer_to_waiting_list(place));
         Ok(Done::Plain)
     }
 }

@@ -1,11 +1,11 @@
 //! Turn a hold into a booking.
 
-use crate::events::Happening;
-use crate::limits::LEGS_MAX;
-use crate::model::{CommitmentId, Deed, Revision, Status};
+use crate::events::EventKind;
+use crate::limits::ITEMS_MAX;
+use crate::model::{Action, CommitmentId, Revision, Status};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Turns a hold and the rest of its group into bookings.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -17,40 +17,40 @@ pub struct Confirm {
 }
 
 impl Confirm {
-    /// Rejections, in order: those of a [hold](Step::hold), [`Refusal::PersonMissing`], a legal
-    /// denial if the hold's basis is gone or does not permit booking, and [`Refusal::OutOfBounds`]
+    /// Rejections, in order: those of a [hold](ApplyContext::active_hold), [`Rejection::PersonMissing`], a legal
+    /// denial if the hold's basis is gone or does not permit booking, and [`Rejection::OutOfBounds`]
     /// if the new basis has too many dependents.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let hold = step.hold(self.commitment, self.fencing)?;
-        let mut bases = [None; LEGS_MAX];
-        for (basis, one) in bases.iter_mut().zip(hold.joined(self.commitment)) {
-            *basis = step.still_permitted(one, Deed::Book)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let hold = context.active_hold(self.commitment, self.fencing)?;
+        let mut bases = [None; ITEMS_MAX];
+        for (basis, member) in bases.iter_mut().zip(hold.group_ids(self.commitment)) {
+            *basis = context.basis_for(member, Action::Book)?;
         }
 
-        for (one, basis) in hold.joined(self.commitment).zip(bases) {
-            step.rebase(one, basis);
+        for (member, basis) in hold.group_ids(self.commitment).zip(bases) {
+            context.set_basis(member, basis);
         }
-        hold.joined(self.commitment).for_each(|one| step.book(one));
-        step.taken_by_waiter(self.commitment, hold.place);
-        let others = hold.joined(self.commitment).filter(|one| *one != self.commitment);
-        others.for_each(|one| step.booked_directly(one));
+        hold.group_ids(self.commitment).for_each(|member| context.book(member));
+        context.on_hold_confirmed(self.commitment, hold.place);
+        let others = hold.group_ids(self.commitment).filter(|member| *member != self.commitment);
+        others.for_each(|member| context.on_direct_booking(member));
         Ok(Done::Plain)
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Turns a validated hold into a booking.
     pub(crate) fn book(&mut self, id: CommitmentId) {
-        let Ok(held) = self.state.known(id) else {
+        let Ok(held) = self.state.find_commitment(id) else {
             unreachable!("all members of a group must exist")
         };
         let (place, seconds) = (held.place, held.arrival_seconds);
         let deadline = self.state.booking_deadline(place, self.moment, seconds);
         self.state.set_deadline(id, deadline);
         self.state.commitments.update(id.0, |held| held.status = Status::Booked);
-        self.state.file(id);
-        let facility = self.whereabouts(place).1;
+        self.state.index_by_person(id);
+        let facility = self.locate(place).1;
         let crossing = self.crossing(id);
-        self.happened(Some(facility), Happening::Booked { commitment: id, deadline, crossing });
+        self.emit(Some(facility), EventKind::Booked { commitment: id, deadline, crossing });
     }
 }

@@ -1,12 +1,12 @@
 //! Undo a booking status that was entered by mistake.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::limits::REASON_BYTES_MAX;
-use crate::model::{Commitment, CommitmentId, Deed, Ending, Feature, Status, Text};
+use crate::model::{Action, Commitment, CommitmentId, Ending, Feature, Status, Text};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use crate::state::bookings::corrections::status_before;
-use crate::state::{Step, over};
+use crate::state::{ApplyContext, rejection_for_ending};
 use alloc::vec::Vec;
 
 const CANCELLED: Status = Status::Ended(Ending::Cancelled);
@@ -31,82 +31,89 @@ pub struct Correct {
 }
 
 impl Correct {
-    /// Rejections, in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`],
-    /// [`Refusal::NotYours`]; if the booking has a different status, [`Refusal::NotRecorded`],
-    /// [`Refusal::NotBooked`], [`Refusal::NotArrived`], [`Refusal::AlreadyArrived`] or the
-    /// rejection for its ending; then [`Refusal::GivenAway`] or another rejection of its place,
-    /// [`Refusal::WrongStage`] if its referral has progressed, and a legal denial. For a
-    /// cancellation, [`Refusal::PersonDied`] and [`Refusal::HasAnother`] come before the place.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.owned(self.commitment)?;
+    /// Rejections, in order: [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`],
+    /// [`Rejection::NotYours`]; if the booking has a different status, [`Rejection::NotRecorded`],
+    /// [`Rejection::NotBooked`], [`Rejection::NotArrived`], [`Rejection::AlreadyArrived`] or the
+    /// rejection for its ending; then [`Rejection::GivenAway`] or another rejection of its place,
+    /// [`Rejection::WrongStage`] if its referral has progressed, and a legal denial. For a
+    /// cancellation, [`Rejection::PersonDied`] and [`Rejection::HasAnother`] come before the place.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.accessible_commitment(self.commitment)?;
         if (self.ended, booking.status) != (Some(Ending::Cancelled), CANCELLED) {
-            return self.restore(step);
+            return self.restore(context);
         }
-        let went_with_it = |id: &CommitmentId| {
-            let other = step.state.commitments.get(id.0).filter(|_| *id != self.commitment);
-            other.is_some_and(|one| (one.status, one.deadline) == (CANCELLED, booking.deadline))
+        let cancelled_with_it = |id: &CommitmentId| {
+            let other = context.state.commitments.get(id.0).filter(|_| *id != self.commitment);
+            other.is_some_and(|candidate| {
+                (candidate.status, candidate.deadline) == (CANCELLED, booking.deadline)
+            })
         };
-        let group: Vec<_> = booking.joined(self.commitment).filter(went_with_it).collect();
-        let mut following = step.state.this_and_following(self.commitment);
-        following.retain(went_with_it);
-        let of = |commitment| Self { commitment, ..self.clone() };
-        step.atomically(|step| {
-            self.restore(step)?;
-            group.into_iter().try_for_each(|id| of(id).restore(step).map(drop))
+        let group: Vec<_> = booking.group_ids(self.commitment).filter(cancelled_with_it).collect();
+        let mut following = context.state.this_and_following(self.commitment);
+        following.retain(cancelled_with_it);
+        let correction_for = |commitment| Self { commitment, ..self.clone() };
+        context.atomically(|context| {
+            self.restore(context)?;
+            group.into_iter().try_for_each(|id| correction_for(id).restore(context).map(drop))
         })?;
         for id in following {
             // If this visit cannot be restored, it stays cancelled.
-            of(id).restore(step).ok();
+            correction_for(id).restore(context).ok();
         }
         Ok(Done::Plain)
     }
 
-    fn restore(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.owned(self.commitment)?.clone();
+    fn restore(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.accessible_commitment(self.commitment)?.clone();
         let before = status_before(self.ended)?;
         match booking.status {
-            status if status == before && step.state.level.supports(Feature::PatientConflicts) => {
-                return Err(Refusal::NotRecorded);
+            status
+                if status == before && context.state.level.supports(Feature::PatientConflicts) =>
+            {
+                return Err(Rejection::NotRecorded);
             }
             status if status == before => return Ok(Done::Plain),
             status if status == self.ended.map_or(Status::Arrived, Status::Ended) => {}
-            Status::Held => return Err(Refusal::NotBooked),
-            Status::Booked => return Err(Refusal::NotArrived),
-            Status::Arrived => return Err(Refusal::AlreadyArrived),
-            Status::Ended(ending) => return Err(over(ending)),
+            Status::Held => return Err(Rejection::NotBooked),
+            Status::Booked => return Err(Rejection::NotArrived),
+            Status::Arrived => return Err(Rejection::AlreadyArrived),
+            Status::Ended(ending) => return Err(rejection_for_ending(ending)),
         }
         if booking.status == CANCELLED {
-            still_wanted(step, &booking)?;
+            check_can_uncancel(context, &booking)?;
         }
-        let number = step.number_again(self.commitment, &booking, before)?;
-        step.stage_again(self.commitment, &booking, before)?;
+        let number = context.restored_number(self.commitment, &booking, before)?;
+        context.restored_stage(self.commitment, &booking, before)?;
         let basis = match before {
-            Status::Booked => step.still_permitted(self.commitment, Deed::Book)?,
+            Status::Booked => context.basis_for(self.commitment, Action::Book)?,
             // An arrived patient stays, even without a valid basis.
-            _ => step
-                .still_permitted(self.commitment, Deed::Receive)
-                .unwrap_or_else(|_| booking.basis().map(|basis| step.kept(Some(basis)))),
+            _ => context
+                .basis_for(self.commitment, Action::Receive)
+                .unwrap_or_else(|_| booking.basis().map(|basis| context.kept_basis(Some(basis)))),
         };
 
-        let deadline = step.deadline_again(&booking, before);
-        step.take_back(self.commitment, self.ended, number, deadline);
-        let facility = step.whereabouts(booking.place).1;
+        let deadline = context.restored_deadline(&booking, before);
+        context.undo_status(self.commitment, self.ended, number, deadline);
+        let facility = context.locate(booking.place).1;
         let (commitment, ended, reason) = (self.commitment, self.ended, self.reason.clone());
-        let corrected = Happening::Corrected { commitment, ended, number, deadline, reason };
-        step.happened(Some(facility), corrected);
-        step.rebase(self.commitment, basis);
+        let corrected = EventKind::Corrected { commitment, ended, number, deadline, reason };
+        context.emit(Some(facility), corrected);
+        context.set_basis(self.commitment, basis);
         Ok(Done::Plain)
     }
 }
 
 /// Rejects a cancelled booking whose patient has died, or has since booked a conflicting place.
-fn still_wanted(step: &Step<'_>, booking: &Commitment) -> Result<(), Refusal> {
-    step.state.living(booking.person)?;
-    let mut booked = booking.person.map_or_else(Vec::new, |person| step.state.booked_for(person));
+fn check_can_uncancel(context: &ApplyContext<'_>, booking: &Commitment) -> Result<(), Rejection> {
+    context.state.check_alive(booking.person)?;
+    let mut booked =
+        booking.person.map_or_else(Vec::new, |person| context.state.booked_for(person));
     booked.retain(|(_, id)| {
-        let other = id.and_then(|id| step.state.commitments.get(id.0));
+        let other = id.and_then(|id| context.state.commitments.get(id.0));
         // The deadline of an ended booking is the time at which it ended.
-        other.is_some_and(|one| one.granted >= booking.deadline && one.fencing != booking.fencing)
+        other.is_some_and(|candidate| {
+            candidate.granted >= booking.deadline && candidate.fencing != booking.fencing
+        })
     });
-    step.state.no_clash(booking.place, &booked)
+    context.state.check_no_conflict(booking.place, &booked)
 }

@@ -2,8 +2,8 @@
 
 use crate::model::{CommitmentId, Place};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records that the patient has left the bed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -13,9 +13,9 @@ pub struct Discharge {
 }
 
 impl Discharge {
-    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::WrongKind`],
-    /// [`Refusal::NotArrived`]. Idempotent.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        step.fulfil(self.commitment, |place| matches!(place, Place::Bed(_)))
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::WrongKind`],
+    /// [`Rejection::NotArrived`]. Idempotent.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.fulfil(self.commitment, |place| matches!(place, Place::Bed(_)))
     }
 }

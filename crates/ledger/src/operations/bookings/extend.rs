@@ -1,12 +1,12 @@
 //! Extend a hold.
 
-use crate::bound::Bound;
-use crate::events::Happening;
-use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, LEGS_MAX};
-use crate::model::{CommitmentId, Deed, Revision};
+use crate::bound::Limit;
+use crate::events::EventKind;
+use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, ITEMS_MAX};
+use crate::model::{Action, CommitmentId, Revision};
 use crate::outcome::{Done, Granted};
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Extends a hold and the rest of its group. They get a new fencing token.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -20,37 +20,37 @@ pub struct Extend {
 }
 
 impl Extend {
-    /// Rejections, in order: [`Refusal::OutOfBounds`], those of a [hold](Step::hold),
-    /// [`Refusal::OutOfBounds`] again if the total duration would exceed the maximum, then a legal
+    /// Rejections, in order: [`Rejection::OutOfBounds`], those of a [hold](ApplyContext::active_hold),
+    /// [`Rejection::OutOfBounds`] again if the total duration would exceed the maximum, then a legal
     /// denial: a hold that awaits consent cannot be extended.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if !(HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(&self.seconds) {
-            return Err(Refusal::OutOfBounds { bound: Bound::HoldSeconds });
+            return Err(Rejection::OutOfBounds { bound: Limit::HoldSeconds });
         }
-        let hold = step.hold(self.commitment, self.fencing)?;
-        let deadline = step.moment.plus_seconds(u64::from(self.seconds));
+        let hold = context.active_hold(self.commitment, self.fencing)?;
+        let deadline = context.moment.plus_seconds(u64::from(self.seconds));
         if deadline > hold.granted.plus_seconds(u64::from(HOLD_SECONDS_MAX)) {
-            return Err(Refusal::OutOfBounds { bound: Bound::HoldSeconds });
+            return Err(Rejection::OutOfBounds { bound: Limit::HoldSeconds });
         }
-        let mut bases = [None; LEGS_MAX];
-        for (basis, one) in bases.iter_mut().zip(hold.joined(self.commitment)) {
-            *basis = step.still_permitted(one, Deed::Hold)?;
+        let mut bases = [None; ITEMS_MAX];
+        for (basis, member) in bases.iter_mut().zip(hold.group_ids(self.commitment)) {
+            *basis = context.basis_for(member, Action::Hold)?;
         }
 
-        for (one, basis) in hold.joined(self.commitment).zip(bases) {
-            step.rebase(one, basis);
+        for (member, basis) in hold.group_ids(self.commitment).zip(bases) {
+            context.set_basis(member, basis);
         }
-        let (fencing, first) = (step.revision, hold.joined(self.commitment).next());
-        for one in hold.joined(self.commitment) {
-            step.state.set_deadline(one, deadline);
-            step.state.commitments.update(one.0, |held| held.fencing = fencing);
-            let Ok(held) = step.state.known(one) else {
+        let (fencing, first) = (context.revision, hold.group_ids(self.commitment).next());
+        for member in hold.group_ids(self.commitment) {
+            context.state.set_deadline(member, deadline);
+            context.state.commitments.update(member.0, |held| held.fencing = fencing);
+            let Ok(held) = context.state.find_commitment(member) else {
                 unreachable!("all members of a group must exist")
             };
-            let facility = step.whereabouts(held.place).1;
-            step.happened(Some(facility), Happening::Extended { commitment: one, deadline });
+            let facility = context.locate(held.place).1;
+            context.emit(Some(facility), EventKind::Extended { commitment: member, deadline });
         }
-        let (first, legs) = (first.unwrap_or(self.commitment), hold.joint.count);
-        Ok(Done::Granted(Granted { first, fencing, legs, choices: [0; LEGS_MAX] }))
+        let (first, items) = (first.unwrap_or(self.commitment), hold.group.count);
+        Ok(Done::Granted(Granted { first, fencing, items, choices: [0; ITEMS_MAX] }))
     }
 }

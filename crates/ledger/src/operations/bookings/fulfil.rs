@@ -2,8 +2,8 @@
 
 use crate::model::{CommitmentId, Ending, Place, Status};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records that an appointment has taken place.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -13,30 +13,30 @@ pub struct Fulfil {
 }
 
 impl Fulfil {
-    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::WrongKind`],
-    /// [`Refusal::TooEarly`], [`Refusal::NotArrived`]. Idempotent.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        step.fulfil(self.commitment, |place| matches!(place, Place::Slot(_)))
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::WrongKind`],
+    /// [`Rejection::TooEarly`], [`Rejection::NotArrived`]. Idempotent.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.fulfil(self.commitment, |place| matches!(place, Place::Slot(_)))
     }
 }
 
-impl Step<'_> {
-    /// Ends an arrived patient's booking as fulfilled, if its place matches `fits`.
+impl ApplyContext<'_> {
+    /// Ends an arrived patient's booking as fulfilled, if its place matches `is_right_kind`.
     pub(crate) fn fulfil(
         &mut self,
         id: CommitmentId,
-        fits: impl Fn(Place) -> bool,
-    ) -> Result<Done, Refusal> {
-        if self.ended_so(id, Ending::Fulfilled).is_some_and(&fits) {
+        is_right_kind: impl Fn(Place) -> bool,
+    ) -> Result<Done, Rejection> {
+        if self.already_ended_as(id, Ending::Fulfilled).is_some_and(&is_right_kind) {
             return Ok(Done::Plain);
         }
-        let booking = self.booking(id)?;
-        if !fits(booking.place) {
-            return Err(Refusal::WrongKind);
+        let booking = self.active_booking(id)?;
+        if !is_right_kind(booking.place) {
+            return Err(Rejection::WrongKind);
         }
-        self.may_have_come(booking.place)?;
+        self.check_not_too_early(booking.place)?;
         if booking.status != Status::Arrived {
-            return Err(Refusal::NotArrived);
+            return Err(Rejection::NotArrived);
         }
 
         self.end(id, Ending::Fulfilled);

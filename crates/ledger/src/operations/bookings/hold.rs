@@ -1,18 +1,21 @@
 //! Hold or book places atomically: the first available candidate of each item.
 
-use crate::bound::Bound;
+use crate::bound::Limit;
 use crate::limits::REASON_BYTES_MAX;
 use crate::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_SECONDS_DEFAULT, HOLD_SECONDS_MAX,
-    HOLD_SECONDS_MIN, LEGS_MAX,
+    HOLD_SECONDS_MIN, ITEMS_MAX,
 };
 use crate::model::{
-    Added, Author, Basis, BasisKind, Booker, Commitment, CommitmentId, Deed, Feature, Joint,
-    Moment, PersonId, Place, Rare, Referral, ReferralId, Status, Text, Triage, Turn,
+    Action, Author, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId, Feature,
+    GroupPosition, Moment, PersonId, Place, QueuePriority, Referral, ReferralId, Since, Status,
+    Text, Triage,
 };
 use crate::outcome::{Done, Granted};
-use crate::refusal::Refusal;
-use crate::state::{Booked, Comer, Kept, Patient, State, Step, Wish};
+use crate::refusal::Rejection;
+use crate::state::{
+    AccessRequest, ApplyContext, BookedPlace, HeldClass, Patient, QueuedRequester, State,
+};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -31,7 +34,7 @@ use alloc::vec::Vec;
 pub struct Hold {
     /// The places to take together. A teleconsultation has two: the consulting and the consulted
     /// unit.
-    pub legs: Vec<Leg>,
+    pub items: Vec<HoldItem>,
     /// Whether to hold the places, and for how long, or book them directly.
     pub terms: Terms,
     /// How long a booked bed waits for its patient, in seconds; 0 for the default.
@@ -42,16 +45,16 @@ pub struct Hold {
     pub triage: Option<Triage>,
     /// Whether to request the patient's consent, and hold the place meanwhile, if there is no other
     /// legal basis.
-    pub asks: bool,
+    pub request_consent: bool,
     /// Whether to allow a conflict with the patient's existing bookings.
-    pub another: Added<bool>,
+    pub allow_conflict: Since<bool>,
     /// The reason for allowing the grant over capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
 }
 
 /// One requested place, given as a list of alternatives.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub struct Leg {
+pub struct HoldItem {
     /// The candidate places, best first.
     pub candidates: Vec<Place>,
 }
@@ -69,15 +72,15 @@ pub enum Terms {
     Book,
 }
 
-/// Returns the deadline of a hold granted now. It is never after `asked`, the deadline of a pending
+/// Returns the deadline of a hold granted now. It is never after `consent_deadline`, the deadline of a pending
 /// consent request.
-fn held_until(now: Moment, seconds: u32, asked: Option<Moment>) -> Moment {
-    let seconds = match (seconds, asked) {
+fn held_until(now: Moment, seconds: u32, consent_deadline: Option<Moment>) -> Moment {
+    let seconds = match (seconds, consent_deadline) {
         (0, Some(_)) => HOLD_SECONDS_MAX,
         (0, None) => HOLD_SECONDS_DEFAULT,
         (seconds, _) => seconds,
     };
-    now.plus_seconds(u64::from(seconds)).min(asked.unwrap_or(Moment::MAX))
+    now.plus_seconds(u64::from(seconds)).min(consent_deadline.unwrap_or(Moment::MAX))
 }
 
 impl Hold {
@@ -85,34 +88,34 @@ impl Hold {
     #[must_use]
     pub fn plain(candidates: Vec<Place>, terms: Terms, person: Option<PersonId>) -> Self {
         Self {
-            legs: alloc::vec![Leg { candidates }],
+            items: alloc::vec![HoldItem { candidates }],
             terms,
             arrival_seconds: 0,
             person,
             triage: None,
-            asks: false,
-            another: Added(None),
+            request_consent: false,
+            allow_conflict: Since(None),
             overcapacity: None,
         }
     }
 
-    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::ReasonMissing`],
-    /// [`Refusal::TooManyCommitments`], [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`],
-    /// [`Refusal::PersonErased`], [`Refusal::PersonDied`].
+    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::ReasonMissing`],
+    /// [`Rejection::TooManyCommitments`], [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`],
+    /// [`Rejection::PersonErased`], [`Rejection::PersonDied`].
     ///
     /// If every candidate of an item fails, the most actionable of their rejections is returned: a
-    /// legal denial at a place with capacity; else [`Refusal::HoldsAnother`],
-    /// [`Refusal::SlotTwice`], [`Refusal::HasAnother`] or [`Refusal::TooManyVisits`]; else
-    /// [`Refusal::Taken`], [`Refusal::Reserved`] or [`Refusal::PractitionerBusy`]; else
-    /// [`Refusal::StaleFacility`], [`Refusal::Blocked`], or the first candidate's rejection.
+    /// legal denial at a place with capacity; else [`Rejection::HoldsAnother`],
+    /// [`Rejection::SlotTwice`], [`Rejection::HasAnother`] or [`Rejection::TooManyVisits`]; else
+    /// [`Rejection::Taken`], [`Rejection::Reserved`] or [`Rejection::PractitionerBusy`]; else
+    /// [`Rejection::StaleFacility`], [`Rejection::Blocked`], or the first candidate's rejection.
     ///
-    /// Last come [`Refusal::RoleMissing`] for an anonymous cross-institution request, and
-    /// [`Refusal::OutOfBounds`] for too many dependents of one basis.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let granted = self.grant(step, None)?;
+    /// Last come [`Rejection::RoleMissing`] for an anonymous cross-institution request, and
+    /// [`Rejection::OutOfBounds`] for too many dependents of one basis.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let granted = self.grant(context, None)?;
         if self.terms == Terms::Book {
-            let legs = granted.first.0..granted.first.0 + u64::from(granted.legs);
-            legs.for_each(|id| step.booked_directly(CommitmentId(id)));
+            let items = granted.first.0..granted.first.0 + u64::from(granted.items);
+            items.for_each(|id| context.on_direct_booking(CommitmentId(id)));
         }
         Ok(Done::Granted(granted))
     }
@@ -120,70 +123,74 @@ impl Hold {
     /// Grants the places and links them to `referral`, if any.
     pub(crate) fn grant(
         &self,
-        step: &mut Step<'_>,
+        context: &mut ApplyContext<'_>,
         referral: Option<ReferralId>,
-    ) -> Result<Granted, Refusal> {
-        let booker = if referral.is_some() { Booker::default() } else { step.booker() };
-        self.grant_as(booker, step, referral)
+    ) -> Result<Granted, Rejection> {
+        let booker = if referral.is_some() { Booker::default() } else { context.booker() };
+        self.grant_as(booker, context, referral)
     }
 
     /// Like `grant`, but uses the quotas of this booker.
     pub(crate) fn grant_as(
         &self,
         booker: Booker,
-        step: &mut Step<'_>,
+        context: &mut ApplyContext<'_>,
         referral: Option<ReferralId>,
-    ) -> Result<Granted, Refusal> {
-        self.judge_bounds()?;
-        if self.overcapacity.as_ref().is_some_and(|why| why.is_empty() || step.author.is_none()) {
-            return Err(Refusal::ReasonMissing);
+    ) -> Result<Granted, Rejection> {
+        self.check_limits()?;
+        if self
+            .overcapacity
+            .as_ref()
+            .is_some_and(|reason| reason.is_empty() || context.author.is_none())
+        {
+            return Err(Rejection::ReasonMissing);
         }
-        let legs = self.legs.len() as u64;
-        if step.state.commitments.len().saturating_add(legs) > COMMITMENTS_MAX {
-            return Err(Refusal::TooManyCommitments);
+        let items = self.items.len() as u64;
+        if context.state.commitments.len().saturating_add(items) > COMMITMENTS_MAX {
+            return Err(Rejection::TooManyCommitments);
         }
-        let Chosen { person, choices, mut bases } = self.choose(booker, step, referral)?;
+        let Chosen { person, choices, mut bases } = self.choose(booker, context, referral)?;
 
-        let first = CommitmentId(step.state.next_commitment);
-        let asked = match person {
+        let first = CommitmentId(context.state.next_commitment);
+        let consent_deadline = match person {
             Some(person) => {
-                let declared = referral.and_then(|id| step.state.referrals.open(id).ok());
-                let declarer = declared.map(Referral::triaged_by).or(step.author);
-                self.cross(step, first, person, declarer, &choices, &mut bases)?
+                let declared = referral.and_then(|id| context.state.referrals.open(id).ok());
+                let declarer = declared.map(Referral::triaged_by).or(context.author);
+                self.record_crossing(context, first, person, declarer, &choices, &mut bases)?
             }
             None => None,
         };
-        for (index, choice) in choices.iter().take(self.legs.len()).enumerate() {
-            let place = self.legs[index].candidates[usize::from(*choice)];
+        for (index, choice) in choices.iter().take(self.items.len()).enumerate() {
+            let place = self.items[index].candidates[usize::from(*choice)];
             let mut commitment =
-                self.commitment(step, person, place, index, bases[index], referral);
+                self.commitment(context, person, place, index, bases[index], referral);
             if let Terms::Hold { seconds } = self.terms {
-                commitment.deadline = held_until(step.moment, seconds, asked);
+                commitment.deadline = held_until(context.moment, seconds, consent_deadline);
             }
-            step.take(commitment, self.overcapacity.is_some());
+            context.grant(commitment, self.overcapacity.is_some());
         }
-        let legs = self.legs.len() as u8;
-        Ok(Granted { first, fencing: step.revision, legs, choices })
+        let items = self.items.len() as u8;
+        Ok(Granted { first, fencing: context.revision, items, choices })
     }
 
-    fn judge_bounds(&self) -> Result<(), Refusal> {
+    fn check_limits(&self) -> Result<(), Rejection> {
         let seconds = match self.terms {
             Terms::Hold { seconds: 0 } | Terms::Book => HOLD_SECONDS_MIN,
             Terms::Hold { seconds } => seconds,
         };
-        let candidates = |leg: &Leg| (1..=CANDIDATES_MAX).contains(&leg.candidates.len());
-        let bound = if !(1..=LEGS_MAX).contains(&self.legs.len()) {
-            Bound::Legs
-        } else if !self.legs.iter().all(candidates) {
-            Bound::Candidates
+        let candidates = |item: &HoldItem| (1..=CANDIDATES_MAX).contains(&item.candidates.len());
+        let bound = if !(1..=ITEMS_MAX).contains(&self.items.len()) {
+            Limit::Legs
+        } else if !self.items.iter().all(candidates) {
+            Limit::Candidates
         } else if !(HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(&seconds) {
-            Bound::HoldSeconds
+            Limit::HoldSeconds
         } else if self.arrival_seconds > ARRIVAL_SECONDS_MAX {
-            Bound::ArrivalSeconds
+            Limit::ArrivalSeconds
         } else {
             return Ok(());
         };
-        Err(Refusal::OutOfBounds { bound })
+        Err(Rejection::OutOfBounds { bound })
     }
 
     /// Chooses each item's first candidate that has a legal basis and has capacity after the
@@ -191,61 +198,69 @@ impl Hold {
     fn choose(
         &self,
         booker: Booker,
-        step: &Step<'_>,
+        context: &ApplyContext<'_>,
         referral: Option<ReferralId>,
-    ) -> Result<Chosen, Refusal> {
-        let (mut choices, mut bases) = ([0; LEGS_MAX], [None; LEGS_MAX]);
-        let patient = step.state.patient(self.person, step.moment)?;
-        step.state.living(self.person)?;
-        let deed = match self.terms {
-            Terms::Hold { .. } => Deed::Hold,
-            Terms::Book => Deed::Book,
+    ) -> Result<Chosen, Rejection> {
+        let (mut choices, mut bases) = ([0; ITEMS_MAX], [None; ITEMS_MAX]);
+        let patient = context.state.patient(self.person, context.moment)?;
+        context.state.check_alive(self.person)?;
+        let action = match self.terms {
+            Terms::Hold { .. } => Action::Hold,
+            Terms::Book => Action::Book,
         };
         // Only an identified caller can declare an emergency.
-        let triage = self.triage.filter(|_| step.author.is_some());
-        let turn = Turn::of(triage.unwrap_or(Triage::Blue), step.moment);
-        let comer = step.comer(referral, self.person, turn);
+        let triage = self.triage.filter(|_| context.author.is_some());
+        let priority = QueuePriority::of(triage.unwrap_or(Triage::Blue), context.moment);
+        let requester = context.requester(referral, self.person, priority);
         // Referrals have their own rule against duplicate places, and must not be blocked by a
         // desk's hold.
-        let only = referral.is_none() && matches!(self.terms, Terms::Hold { .. });
-        let holder = self.person.filter(|_| only);
-        let mut kept = holder.map_or_else(Vec::new, |one| step.state.kept_for(one, step.moment));
+        let is_plain_hold = referral.is_none() && matches!(self.terms, Terms::Hold { .. });
+        let holder = self.person.filter(|_| is_plain_hold);
+        let mut held =
+            holder.map_or_else(Vec::new, |id| context.state.held_classes(id, context.moment));
         // Referrals also skip the conflict check, since an admitted patient may be referred
         // elsewhere. So does red triage.
-        let wanted = self.another.0 == Some(true) || self.triage == Some(Triage::Red);
-        let minded = self.person.filter(|_| referral.is_none() && !wanted);
-        let mut booked = minded.map_or_else(Vec::new, |one| step.state.booked_for(one));
-        let minds = minded.is_some() && step.state.level.supports(Feature::PatientConflicts);
-        for (index, leg) in self.legs.iter().enumerate() {
+        let conflict_allowed =
+            self.allow_conflict.0 == Some(true) || self.triage == Some(Triage::Red);
+        let checked_person = self.person.filter(|_| referral.is_none() && !conflict_allowed);
+        let mut booked = checked_person.map_or_else(Vec::new, |id| context.state.booked_for(id));
+        let checks_conflicts =
+            checked_person.is_some() && context.state.level.supports(Feature::PatientConflicts);
+        for (index, item) in self.items.iter().enumerate() {
             let search = Search {
-                state: step.state,
-                now: step.moment,
+                state: context.state,
+                now: context.moment,
                 booker,
-                beyond: self.overcapacity.is_some(),
+                overcapacity: self.overcapacity.is_some(),
                 person: self.person,
                 patient,
-                comer,
-                kept: &kept,
+                requester,
+                held: &held,
                 booked: &booked,
                 leaving: None,
-                wish: |place| {
-                    let wish = step.state.wish(place, deed, step.moment, self.arrival_seconds)?;
-                    Ok(Wish { triage, asks: self.asks, ..wish })
+                access: |place| {
+                    let access = context.state.access_request(
+                        place,
+                        action,
+                        context.moment,
+                        self.arrival_seconds,
+                    )?;
+                    Ok(AccessRequest { triage, request_consent: self.request_consent, ..access })
                 },
                 taken: |place: &Place| {
-                    let before = self.legs.iter().zip(choices).take(index);
-                    before.filter(|(leg, at)| leg.candidates[usize::from(*at)] == *place).count()
+                    let before = self.items.iter().zip(choices).take(index);
+                    before.filter(|(item, at)| item.candidates[usize::from(*at)] == *place).count()
                 },
             };
-            let (choice, basis) = search.first(&leg.candidates)?;
+            let (choice, basis) = search.first_acceptable(&item.candidates)?;
             (choices[index], bases[index]) = (choice, basis);
-            if holder.is_some() && index + 1 < self.legs.len() {
-                kept.extend(step.state.kept_bed(leg.candidates[usize::from(choice)]));
+            if holder.is_some() && index + 1 < self.items.len() {
+                held.extend(context.state.held_bed_class(item.candidates[usize::from(choice)]));
             }
             // Only beds conflict within a command. Simultaneous visits may belong together, as in a
             // teleconsultation.
-            let taken = leg.candidates[usize::from(choice)];
-            if minds && matches!(taken, Place::Bed(_)) {
+            let taken = item.candidates[usize::from(choice)];
+            if checks_conflicts && matches!(taken, Place::Bed(_)) {
                 booked.push((taken, None));
             }
         }
@@ -256,62 +271,69 @@ impl Hold {
     /// Handles the side effects of cross-institution care: one consent request for all items, and
     /// one justification for an emergency. Returns the consent request's deadline, if one was
     /// created.
-    fn cross(
+    fn record_crossing(
         &self,
-        step: &mut Step<'_>,
+        context: &mut ApplyContext<'_>,
         first: CommitmentId,
         person: PersonId,
         declarer: Option<Author>,
-        choices: &[u8; LEGS_MAX],
-        bases: &mut [Option<Basis>; LEGS_MAX],
-    ) -> Result<Option<Moment>, Refusal> {
+        choices: &[u8; ITEMS_MAX],
+        bases: &mut [Option<Basis>; ITEMS_MAX],
+    ) -> Result<Option<Moment>, Rejection> {
         // Cross-institution care needs an identified caller, so that the patient can see who
         // requested it.
-        if bases.iter().any(Option::is_some) && step.author.is_none() {
-            return Err(Refusal::RoleMissing);
+        if bases.iter().any(Option::is_some) && context.author.is_none() {
+            return Err(Rejection::RoleMissing);
         }
         for basis in bases.iter().flatten() {
-            step.state.room_on(basis, self.legs.len())?;
+            context.state.check_dependent_limit(basis, self.items.len())?;
         }
-        let of = |bases: &[Option<Basis>; LEGS_MAX], kind: BasisKind| {
+        let has_kind = |bases: &[Option<Basis>; ITEMS_MAX], kind: BasisKind| {
             bases.iter().flatten().any(|basis| basis.kind == kind)
         };
-        let asked = if of(bases, BasisKind::ConsentRequest) {
-            let wishes = self.asked_of(step, choices, bases);
-            Some(step.ask_person(person, &wishes)?)
+        let pending = if has_kind(bases, BasisKind::ConsentRequest) {
+            let access_requests = self.actions_needing_consent(context, choices, bases);
+            Some(context.request_consent(person, &access_requests)?)
         } else {
             None
         };
-        if let Some((request, _)) = asked {
-            number(bases, BasisKind::ConsentRequest, request.0);
+        if let Some((request, _)) = pending {
+            set_reference(bases, BasisKind::ConsentRequest, request.0);
         }
-        if of(bases, BasisKind::Emergency) {
-            let owed = step.owe_justification(person, first, declarer.ok_or(Refusal::RoleMissing)?);
-            number(bases, BasisKind::Emergency, owed.0);
+        if has_kind(bases, BasisKind::Emergency) {
+            let justification = context.require_justification(
+                person,
+                first,
+                declarer.ok_or(Rejection::RoleMissing)?,
+            );
+            set_reference(bases, BasisKind::Emergency, justification.0);
         }
-        Ok(asked.map(|(_, deadline)| deadline))
+        Ok(pending.map(|(_, deadline)| deadline))
     }
 
     /// Returns the actions for which the patient's consent must be requested.
-    fn asked_of(
+    fn actions_needing_consent(
         &self,
-        step: &Step<'_>,
-        choices: &[u8; LEGS_MAX],
-        bases: &[Option<Basis>; LEGS_MAX],
-    ) -> Vec<Wish> {
-        let legs = self.legs.iter().zip(choices).zip(bases);
-        let asked = legs.filter(|(_, basis)| {
+        context: &ApplyContext<'_>,
+        choices: &[u8; ITEMS_MAX],
+        bases: &[Option<Basis>; ITEMS_MAX],
+    ) -> Vec<AccessRequest> {
+        let items = self.items.iter().zip(choices).zip(bases);
+        let needing_consent = items.filter(|(_, basis)| {
             basis.is_some_and(|basis| basis.kind == BasisKind::ConsentRequest)
         });
-        let places = asked.map(|((leg, choice), _)| leg.candidates[usize::from(*choice)]);
-        let waits = self.arrival_seconds;
-        let wish = |place| step.state.wish(place, Deed::Hold, step.moment, waits).ok();
-        places.filter_map(wish).collect()
+        let places =
+            needing_consent.map(|((item, choice), _)| item.candidates[usize::from(*choice)]);
+        let arrival_seconds = self.arrival_seconds;
+        let access = |place| {
+            context.state.access_request(place, Action::Hold, context.moment, arrival_seconds).ok()
+        };
+        places.filter_map(access).collect()
     }
 
     fn commitment(
         &self,
-        step: &Step<'_>,
+        context: &ApplyContext<'_>,
         person: Option<PersonId>,
         place: Place,
         index: usize,
@@ -319,28 +341,30 @@ impl Hold {
         referral: Option<ReferralId>,
     ) -> Commitment {
         let (status, deadline) = match self.terms {
-            Terms::Hold { seconds } => (Status::Held, held_until(step.moment, seconds, None)),
+            Terms::Hold { seconds } => (Status::Held, held_until(context.moment, seconds, None)),
             Terms::Book => {
                 let deadline =
-                    step.state.booking_deadline(place, step.moment, self.arrival_seconds);
+                    context.state.booking_deadline(place, context.moment, self.arrival_seconds);
                 (Status::Booked, deadline)
             }
         };
-        let overcapacity = self.overcapacity.clone().or_else(|| step.state.overbooked(place));
-        let rare = Rare { basis, overcapacity, referral, ..Rare::default() };
+        let overcapacity =
+            self.overcapacity.clone().or_else(|| context.state.overbooking_reason(place));
+        let extras =
+            CommitmentExtras { basis, overcapacity, referral, ..CommitmentExtras::default() };
         Commitment {
             place,
             number: 0,
             status,
-            joint: Joint { index: index as u8, count: self.legs.len() as u8 },
+            group: GroupPosition { index: index as u8, count: self.items.len() as u8 },
             overdue: false,
-            fencing: step.revision,
+            fencing: context.revision,
             deadline,
-            granted: step.moment,
+            granted: context.moment,
             arrival_seconds: self.arrival_seconds,
             person,
-            author: step.author,
-            rare: (rare != Rare::default()).then(|| Arc::new(rare)),
+            author: context.author,
+            extras: (extras != CommitmentExtras::default()).then(|| Arc::new(extras)),
         }
     }
 }
@@ -349,12 +373,12 @@ impl Hold {
 /// basis.
 struct Chosen {
     person: Option<PersonId>,
-    choices: [u8; LEGS_MAX],
-    bases: [Option<Basis>; LEGS_MAX],
+    choices: [u8; ITEMS_MAX],
+    bases: [Option<Basis>; ITEMS_MAX],
 }
 
 /// Sets the reference of all bases of this kind, once their record has an ID.
-fn number(bases: &mut [Option<Basis>; LEGS_MAX], kind: BasisKind, reference: u64) {
+fn set_reference(bases: &mut [Option<Basis>; ITEMS_MAX], kind: BasisKind, reference: u64) {
     for basis in bases.iter_mut().flatten().filter(|basis| basis.kind == kind) {
         basis.reference = reference;
     }
@@ -366,69 +390,79 @@ pub(crate) struct Search<'a, W, T> {
     pub now: Moment,
     pub booker: Booker,
     /// Whether to skip the capacity check.
-    pub beyond: bool,
+    pub overcapacity: bool,
     pub person: Option<PersonId>,
     pub patient: Option<Patient<'a>>,
     /// The requester's queue priority, compared with pending invitations. `None` skips that check.
-    pub comer: Option<Comer>,
+    pub requester: Option<QueuedRequester>,
     /// The service classes that the patient already holds.
-    pub kept: &'a [Kept],
+    pub held: &'a [HeldClass],
     /// The patient's bookings, which a new place must not conflict with.
-    pub booked: &'a [Booked],
+    pub booked: &'a [BookedPlace],
     /// The booking that moves: it does not make its own practitioner busy.
     pub leaving: Option<CommitmentId>,
     /// Builds the access request for a place.
-    pub wish: W,
+    pub access: W,
     /// Returns how much of a place the same command already takes.
     pub taken: T,
 }
 
-impl<W: Fn(Place) -> Result<Wish, Refusal>, T: Fn(&Place) -> usize> Search<'_, W, T> {
+impl<W: Fn(Place) -> Result<AccessRequest, Rejection>, T: Fn(&Place) -> usize> Search<'_, W, T> {
     /// Returns the index and legal basis of the first acceptable candidate.
-    pub fn first(&self, candidates: &[Place]) -> Result<(u8, Option<Basis>), Refusal> {
-        let mut why: Option<Refusal> = None;
+    pub fn first_acceptable(&self, candidates: &[Place]) -> Result<(u8, Option<Basis>), Rejection> {
+        let mut best_rejection: Option<Rejection> = None;
         for (at, place) in candidates.iter().enumerate() {
-            match self.judge(*place) {
+            match self.check_candidate(*place) {
                 Ok(basis) => return Ok((at as u8, basis)),
                 Err(refusal) => {
-                    let graver = why.as_ref().is_none_or(|known| weight(&refusal) > weight(known));
-                    if graver {
-                        why = Some(refusal);
+                    let more_actionable = best_rejection
+                        .as_ref()
+                        .is_none_or(|best| actionability(&refusal) > actionability(best));
+                    if more_actionable {
+                        best_rejection = Some(refusal);
                     }
                 }
             }
         }
-        Err(why.unwrap_or(Refusal::Taken))
+        Err(best_rejection.unwrap_or(Rejection::Taken))
     }
 
-    fn judge(&self, place: Place) -> Result<Option<Basis>, Refusal> {
+    fn check_candidate(&self, place: Place) -> Result<Option<Basis>, Rejection> {
         let basis = self.permit(place)?;
         // Check conflicts last, so that an unauthorised caller learns nothing about the patient's
         // holds.
-        self.state.no_second(place, self.kept)?;
-        self.state.no_second_visit(place, self.person, (self.taken)(&place) > 0, self.now)?;
-        self.state.no_clash(place, self.booked)?;
+        self.state.check_no_second_hold(place, self.held)?;
+        self.state.check_slot_not_duplicated(
+            place,
+            self.person,
+            (self.taken)(&place) > 0,
+            self.now,
+        )?;
+        self.state.check_no_conflict(place, self.booked)?;
         self.state.within_daily_limit(place, self.booked)?;
         Ok(basis)
     }
 
-    fn permit(&self, place: Place) -> Result<Option<Basis>, Refusal> {
+    fn permit(&self, place: Place) -> Result<Option<Basis>, Rejection> {
         let taken = (self.taken)(&place);
-        match (self.state.room_for(self.booker, place, self.now, taken, self.beyond), place) {
-            (Err(Refusal::PractitionerBusy), Place::Slot(slot))
+        match (
+            self.state.check_capacity_for(self.booker, place, self.now, taken, self.overcapacity),
+            place,
+        ) {
+            (Err(Rejection::PractitionerBusy), Place::Slot(slot))
                 if self.leaving.is_some_and(|id| !self.state.is_busy_without(slot, &[id])) => {}
-            (room, _) => room?,
+            (result, _) => result?,
         }
-        if let Some(comer) = self.comer.as_ref().filter(|_| !self.beyond) {
-            self.state.beyond_invited(place, self.now, taken, comer)?;
+        if let Some(requester) = self.requester.as_ref().filter(|_| !self.overcapacity) {
+            self.state.check_invitation_reserve(place, self.now, taken, requester)?;
         }
         let Some(patient) = &self.patient else { return Ok(None) };
-        let wish = (self.wish)(place)?;
-        let basis = patient.permit(&wish)?;
+        let access = (self.access)(place)?;
+        let basis = patient.permit(&access)?;
         if basis.is_some_and(|basis| basis.kind != BasisKind::JudicialOrder)
-            && !patient.in_danger(&wish)
+            && !patient.is_emergency(&access)
         {
-            self.state.beyond_reserve(place, taken)?;
+            self.state.check_affiliate_reserve(place, taken)?;
         }
         Ok(basis)
     }
@@ -436,16 +470,16 @@ impl<W: Fn(Place) -> Result<Wish, Refusal>, T: Fn(&Place) -> usize> Search<'_, W
 
 /// Ranks rejections by how actionable they are: consent can be requested, a hold can be released,
 /// and a full place may be free soon.
-const fn weight(refusal: &Refusal) -> u8 {
+const fn actionability(refusal: &Rejection) -> u8 {
     match refusal {
         _ if refusal.denial().is_some() => 5,
-        Refusal::HoldsAnother { .. }
-        | Refusal::SlotTwice { .. }
-        | Refusal::HasAnother { .. }
-        | Refusal::TooManyVisits { .. } => 4,
-        Refusal::Taken | Refusal::Reserved | Refusal::PractitionerBusy => 3,
-        Refusal::StaleFacility => 2,
-        Refusal::Blocked => 1,
+        Rejection::HoldsAnother { .. }
+        | Rejection::SlotTwice { .. }
+        | Rejection::HasAnother { .. }
+        | Rejection::TooManyVisits { .. } => 4,
+        Rejection::Taken | Rejection::Reserved | Rejection::PractitionerBusy => 3,
+        Rejection::StaleFacility => 2,
+        Rejection::Blocked => 1,
         _ => 0,
     }
 }

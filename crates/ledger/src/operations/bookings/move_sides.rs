@@ -1,40 +1,43 @@
 //! Move slots that were booked together: a long visit, or a teleconsultation with its room.
 
-use crate::limits::LEGS_MAX;
-use crate::model::{Commitment, CommitmentId, Ending, Feature, Place, Rare, Triage, Turn};
+use crate::limits::ITEMS_MAX;
+use crate::model::{
+    Commitment, CommitmentExtras, CommitmentId, Ending, Feature, Place, QueuePriority, Triage,
+};
 use crate::outcome::{Done, Granted};
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Moves one participant to the first of these slots at which all others can follow: see
-    /// [`State::followed`](crate::state::State::followed). All get new IDs, in their original
+    /// [`State::plan_move`](crate::state::State::plan_move). All get new IDs, in their original
     /// order.
     ///
     /// Rejections are those of the first candidate: from planning the move, then for each
     /// participant those of a [`Transfer`](super::Transfer)'s place.
-    pub(crate) fn move_sides(
+    pub(crate) fn move_group(
         &mut self,
         id: CommitmentId,
         candidates: &[Place],
-    ) -> Result<Done, Refusal> {
+    ) -> Result<Done, Rejection> {
         let mut tried = (0..).zip(candidates).map(|(at, to)| Ok((at, self.successors(id, *to)?)));
-        let best = tried.next().unwrap_or(Err(Refusal::Taken));
-        let (choice, sides) = best.or_else(|why: Refusal| tried.flatten().next().ok_or(why))?;
+        let best = tried.next().unwrap_or(Err(Rejection::Taken));
+        let (choice, participants) =
+            best.or_else(|rejection: Rejection| tried.flatten().next().ok_or(rejection))?;
 
         // End all bookings first, because a participant may keep its slot.
-        sides.iter().for_each(|(id, ..)| self.end(*id, Ending::Transferred));
-        let (first, legs) = (CommitmentId(self.state.next_commitment), sides.len() as u8);
-        for (id, _, new) in &sides {
-            let new = self.take(new.clone(), true);
-            self.moved(*id, new);
-            self.replaced(*id, new);
+        participants.iter().for_each(|(id, ..)| self.end(*id, Ending::Transferred));
+        let (first, items) = (CommitmentId(self.state.next_commitment), participants.len() as u8);
+        for (id, _, new) in &participants {
+            let new = self.grant(new.clone(), true);
+            self.on_moved(*id, new);
+            self.record_replacement(*id, new);
         }
-        sides.iter().for_each(|(_, left, _)| self.pass_on(*left));
-        let mut choices = [0; LEGS_MAX];
-        choices[..sides.len()].fill(choice);
-        Ok(Done::Granted(Granted { first, fencing: self.revision, legs, choices }))
+        participants.iter().for_each(|(_, vacated, _)| self.offer_to_waiting_list(*vacated));
+        let mut choices = [0; ITEMS_MAX];
+        choices[..participants.len()].fill(choice);
+        Ok(Done::Granted(Granted { first, fencing: self.revision, items, choices }))
     }
 
     /// Returns each participant, its current place, and the booking that would replace it.
@@ -42,36 +45,46 @@ impl Step<'_> {
         &self,
         id: CommitmentId,
         to: Place,
-    ) -> Result<Vec<(CommitmentId, Place, Commitment)>, Refusal> {
-        let places = self.state.followed(self.booker(), id, to, self.moment)?;
-        let mut sides = Vec::new();
+    ) -> Result<Vec<(CommitmentId, Place, Commitment)>, Rejection> {
+        let places = self.state.plan_move(self.booker(), id, to, self.moment)?;
+        let mut participants = Vec::new();
         for (index, &(id, place)) in places.iter().enumerate() {
-            let side = self.state.known(id)?;
-            let basis = self.right_elsewhere(side, place)?;
+            let participant = self.state.find_commitment(id)?;
+            let basis = self.basis_at_new_place(participant, place)?;
             if let Some(basis) = &basis {
-                self.state.room_on(basis, places.len())?;
+                self.state.check_dependent_limit(basis, places.len())?;
             }
-            let patient = self.state.patient(side.person, self.moment)?;
-            let person = patient.map(|patient| patient.id).or(side.person);
+            let patient = self.state.patient(participant.person, self.moment)?;
+            let person = patient.map(|patient| patient.id).or(participant.person);
             let taken = places[..index].iter().filter(|(_, other)| *other == place).count();
             // A slot that the group already has is handed over as it is.
             let hands_over = taken == 0 && self.state.level.supports(Feature::GroupMoves);
-            let mut group = places.iter().filter_map(|(id, _)| self.state.known(*id).ok());
-            let holder = Some(side).filter(|side| side.place == place);
-            let holder = holder.or_else(|| group.find(|one| hands_over && one.place == place));
-            let mut overcapacity = holder.and_then(|one| one.rare.as_ref()?.overcapacity.clone());
+            let mut group =
+                places.iter().filter_map(|(id, _)| self.state.find_commitment(*id).ok());
+            let holder = Some(participant).filter(|participant| participant.place == place);
+            let holder =
+                holder.or_else(|| group.find(|member| hands_over && member.place == place));
+            let mut overcapacity =
+                holder.and_then(|member| member.extras.as_ref()?.overcapacity.clone());
             if holder.is_none() {
-                if let Some(comer) = self.comer(None, person, Turn::of(Triage::Blue, side.granted))
-                {
-                    self.state.beyond_invited(place, self.moment, taken, &comer)?;
+                if let Some(requester) = self.requester(
+                    None,
+                    person,
+                    QueuePriority::of(Triage::Blue, participant.granted),
+                ) {
+                    self.state.check_invitation_reserve(place, self.moment, taken, &requester)?;
                 }
-                self.state.no_second_visit(place, person, taken > 0, self.moment)?;
-                overcapacity = self.state.overbooked(place);
+                self.state.check_slot_not_duplicated(place, person, taken > 0, self.moment)?;
+                overcapacity = self.state.overbooking_reason(place);
             }
-            let rare = Rare { basis, overcapacity, ..Rare::default() };
-            let new = self.successor((id, side), place, 0, rare);
-            sides.push((id, side.place, Commitment { joint: side.joint, person, ..new }));
+            let extras = CommitmentExtras { basis, overcapacity, ..CommitmentExtras::default() };
+            let new = self.successor((id, participant), place, 0, extras);
+            participants.push((
+                id,
+                participant.place,
+                Commitment { group: participant.group, person, ..new },
+            ));
         }
-        Ok(sides)
+        Ok(participants)
     }
 }

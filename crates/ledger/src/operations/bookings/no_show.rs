@@ -2,8 +2,8 @@
 
 use crate::model::{CommitmentId, Ending, Status};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records that the patient of a booking did not come.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -13,21 +13,21 @@ pub struct NoShow {
 }
 
 impl NoShow {
-    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::AlreadyArrived`],
-    /// [`Refusal::SlotNotBegun`]. Idempotent.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        if step.ended_so(self.commitment, Ending::NoShow).is_some() {
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::AlreadyArrived`],
+    /// [`Rejection::SlotNotBegun`]. Idempotent.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if context.already_ended_as(self.commitment, Ending::NoShow).is_some() {
             return Ok(Done::Plain);
         }
-        let booking = step.booking(self.commitment)?;
+        let booking = context.active_booking(self.commitment)?;
         if booking.status == Status::Arrived {
-            return Err(Refusal::AlreadyArrived);
+            return Err(Rejection::AlreadyArrived);
         }
-        if step.slot_start(booking.place).is_some_and(|start| step.moment < start) {
-            return Err(Refusal::SlotNotBegun);
+        if context.slot_start(booking.place).is_some_and(|start| context.moment < start) {
+            return Err(Rejection::SlotNotBegun);
         }
 
-        step.end(self.commitment, Ending::NoShow);
+        context.end(self.commitment, Ending::NoShow);
         Ok(Done::Plain)
     }
 }

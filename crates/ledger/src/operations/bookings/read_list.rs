@@ -1,8 +1,8 @@
 //! Audit a read of a facility's lists.
 
 use crate::model::{FacilityId, Moment};
-use crate::state::Step;
-use crate::{Done, Happening, Refusal, Shown};
+use crate::state::ApplyContext;
+use crate::{Done, EventKind, ReadEvent, Rejection};
 
 /// Records that a facility's bookings or events were read. It is one event, however many patients
 /// they name.
@@ -16,10 +16,10 @@ pub struct ReadList {
 
 impl ReadList {
     /// Never rejects, because the read has already happened.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { facility, at } = *self;
         // Emit it without a facility, or all of the facility's screens would reload their lists.
-        step.happened(None, Happening::Shown(Shown::ListRead { facility, at }));
+        context.emit(None, EventKind::Read(ReadEvent::ListRead { facility, at }));
         Ok(Done::Plain)
     }
 }

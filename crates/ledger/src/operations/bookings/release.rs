@@ -3,8 +3,8 @@
 use crate::model::Ending;
 use crate::model::{CommitmentId, Revision};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Releases a hold and the rest of its group.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -17,11 +17,11 @@ pub struct Release {
 
 impl Release {
     /// Rejections: those of a [hold](Step::hold).
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let hold = step.hold(self.commitment, self.fencing)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let hold = context.active_hold(self.commitment, self.fencing)?;
 
-        hold.joined(self.commitment).for_each(|one| step.end(one, Ending::Released));
-        step.pass_on(hold.place);
+        hold.group_ids(self.commitment).for_each(|member| context.end(member, Ending::Released));
+        context.offer_to_waiting_list(hold.place);
         Ok(Done::Plain)
     }
 }

@@ -1,10 +1,10 @@
 //! Move the rest of a series.
 
-use super::book_series::{free_at, is_unavailable};
+use super::book_series::{free_slots_at, is_unavailable};
 use crate::model::{Booker, CommitmentId, Horizon, Moment, Place};
 use crate::operations::Transfer;
-use crate::state::{State, Step};
-use crate::{Done, Refusal};
+use crate::state::{ApplyContext, State};
+use crate::{Done, Rejection};
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -20,47 +20,51 @@ pub struct TransferSeries {
 
 impl TransferSeries {
     /// Rejections, in order: those of the [rest of a series](Step::rest_of_series), those of an
-    /// unknown place and of a [clinic](State::clinic); then [`Refusal::SeriesBroken`] for a visit
+    /// unknown place and of a [clinic](State::open_clinic); then [`Rejection::SeriesBroken`] for a visit
     /// whose new time is unavailable, or any other rejection of a [`Transfer`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let visits = step.rest_of_series(self.commitment)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let visits = context.rest_of_series(self.commitment)?;
         let to = self.place;
-        let service = step.state.service_at(to)?;
-        let known = step.state.clinic(service)?;
-        let horizon = known.timetable.0.as_ref().map(|timetable| timetable.horizon.clone());
-        let clock = Clock(horizon.unwrap_or_default());
-        let places = visits.iter().map(|id| Ok(step.state.known(*id)?.place));
-        let places = places.collect::<Result<Vec<_>, Refusal>>()?;
+        let service = context.state.service_at(to)?;
+        let clinic = context.state.open_clinic(service)?;
+        let horizon = clinic.timetable.0.as_ref().map(|timetable| timetable.horizon.clone());
+        let clock = LocalTime(horizon.unwrap_or_default());
+        let places = visits.iter().map(|id| Ok(context.state.find_commitment(*id)?.place));
+        let places = places.collect::<Result<Vec<_>, Rejection>>()?;
         let local = |state: &State, place| clock.local(state.start_of(place));
-        let shift = local(step.state, to) - local(step.state, places[0]);
+        let shift = local(context.state, to) - local(context.state, places[0]);
         let mut order: Vec<usize> = (0..visits.len()).collect();
         // A visit may move into the slot of the next one, which must be vacated first.
         if shift > 0 {
             order.reverse();
         }
 
-        let first = CommitmentId(step.state.next_commitment);
-        step.atomically(|step| {
+        let first = CommitmentId(context.state.next_commitment);
+        context.atomically(|context| {
             for index in order {
-                let starts = clock.moment(local(step.state, places[index]) + shift);
+                let starts = clock.moment(local(context.state, places[index]) + shift);
                 let mut candidates = vec![to];
                 if index > 0 {
-                    let (known, wanted) =
-                        (step.state.clinic(service)?, step.state.practitioner(to));
-                    candidates = free_at(step.state, known, starts, wanted);
+                    let (clinic, wanted) =
+                        (context.state.open_clinic(service)?, context.state.practitioner(to));
+                    candidates = free_slots_at(context.state, clinic, starts, wanted);
                 }
-                let booker = Booker { follows: index > 0, ..step.booker() };
+                let booker = Booker { is_follow_up: index > 0, ..context.booker() };
                 let transfer =
                     Transfer { commitment: visits[index], candidates, arrival_seconds: 0 };
-                let booking = step.state.known(visits[index])?.clone();
-                transfer.move_alone(step, booking, booker).map_err(|why| match why {
-                    why if is_unavailable(&why) => Refusal::SeriesBroken { starts },
-                    why => why,
-                })?;
+                let booking = context.state.find_commitment(visits[index])?.clone();
+                transfer.move_alone(context, booking, booker).map_err(
+                    |rejection| match rejection {
+                        rejection if is_unavailable(&rejection) => {
+                            Rejection::SeriesBroken { starts }
+                        }
+                        rejection => rejection,
+                    },
+                )?;
             }
             Ok(())
         })?;
-        places.into_iter().for_each(|place| step.pass_on(place));
+        places.into_iter().for_each(|place| context.offer_to_waiting_list(place));
         let booked = (0..visits.len()).fold(0, |bits, _| bits << 1 | 1);
         Ok(Done::Series { first, booked })
     }
@@ -68,9 +72,9 @@ impl TransferSeries {
 
 /// Converts between timestamps and a service's local time, using the offsets stored with its
 /// schedule.
-struct Clock(Horizon);
+struct LocalTime(Horizon);
 
-impl Clock {
+impl LocalTime {
     fn offset(&self, at: Moment) -> i64 {
         i64::from(self.0.nearest_offset(at)) * 1_000_000
     }

@@ -1,11 +1,11 @@
 //! Close a facility.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::FacilityId;
 use crate::model::FacilityStatus;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Closes a facility and its services. Rejected while it has live commitments.
@@ -16,20 +16,20 @@ pub struct CloseFacility {
 }
 
 impl CloseFacility {
-    /// Rejections, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::HasCommitments`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let facility = step.state.open_facility(self.facility)?;
+    /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::HasCommitments`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let facility = context.state.open_facility(self.facility)?;
         let clues = facility.clues;
         let services: Vec<_> = facility.services.iter().map(|(_, id)| *id).collect();
-        step.state.nothing_stranded(services.iter().copied())?;
+        context.state.check_no_commitments(services.iter().copied())?;
 
-        services.into_iter().for_each(|service| step.close(service));
-        step.state.facilities.update(u64::from(self.facility.0), |facility| {
+        services.into_iter().for_each(|service| context.close(service));
+        context.state.facilities.update(u64::from(self.facility.0), |facility| {
             facility.status = FacilityStatus::Closed;
         });
-        step.state.catalogue_revision = step.revision;
-        step.happened(Some(self.facility), Happening::FacilityClosed { clues });
+        context.state.catalogue_revision = context.revision;
+        context.emit(Some(self.facility), EventKind::FacilityClosed { clues });
         Ok(Done::Plain)
     }
 }

@@ -1,10 +1,10 @@
 //! Close one service of a facility.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::ServiceId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Closes a service. Rejected while it has live commitments, which the rejection lists.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -14,15 +14,15 @@ pub struct CloseService {
 }
 
 impl CloseService {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::ServiceClosed`], [`Refusal::HasCommitments`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let facility = step.state.open_service(self.service)?.facility;
-        step.state.nothing_stranded([self.service].into_iter())?;
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::ServiceClosed`], [`Rejection::HasCommitments`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let facility = context.state.open_service(self.service)?.facility;
+        context.state.check_no_commitments([self.service].into_iter())?;
 
-        step.close(self.service);
-        step.state.catalogue_revision = step.revision;
-        step.happened(Some(facility), Happening::ServiceClosed { service: self.service });
+        context.close(self.service);
+        context.state.catalogue_revision = context.revision;
+        context.emit(Some(facility), EventKind::ServiceClosed { service: self.service });
         Ok(Done::Plain)
     }
 }

@@ -1,13 +1,13 @@
 //! Merge a duplicate facility into another.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::ALIASES_PER_FACILITY_MAX;
 use crate::model::FacilityId;
 use crate::model::{Alias, FacilityStatus};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Merges two records of the same facility. The duplicate's codes then resolve to the surviving
@@ -21,37 +21,37 @@ pub struct MergeFacility {
 }
 
 impl MergeFacility {
-    /// Rejections, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::SameFacility`], [`Refusal::CatalogueFull`], [`Refusal::HasCommitments`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let duplicate = step.state.open_facility(self.duplicate)?;
-        let survivor = step.state.open_facility(self.into)?;
+    /// Rejections, in order: [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::SameFacility`], [`Rejection::CatalogueFull`], [`Rejection::HasCommitments`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let duplicate = context.state.open_facility(self.duplicate)?;
+        let survivor = context.state.open_facility(self.into)?;
         if self.duplicate == self.into {
-            return Err(Refusal::SameFacility);
+            return Err(Rejection::SameFacility);
         }
-        let since = step.moment;
+        let since = context.moment;
         let mut codes = duplicate.aliases.clone();
         codes.push(Alias { clues: duplicate.clues, since });
         if survivor.aliases.len() + codes.len() > ALIASES_PER_FACILITY_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Aliases });
+            return Err(Rejection::CatalogueFull { bound: Limit::Aliases });
         }
         let clues = duplicate.clues;
         let services: Vec<_> = duplicate.services.iter().map(|(_, id)| *id).collect();
-        step.state.nothing_stranded(services.iter().copied())?;
+        context.state.check_no_commitments(services.iter().copied())?;
 
-        services.into_iter().for_each(|service| step.close(service));
+        services.into_iter().for_each(|service| context.close(service));
         for alias in &codes {
-            step.state.directory.insert(alias.clues, self.into);
+            context.state.directory.insert(alias.clues, self.into);
         }
-        step.state.facilities.update(u64::from(self.duplicate.0), |facility| {
+        context.state.facilities.update(u64::from(self.duplicate.0), |facility| {
             facility.status = FacilityStatus::Merged;
         });
-        step.state.facilities.update(u64::from(self.into.0), |facility| {
+        context.state.facilities.update(u64::from(self.into.0), |facility| {
             facility.aliases.extend(codes);
         });
-        step.state.catalogue_revision = step.revision;
+        context.state.catalogue_revision = context.revision;
         let into = self.into;
-        step.happened(Some(self.duplicate), Happening::FacilityMerged { clues, into });
+        context.emit(Some(self.duplicate), EventKind::FacilityMerged { clues, into });
         Ok(Done::Facility(into))
     }
 }

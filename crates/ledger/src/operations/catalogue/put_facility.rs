@@ -1,19 +1,19 @@
 //! Register or update a facility.
 
-use crate::bound::Bound;
+use crate::bound::Limit;
 use crate::collections::derived::Derived;
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use crate::model::{
-    Added, Alias, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus, InstitutionCode,
-    Intake, Level, Moment, Position, Registered, Service, ServiceCode, ServiceId, ServiceKind,
-    ServiceProfile, ServiceStatus, Text, Trust, Ward,
+    Alias, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus, InstitutionCode, Intake,
+    Level, Moment, Position, Registered, Service, ServiceCode, ServiceId, ServiceKind,
+    ServiceProfile, ServiceStatus, Since, Text, Unreliability, Ward,
 };
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{State, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, State};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
@@ -66,72 +66,72 @@ impl PutFacility {
             position: Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 },
             municipality: 20_067,
             zone: Text::new("America/Mexico_City").expect(text),
-            telephone: Added(None),
-            address: Added(None),
+            telephone: Since(None),
+            address: Since(None),
         };
         Self { clues, aliases: Vec::new(), profile, services }
     }
 
-    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
-    /// [`Refusal::CodesDisagree`], [`Refusal::FacilityClosed`], [`Refusal::KindFixed`],
-    /// [`Refusal::CatalogueFull`]. A retired code returns its facility's ID before the last two
+    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownInstitution`],
+    /// [`Rejection::CodesDisagree`], [`Rejection::FacilityClosed`], [`Rejection::KindFixed`],
+    /// [`Rejection::CatalogueFull`]. A retired code returns its facility's ID before the last two
     /// checks.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        self.judge_bounds()?;
-        if !step.state.institutions.contains_key(&self.profile.institution) {
-            return Err(Refusal::UnknownInstitution);
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        self.check_limits()?;
+        if !context.state.institutions.contains_key(&self.profile.institution) {
+            return Err(Rejection::UnknownInstitution);
         }
-        let known = self.find(step.state)?;
-        let facility = match known {
+        let existing = self.find(context.state)?;
+        let facility = match existing {
             Some(id) => {
-                let facility = step.state.open_facility(id)?;
-                if self.is_given_up(facility) {
+                let facility = context.state.open_facility(id)?;
+                if self.is_retired_code(facility) {
                     return Ok(Done::Facility(id));
                 }
                 facility.clone()
             }
             None => self.blank(),
         };
-        self.judge_services(step.state, &facility)?;
-        if known.is_none() && step.state.facilities.len() >= FACILITIES_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Facilities });
+        self.check_services(context.state, &facility)?;
+        if existing.is_none() && context.state.facilities.len() >= FACILITIES_MAX {
+            return Err(Rejection::CatalogueFull { bound: Limit::Facilities });
         }
-        let renamed = self.renamed(&facility, step.moment);
+        let renamed = self.renamed(&facility, context.moment);
         if renamed.aliases.len() > ALIASES_PER_FACILITY_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Aliases });
+            return Err(Rejection::CatalogueFull { bound: Limit::Aliases });
         }
 
-        let id = known.unwrap_or_else(|| number_of_next(step.state));
-        self.write(step, id, known.is_none(), renamed);
+        let id = existing.unwrap_or_else(|| next_facility_id(context.state));
+        self.write(context, id, existing.is_none(), renamed);
         Ok(Done::Facility(id))
     }
 
-    fn judge_bounds(&self) -> Result<(), Refusal> {
-        let bound = if !self.profile.position.is_on_earth() {
-            Bound::Position
+    fn check_limits(&self) -> Result<(), Rejection> {
+        let bound = if !self.profile.position.is_valid() {
+            Limit::Position
         } else if !(1_001..=32_999).contains(&self.profile.municipality) {
-            Bound::Municipality
+            Limit::Municipality
         } else if self.aliases.len() > ALIASES_PER_FACILITY_MAX {
-            Bound::Aliases
+            Limit::Aliases
         } else if self.services.len() > SERVICES_PER_FACILITY_MAX {
-            Bound::Services
-        } else if self.services.iter().any(|s| !s.beds_fit()) {
-            Bound::Beds
+            Limit::Services
+        } else if self.services.iter().any(|s| !s.has_valid_beds()) {
+            Limit::Beds
         } else {
             return Ok(());
         };
-        Err(Refusal::OutOfBounds { bound })
+        Err(Rejection::OutOfBounds { bound })
     }
 
     /// Returns the single facility that the codes resolve to, if any.
-    fn find(&self, state: &State) -> Result<Option<FacilityId>, Refusal> {
+    fn find(&self, state: &State) -> Result<Option<FacilityId>, Rejection> {
         let mut found: Option<(Clues, FacilityId)> = None;
         let codes = [self.clues].into_iter().chain(self.aliases.iter().map(|a| a.clues));
         for clues in codes {
             let Some(id) = state.directory.get(&clues).copied() else { continue };
             match found {
                 Some((one, other)) if other != id => {
-                    return Err(Refusal::CodesDisagree { one, other: clues });
+                    return Err(Rejection::CodesDisagree { one, other: clues });
                 }
                 _ => found = Some((clues, id)),
             }
@@ -141,7 +141,7 @@ impl PutFacility {
 
     /// Whether the command's code is a retired code of the facility, and the command does not
     /// reinstate it.
-    fn is_given_up(&self, facility: &Facility) -> bool {
+    fn is_retired_code(&self, facility: &Facility) -> bool {
         facility.aliases.iter().any(|alias| alias.clues == self.clues)
             && self.aliases.iter().all(|alias| alias.clues != facility.clues)
     }
@@ -153,24 +153,24 @@ impl PutFacility {
             status: FacilityStatus::Open,
             aliases: Vec::new(),
             services: Vec::new(),
-            envelope_keys: Added(None),
+            envelope_keys: Since(None),
         }
     }
 
-    fn judge_services(&self, state: &State, facility: &Facility) -> Result<(), Refusal> {
+    fn check_services(&self, state: &State, facility: &Facility) -> Result<(), Rejection> {
         // A code that appears twice in one command is one service.
         let mut new: BTreeMap<&ServiceCode, ServiceKind> = BTreeMap::new();
         for put in &self.services {
-            let known =
+            let existing =
                 facility.service(&put.code).and_then(|id| state.services.get(u64::from(id.0)));
-            let said = put.profile.kind;
-            let kind = known.map(|service| service.profile.kind);
-            if kind.unwrap_or_else(|| *new.entry(&put.code).or_insert(said)) != said {
-                return Err(Refusal::KindFixed);
+            let requested = put.profile.kind;
+            let kind = existing.map(|service| service.profile.kind);
+            if kind.unwrap_or_else(|| *new.entry(&put.code).or_insert(requested)) != requested {
+                return Err(Rejection::KindFixed);
             }
         }
         if facility.services.len() + new.len() > SERVICES_PER_FACILITY_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Services });
+            return Err(Rejection::CatalogueFull { bound: Limit::Services });
         }
         Ok(())
     }
@@ -185,9 +185,10 @@ impl PutFacility {
             renamed.clues = self.clues;
         }
         for alias in &self.aliases {
-            let known = renamed.aliases.iter_mut().find(|known| known.clues == alias.clues);
-            match known {
-                Some(known) => known.since = earlier(known.since, alias.since),
+            let existing =
+                renamed.aliases.iter_mut().find(|existing| existing.clues == alias.clues);
+            match existing {
+                Some(existing) => existing.since = earlier(existing.since, alias.since),
                 None if alias.clues == renamed.clues => {}
                 None => renamed.aliases.push(*alias),
             }
@@ -195,19 +196,19 @@ impl PutFacility {
         renamed
     }
 
-    fn write(&self, step: &mut Step<'_>, id: FacilityId, new: bool, record: Facility) {
+    fn write(&self, context: &mut ApplyContext<'_>, id: FacilityId, new: bool, record: Facility) {
         for clues in record.aliases.iter().map(|alias| alias.clues).chain([record.clues]) {
-            step.state.directory.insert(clues, id);
+            context.state.directory.insert(clues, id);
         }
         if new {
-            step.state.facilities.insert(u64::from(id.0), record);
+            context.state.facilities.insert(u64::from(id.0), record);
         } else {
-            step.state.facilities.update(u64::from(id.0), |known| *known = record);
+            context.state.facilities.update(u64::from(id.0), |existing| *existing = record);
         }
-        step.state.catalogue_revision = step.revision;
-        step.happened(Some(id), Happening::FacilityPut { clues: self.clues });
+        context.state.catalogue_revision = context.revision;
+        context.emit(Some(id), EventKind::FacilityPut { clues: self.clues });
         for put in &self.services {
-            put.write(step, id);
+            put.write(context, id);
         }
     }
 }
@@ -230,19 +231,19 @@ impl PutService {
         Self { beds: Some(beds), confirmed: true, ..self }
     }
 
-    fn beds_fit(&self) -> bool {
+    fn has_valid_beds(&self) -> bool {
         match (self.profile.kind.is_bed(), self.beds) {
             (true, beds) => beds.is_none_or(|n| n > 0 && n <= BEDS_PER_SERVICE_MAX),
             (false, beds) => beds.is_none(),
         }
     }
 
-    fn write(&self, step: &mut Step<'_>, facility: FacilityId) {
-        let known =
-            step.state.facilities.get(u64::from(facility.0)).and_then(|f| f.service(&self.code));
-        let id = known.unwrap_or_else(|| self.insert(step.state, facility));
+    fn write(&self, context: &mut ApplyContext<'_>, facility: FacilityId) {
+        let existing =
+            context.state.facilities.get(u64::from(facility.0)).and_then(|f| f.service(&self.code));
+        let id = existing.unwrap_or_else(|| self.insert(context.state, facility));
         let confirmed = self.confirmed;
-        let proposed = step.state.services.update(u64::from(id.0), |service| {
+        let proposed = context.state.services.update(u64::from(id.0), |service| {
             service.profile = service.profile.updated(&self.profile);
             let (ward, beds) = (service.ward.as_mut()?, self.beds?);
             // An import never overrides a number that an operator confirmed.
@@ -252,20 +253,20 @@ impl PutService {
                     ward.confirm(beds);
                     Some(beds)
                 }
-                (was, false) => {
+                (previous, false) => {
                     ward.registered = Registered::Proposed(beds);
-                    (was != ward.registered).then_some(beds)
+                    (previous != ward.registered).then_some(beds)
                 }
             }
         });
-        step.state.note_vacancy(id);
+        context.state.refresh_availability(id);
         if let Some(beds) = proposed.flatten() {
-            let happening = if confirmed {
-                Happening::CapacityConfirmed { service: id, beds }
+            let kind = if confirmed {
+                EventKind::CapacityConfirmed { service: id, beds }
             } else {
-                Happening::CapacityProposed { service: id, beds }
+                EventKind::CapacityProposed { service: id, beds }
             };
-            step.happened(Some(facility), happening);
+            context.emit(Some(facility), kind);
         }
     }
 
@@ -280,7 +281,7 @@ impl PutService {
                 profile: self.profile.clone(),
                 status: ServiceStatus::Open,
                 intake: Intake::default(),
-                trust: Trust::default(),
+                unreliability: Unreliability::default(),
                 ward: self.profile.kind.is_bed().then(Ward::default),
                 timetable: Default::default(),
                 waiting: Default::default(),
@@ -302,6 +303,6 @@ fn earlier(one: Moment, other: Moment) -> Moment {
     if one.min(other) == Moment::ZERO { one.max(other) } else { one.min(other) }
 }
 
-fn number_of_next(state: &State) -> FacilityId {
+fn next_facility_id(state: &State) -> FacilityId {
     FacilityId(u32::try_from(state.facilities.len()).unwrap_or(u32::MAX))
 }

@@ -1,12 +1,12 @@
 //! Register an institution or rename it.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::{HOLIDAYS_MAX, INSTITUTIONS_MAX};
 use crate::model::{Institution, InstitutionCode};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Registers an institution, or changes the one that has this code.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -18,26 +18,26 @@ pub struct PutInstitution {
 }
 
 impl PutInstitution {
-    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (code, mut institution) = (self.code, self.institution.clone());
         if institution.holidays().len() > HOLIDAYS_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+            return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
-        let known = step.state.institutions.get(&code);
-        if let Some(known) = known {
-            institution.holidays = institution.holidays.or(&known.holidays);
+        let existing = context.state.institutions.get(&code);
+        if let Some(existing) = existing {
+            institution.holidays = institution.holidays.or(&existing.holidays);
         }
-        if known == Some(&institution) {
+        if existing == Some(&institution) {
             return Ok(Done::Plain);
         }
-        if known.is_none() && step.state.institutions.len() >= INSTITUTIONS_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Institutions });
+        if existing.is_none() && context.state.institutions.len() >= INSTITUTIONS_MAX {
+            return Err(Rejection::CatalogueFull { bound: Limit::Institutions });
         }
 
-        step.state.institutions.insert(code, institution.clone());
-        step.state.catalogue_revision = step.revision;
-        step.happened(None, Happening::InstitutionPut { code, institution });
+        context.state.institutions.insert(code, institution.clone());
+        context.state.catalogue_revision = context.revision;
+        context.emit(None, EventKind::InstitutionPut { code, institution });
         Ok(Done::Plain)
     }
 }

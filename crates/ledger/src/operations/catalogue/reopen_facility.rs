@@ -1,10 +1,10 @@
 //! Reopen a closed facility.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::{FacilityId, FacilityStatus};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Reopens a closed facility and all its services. Nothing is granted there until its wards report
@@ -16,23 +16,23 @@ pub struct ReopenFacility {
 }
 
 impl ReopenFacility {
-    /// Rejections, in order: [`Refusal::UnknownFacility`]; [`Refusal::FacilityClosed`] for a merged
+    /// Rejections, in order: [`Rejection::UnknownFacility`]; [`Rejection::FacilityClosed`] for a merged
     /// duplicate.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let number = u64::from(self.facility.0);
-        let facility = step.state.facilities.get(number).ok_or(Refusal::UnknownFacility)?;
+        let facility = context.state.facilities.get(number).ok_or(Rejection::UnknownFacility)?;
         match facility.status {
             FacilityStatus::Open => return Ok(Done::Plain),
-            FacilityStatus::Merged => return Err(Refusal::FacilityClosed),
+            FacilityStatus::Merged => return Err(Rejection::FacilityClosed),
             FacilityStatus::Closed => {}
         }
         let clues = facility.clues;
         let services: Vec<_> = facility.services.iter().map(|(_, id)| *id).collect();
 
-        step.state.facilities.update(number, |facility| facility.status = FacilityStatus::Open);
-        services.into_iter().for_each(|service| step.open(service));
-        step.state.catalogue_revision = step.revision;
-        step.happened(Some(self.facility), Happening::FacilityReopened { clues });
+        context.state.facilities.update(number, |facility| facility.status = FacilityStatus::Open);
+        services.into_iter().for_each(|service| context.open(service));
+        context.state.catalogue_revision = context.revision;
+        context.emit(Some(self.facility), EventKind::FacilityReopened { clues });
         Ok(Done::Plain)
     }
 }

@@ -1,10 +1,10 @@
 //! Reopen a closed service.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::{ServiceId, ServiceStatus};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Reopens a closed service. Nothing is granted there until its ward reports or its agendas are
 /// published. An open service is unchanged.
@@ -15,17 +15,17 @@ pub struct ReopenService {
 }
 
 impl ReopenService {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let service = step.state.services.get(u64::from(self.service.0));
-        let service = service.ok_or(Refusal::UnknownService)?;
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let service = context.state.services.get(u64::from(self.service.0));
+        let service = service.ok_or(Rejection::UnknownService)?;
         let (facility, status) = (service.facility, service.status);
-        step.state.open_facility(facility)?;
+        context.state.open_facility(facility)?;
 
         if status == ServiceStatus::Closed {
-            step.open(self.service);
-            step.state.catalogue_revision = step.revision;
-            step.happened(Some(facility), Happening::ServiceReopened { service: self.service });
+            context.open(self.service);
+            context.state.catalogue_revision = context.revision;
+            context.emit(Some(facility), EventKind::ServiceReopened { service: self.service });
         }
         Ok(Done::Plain)
     }

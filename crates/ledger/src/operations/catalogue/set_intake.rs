@@ -1,12 +1,12 @@
 //! Set a service's admission rules.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::BEDS_PER_SERVICE_MAX;
 use crate::model::{Intake, ServiceId};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Sets a service's admission rules: a sex restriction, the beds reserved for its own affiliates,
 /// and automatic acceptance.
@@ -19,24 +19,24 @@ pub struct SetIntake {
 }
 
 impl SetIntake {
-    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownService`],
-    /// [`Refusal::FacilityClosed`], [`Refusal::ServiceClosed`], [`Refusal::WrongKind`] for
-    /// reserving beds in a service without any, [`Refusal::OutOfBounds`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let service = step.state.open_service(self.service)?;
+    /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownService`],
+    /// [`Rejection::FacilityClosed`], [`Rejection::ServiceClosed`], [`Rejection::WrongKind`] for
+    /// reserving beds in a service without any, [`Rejection::OutOfBounds`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let service = context.state.open_service(self.service)?;
         let (facility, before) = (service.facility, service.intake);
         if self.intake.reserved > 0 && service.ward.is_none() {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
         if u32::from(self.intake.reserved) > BEDS_PER_SERVICE_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Beds });
+            return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
 
         let (service, intake) = (self.service, self.intake);
         if before != intake {
-            step.state.services.update(u64::from(service.0), |service| service.intake = intake);
-            step.state.catalogue_revision = step.revision;
-            step.happened(Some(facility), Happening::IntakeSet { service, intake });
+            context.state.services.update(u64::from(service.0), |service| service.intake = intake);
+            context.state.catalogue_revision = context.revision;
+            context.emit(Some(facility), EventKind::IntakeSet { service, intake });
         }
         Ok(Done::Plain)
     }

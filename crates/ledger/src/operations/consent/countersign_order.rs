@@ -1,11 +1,11 @@
 //! Countersign a judicial order.
 
-use super::enter_order::over;
-use crate::events::Happening;
+use super::enter_order::has_ended;
+use crate::events::EventKind;
 use crate::model::OrderId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records a second officer's confirmation of an order, which makes the order effective.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -15,27 +15,27 @@ pub struct CountersignOrder {
 }
 
 impl CountersignOrder {
-    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownOrder`],
-    /// [`Refusal::OrderOver`], [`Refusal::SameOfficer`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let officer = step.officer()?;
-        let order = step.state.permissions.orders.get(self.order.0);
-        let order = order.ok_or(Refusal::UnknownOrder)?;
-        if over(order, step.moment) {
-            return Err(Refusal::OrderOver);
+    /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownOrder`],
+    /// [`Rejection::OrderOver`], [`Rejection::SameOfficer`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let officer = context.officer()?;
+        let order = context.state.permissions.orders.get(self.order.0);
+        let order = order.ok_or(Rejection::UnknownOrder)?;
+        if has_ended(order, context.moment) {
+            return Err(Rejection::OrderOver);
         }
-        if order.entered.principal == officer.principal {
-            return Err(Refusal::SameOfficer);
+        if order.entered_by.principal == officer.principal {
+            return Err(Rejection::SameOfficer);
         }
-        if order.countersigned.is_some() {
+        if order.countersigned_by.is_some() {
             return Ok(Done::Plain);
         }
 
         let person = order.person;
-        step.state.permissions.orders.update(self.order.0, |order| {
-            order.countersigned = Some(officer);
+        context.state.permissions.orders.update(self.order.0, |order| {
+            order.countersigned_by = Some(officer);
         });
-        step.happened(None, Happening::OrderCountersigned { order: self.order, person });
+        context.emit(None, EventKind::OrderCountersigned { order: self.order, person });
         Ok(Done::Plain)
     }
 }

@@ -1,9 +1,9 @@
 //! Keep or release a booking that lost its legal basis.
 
-use crate::model::{Channel, CommitmentId, Disposal};
+use crate::model::{Channel, CommitmentId, Disposition};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records a patient's decision about a booking whose consent was revoked or whose coverage is
 /// ending. The booking is kept on that decision alone, or released with its group.
@@ -12,7 +12,7 @@ pub struct DecideBooking {
     /// The booking.
     pub commitment: CommitmentId,
     /// Whether to keep or release it.
-    pub disposal: Disposal,
+    pub disposition: Disposition,
     /// The channel through which the patient decided.
     pub channel: Channel,
     /// The witness's caller ID.
@@ -20,27 +20,28 @@ pub struct DecideBooking {
 }
 
 impl DecideBooking {
-    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::WitnessMissing`],
-    /// [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`], [`Refusal::OtherPerson`],
-    /// [`Refusal::NothingToDecide`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        step.judge_channel(self.channel, self.witness)?;
-        let commitment = step.state.known(self.commitment)?;
-        step.judge_word(commitment.person, core::iter::once(self.commitment))?;
-        let waits = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());
+    /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::WitnessMissing`],
+    /// [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`], [`Rejection::OtherPerson`],
+    /// [`Rejection::NothingToDecide`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.check_channel(self.channel, self.witness)?;
+        let commitment = context.state.find_commitment(self.commitment)?;
+        context.check_may_answer_for(commitment.person, core::iter::once(self.commitment))?;
+        let is_undecided =
+            commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
         let lost = commitment.basis().copied();
-        if !waits {
-            return Err(Refusal::NothingToDecide);
+        if !is_undecided {
+            return Err(Rejection::NothingToDecide);
         }
 
         let (mut kept, mut released) = (0, 0);
-        match self.disposal {
-            Disposal::Keep => {
-                let basis = step.kept(lost.as_ref());
-                step.rebase(self.commitment, Some(basis));
+        match self.disposition {
+            Disposition::Keep => {
+                let basis = context.kept_basis(lost.as_ref());
+                context.set_basis(self.commitment, Some(basis));
                 kept = 1;
             }
-            Disposal::Release => released = step.give_up(self.commitment),
+            Disposition::Release => released = context.withdraw_group(self.commitment),
         }
         Ok(Done::Withdrawn { kept, released, undecided: 0 })
     }

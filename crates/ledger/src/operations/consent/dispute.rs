@@ -1,11 +1,11 @@
 //! A facility disputes a commitment.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{CommitmentId, Text};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records that a facility cannot honour a commitment or never agreed to it. The commitment uses
 /// capacity until it is ended.
@@ -19,18 +19,18 @@ pub struct Dispute {
 
 impl Dispute {
     /// Rejections: those of a [booking](Step::booking). Idempotent.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.booking(self.commitment)?;
-        if booking.rare.as_ref().is_some_and(|rare| rare.dispute.as_ref() == Some(&self.reason)) {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.active_booking(self.commitment)?;
+        if booking.extras.as_ref().is_some_and(|rare| rare.dispute.as_ref() == Some(&self.reason)) {
             return Ok(Done::Plain);
         }
 
-        step.state.commitments.update(self.commitment.0, |booking| {
-            booking.rare_mut().dispute = Some(self.reason.clone());
+        context.state.commitments.update(self.commitment.0, |booking| {
+            booking.extras_mut().dispute = Some(self.reason.clone());
         });
-        let facility = step.whereabouts(booking.place).1;
+        let facility = context.locate(booking.place).1;
         let (commitment, reason) = (self.commitment, Some(self.reason.clone()));
-        step.happened(Some(facility), Happening::Disputed { commitment, reason });
+        context.emit(Some(facility), EventKind::Disputed { commitment, reason });
         Ok(Done::Plain)
     }
 }

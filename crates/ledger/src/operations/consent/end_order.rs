@@ -1,11 +1,11 @@
 //! End a judicial order early.
 
-use super::enter_order::over;
-use crate::events::Happening;
+use super::enter_order::has_ended;
+use crate::events::EventKind;
 use crate::model::{BasisKind, OrderId};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Ends an order that the court withdrew or that was entered by mistake. Bookings with no other
 /// basis await the patient's decision. If the person was erased, the court and case number are
@@ -17,26 +17,26 @@ pub struct EndOrder {
 }
 
 impl EndOrder {
-    /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Refusal::RoleMissing`],
-    /// [`Refusal::UnknownOrder`], [`Refusal::OrderOver`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        step.officer()?;
-        let order = step.state.permissions.orders.get(self.order.0);
-        let order = order.ok_or(Refusal::UnknownOrder)?;
-        let (person, moment) = (order.person, step.moment);
-        let erased = step.state.people.person(person) == Err(Refusal::PersonErased);
-        let names = erased && !order.issuer.is_empty();
-        if over(order, moment) && !names {
-            return Err(Refusal::OrderOver);
+    /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Rejection::RoleMissing`],
+    /// [`Rejection::UnknownOrder`], [`Rejection::OrderOver`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.officer()?;
+        let order = context.state.permissions.orders.get(self.order.0);
+        let order = order.ok_or(Rejection::UnknownOrder)?;
+        let (person, moment) = (order.person, context.moment);
+        let erased = context.state.people.person(person) == Err(Rejection::PersonErased);
+        let needs_redaction = erased && !order.issuer.is_empty();
+        if has_ended(order, moment) && !needs_redaction {
+            return Err(Rejection::OrderOver);
         }
 
-        step.state.permissions.orders.update(self.order.0, |order| {
+        context.state.permissions.orders.update(self.order.0, |order| {
             order.ended = moment;
             if erased {
                 order.redact();
             }
         });
-        step.happened(None, Happening::OrderEnded { order: self.order, person });
-        Ok(step.lose(BasisKind::JudicialOrder, self.order.0, None))
+        context.emit(None, EventKind::OrderEnded { order: self.order, person });
+        Ok(context.on_basis_lost(BasisKind::JudicialOrder, self.order.0, None))
     }
 }

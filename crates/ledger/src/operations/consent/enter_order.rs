@@ -1,14 +1,14 @@
 //! Enter a judicial order.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::{
     ORDERS_KEPT_PER_PERSON_MAX, ORDERS_MAX, ORDERS_PER_PERSON_MAX, REFERENCE_BYTES_MAX,
 };
 use crate::model::{Author, Moment, Order, OrderId, PersonId, Scope, Text};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{Paper, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, BasisRecord};
 
 /// Enters a duly justified judicial order. It permits nothing until a second officer has
 /// countersigned it.
@@ -25,57 +25,57 @@ pub struct EnterOrder {
 }
 
 impl EnterOrder {
-    /// Returns the order's ID. Rejections, in order: [`Refusal::RoleMissing`],
-    /// [`Refusal::ReasonMissing`] without a court or case, [`Refusal::UnknownPerson`],
-    /// [`Refusal::PersonErased`], [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
-    /// [`Refusal::CatalogueFull`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let entered = step.officer()?;
+    /// Returns the order's ID. Rejections, in order: [`Rejection::RoleMissing`],
+    /// [`Rejection::ReasonMissing`] without a court or case, [`Rejection::UnknownPerson`],
+    /// [`Rejection::PersonErased`], [`Rejection::OutOfBounds`], [`Rejection::UnknownInstitution`],
+    /// [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let entered_by = context.officer()?;
         if self.issuer.is_empty() || self.case.is_empty() {
-            return Err(Refusal::ReasonMissing);
+            return Err(Rejection::ReasonMissing);
         }
-        let (person, _) = step.state.people.person(self.person)?;
-        step.judge_scope(&self.scope)?;
-        let permissions = &step.state.permissions;
-        let live = permissions.orders_of(person).filter(|(_, o)| !over(o, step.moment));
+        let (person, _) = context.state.people.person(self.person)?;
+        context.validate_scope(&self.scope)?;
+        let permissions = &context.state.permissions;
+        let live = permissions.orders_of(person).filter(|(_, o)| !has_ended(o, context.moment));
         if live.count() >= ORDERS_PER_PERSON_MAX
             || permissions.orders_of(person).count() >= ORDERS_KEPT_PER_PERSON_MAX
         {
-            return Err(Refusal::OutOfBounds { bound: Bound::Orders });
+            return Err(Rejection::OutOfBounds { bound: Limit::Orders });
         }
         if permissions.orders.len() >= ORDERS_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Orders });
+            return Err(Rejection::CatalogueFull { bound: Limit::Orders });
         }
 
         let id = OrderId(permissions.next_order);
-        step.state.permissions.next_order += 1;
-        step.state.permissions.papers.insert(person, Paper::Order(id));
+        context.state.permissions.next_order += 1;
+        context.state.permissions.by_person.insert(person, BasisRecord::Order(id));
         let order = Order {
             person,
             scope: self.scope.clone(),
             issuer: self.issuer.clone(),
             case: self.case.clone(),
-            entered,
-            countersigned: None,
+            entered_by,
+            countersigned_by: None,
             ended: Moment::ZERO,
         };
-        step.state.permissions.orders.insert(id.0, order);
-        step.happened(None, Happening::OrderEntered { order: id, person });
+        context.state.permissions.orders.insert(id.0, order);
+        context.emit(None, EventKind::OrderEntered { order: id, person });
         Ok(Done::Order(id))
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Returns the caller if the policy lets their role enter and countersign judicial orders.
-    pub(crate) fn officer(&self) -> Result<Author, Refusal> {
+    pub(crate) fn officer(&self) -> Result<Author, Rejection> {
         let policy = self.state.permissions.policy();
-        let may =
+        let is_officer =
             |author: &Author| policy.is_some_and(|(_, policy)| policy.order_roles.has(author.role));
-        self.author.filter(may).ok_or(Refusal::RoleMissing)
+        self.author.filter(is_officer).ok_or(Rejection::RoleMissing)
     }
 }
 
 /// Whether an order was ended or has expired.
-pub(crate) fn over(order: &Order, now: Moment) -> bool {
+pub(crate) fn has_ended(order: &Order, now: Moment) -> bool {
     order.ended > Moment::ZERO || order.scope.until <= now
 }

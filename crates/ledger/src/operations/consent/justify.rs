@@ -1,10 +1,10 @@
 //! Justify an emergency afterwards.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::{BasisKind, JustificationId, JustificationReason};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records why an emergency left no time to obtain consent. Overdue justifications are still
 /// accepted. If the emergency was declared in error, its commitments lose their legal basis, as
@@ -19,14 +19,14 @@ pub struct Justify {
 
 impl Justify {
     /// Returns [`Done::Withdrawn`] for an emergency declared in error. Rejections, in order:
-    /// [`Refusal::RoleMissing`], [`Refusal::UnknownJustification`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let owed = step.close_justification(self.justification);
-        let person = owed.ok_or(Refusal::UnknownJustification)?.person;
+    /// [`Rejection::RoleMissing`], [`Rejection::UnknownJustification`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let pending = context.close_justification(self.justification);
+        let person = pending.ok_or(Rejection::UnknownJustification)?.person;
         let (justification, reason) = (self.justification, self.reason);
-        step.happened(None, Happening::Justified { justification, person, reason });
+        context.emit(None, EventKind::Justified { justification, person, reason });
         if reason == JustificationReason::DeclaredInError {
-            return Ok(step.lose(BasisKind::Emergency, justification.0, None));
+            return Ok(context.on_basis_lost(BasisKind::Emergency, justification.0, None));
         }
         Ok(Done::Plain)
     }

@@ -2,8 +2,8 @@
 
 use crate::model::{CommitmentId, Moment};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Reviews an appointment whose patient will no longer be covered by the institution on its day. If
 /// another legal basis permits the visit, the booking depends on that from now on, so that a
@@ -16,18 +16,18 @@ pub struct ReviewBooking {
 }
 
 impl ReviewBooking {
-    /// Rejections, in order: [`Refusal::RoleMissing`] for a citizen, a facility or an auditor (an
-    /// anonymous caller is the cluster's own worker); [`Refusal::UnknownCommitment`],
-    /// [`Refusal::Forgotten`], [`Refusal::NothingToDecide`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let commitment = step.state.known(self.commitment)?;
-        if !step.state.lapses(self.commitment, step.moment, Moment::MAX) {
-            return Err(Refusal::NothingToDecide);
+    /// Rejections, in order: [`Rejection::RoleMissing`] for a citizen, a facility or an auditor (an
+    /// anonymous caller is the cluster's own worker); [`Rejection::UnknownCommitment`],
+    /// [`Rejection::Forgotten`], [`Rejection::NothingToDecide`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let commitment = context.state.find_commitment(self.commitment)?;
+        if !context.state.coverage_lapses(self.commitment, context.moment, Moment::MAX) {
+            return Err(Rejection::NothingToDecide);
         }
 
-        match step.state.right_then(commitment) {
-            Ok(right) => step.rebase(self.commitment, right),
-            Err(_) => step.ask_what_becomes(self.commitment),
+        match context.state.basis_at_start(commitment) {
+            Ok(basis) => context.set_basis(self.commitment, basis),
+            Err(_) => context.request_decision(self.commitment),
         }
         Ok(Done::Plain)
     }

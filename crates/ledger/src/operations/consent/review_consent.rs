@@ -1,10 +1,10 @@
 //! Countersign a staff-recorded consent, dispute a consent, and close the dispute.
 
-use crate::events::Happening;
-use crate::model::{BasisKind, ConsentDispute, ConsentId, ConsentReview, Disposal, Moment};
+use crate::events::EventKind;
+use crate::model::{BasisKind, ConsentDispute, ConsentId, ConsentReview, Disposition, Moment};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// A second staff member confirms that the person gave a consent that a colleague recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -15,22 +15,22 @@ pub struct CountersignConsent {
 
 impl CountersignConsent {
     /// Changes nothing if the consent needs no countersignature. Rejections, in order:
-    /// [`Refusal::RoleMissing`], [`Refusal::UnknownConsent`], [`Refusal::ConsentOver`],
-    /// [`Refusal::SameOfficer`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let signer = step.author.ok_or(Refusal::RoleMissing)?;
-        let consent = step.state.permissions.consents.get(self.consent.0);
-        let consent = consent.ok_or(Refusal::UnknownConsent)?;
-        if consent.revoked > Moment::ZERO || consent.scope.until <= step.moment {
-            return Err(Refusal::ConsentOver);
+    /// [`Rejection::RoleMissing`], [`Rejection::UnknownConsent`], [`Rejection::ConsentOver`],
+    /// [`Rejection::SameOfficer`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let signer = context.author.ok_or(Rejection::RoleMissing)?;
+        let consent = context.state.permissions.consents.get(self.consent.0);
+        let consent = consent.ok_or(Rejection::UnknownConsent)?;
+        if consent.revoked > Moment::ZERO || consent.scope.until <= context.moment {
+            return Err(Rejection::ConsentOver);
         }
         let statement = consent.attestation.0.filter(|_| consent.is_lone_statement());
         let Some(statement) = statement else { return Ok(Done::Plain) };
         if statement.recorded_by.principal == signer.principal {
-            return Err(Refusal::SameOfficer);
+            return Err(Rejection::SameOfficer);
         }
 
-        step.review_consent(self.consent, ConsentReview::Countersigned);
+        context.review_consent(self.consent, ConsentReview::Countersigned);
         Ok(Done::Plain)
     }
 }
@@ -43,26 +43,26 @@ pub struct DisputeConsent {
     /// The consent.
     pub consent: ConsentId,
     /// What happens to the bookings that depend on it; if unset, the person is asked.
-    pub bookings: Option<Disposal>,
+    pub bookings: Option<Disposition>,
 }
 
 impl DisputeConsent {
     /// Returns [`Done::Withdrawn`]. A second report changes nothing. Rejections, in order:
-    /// [`Refusal::RoleMissing`], [`Refusal::UnknownConsent`], [`Refusal::OtherPerson`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let consent = step.state.permissions.consents.get(self.consent.0);
-        let consent = consent.ok_or(Refusal::UnknownConsent)?;
-        step.judge_word(Some(consent.person), core::iter::empty())?;
+    /// [`Rejection::RoleMissing`], [`Rejection::UnknownConsent`], [`Rejection::OtherPerson`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let consent = context.state.permissions.consents.get(self.consent.0);
+        let consent = consent.ok_or(Rejection::UnknownConsent)?;
+        context.check_may_answer_for(Some(consent.person), core::iter::empty())?;
         let (is_new, is_revoked) = (consent.dispute.0.is_none(), consent.revoked > Moment::ZERO);
 
         if is_new {
-            step.review_consent(self.consent, ConsentReview::Disputed);
+            context.review_consent(self.consent, ConsentReview::Disputed);
         }
         if is_revoked {
             return Ok(Done::Withdrawn { kept: 0, released: 0, undecided: 0 });
         }
-        step.revoke(self.consent);
-        Ok(step.lose(BasisKind::Consent, self.consent.0, self.bookings))
+        context.revoke_consent(self.consent);
+        Ok(context.on_basis_lost(BasisKind::Consent, self.consent.0, self.bookings))
     }
 }
 
@@ -74,19 +74,19 @@ pub struct CloseConsentDispute {
 }
 
 impl CloseConsentDispute {
-    /// Closing it again changes nothing. Rejections, in order: [`Refusal::RoleMissing`],
-    /// [`Refusal::UnknownConsent`] also for a consent that was never disputed.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let consent = step.state.permissions.consents.get(self.consent.0);
+    /// Closing it again changes nothing. Rejections, in order: [`Rejection::RoleMissing`],
+    /// [`Rejection::UnknownConsent`] also for a consent that was never disputed.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let consent = context.state.permissions.consents.get(self.consent.0);
         let dispute = consent.and_then(|consent| consent.dispute.0);
-        if dispute.ok_or(Refusal::UnknownConsent)?.closed.is_none() {
-            step.review_consent(self.consent, ConsentReview::DisputeClosed);
+        if dispute.ok_or(Rejection::UnknownConsent)?.closed.is_none() {
+            context.review_consent(self.consent, ConsentReview::DisputeClosed);
         }
         Ok(Done::Plain)
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Records a review step on a consent, and emits its event. Returns whether the consent exists.
     pub(crate) fn review_consent(&mut self, id: ConsentId, review: ConsentReview) -> bool {
         let (author, now) = (self.author, self.moment);
@@ -110,7 +110,7 @@ impl Step<'_> {
         } else {
             permissions.disputed.remove(&id);
         }
-        self.happened(None, Happening::ConsentReviewed { consent: id, person, review });
+        self.emit(None, EventKind::ConsentReviewed { consent: id, person, review });
         true
     }
 }

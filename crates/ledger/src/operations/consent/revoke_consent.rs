@@ -1,9 +1,9 @@
 //! Revoke a consent.
 
-use crate::model::{BasisKind, Channel, ConsentId, Disposal, Moment};
+use crate::model::{BasisKind, Channel, ConsentId, Disposition, Moment};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Revokes a consent, effective for all later log entries. Holds that depend on it are released.
 /// Bookings follow the given disposition; without one the patient is asked, and the policy decides
@@ -13,7 +13,7 @@ pub struct RevokeConsent {
     /// The consent.
     pub consent: ConsentId,
     /// Whether to keep or release the bookings that depend on it.
-    pub bookings: Option<Disposal>,
+    pub bookings: Option<Disposition>,
     /// The channel through which it was revoked.
     pub channel: Channel,
     /// The witness's caller ID.
@@ -21,20 +21,20 @@ pub struct RevokeConsent {
 }
 
 impl RevokeConsent {
-    /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Refusal::RoleMissing`],
-    /// [`Refusal::WitnessMissing`], [`Refusal::UnknownConsent`], [`Refusal::OtherPerson`],
-    /// [`Refusal::ConsentOver`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        step.judge_channel(self.channel, self.witness)?;
-        let consent = step.state.permissions.consents.get(self.consent.0);
-        let consent = consent.ok_or(Refusal::UnknownConsent)?;
-        let resting = step.state.permissions.resting.on(BasisKind::Consent, self.consent.0);
-        step.judge_word(Some(consent.person), resting)?;
+    /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Rejection::RoleMissing`],
+    /// [`Rejection::WitnessMissing`], [`Rejection::UnknownConsent`], [`Rejection::OtherPerson`],
+    /// [`Rejection::ConsentOver`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.check_channel(self.channel, self.witness)?;
+        let consent = context.state.permissions.consents.get(self.consent.0);
+        let consent = consent.ok_or(Rejection::UnknownConsent)?;
+        let resting = context.state.permissions.dependents.of(BasisKind::Consent, self.consent.0);
+        context.check_may_answer_for(Some(consent.person), resting)?;
         if consent.revoked > Moment::ZERO {
-            return Err(Refusal::ConsentOver);
+            return Err(Rejection::ConsentOver);
         }
 
-        step.revoke(self.consent);
-        Ok(step.lose(BasisKind::Consent, self.consent.0, self.bookings))
+        context.revoke_consent(self.consent);
+        Ok(context.on_basis_lost(BasisKind::Consent, self.consent.0, self.bookings))
     }
 }

@@ -1,14 +1,14 @@
 //! Attach a patient's encrypted identity to a booking.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::{ENVELOPES_BYTES_MAX, ENVELOPES_MAX};
 use crate::model::{
-    Added, Basis, BasisKind, CommitmentId, Deed, Envelope, Feature, Fingerprint, Purpose, Sealed,
+    Action, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose, Sealed, Since,
 };
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// The second step of disclosure. After a facility has accepted, the desk attaches the patient's
 /// identity, encrypted for that facility alone. It replaces any earlier envelope.
@@ -21,65 +21,75 @@ pub struct AttachEnvelope {
     /// The encrypted contents.
     pub sealed: Sealed,
     /// The fingerprint of the key named in the envelope; unset in older commands.
-    pub sealed_to: Added<Fingerprint>,
+    pub sealed_to: Since<Fingerprint>,
 }
 
 impl AttachEnvelope {
-    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::PersonMissing`], a
-    /// legal denial of the disclosure, [`Refusal::WrongEnvelopeKey`] for an envelope that the
-    /// facility could not decrypt, [`Refusal::CatalogueFull`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.booking(self.commitment)?;
-        let person = booking.person.ok_or(Refusal::PersonMissing)?;
-        step.may_disclose(self.commitment, Purpose::ReferralDocuments)?;
-        if self.sealed_to.0.is_some_and(|key| !step.can_open(self.commitment, key)) {
-            return Err(Refusal::WrongEnvelopeKey);
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::PersonMissing`], a
+    /// legal denial of the disclosure, [`Rejection::WrongEnvelopeKey`] for an envelope that the
+    /// facility could not decrypt, [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.active_booking(self.commitment)?;
+        let person = booking.person.ok_or(Rejection::PersonMissing)?;
+        context.disclosure_basis(self.commitment, Purpose::ReferralDocuments)?;
+        if self.sealed_to.0.is_some_and(|key| !context.has_envelope_key(self.commitment, key)) {
+            return Err(Rejection::WrongEnvelopeKey);
         }
         let id = self.commitment.0;
-        let envelopes = &step.state.envelopes;
+        let envelopes = &context.state.envelopes;
         let before = envelopes.get(id).map_or(0, |before| before.sealed.bytes().len() as u64);
-        let bytes = step.state.envelope_bytes - before + self.sealed.bytes().len() as u64;
-        let more = before == 0 && envelopes.len() >= ENVELOPES_MAX;
-        if more || bytes > ENVELOPES_BYTES_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Envelopes });
+        let bytes = context.state.envelope_bytes - before + self.sealed.bytes().len() as u64;
+        let too_many = before == 0 && envelopes.len() >= ENVELOPES_MAX;
+        if too_many || bytes > ENVELOPES_BYTES_MAX {
+            return Err(Rejection::CatalogueFull { bound: Limit::Envelopes });
         }
 
-        step.state.envelopes.remove(id);
-        step.state.envelope_bytes = bytes;
-        let (hash, sealed, attached) = (self.hash, self.sealed.clone(), step.moment);
-        step.state.envelopes.insert(id, Envelope { hash, sealed, attached, releases: 0 });
-        step.state.enveloped.insert((person, self.commitment));
-        let (commitment, facility) = (self.commitment, step.facility_of(self.commitment));
-        step.happened(facility, Happening::EnvelopeAttached { commitment, person, hash });
+        context.state.envelopes.remove(id);
+        context.state.envelope_bytes = bytes;
+        let (hash, sealed, attached) = (self.hash, self.sealed.clone(), context.moment);
+        context.state.envelopes.insert(id, Envelope { hash, sealed, attached, releases: 0 });
+        context.state.envelopes_by_person.insert((person, self.commitment));
+        let (commitment, facility) = (self.commitment, context.facility_of(self.commitment));
+        context.emit(facility, EventKind::EnvelopeAttached { commitment, person, hash });
         Ok(Done::Plain)
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Whether the facility of a commitment published this key.
-    fn can_open(&self, id: CommitmentId, key: Fingerprint) -> bool {
+    fn has_envelope_key(&self, id: CommitmentId, key: Fingerprint) -> bool {
         let facility = self.facility_of(id);
         let facility = facility.and_then(|id| self.state.facilities.get(u64::from(id.0)));
         let mut keys = facility.iter().flat_map(|facility| facility.envelope_keys());
-        keys.any(|known| known.fingerprint == key)
+        keys.any(|published| published.fingerprint == key)
     }
 
     /// Returns the legal basis for disclosing the patient's data at the commitment's facility.
-    pub(crate) fn may_disclose(
+    pub(crate) fn disclosure_basis(
         &self,
         id: CommitmentId,
         purpose: Purpose,
-    ) -> Result<Option<Basis>, Refusal> {
-        let commitment = self.state.known(id)?;
-        let person = commitment.person.ok_or(Refusal::PersonMissing)?;
-        let wish = self.state.wish(commitment.place, Deed::Disclose, self.moment, 0)?;
+    ) -> Result<Option<Basis>, Rejection> {
+        let commitment = self.state.find_commitment(id)?;
+        let person = commitment.person.ok_or(Rejection::PersonMissing)?;
+        let request =
+            self.state.access_request(commitment.place, Action::Disclose, self.moment, 0)?;
         // The disclosure happens now, so the basis need not last until the visit.
-        let right = self.state.permitted(person, wish.institution, wish.deed, purpose, self.moment);
+        let result = self.state.legal_basis(
+            person,
+            request.institution,
+            request.action,
+            purpose,
+            self.moment,
+        );
         // A facility that receives an emergency patient needs their records. The emergency basis
         // opens only this booking's envelope, and is justified afterwards.
         let emergency = |basis: &&Basis| basis.kind == BasisKind::Emergency;
-        let own = commitment.carried_by().filter(emergency).copied();
-        let own = own.filter(|_| self.state.level.supports(Feature::OwnershipChecks));
-        right.or_else(|why| own.filter(|_| why.denial().is_some()).map(Some).ok_or(why))
+        let emergency_basis = commitment.effective_basis().filter(emergency).copied();
+        let emergency_basis =
+            emergency_basis.filter(|_| self.state.level.supports(Feature::OwnershipChecks));
+        result.or_else(|rejection| {
+            emergency_basis.filter(|_| rejection.denial().is_some()).map(Some).ok_or(rejection)
+        })
     }
 }

@@ -1,10 +1,10 @@
 //! Issue, renew, replace, suspend or revoke a credential.
 
-use crate::bound::Bound;
-use crate::model::{Credential, CredentialStatus, Day, Moment, PersonId, Policy, Standing};
+use crate::bound::Limit;
+use crate::model::{Credential, CredentialStatus, Day, Moment, PersonId, PersonStatus, Policy};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Changes a person's credential. The gateway signs and prints credentials from this record. Only
 /// the newest credential is valid.
@@ -38,73 +38,82 @@ pub enum CredentialChange {
 }
 
 impl ChangeCredential {
-    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::PersonTemporary`], [`Refusal::CredentialIs`], [`Refusal::CohortClosed`],
-    /// [`Refusal::OutOfBounds`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (id, person) = step.state.people.person(self.person)?;
-        if person.standing != Standing::Registered {
-            return Err(Refusal::PersonTemporary);
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
+    /// [`Rejection::PersonTemporary`], [`Rejection::CredentialIs`], [`Rejection::CohortClosed`],
+    /// [`Rejection::OutOfBounds`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (id, person) = context.state.people.person(self.person)?;
+        if person.status != PersonStatus::Registered {
+            return Err(Rejection::PersonTemporary);
         }
-        let (held, today) = (person.credential, Day::of(step.moment));
-        let next = self.next(step, held, today)?;
+        let (current, today) = (person.credential, Day::of(context.moment));
+        let next = self.next(context, current, today)?;
 
-        step.state.people.forget_voided(today);
-        if let Some(held) = held.filter(|held| today < held.until) {
-            let good =
-                next.generation == held.generation && next.status == CredentialStatus::Active;
-            if good {
-                step.state.people.unvoid(id, held.generation, held.until);
+        context.state.people.evict_voided(today);
+        if let Some(current) = current.filter(|current| today < current.until) {
+            let stays_valid =
+                next.generation == current.generation && next.status == CredentialStatus::Active;
+            if stays_valid {
+                context.state.people.unvoid(id, current.generation, current.until);
             } else {
-                step.state.people.void(id, held.generation, held.until);
+                context.state.people.void(id, current.generation, current.until);
             }
         }
-        step.put_credential(id, next);
+        context.put_credential(id, next);
         Ok(Done::Plain)
     }
 
     /// Returns the credential after the change.
     fn next(
         &self,
-        step: &Step<'_>,
-        held: Option<Credential>,
+        context: &ApplyContext<'_>,
+        current: Option<Credential>,
         today: Day,
-    ) -> Result<Credential, Refusal> {
+    ) -> Result<Credential, Rejection> {
         use CredentialStatus::{Active, Revoked, Suspended};
-        let wrong = Refusal::CredentialIs { status: held.map(|held| held.status) };
-        let with = |status| held.map(|held| Credential { status, ..held });
-        let status = held.map(|held| held.status);
+        let wrong_status =
+            Rejection::CredentialIs { status: current.map(|current| current.status) };
+        let with = |status| current.map(|current| Credential { status, ..current });
+        let status = current.map(|current| current.status);
         match (self.change, status) {
             (CredentialChange::Issue { born }, None | Some(Revoked)) => {
-                let policy = step.state.permissions.policy().map(|(_, policy)| policy);
-                judge_cohort(policy, born, step.moment)?;
-                new(step, held, today)
+                let policy = context.state.permissions.policy().map(|(_, policy)| policy);
+                check_cohort(policy, born, context.moment)?;
+                issue_next(context, current, today)
             }
             // A lost card is suspended first, and can be replaced without being reinstated.
             (CredentialChange::Renew, Some(Active))
-            | (CredentialChange::Replace, Some(Active | Suspended)) => new(step, held, today),
-            (CredentialChange::Suspend, Some(Active)) => with(Suspended).ok_or(wrong),
-            (CredentialChange::Reinstate, Some(Suspended)) => with(Active).ok_or(wrong),
-            (CredentialChange::Revoke, Some(Active | Suspended)) => with(Revoked).ok_or(wrong),
-            _ => Err(wrong),
+            | (CredentialChange::Replace, Some(Active | Suspended)) => {
+                issue_next(context, current, today)
+            }
+            (CredentialChange::Suspend, Some(Active)) => with(Suspended).ok_or(wrong_status),
+            (CredentialChange::Reinstate, Some(Suspended)) => with(Active).ok_or(wrong_status),
+            (CredentialChange::Revoke, Some(Active | Suspended)) => {
+                with(Revoked).ok_or(wrong_status)
+            }
+            _ => Err(wrong_status),
         }
     }
 }
 
 /// Returns the next credential, valid from today.
-fn new(step: &Step<'_>, held: Option<Credential>, today: Day) -> Result<Credential, Refusal> {
-    let generation = held.map_or(0, |held| held.generation).checked_add(1);
-    let generation = generation.ok_or(Refusal::OutOfBounds { bound: Bound::Generations })?;
-    let policy = step.state.permissions.policy();
+fn issue_next(
+    context: &ApplyContext<'_>,
+    current: Option<Credential>,
+    today: Day,
+) -> Result<Credential, Rejection> {
+    let generation = current.map_or(0, |current| current.generation).checked_add(1);
+    let generation = generation.ok_or(Rejection::OutOfBounds { bound: Limit::Generations })?;
+    let policy = context.state.permissions.policy();
     let days = policy.map_or(0, |(_, policy)| policy.credential_days);
     let until = Day(today.0.saturating_add(days).min(Day::MAX.0 - 1));
     Ok(Credential { generation, until, status: CredentialStatus::Active })
 }
 
 /// Checks that enrolment is open for this year of birth.
-fn judge_cohort(policy: Option<&Policy>, born: u16, now: Moment) -> Result<(), Refusal> {
+fn check_cohort(policy: Option<&Policy>, born: u16, now: Moment) -> Result<(), Rejection> {
     let cohorts = policy.map_or(&[][..], |policy| &policy.cohorts);
-    let theirs = cohorts.iter().filter(|c| (c.born_from..=c.born_through).contains(&born));
-    let opens = theirs.map(|cohort| cohort.opens).min().unwrap_or(Moment::MAX);
-    if opens <= now { Ok(()) } else { Err(Refusal::CohortClosed { opens }) }
+    let matching = cohorts.iter().filter(|c| (c.born_from..=c.born_through).contains(&born));
+    let opens = matching.map(|cohort| cohort.opens).min().unwrap_or(Moment::MAX);
+    if opens <= now { Ok(()) } else { Err(Rejection::CohortClosed { opens }) }
 }

@@ -1,10 +1,10 @@
 //! Record a disclosure of personal data.
 
-use crate::events::Happening;
-use crate::model::{Deed, InstitutionCode, PersonId, Purpose};
+use crate::events::EventKind;
+use crate::model::{Action, InstitutionCode, PersonId, Purpose};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Authorises and journals a disclosure before the data is shown, so that the person can see who
 /// accessed it and on what legal basis.
@@ -20,38 +20,38 @@ pub struct Disclose {
 }
 
 impl Disclose {
-    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], a legal denial
-    /// (journalled for any caller), [`Refusal::RoleMissing`]. Without a policy, the role of a
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], a legal denial
+    /// (journalled for any caller), [`Rejection::RoleMissing`]. Without a policy, the role of a
     /// caller who names no institution is not checked.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (person, _) = step.state.people.person(self.person)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (person, _) = context.state.people.person(self.person)?;
         let basis = match self.institution {
             Some(institution) => {
-                let (deed, now) = (Deed::Disclose, step.moment);
-                step.state.permitted(person, institution, deed, self.purpose, now)?
+                let (action, now) = (Action::Disclose, context.moment);
+                context.state.legal_basis(person, institution, action, self.purpose, now)?
             }
-            None if self.is_out_of_place(step) => return Err(Refusal::RoleMissing),
+            None if self.needs_institution(context) => return Err(Rejection::RoleMissing),
             None => None,
         };
-        step.author.ok_or(Refusal::RoleMissing)?;
+        context.author.ok_or(Rejection::RoleMissing)?;
 
         let (institution, purpose) = (self.institution, self.purpose);
-        step.happened(None, Happening::Disclosed { person, institution, purpose, basis });
+        context.emit(None, EventKind::Disclosed { person, institution, purpose, basis });
         Ok(Done::Plain)
     }
 
     /// Whether the caller's role may read only on behalf of an institution.
-    fn is_out_of_place(&self, step: &Step<'_>) -> bool {
-        let judged = step.state.permissions.policy().is_some();
-        judged && !step.author.is_some_and(|author| author.role.looks_in_own_right())
+    fn needs_institution(&self, context: &ApplyContext<'_>) -> bool {
+        let has_policy = context.state.permissions.policy().is_some();
+        has_policy && !context.author.is_some_and(|author| author.role.reads_without_institution())
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Records that a person's ID was revealed to the caller. It counts as a disclosure, because
     /// the ID is the key to all of their data.
-    pub(crate) fn number_told(&mut self, person: PersonId) {
+    pub(crate) fn record_id_disclosure(&mut self, person: PersonId) {
         let (institution, purpose, basis) = (None, Purpose::Availability, None);
-        self.happened(None, Happening::Disclosed { person, institution, purpose, basis });
+        self.emit(None, EventKind::Disclosed { person, institution, purpose, basis });
     }
 }

@@ -1,10 +1,10 @@
 //! Revoke a caller's existing tokens.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::{Author, Role};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Revokes all tokens issued to a caller so far, for example after a lost phone. Callers can revoke
 /// their own tokens, and operators anyone's.
@@ -15,15 +15,15 @@ pub struct EndLogins {
 }
 
 impl EndLogins {
-    /// Rejections, in order: [`Refusal::RoleMissing`] unless the caller is that author or an
-    /// operator, [`Refusal::CatalogueFull`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let may = |asks: Author| asks == self.author || asks.role == Role::Operator;
-        if !step.author.is_some_and(may) {
-            return Err(Refusal::RoleMissing);
+    /// Rejections, in order: [`Rejection::RoleMissing`] unless the caller is that author or an
+    /// operator, [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let is_allowed = |caller: Author| caller == self.author || caller.role == Role::Operator;
+        if !context.author.is_some_and(is_allowed) {
+            return Err(Rejection::RoleMissing);
         }
-        step.state.logins.end(self.author, step.moment)?;
-        step.happened(None, Happening::LoginsEnded { of: self.author });
+        context.state.revocations.revoke(self.author, context.moment)?;
+        context.emit(None, EventKind::TokensRevoked { of: self.author });
         Ok(Done::Plain)
     }
 }

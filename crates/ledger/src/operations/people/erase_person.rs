@@ -1,15 +1,15 @@
 //! Erase a person's identifying data.
 
-use crate::events::Happening;
-use crate::limits::NAMED_COMMITMENTS_MAX;
+use crate::events::EventKind;
+use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
     BasisKind, CalendarOwner, CloseReason, CommitmentId, ConsentId, Day, Feature, Moment, Order,
-    OrderId, PersonId, Standing,
+    OrderId, PersonId, PersonStatus,
 };
-use crate::operations::consent::enter_order::over;
+use crate::operations::consent::enter_order::has_ended;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Implements the right of cancellation (LGPDPPSO). It removes the person's identifier tokens and
@@ -27,64 +27,66 @@ pub struct ErasePerson {
 }
 
 impl ErasePerson {
-    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::OtherPerson`] if a citizen does not name themselves, [`Refusal::HasCommitments`]
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
+    /// [`Rejection::OtherPerson`] if a citizen does not name themselves, [`Rejection::HasCommitments`]
     /// for commitments that depend on the person's consents or orders.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (id, _) = step.state.people.person(self.person)?;
-        if step.state.level.supports(Feature::OwnershipChecks) {
-            step.judge_word(Some(id), core::iter::empty())?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (id, _) = context.state.people.person(self.person)?;
+        if context.state.level.supports(Feature::OwnershipChecks) {
+            context.check_may_answer_for(Some(id), core::iter::empty())?;
         }
-        let resting = resting(step, id);
-        if !resting.is_empty() {
-            let count = u32::try_from(resting.len()).unwrap_or(u32::MAX);
-            let named = resting.into_iter().take(NAMED_COMMITMENTS_MAX).collect();
-            return Err(Refusal::HasCommitments { count, named });
+        let dependents = dependents(context, id);
+        if !dependents.is_empty() {
+            let count = u32::try_from(dependents.len()).unwrap_or(u32::MAX);
+            let named = dependents.into_iter().take(LISTED_CONFLICTS_MAX).collect();
+            return Err(Rejection::HasCommitments { count, named });
         }
 
-        step.state.people.unlink(id);
-        step.state.people.retain_representations(id, Day::of(step.moment), |_| false);
-        step.shred_all(id);
-        step.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
-        step.void_credential(id);
-        let permissions = &step.state.permissions;
-        let standing = permissions.consents_of(id).filter(|(_, c)| c.revoked == Moment::ZERO);
-        let standing: Vec<ConsentId> = standing.map(|(consent, _)| consent).collect();
-        for consent in standing {
-            step.revoke(consent);
+        context.state.people.unlink(id);
+        context.state.people.retain_representations(id, Day::of(context.moment), |_| false);
+        context.destroy_envelopes_of(id);
+        context.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
+        context.void_credential(id);
+        let permissions = &context.state.permissions;
+        let active = permissions.consents_of(id).filter(|(_, c)| c.revoked == Moment::ZERO);
+        let active: Vec<ConsentId> = active.map(|(consent, _)| consent).collect();
+        for consent in active {
+            context.revoke_consent(consent);
         }
-        let orders = step.state.permissions.orders_of(id).filter(|(_, o)| over(o, step.moment));
+        let orders =
+            context.state.permissions.orders_of(id).filter(|(_, o)| has_ended(o, context.moment));
         let orders: Vec<OrderId> = orders.map(|(order, _)| order).collect();
         for order in orders {
-            step.state.permissions.orders.update(order.0, Order::redact);
+            context.state.permissions.orders.update(order.0, Order::redact);
         }
-        let asked: Vec<_> = step.state.permissions.requests_of(id).map(|(id, _)| id).collect();
-        for request in asked {
-            step.request_over(request);
+        let pending_requests: Vec<_> =
+            context.state.permissions.requests_of(id).map(|(id, _)| id).collect();
+        for request in pending_requests {
+            context.expire_request(request);
         }
-        let referrals: Vec<_> = step.state.referrals.of(id).map(|(id, _)| id).collect();
+        let referrals: Vec<_> = context.state.referrals.of(id).map(|(id, _)| id).collect();
         for referral in referrals {
-            step.close_referral(referral, CloseReason::Withdrawn);
+            context.close_referral(referral, CloseReason::Withdrawn);
         }
-        step.state.people.update(id, |person| {
-            person.standing = Standing::Erased;
+        context.state.people.update(id, |person| {
+            person.status = PersonStatus::Erased;
             person.affiliation = None;
-            if person.rare.is_some() {
-                person.rare_mut().affiliations.clear();
+            if person.extras.is_some() {
+                person.extras_mut().affiliations.clear();
             }
         });
-        step.happened(None, Happening::PersonErased { person: id });
+        context.emit(None, EventKind::PersonErased { person: id });
         Ok(Done::Plain)
     }
 }
 
 /// Returns the live commitments that depend on this person's consents, consent requests or orders.
-fn resting(step: &Step<'_>, id: PersonId) -> Vec<CommitmentId> {
-    let permissions = &step.state.permissions;
+fn dependents(context: &ApplyContext<'_>, id: PersonId) -> Vec<CommitmentId> {
+    let permissions = &context.state.permissions;
     let consents = permissions.consents_of(id).map(|(id, _)| (BasisKind::Consent, id.0));
     let orders = permissions.orders_of(id).map(|(id, _)| (BasisKind::JudicialOrder, id.0));
     let requests = permissions.requests_of(id).map(|(id, _)| (BasisKind::ConsentRequest, id.0));
-    let rights = consents.chain(orders).chain(requests);
-    let resting = rights.flat_map(|(kind, number)| permissions.resting.on(kind, number));
-    resting.collect()
+    let bases = consents.chain(orders).chain(requests);
+    let dependents = bases.flat_map(|(kind, number)| permissions.dependents.of(kind, number));
+    dependents.collect()
 }

@@ -1,12 +1,12 @@
 //! Import an institution's affiliation data.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
-use crate::model::{Affiliation, Coverage, Day, InstitutionCode, Link, PersonId, Standing};
+use crate::model::{Affiliation, Coverage, Day, InstitutionCode, Link, PersonId, PersonStatus};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{Feed, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, Feed};
 use alloc::vec::Vec;
 
 /// One numbered batch of an institution's affiliation feed. Batches are applied in order, exactly
@@ -38,32 +38,32 @@ pub struct AffiliationLine {
 }
 
 impl FeedAffiliations {
-    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
-    /// [`Refusal::FeedGap`]. A repeated batch returns [`Done::Stale`]. A line is skipped and
+    /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::UnknownInstitution`],
+    /// [`Rejection::FeedGap`]. A repeated batch returns [`Done::Stale`]. A line is skipped and
     /// counted if its person is unknown and has no token, was erased, or exceeds a limit, so that
     /// one record cannot block the feed.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if !(1..=FEED_LINES_MAX).contains(&self.lines.len()) {
-            return Err(Refusal::OutOfBounds { bound: Bound::FeedLines });
+            return Err(Rejection::OutOfBounds { bound: Limit::FeedLines });
         }
         if self.lines.iter().any(|line| line.from > line.until) {
-            return Err(Refusal::OutOfBounds { bound: Bound::Days });
+            return Err(Rejection::OutOfBounds { bound: Limit::Days });
         }
-        if !step.state.institutions.contains_key(&self.institution) {
-            return Err(Refusal::UnknownInstitution);
+        if !context.state.institutions.contains_key(&self.institution) {
+            return Err(Rejection::UnknownInstitution);
         }
-        let feed = step.state.people.feeds.get(&self.institution).copied();
+        let feed = context.state.people.feeds.get(&self.institution).copied();
         let taken = feed.map_or(0, |feed| feed.sequence);
         if self.sequence <= taken {
             return Ok(Done::Stale { sequence: taken });
         }
         if self.sequence > taken + 1 {
-            return Err(Refusal::FeedGap { expected: taken + 1 });
+            return Err(Rejection::FeedGap { expected: taken + 1 });
         }
 
         let (mut changed, mut unknown) = (0, 0);
         for line in &self.lines {
-            match self.take(step, line) {
+            match self.apply_line(context, line) {
                 Ok(true) => changed += 1,
                 Ok(false) => {}
                 Err(_) => unknown += 1,
@@ -71,26 +71,30 @@ impl FeedAffiliations {
         }
         let before = feed.map_or(0, |feed| feed.changed);
         let changes = before + u64::from(changed);
-        let feed = Feed { sequence: self.sequence, heard: step.moment, changed: changes };
-        step.state.people.feeds.insert(self.institution, feed);
+        let feed = Feed { sequence: self.sequence, received_at: context.moment, changed: changes };
+        context.state.people.feeds.insert(self.institution, feed);
         let (institution, sequence) = (self.institution, self.sequence);
-        let taken = Happening::FeedTaken { institution, sequence, changed, unknown };
-        step.happened(None, taken);
-        Ok(Done::Fed { changed, unknown })
+        let taken = EventKind::FeedApplied { institution, sequence, changed, unknown };
+        context.emit(None, taken);
+        Ok(Done::FeedApplied { changed, unknown })
     }
 
     /// Applies one line. Returns whether it changed anything.
-    fn take(&self, step: &mut Step<'_>, line: &AffiliationLine) -> Result<bool, Refusal> {
-        let known = line.link.and_then(|link| step.state.people.find(&link));
-        let id = match (known, line.link) {
-            (Some(known), _) => known,
+    fn apply_line(
+        &self,
+        context: &mut ApplyContext<'_>,
+        line: &AffiliationLine,
+    ) -> Result<bool, Rejection> {
+        let linked = line.link.and_then(|link| context.state.people.find(&link));
+        let id = match (linked, line.link) {
+            (Some(linked), _) => linked,
             (None, None) => line.person,
             (None, Some(_)) => {
-                step.register(line.person, Standing::Registered, line.link)?;
+                context.register(line.person, PersonStatus::Registered, line.link)?;
                 line.person
             }
         };
-        let (id, person) = step.state.people.person(id)?;
+        let (id, person) = context.state.people.person(id)?;
         let affiliation = Affiliation {
             institution: self.institution,
             coverage: line.coverage,
@@ -102,10 +106,10 @@ impl FeedAffiliations {
             return Ok(false);
         }
         if before.is_none() && person.affiliations().count() >= AFFILIATIONS_PER_PERSON_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Affiliations });
+            return Err(Rejection::OutOfBounds { bound: Limit::Affiliations });
         }
-        step.state.people.update(id, |person| person.put_affiliation(affiliation));
-        step.happened(None, Happening::AffiliationChanged { person: id, affiliation });
+        context.state.people.update(id, |person| person.put_affiliation(affiliation));
+        context.emit(None, EventKind::AffiliationChanged { person: id, affiliation });
         Ok(true)
     }
 }

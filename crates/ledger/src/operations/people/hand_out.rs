@@ -1,17 +1,17 @@
 //! Record a bulk export.
 
-use crate::events::Happening;
-use crate::model::{Extract, Revision, Text};
+use crate::events::EventKind;
+use crate::model::{ExportKind, Revision, Text};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Journals an export of the journal or the state before it is made, so that everyone named in it
 /// can find out who received it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub struct HandOut {
+pub struct RecordExport {
     /// The kind of export.
-    pub extract: Extract,
+    pub kind: ExportKind,
     /// Its first revision.
     pub first: Revision,
     /// Its last revision; for an ongoing stream, that of the newest event.
@@ -20,12 +20,12 @@ pub struct HandOut {
     pub to: Text<2>,
 }
 
-impl HandOut {
+impl RecordExport {
     /// Has no rejections of its own. The allowed roles are defined in
-    /// [`Act::roles`](crate::Act::roles).
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let Self { extract, first, last, to } = self.clone();
-        step.happened(None, Happening::HandedOut { extract, first, last, to });
+    /// [`Operation::roles`](crate::Operation::roles).
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let Self { kind, first, last, to } = self.clone();
+        context.emit(None, EventKind::Exported { kind, first, last, to });
         Ok(Done::Plain)
     }
 }

@@ -1,10 +1,10 @@
 //! Link another identifier to a person.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::{Link, PersonId};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{People, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, People};
 
 /// Adds an identifier token to a person: the same identifier under a newer key, or another
 /// identifier for a temporary record.
@@ -17,22 +17,22 @@ pub struct LinkPerson {
 }
 
 impl LinkPerson {
-    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::PersonTaken`] if the token belongs to another person, [`Refusal::OutOfBounds`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (id, person) = step.state.people.person(self.person)?;
-        match step.state.people.find(&self.link) {
-            Some(known) if known == id => {
-                step.number_told(id);
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
+    /// [`Rejection::PersonTaken`] if the token belongs to another person, [`Rejection::OutOfBounds`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (id, person) = context.state.people.person(self.person)?;
+        match context.state.people.find(&self.link) {
+            Some(owner) if owner == id => {
+                context.record_id_disclosure(id);
                 return Ok(Done::Person(id));
             }
-            Some(_) => return Err(Refusal::PersonTaken),
-            None => People::room_for_links(person, 1)?,
+            Some(_) => return Err(Rejection::PersonTaken),
+            None => People::check_link_capacity(person, 1)?,
         }
 
-        step.state.people.link(id, self.link);
+        context.state.people.link(id, self.link);
         let version = self.link.version.get();
-        step.happened(None, Happening::PersonLinked { person: id, version });
+        context.emit(None, EventKind::PersonLinked { person: id, version });
         Ok(Done::Person(id))
     }
 }

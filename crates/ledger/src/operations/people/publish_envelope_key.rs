@@ -1,11 +1,11 @@
 //! Publish a facility's public key for encrypting envelopes.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;
 use crate::model::{Clues, EnvelopeKey, FacilityId, Fingerprint};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Publishes the key that new envelopes for a facility use. Earlier keys stay valid for existing
 /// envelopes; beyond [`ENVELOPE_KEYS_PER_FACILITY_MAX`] the oldest is removed.
@@ -22,28 +22,28 @@ pub struct PublishEnvelopeKey {
 }
 
 impl PublishEnvelopeKey {
-    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownFacility`],
-    /// [`Refusal::FacilityClosed`]. Republishing the current key changes nothing.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let facility = step.state.open_facility(self.facility)?;
+    /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownFacility`],
+    /// [`Rejection::FacilityClosed`]. Republishing the current key changes nothing.
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let facility = context.state.open_facility(self.facility)?;
         let newest = facility.envelope_keys().last();
         if newest.is_some_and(|newest| newest.fingerprint == self.fingerprint) {
             return Ok(Done::Plain);
         }
 
         let (clues, public, fingerprint) = (self.clues, self.public, self.fingerprint);
-        let key = EnvelopeKey { clues, public, fingerprint, since: step.moment };
-        step.state.facilities.update(u64::from(self.facility.0), |facility| {
+        let key = EnvelopeKey { clues, public, fingerprint, since: context.moment };
+        context.state.facilities.update(u64::from(self.facility.0), |facility| {
             let keys = &mut facility.envelope_keys.0.get_or_insert_default().keys;
-            keys.retain(|known| known.fingerprint != fingerprint);
+            keys.retain(|existing| existing.fingerprint != fingerprint);
             keys.push(key);
             if keys.len() > ENVELOPE_KEYS_PER_FACILITY_MAX {
                 keys.remove(0);
             }
         });
-        step.state.catalogue_revision = step.revision;
-        let published = Happening::EnvelopeKeyPublished { clues, fingerprint };
-        step.happened(Some(self.facility), published);
+        context.state.catalogue_revision = context.revision;
+        let published = EventKind::EnvelopeKeyPublished { clues, fingerprint };
+        context.emit(Some(self.facility), published);
         Ok(Done::Plain)
     }
 }

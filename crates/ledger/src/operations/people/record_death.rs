@@ -1,11 +1,11 @@
 //! Record a death, or undo a mistaken death record.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{PersonId, Text};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records a death, which ends the person's referrals and holds and prevents new ones. With
 /// `mistake`, it undoes the record: the person can book again, but nothing that was released is
@@ -19,19 +19,19 @@ pub struct RecordDeath {
 }
 
 impl RecordDeath {
-    /// Idempotent. Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::ReasonMissing`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (person, known) = step.state.people.person(self.person)?;
-        let had_died = known.has_died();
+    /// Idempotent. Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
+    /// [`Rejection::ReasonMissing`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (person, record) = context.state.people.person(self.person)?;
+        let had_died = record.has_died();
         match &self.mistake {
-            Some(reason) if reason.is_empty() => return Err(Refusal::ReasonMissing),
+            Some(reason) if reason.is_empty() => return Err(Rejection::ReasonMissing),
             Some(reason) if had_died => {
-                step.state.people.update(person, |known| known.put_death(None));
+                context.state.people.update(person, |record| record.set_death(None));
                 let mistake = Some(reason.clone());
-                step.happened(None, Happening::PersonDied { person, mistake });
+                context.emit(None, EventKind::PersonDied { person, mistake });
             }
-            None if !had_died => step.died(person),
+            None if !had_died => context.on_death(person),
             _ => {}
         }
         Ok(Done::Person(person))

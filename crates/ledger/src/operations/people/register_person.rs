@@ -1,10 +1,10 @@
 //! Register a person.
 
-use crate::events::Happening;
-use crate::model::{Link, Person, PersonId, Standing};
+use crate::events::EventKind;
+use crate::model::{Link, Person, PersonId, PersonStatus};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Registers a person, or returns the existing one if the identifier token is already linked.
 /// Repeated or concurrent requests therefore create only one person.
@@ -13,58 +13,60 @@ pub struct RegisterPerson {
     /// The random ID to use if the person is new.
     pub person: PersonId,
     /// The registration status: registered or temporary.
-    pub standing: Standing,
+    pub status: PersonStatus,
     /// The identifier token; optional for a temporary record.
     pub link: Option<Link>,
 }
 
 impl RegisterPerson {
-    /// Returns the person's ID. Rejections, in order: [`Refusal::PersonErased`] for the status
-    /// merged or erased, [`Refusal::PersonTaken`], [`Refusal::CatalogueFull`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        if matches!(self.standing, Standing::Merged | Standing::Erased) {
-            return Err(Refusal::PersonErased);
+    /// Returns the person's ID. Rejections, in order: [`Rejection::PersonErased`] for the status
+    /// merged or erased, [`Rejection::PersonTaken`], [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        if matches!(self.status, PersonStatus::Merged | PersonStatus::Erased) {
+            return Err(Rejection::PersonErased);
         }
-        if let Some(known) = self.link.and_then(|link| step.state.people.find(&link)) {
-            self.settle(step, known);
-            step.number_told(known);
-            return Ok(Done::Person(known));
+        if let Some(existing) = self.link.and_then(|link| context.state.people.find(&link)) {
+            self.upgrade_temporary(context, existing);
+            context.record_id_disclosure(existing);
+            return Ok(Done::Person(existing));
         }
-        step.register(self.person, self.standing, self.link)?;
+        context.register(self.person, self.status, self.link)?;
         Ok(Done::Person(self.person))
     }
 
     /// Upgrades a temporary record to registered, for example a newborn whose national identifier
     /// has been linked.
-    fn settle(&self, step: &mut Step<'_>, known: PersonId) {
-        let before = step.state.people.record(known).map(|person| person.standing);
-        if self.standing != Standing::Registered || !before.is_some_and(Standing::is_temporary) {
+    fn upgrade_temporary(&self, context: &mut ApplyContext<'_>, existing: PersonId) {
+        let before = context.state.people.record(existing).map(|person| person.status);
+        if self.status != PersonStatus::Registered
+            || !before.is_some_and(PersonStatus::is_temporary)
+        {
             return;
         }
-        let standing = self.standing;
-        step.state.people.update(known, |person| person.standing = standing);
-        step.happened(None, Happening::PersonRegistered { person: known, standing });
+        let status = self.status;
+        context.state.people.update(existing, |person| person.status = status);
+        context.emit(None, EventKind::PersonRegistered { person: existing, status });
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Inserts a new person. The identifier token must not be linked yet.
     pub(crate) fn register(
         &mut self,
         id: PersonId,
-        standing: Standing,
+        status: PersonStatus,
         link: Option<Link>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         if self.state.people.record(id).is_some() {
-            return Err(Refusal::PersonTaken);
+            return Err(Rejection::PersonTaken);
         }
-        self.state.people.room()?;
+        self.state.people.check_capacity()?;
 
-        self.state.people.insert(id, Person { link, ..Person::new(standing) });
-        self.happened(None, Happening::PersonRegistered { person: id, standing });
+        self.state.people.insert(id, Person { link, ..Person::new(status) });
+        self.emit(None, EventKind::PersonRegistered { person: id, status });
         if let Some(link) = link {
             let version = link.version.get();
-            self.happened(None, Happening::PersonLinked { person: id, version });
+            self.emit(None, EventKind::PersonLinked { person: id, version });
         }
         Ok(())
     }

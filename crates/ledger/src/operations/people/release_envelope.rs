@@ -1,10 +1,10 @@
 //! Release an envelope to its facility.
 
-use crate::events::Happening;
+use crate::events::EventKind;
 use crate::model::{CommitmentId, Purpose};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Authorises a facility to read a booking's envelope. The access is committed and journalled
 /// before any data is returned.
@@ -15,23 +15,23 @@ pub struct ReleaseEnvelope {
 }
 
 impl ReleaseEnvelope {
-    /// Rejections, in order: [`Refusal::RoleMissing`] unless the caller is a facility, those of a
-    /// [booking](Step::booking), [`Refusal::PersonMissing`], [`Refusal::NoEnvelope`], a legal
+    /// Rejections, in order: [`Rejection::RoleMissing`] unless the caller is a facility, those of a
+    /// [booking](ApplyContext::active_booking), [`Rejection::PersonMissing`], [`Rejection::NoEnvelope`], a legal
     /// denial.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let booking = step.booking(self.commitment)?;
-        let person = booking.person.ok_or(Refusal::PersonMissing)?;
-        let envelope = step.state.envelopes.get(self.commitment.0);
-        let hash = envelope.ok_or(Refusal::NoEnvelope)?.hash;
-        let basis = step.may_disclose(self.commitment, Purpose::ReferralDocuments)?;
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let booking = context.active_booking(self.commitment)?;
+        let person = booking.person.ok_or(Rejection::PersonMissing)?;
+        let envelope = context.state.envelopes.get(self.commitment.0);
+        let hash = envelope.ok_or(Rejection::NoEnvelope)?.hash;
+        let basis = context.disclosure_basis(self.commitment, Purpose::ReferralDocuments)?;
 
-        step.state.envelopes.update(self.commitment.0, |envelope| {
+        context.state.envelopes.update(self.commitment.0, |envelope| {
             envelope.releases = envelope.releases.saturating_add(1);
         });
-        let facility = step.facility_of(self.commitment);
+        let facility = context.facility_of(self.commitment);
         let commitment = self.commitment;
-        let released = Happening::EnvelopeReleased { commitment, person, hash, basis };
-        step.happened(facility, released);
+        let released = EventKind::EnvelopeReleased { commitment, person, hash, basis };
+        context.emit(facility, released);
         Ok(Done::Plain)
     }
 }

@@ -2,39 +2,39 @@
 
 use crate::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_MAX};
 use crate::model::{Day, Moment, PersonId, Representation, RepresentationKind, Role};
-use crate::operations::{Answer, AnswerConsentRequest};
-use crate::state::Step;
-use crate::{Act, Bound, Done, Happening, Refusal};
+use crate::operations::{AnswerConsentRequest, ConsentAnswer};
+use crate::state::ApplyContext;
+use crate::{Done, EventKind, Limit, Operation, Rejection};
 
 impl Representation {
     /// Replaces any existing representation of the same pair. Rejections, in order:
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], [`Refusal::SamePerson`],
-    /// [`Refusal::PersonDied`], [`Refusal::OutOfBounds`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (people, today) = (&step.state.people, Day::of(step.moment));
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::SamePerson`],
+    /// [`Rejection::PersonDied`], [`Rejection::OutOfBounds`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (people, today) = (&context.state.people, Day::of(context.moment));
         let (person, one) = people.person(self.person)?;
         let (representative, other) = people.person(self.representative)?;
         if person == representative {
-            return Err(Refusal::SamePerson);
+            return Err(Rejection::SamePerson);
         } else if one.has_died() || other.has_died() {
-            return Err(Refusal::PersonDied);
+            return Err(Rejection::PersonDied);
         } else if !(1..=REPRESENTATION_DAYS_MAX).contains(&self.until.0.saturating_sub(today.0)) {
-            return Err(Refusal::OutOfBounds { bound: Bound::RepresentationDays });
+            return Err(Rejection::OutOfBounds { bound: Limit::RepresentationDays });
         }
         let is_other =
             |one: &Representation| (one.person, one.representative) != (person, representative);
         if people.representatives(person, today).filter(is_other).count() >= REPRESENTATIVES_MAX
             || people.represented(representative, today).filter(is_other).count() >= REPRESENTED_MAX
         {
-            return Err(Refusal::OutOfBounds { bound: Bound::Representatives });
+            return Err(Rejection::OutOfBounds { bound: Limit::Representatives });
         }
 
         for one in [person, representative] {
-            step.state.people.retain_representations(one, today, is_other);
+            context.state.people.retain_representations(one, today, is_other);
         }
         let recorded = Self { person, representative, ..*self };
-        step.state.people.represent(recorded);
-        step.happened(None, Happening::Represented(recorded));
+        context.state.people.represent(recorded);
+        context.emit(None, EventKind::Represented(recorded));
         Ok(Done::Person(person))
     }
 }
@@ -49,50 +49,54 @@ pub struct EndRepresentation {
 }
 
 impl EndRepresentation {
-    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::OtherPerson`] for a citizen who is neither of the two,
-    /// [`Refusal::NotRepresented`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (people, today) = (&step.state.people, Day::of(step.moment));
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
+    /// [`Rejection::OtherPerson`] for a citizen who is neither of the two,
+    /// [`Rejection::NotRepresented`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (people, today) = (&context.state.people, Day::of(context.moment));
         let both = [people.person(self.person)?.0, people.person(self.representative)?.0];
-        let is_citizen = step.author.is_some_and(|author| author.role == Role::Citizen);
-        if is_citizen && !both.iter().any(|one| step.asks_for(Some(*one))) {
-            return Err(Refusal::OtherPerson);
+        let is_citizen = context.author.is_some_and(|author| author.role == Role::Citizen);
+        if is_citizen && !both.iter().any(|one| context.acts_for(Some(*one))) {
+            return Err(Rejection::OtherPerson);
         }
         let ended = people.representation(both[0], both[1], today);
-        let ended = ended.ok_or(Refusal::NotRepresented)?;
+        let ended = ended.ok_or(Rejection::NotRepresented)?;
 
         let is_other = |one: &Representation| [one.person, one.representative] != both;
-        step.state.people.retain_representations(ended.person, today, is_other);
-        step.happened(None, Happening::RepresentationEnded(ended));
+        context.state.people.retain_representations(ended.person, today, is_other);
+        context.emit(None, EventKind::RepresentationEnded(ended));
         Ok(Done::Person(ended.person))
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Checks that a representative may request this operation. Rejections:
-    /// [`Refusal::NotRepresented`], [`Refusal::OnlyThePerson`].
-    pub(crate) fn judge_representative(&self, act: &Act) -> Result<(), Refusal> {
-        let Some(representative) = self.presence.representative.0 else { return Ok(()) };
+    /// [`Rejection::NotRepresented`], [`Rejection::OnlyThePerson`].
+    pub(crate) fn check_representative(&self, operation: &Operation) -> Result<(), Rejection> {
+        let Some(representative) = self.caller.representative.0 else { return Ok(()) };
         let (people, today) = (&self.state.people, Day::of(self.moment));
-        let known = |person| people.representation(person, representative, today);
-        let known = self.presence.person.0.and_then(known).ok_or(Refusal::NotRepresented)?;
-        let binds_until = match act {
+        let representation = |person| people.representation(person, representative, today);
+        let representation =
+            self.caller.person.0.and_then(representation).ok_or(Rejection::NotRepresented)?;
+        let binds_until = match operation {
             // A calendar feed's URL would outlast the representation.
-            Act::ErasePerson(_) | Act::EndRepresentation(_) | Act::PutCalendar(_) => Moment::MAX,
-            Act::GrantConsent(act) => act.scope.until,
-            Act::AnswerConsentRequest(AnswerConsentRequest {
-                answer: Answer::Yes { until },
+            Operation::ErasePerson(_)
+            | Operation::EndRepresentation(_)
+            | Operation::PutCalendar(_) => Moment::MAX,
+            Operation::GrantConsent(operation) => operation.scope.until,
+            Operation::AnswerConsentRequest(AnswerConsentRequest {
+                answer: ConsentAnswer::Yes { until },
                 ..
             }) => *until,
-            Act::AnswerConsentRequest(_)
-            | Act::RevokeConsent(_)
-            | Act::DisputeConsent(_)
-            | Act::DecideBooking(_) => self.moment,
+            Operation::AnswerConsentRequest(_)
+            | Operation::RevokeConsent(_)
+            | Operation::DisputeConsent(_)
+            | Operation::DecideBooking(_) => self.moment,
             _ => return Ok(()),
         };
         // A parent's consent must not extend into the child's adulthood.
-        let may = known.kind != RepresentationKind::Helper && binds_until <= known.until.begins();
-        if may { Ok(()) } else { Err(Refusal::OnlyThePerson) }
+        let allowed = representation.kind != RepresentationKind::Helper
+            && binds_until <= representation.until.start();
+        if allowed { Ok(()) } else { Err(Rejection::OnlyThePerson) }
     }
 }

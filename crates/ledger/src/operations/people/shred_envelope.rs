@@ -2,8 +2,8 @@
 
 use crate::model::CommitmentId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Destroys a booking's envelope. The journal still records that it existed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -13,9 +13,13 @@ pub struct ShredEnvelope {
 }
 
 impl ShredEnvelope {
-    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::NoEnvelope`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        step.booking(self.commitment)?;
-        if step.shred(self.commitment) { Ok(Done::Plain) } else { Err(Refusal::NoEnvelope) }
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::NoEnvelope`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        context.active_booking(self.commitment)?;
+        if context.destroy_envelope(self.commitment) {
+            Ok(Done::Plain)
+        } else {
+            Err(Rejection::NoEnvelope)
+        }
     }
 }

@@ -1,12 +1,12 @@
 //! Unlink an identifier from a person.
 
-use crate::bound::Bound;
-use crate::events::Happening;
+use crate::bound::Limit;
+use crate::events::EventKind;
 use crate::limits::LINKS_PER_PERSON_MAX;
 use crate::model::{Link, PersonId};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Removes identifier tokens from a person: because they were linked by mistake, or because their
@@ -20,23 +20,23 @@ pub struct UnlinkPerson {
 }
 
 impl UnlinkPerson {
-    /// Rejections, in order: [`Refusal::OutOfBounds`] for too many tokens,
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], [`Refusal::PersonTaken`] if a token
+    /// Rejections, in order: [`Rejection::OutOfBounds`] for too many tokens,
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::PersonTaken`] if a token
     /// belongs to another person.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if self.links.len() > LINKS_PER_PERSON_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Links });
+            return Err(Rejection::OutOfBounds { bound: Limit::Links });
         }
-        let (id, _) = step.state.people.person(self.person)?;
-        let leads_to = |link: &Link| step.state.people.find(link);
-        if self.links.iter().filter_map(leads_to).any(|known| known != id) {
-            return Err(Refusal::PersonTaken);
+        let (id, _) = context.state.people.person(self.person)?;
+        let owner_of = |link: &Link| context.state.people.find(link);
+        if self.links.iter().filter_map(owner_of).any(|owner| owner != id) {
+            return Err(Rejection::PersonTaken);
         }
 
         for link in &self.links {
-            if step.state.people.unlink_one(id, link) {
+            if context.state.people.unlink_one(id, link) {
                 let version = link.version.get();
-                step.happened(None, Happening::PersonUnlinked { person: id, version });
+                context.emit(None, EventKind::PersonUnlinked { person: id, version });
             }
         }
         Ok(Done::Person(id))

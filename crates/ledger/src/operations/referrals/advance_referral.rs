@@ -1,13 +1,13 @@
 //! Advance a referral to a later stage.
 
-use crate::bound::Bound;
-use crate::events::Happening;
-use crate::events::referral::Referred;
+use crate::bound::Limit;
+use crate::events::EventKind;
+use crate::events::referral::ReferralEvent;
 use crate::limits::{ARRIVAL_MARGIN_SECONDS, ARRIVAL_SECONDS_MAX};
 use crate::model::{Commitment, CommitmentId, Moment, Place, ReferralId, Stage};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Records the progress of a referred patient.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -37,18 +37,18 @@ pub enum Progress {
 }
 
 impl AdvanceReferral {
-    /// Rejections, in order: [`Refusal::RoleMissing`] (only a facility admits),
-    /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
-    /// [`Refusal::NotYours`], [`Refusal::WrongStage`], [`Refusal::OutOfBounds`] for an arrival time
+    /// Rejections, in order: [`Rejection::RoleMissing`] (only a facility admits),
+    /// [`Rejection::UnknownReferral`], [`Rejection::Forgotten`], [`Rejection::ReferralClosed`],
+    /// [`Rejection::NotYours`], [`Rejection::WrongStage`], [`Rejection::OutOfBounds`] for an arrival time
     /// in the past, or more than [`ARRIVAL_SECONDS_MAX`] after both the departure and the
     /// appointment.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let author = step.author.ok_or(Refusal::RoleMissing)?;
-        let referral = step.state.referrals.open(self.referral)?;
-        if !step.may_lead(referral, author) {
-            return Err(Refusal::NotYours);
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let author = context.author.ok_or(Rejection::RoleMissing)?;
+        let referral = context.state.referrals.open(self.referral)?;
+        if !context.may_manage_referral(referral, author) {
+            return Err(Rejection::NotYours);
         }
-        let fits = match self.progress {
+        let stage_allows = match self.progress {
             Progress::TransportArranged { .. } => {
                 matches!(referral.stage, Stage::Accepted | Stage::TransportArranged)
             }
@@ -60,18 +60,18 @@ impl AdvanceReferral {
             }
             Progress::Admitted => referral.stage == Stage::Arrived,
         };
-        let booking = referral.commitment.filter(|_| fits);
-        let booking = booking.ok_or(Refusal::WrongStage { stage: referral.stage })?;
+        let booking = referral.commitment.filter(|_| stage_allows);
+        let booking = booking.ok_or(Rejection::WrongStage { stage: referral.stage })?;
         // Keep the original departure time, so that repeated updates cannot reserve a bed forever.
         let on_the_way = referral.stage == Stage::Departed;
-        let began = if on_the_way { referral.since } else { step.moment };
+        let began = if on_the_way { referral.since } else { context.moment };
         if let Progress::TransportArranged { expected } | Progress::Departed { expected } =
             self.progress
         {
-            let visit = step.state.start_of(step.state.known(booking)?.place);
+            let visit = context.state.start_of(context.state.find_commitment(booking)?.place);
             let latest = began.max(visit).plus_seconds(u64::from(ARRIVAL_SECONDS_MAX));
-            if !(step.moment..=latest).contains(&expected) {
-                return Err(Refusal::OutOfBounds { bound: Bound::ArrivalSeconds });
+            if !(context.moment..=latest).contains(&expected) {
+                return Err(Rejection::OutOfBounds { bound: Limit::ArrivalSeconds });
             }
         }
 
@@ -80,31 +80,31 @@ impl AdvanceReferral {
             Progress::Departed { expected } => (Stage::Departed, Some(expected)),
             Progress::Admitted => (Stage::Admitted, None),
         };
-        let kept =
-            (stage == Stage::Departed).then(|| step.keep_until(booking, announced, on_the_way));
-        let announced = step.state.change_referral(self.referral, |referral| {
+        let bed_deadline = (stage == Stage::Departed)
+            .then(|| context.extend_for_arrival(booking, announced, on_the_way));
+        let announced = context.state.update_referral(self.referral, |referral| {
             referral.stage = stage;
             (referral.since, referral.escalated) = (began, None);
-            referral.announced = announced.unwrap_or(referral.announced);
-            referral.expected = kept.flatten().unwrap_or(referral.expected);
-            referral.announced
+            referral.announced_arrival = announced.unwrap_or(referral.announced_arrival);
+            referral.expected_arrival = bed_deadline.flatten().unwrap_or(referral.expected_arrival);
+            referral.announced_arrival
         });
-        let at = step.facility_of(booking);
-        let advanced = Referred::Advanced { stage, commitment: booking, announced };
-        step.referred(self.referral, at, advanced);
-        step.stands(self.referral)
+        let at = context.facility_of(booking);
+        let advanced = ReferralEvent::Advanced { stage, commitment: booking, announced };
+        context.emit_referral_event(self.referral, at, advanced);
+        context.referral_result(self.referral)
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Extends a bed's deadline to the estimated arrival plus a margin, but never shortens it below
-    /// the normal deadline. If `again` is set, the estimate replaces the previous one. Slots are
+    /// the normal deadline. If `is_update` is set, the estimate replaces the previous one. Slots are
     /// unaffected.
-    fn keep_until(
+    fn extend_for_arrival(
         &mut self,
         booking: CommitmentId,
         expected: Option<Moment>,
-        again: bool,
+        is_update: bool,
     ) -> Option<Moment> {
         let &Commitment { place, overdue, deadline: before, granted, arrival_seconds, .. } =
             self.state.commitments.get(booking.0)?;
@@ -113,13 +113,13 @@ impl Step<'_> {
         }
         let announced = expected?.plus_seconds(ARRIVAL_MARGIN_SECONDS);
         // An overdue booking's deadline is the time at which the policy ends it.
-        let usual = || self.state.booking_deadline(place, granted, arrival_seconds);
-        let least = if again { usual() } else { before };
-        let deadline = if overdue { announced } else { announced.max(least) };
+        let default_deadline = || self.state.booking_deadline(place, granted, arrival_seconds);
+        let minimum = if is_update { default_deadline() } else { before };
+        let deadline = if overdue { announced } else { announced.max(minimum) };
         self.state.set_deadline(booking, deadline);
         self.state.commitments.update(booking.0, |booking| booking.overdue = false);
-        let facility = self.whereabouts(place).1;
-        self.happened(Some(facility), Happening::Extended { commitment: booking, deadline });
+        let facility = self.locate(place).1;
+        self.emit(Some(facility), EventKind::Extended { commitment: booking, deadline });
         Some(deadline)
     }
 }

@@ -3,12 +3,12 @@
 use super::placing::hold_for;
 use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX};
 use crate::model::{
-    CommitmentId, Deed, Offer, OfferAnswer, OfferKind, Referral, ReferralId, RefusalReason, Text,
+    Action, CommitmentId, DeclineReason, Offer, OfferAnswer, OfferKind, Referral, ReferralId, Text,
 };
 use crate::operations::bookings::hold::{Hold, Terms};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec;
 
 /// A facility answers an offer.
@@ -28,82 +28,84 @@ pub enum OfferReply {
     /// Accept the patient.
     Accept,
     /// Decline the offer.
-    Refuse(RefusalReason),
+    Decline(DeclineReason),
     /// Accept even over capacity, for this reason. The caller is recorded as declaring the
     /// overcapacity.
     Overcapacity(Text<REASON_BYTES_MAX>),
 }
 
 impl AnswerOffer {
-    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownReferral`],
-    /// [`Refusal::Forgotten`], [`Refusal::ReferralClosed`], [`Refusal::UnknownOffer`],
-    /// [`Refusal::OfferOver`]. Accepting a held place can then meet a legal denial; accepting an
-    /// invitation can meet [`Refusal::AlreadyHeld`] and the rejections of a [`Hold`](super::Hold).
+    /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownReferral`],
+    /// [`Rejection::Forgotten`], [`Rejection::ReferralClosed`], [`Rejection::UnknownOffer`],
+    /// [`Rejection::OfferOver`]. Accepting a held place can then meet a legal denial; accepting an
+    /// invitation can meet [`Rejection::AlreadyHeld`] and the rejections of a [`Hold`](super::Hold).
     /// An acceptance rejected in these ways is still recorded: the offer stays open, and its
     /// timeout does not count as unanswered.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let referral = step.state.referrals.open(self.referral)?;
-        let offer = *open_offer(step, referral, self.offer)?;
-        let beyond = match &self.answer {
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let referral = context.state.referrals.open(self.referral)?;
+        let offer = *open_offer(context, referral, self.offer)?;
+        let overcapacity_reason = match &self.answer {
             OfferReply::Accept => None,
-            OfferReply::Overcapacity(why) => Some(why),
-            OfferReply::Refuse(reason) => {
-                step.refuse(self.referral, &offer, *reason);
-                return step.stands(self.referral);
+            OfferReply::Overcapacity(cause) => Some(cause),
+            OfferReply::Decline(reason) => {
+                context.decline_offer(self.referral, &offer, *reason);
+                return context.referral_result(self.referral);
             }
         };
-        if let Err(refusal) = step.accept(self.referral, self.offer, beyond) {
-            if refusal != Refusal::ReasonMissing {
-                step.agrees(self.referral, self.offer);
+        if let Err(refusal) = context.accept(self.referral, self.offer, overcapacity_reason) {
+            if refusal != Rejection::ReasonMissing {
+                context.record_agreement(self.referral, self.offer);
             }
             return Err(refusal);
         }
-        step.stands(self.referral)
+        context.referral_result(self.referral)
     }
 }
 
 fn open_offer<'a>(
-    step: &Step<'_>,
+    context: &ApplyContext<'_>,
     referral: &'a Referral,
     number: u32,
-) -> Result<&'a Offer, Refusal> {
-    let offer = referral.offer(number).ok_or(Refusal::UnknownOffer)?;
+) -> Result<&'a Offer, Rejection> {
+    let offer = referral.offer(number).ok_or(Rejection::UnknownOffer)?;
     // The offer is expired even if its timer has not been processed yet.
-    if offer.answer.is_open() && offer.deadline <= step.moment {
-        return Err(Refusal::OfferOver { answer: OfferAnswer::Unanswered });
+    if offer.answer.is_open() && offer.deadline <= context.moment {
+        return Err(Rejection::OfferOver { answer: OfferAnswer::Unanswered });
     }
     if !offer.answer.is_open() {
-        return Err(Refusal::OfferOver { answer: offer.answer });
+        return Err(Rejection::OfferOver { answer: offer.answer });
     }
     Ok(offer)
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Accepts an open offer. Its place is booked, or held while the patient's consent is
-    /// requested. `beyond` is the reason for accepting over capacity. A rejection changes nothing.
+    /// requested. `overcapacity_reason` is the reason for accepting over capacity. A rejection changes nothing.
     pub(crate) fn accept(
         &mut self,
         id: ReferralId,
         number: u32,
-        beyond: Option<&Text<REASON_BYTES_MAX>>,
-    ) -> Result<(), Refusal> {
+        overcapacity_reason: Option<&Text<REASON_BYTES_MAX>>,
+    ) -> Result<(), Rejection> {
         let referral = self.state.referrals.open(id)?.clone();
-        let offer = *referral.offer(number).ok_or(Refusal::UnknownOffer)?;
+        let offer = *referral.offer(number).ok_or(Rejection::UnknownOffer)?;
         match offer.kind {
             OfferKind::Held(hold) | OfferKind::Notified(hold) => {
-                match self.still_permitted(hold, Deed::Book) {
+                match self.basis_for(hold, Action::Book) {
                     Ok(basis) => {
-                        self.rebase(hold, basis);
+                        self.set_basis(hold, basis);
                         self.book(hold);
-                        self.accepted(id, number, hold);
+                        self.on_offer_accepted(id, number, hold);
                     }
-                    Err(Refusal::AwaitingAnswer { .. }) if offer.answer == OfferAnswer::Open => {
-                        self.agreed(id, number, hold, offer.deadline);
+                    Err(Rejection::AwaitingAnswer { .. }) if offer.answer == OfferAnswer::Open => {
+                        self.on_offer_agreed(id, number, hold, offer.deadline);
                     }
                     Err(refusal) => return Err(refusal),
                 }
             }
-            OfferKind::Invited => self.accept_invitation(id, &referral, &offer, beyond)?,
+            OfferKind::Invited => {
+                self.accept_invitation(id, &referral, &offer, overcapacity_reason)?
+            }
         }
         Ok(())
     }
@@ -116,34 +118,34 @@ impl Step<'_> {
         id: ReferralId,
         referral: &Referral,
         offer: &Offer,
-        beyond: Option<&Text<REASON_BYTES_MAX>>,
-    ) -> Result<(), Refusal> {
-        self.no_hoarding(id, referral)?;
+        overcapacity_reason: Option<&Text<REASON_BYTES_MAX>>,
+    ) -> Result<(), Rejection> {
+        self.check_no_other_place(id, referral)?;
         let hold = |terms| Hold {
-            overcapacity: beyond.cloned(),
+            overcapacity: overcapacity_reason.cloned(),
             ..hold_for(referral, vec![offer.place], terms, offer.arrival_seconds)
         };
-        let why = match self.on_behalf(id, referral, &hold(Terms::Book)) {
+        let cause = match self.grant_for_referral(id, referral, &hold(Terms::Book)) {
             Ok(granted) => {
-                self.accepted(id, offer.number, granted.first);
+                self.on_offer_accepted(id, offer.number, granted.first);
                 return Ok(());
             }
-            Err(why) if why.denial().is_some() => why,
-            Err(why) => return Err(why),
+            Err(cause) if cause.denial().is_some() => cause,
+            Err(cause) => return Err(cause),
         };
         let answer = self.state.permissions.policy().map_or(0, |(_, policy)| policy.answer_seconds);
         let seconds = answer.clamp(HOLD_SECONDS_MIN, HOLD_SECONDS_MAX);
-        let asked = hold(Terms::Hold { seconds });
-        let granted = self.on_behalf(id, referral, &asked).map_err(|_| why)?;
-        let deadline = self.state.known(granted.first)?.deadline;
-        self.agreed(id, offer.number, granted.first, deadline);
+        let pending_hold = hold(Terms::Hold { seconds });
+        let granted = self.grant_for_referral(id, referral, &pending_hold).map_err(|_| cause)?;
+        let deadline = self.state.find_commitment(granted.first)?.deadline;
+        self.on_offer_agreed(id, offer.number, granted.first, deadline);
         Ok(())
     }
 
     /// Books a place that the facility had accepted, once the patient's consent arrives.
-    pub(crate) fn permission_came(&mut self, hold: CommitmentId) {
-        let known = self.state.commitments.get(hold.0);
-        let Some(id) = known.and_then(crate::model::Commitment::referral) else { return };
+    pub(crate) fn on_consent_granted(&mut self, hold: CommitmentId) {
+        let record = self.state.commitments.get(hold.0);
+        let Some(id) = record.and_then(crate::model::Commitment::referral) else { return };
         let referral = self.state.referrals.records.get(id.0);
         let agreed = referral.and_then(|referral| referral.offer_of(hold)).copied();
         let agreed = agreed.filter(|offer| offer.answer == OfferAnswer::Agreed);

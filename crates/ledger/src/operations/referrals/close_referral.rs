@@ -3,8 +3,8 @@
 use crate::model::numbered::numbered;
 use crate::model::{CloseReason, ReferralId, Role, Stage};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Closes a referral that was withdrawn or is no longer needed. Its offers end and its hold or
 /// booking is released in the same commit. A death also ends the patient's other referrals and
@@ -15,13 +15,13 @@ pub struct CloseReferral {
     /// The referral.
     pub referral: ReferralId,
     /// The reason for closing it.
-    pub exit: Exit,
+    pub exit: EarlyCloseReason,
 }
 
 /// A reason for closing a referral early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
-pub enum Exit {
+pub enum EarlyCloseReason {
     /// The request was withdrawn.
     Withdrawn = 3,
     /// The patient died.
@@ -32,9 +32,9 @@ pub enum Exit {
     TakenElsewhere = 6,
 }
 
-numbered!(Exit: Withdrawn, Died, Improved, TakenElsewhere);
+numbered!(EarlyCloseReason: Withdrawn, Died, Improved, TakenElsewhere);
 
-impl Exit {
+impl EarlyCloseReason {
     const fn reason(self) -> CloseReason {
         match self {
             Self::Withdrawn => CloseReason::Withdrawn,
@@ -46,29 +46,29 @@ impl Exit {
 }
 
 impl CloseReferral {
-    /// Rejections, in order: [`Refusal::RoleMissing`] (a citizen cannot report a death or an
-    /// improvement), [`Refusal::UnknownReferral`], [`Refusal::Forgotten`],
-    /// [`Refusal::ReferralClosed`], [`Refusal::NotYours`], [`Refusal::WrongStage`] once the patient
+    /// Rejections, in order: [`Rejection::RoleMissing`] (a citizen cannot report a death or an
+    /// improvement), [`Rejection::UnknownReferral`], [`Rejection::Forgotten`],
+    /// [`Rejection::ReferralClosed`], [`Rejection::NotYours`], [`Rejection::WrongStage`] once the patient
     /// has arrived.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let author = step.author.ok_or(Refusal::RoleMissing)?;
-        let clinical = matches!(self.exit, Exit::Died | Exit::Improved);
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let author = context.author.ok_or(Rejection::RoleMissing)?;
+        let clinical = matches!(self.exit, EarlyCloseReason::Died | EarlyCloseReason::Improved);
         if clinical && author.role == Role::Citizen {
-            return Err(Refusal::RoleMissing);
+            return Err(Rejection::RoleMissing);
         }
-        let referral = step.state.referrals.open(self.referral)?;
-        if !step.may_lead(referral, author) {
-            return Err(Refusal::NotYours);
+        let referral = context.state.referrals.open(self.referral)?;
+        if !context.may_manage_referral(referral, author) {
+            return Err(Rejection::NotYours);
         }
         let (stage, person) = (referral.stage, referral.person);
-        if stage >= Stage::Arrived && self.exit != Exit::Died {
-            return Err(Refusal::WrongStage { stage });
+        if stage >= Stage::Arrived && self.exit != EarlyCloseReason::Died {
+            return Err(Rejection::WrongStage { stage });
         }
 
-        step.close_referral(self.referral, self.exit.reason());
-        if let Some(person) = person.filter(|_| self.exit == Exit::Died) {
-            step.died(person);
+        context.close_referral(self.referral, self.exit.reason());
+        if let Some(person) = person.filter(|_| self.exit == EarlyCloseReason::Died) {
+            context.on_death(person);
         }
-        step.stands(self.referral)
+        context.referral_result(self.referral)
     }
 }

@@ -1,10 +1,10 @@
 //! Make offers for a referral from a search result.
 
 use super::offering::{OfferMode, Offering};
-use crate::model::{Deed, ReferralId};
+use crate::model::{Action, ReferralId};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 
 /// Proposes a search result for a referral. The round makes it safe to repeat after a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -18,25 +18,25 @@ pub struct MakeOffers {
 }
 
 impl MakeOffers {
-    /// Rejections, in order: [`Refusal::RoleMissing`] for a citizen, a facility or an auditor (an
-    /// anonymous caller is the cluster's own worker); [`Refusal::OutOfBounds`];
-    /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
-    /// [`Refusal::ReferralMoved`]; then those of [`Offering::make`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        self.offering.judge_bounds(step)?;
-        let round = step.state.referrals.open(self.referral)?.round;
+    /// Rejections, in order: [`Rejection::RoleMissing`] for a citizen, a facility or an auditor (an
+    /// anonymous caller is the cluster's own worker); [`Rejection::OutOfBounds`];
+    /// [`Rejection::UnknownReferral`], [`Rejection::Forgotten`], [`Rejection::ReferralClosed`],
+    /// [`Rejection::ReferralMoved`]; then those of [`Offering::make`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        self.offering.check_limits(context)?;
+        let round = context.state.referrals.open(self.referral)?.round;
         if round != self.round {
-            return Err(Refusal::ReferralMoved { round });
+            return Err(Rejection::ReferralMoved { round });
         }
-        self.offering.make(step, self.referral, self.round)?;
-        step.stands(self.referral)
+        self.offering.make(context, self.referral, self.round)?;
+        context.referral_result(self.referral)
     }
 
     /// Returns the action that needs a legal basis in this offer mode.
-    pub(crate) const fn deed(&self) -> Deed {
+    pub(crate) const fn action(&self) -> Action {
         match self.offering.mode {
-            OfferMode::Notified => Deed::Book,
-            OfferMode::Held | OfferMode::Invited => Deed::Hold,
+            OfferMode::Notified => Action::Book,
+            OfferMode::Held | OfferMode::Invited => Action::Hold,
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Taking a place for a referral. It is an ordinary hold with the usual legal checks, made on
 //! behalf of the referral's author.
 
-use crate::events::referral::Referred;
+use crate::events::referral::ReferralEvent;
 use crate::model::{
-    Added, Basis, CommitmentId, Deed, Moment, OfferAnswer, OfferKind, Place, Referral, ReferralId,
-    Stage,
+    Action, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral, ReferralId,
+    Since, Stage,
 };
-use crate::operations::bookings::hold::{Hold, Leg, Terms};
+use crate::operations::bookings::hold::{Hold, HoldItem, Terms};
 use crate::outcome::Granted;
-use crate::refusal::Refusal;
-use crate::state::{Step, Wish};
+use crate::refusal::Rejection;
+use crate::state::{AccessRequest, ApplyContext};
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -21,62 +21,67 @@ pub(crate) fn hold_for(
     arrival_seconds: u32,
 ) -> Hold {
     Hold {
-        legs: vec![Leg { candidates }],
+        items: vec![HoldItem { candidates }],
         terms,
         arrival_seconds,
         person: referral.person,
         triage: referral.urgency(),
-        asks: matches!(terms, Terms::Hold { .. }),
-        another: Added(None),
+        request_consent: matches!(terms, Terms::Hold { .. }),
+        allow_conflict: Since(None),
         overcapacity: None,
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Grants a hold as the referral's author, who then owns the commitment.
-    pub(crate) fn on_behalf(
+    pub(crate) fn grant_for_referral(
         &mut self,
         id: ReferralId,
         referral: &Referral,
         hold: &Hold,
-    ) -> Result<Granted, Refusal> {
+    ) -> Result<Granted, Rejection> {
         let author = self.author.replace(referral.author);
-        let presence = core::mem::take(&mut self.presence);
+        let caller = core::mem::take(&mut self.caller);
         let granted = hold.grant(self, Some(id));
-        (self.author, self.presence) = (author, presence);
+        (self.author, self.caller) = (author, caller);
         granted
     }
 
     /// Returns the legal basis on which an invitation could be accepted now, by booking or by
     /// holding the place while consent is requested.
-    pub(crate) fn acceptable(
+    pub(crate) fn invitation_basis(
         &self,
         referral: &Referral,
         place: Place,
         arrival_seconds: u32,
-    ) -> Result<Option<Basis>, Refusal> {
-        self.state.living(referral.person)?;
+    ) -> Result<Option<Basis>, Rejection> {
+        self.state.check_alive(referral.person)?;
         let Some(patient) = self.state.patient(referral.person, self.moment)? else {
             return Ok(None);
         };
-        let permit = |deed, asks| {
-            let wish = self.state.wish(place, deed, self.moment, arrival_seconds)?;
-            patient.permit(&Wish { triage: referral.urgency(), asks, ..wish })
+        let permit = |action, request_consent| {
+            let request = self.state.access_request(place, action, self.moment, arrival_seconds)?;
+            patient.permit(&AccessRequest {
+                triage: referral.urgency(),
+                request_consent,
+                ..request
+            })
         };
-        permit(Deed::Book, false).or_else(|why| permit(Deed::Hold, true).map_err(|_| why))
+        permit(Action::Book, false)
+            .or_else(|rejection| permit(Action::Hold, true).map_err(|_| rejection))
     }
 
     /// Marks an offer as accepted and its place as booked. The other offers are lost, and in an
     /// emergency the patient's other places are released.
-    pub(crate) fn accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
-        let Some(known) = self.state.commitments.get(booking.0) else {
+    pub(crate) fn on_offer_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
+        let Some(record) = self.state.commitments.get(booking.0) else {
             unreachable!("the booking was just created")
         };
-        let (now, expected) = (self.moment, self.expected(known));
-        let service = self.state.change_referral(id, |referral| {
+        let (now, expected) = (self.moment, self.expected_arrival(record));
+        let service = self.state.update_referral(id, |referral| {
             referral.round += 1;
             referral.stage = Stage::Accepted;
-            (referral.since, referral.escalated, referral.expected) = (now, None, expected);
+            (referral.since, referral.escalated, referral.expected_arrival) = (now, None, expected);
             referral.commitment = Some(booking);
             let offer = referral.offers.iter_mut().find(|offer| offer.number == number);
             offer.map(|offer| {
@@ -84,26 +89,26 @@ impl Step<'_> {
                 offer.service
             })
         });
-        self.end_others(id, Some(number), OfferAnswer::Lost);
+        self.end_other_offers(id, Some(number), OfferAnswer::Lost);
         let basis = self.crossing(booking).map(|crossing| crossing.basis);
         if let Some(service) = service {
             let facility = self.facility_of_service(service);
-            let accepted =
-                Referred::Accepted { offer: number, service, commitment: booking, basis };
-            self.referred(id, facility, accepted);
+            let on_offer_accepted =
+                ReferralEvent::Accepted { offer: number, service, commitment: booking, basis };
+            self.emit_referral_event(id, facility, on_offer_accepted);
         }
-        self.give_way(id);
+        self.release_superseded_places(id);
     }
 
     /// Records that a facility accepted an offer that still awaits the patient's consent.
-    pub(crate) fn agreed(
+    pub(crate) fn on_offer_agreed(
         &mut self,
         id: ReferralId,
         number: u32,
         hold: CommitmentId,
         deadline: Moment,
     ) {
-        let service = self.state.change_referral(id, |referral| {
+        let service = self.state.update_referral(id, |referral| {
             referral.round += 1;
             referral.commitment = Some(hold);
             let offer = referral.offers.iter_mut().find(|offer| offer.number == number);
@@ -114,11 +119,12 @@ impl Step<'_> {
                 offer.service
             })
         });
-        self.end_others(id, Some(number), OfferAnswer::Lost);
+        self.end_other_offers(id, Some(number), OfferAnswer::Lost);
         if let Some(service) = service {
             let facility = self.facility_of_service(service);
-            let agreed = Referred::Agreed { offer: number, service, commitment: hold };
-            self.referred(id, facility, agreed);
+            let on_offer_agreed =
+                ReferralEvent::Agreed { offer: number, service, commitment: hold };
+            self.emit_referral_event(id, facility, on_offer_agreed);
         }
     }
 }

@@ -1,11 +1,11 @@
 //! Block or unblock slots.
 
-use crate::Scheduled;
-use crate::events::Happening;
+use crate::ScheduleEvent;
+use crate::events::EventKind;
 use crate::model::AgendaId;
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
+use crate::refusal::Rejection;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 /// Blocks or unblocks slots. Existing commitments stay, except offers to the waiting list.
@@ -24,39 +24,42 @@ pub struct BlockSlots {
 }
 
 impl BlockSlots {
-    /// Rejections, in order: [`Refusal::UnknownAgenda`], [`Refusal::UnknownSlot`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    /// Rejections, in order: [`Rejection::UnknownAgenda`], [`Rejection::UnknownSlot`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let agenda = u64::from(self.agenda.0);
-        let known = step.state.agendas.get(agenda).ok_or(Refusal::UnknownAgenda)?;
+        let record = context.state.agendas.get(agenda).ok_or(Rejection::UnknownAgenda)?;
         let end = u32::from(self.first) + u32::from(self.count);
-        if self.count == 0 || end > known.shape.slots() {
-            return Err(Refusal::UnknownSlot);
+        if self.count == 0 || end > record.shape.slots() {
+            return Err(Rejection::UnknownSlot);
         }
-        let meant = self.first.max(known.slots().start)..self.first + self.count;
-        let (opened, kept): (Vec<u16>, _) =
-            known.closed().iter().partition(|slot| !self.blocked && meant.contains(slot));
-        let slots: Vec<u16> = meant.filter(|slot| !known.is_dropped(*slot)).collect();
+        let requested = self.first.max(record.slots().start)..self.first + self.count;
+        let (opened, still_closed): (Vec<u16>, _) =
+            record.closed().iter().partition(|slot| !self.blocked && requested.contains(slot));
+        let slots: Vec<u16> = requested.filter(|slot| !record.is_dropped(*slot)).collect();
 
-        let service = known.service;
+        let service = record.service;
         if self.blocked {
-            step.withdraw_offers(service, |slot| {
+            context.withdraw_offers(service, |slot| {
                 slot.agenda == self.agenda && slots.binary_search(&slot.index).is_ok()
             });
         }
         if !opened.is_empty() {
-            step.scheduled(Scheduled::KeptClosed { agenda: self.agenda, slots: kept });
+            context.apply_schedule_event(ScheduleEvent::KeptClosed {
+                agenda: self.agenda,
+                slots: still_closed,
+            });
         }
-        step.block(self.agenda, &slots, self.blocked);
+        context.block(self.agenda, &slots, self.blocked);
         Ok(Done::Plain)
     }
 }
 
 /// Groups ascending indexes into consecutive runs, as (first, length).
 pub(crate) fn runs(slots: &[u16]) -> impl Iterator<Item = (u16, u16)> {
-    slots.chunk_by(|one, next| one + 1 == *next).map(|run| (run[0], run.len() as u16))
+    slots.chunk_by(|previous, next| previous + 1 == *next).map(|run| (run[0], run.len() as u16))
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Blocks or unblocks these slots of an agenda.
     pub(crate) fn block(&mut self, agenda: AgendaId, slots: &[u16], blocked: bool) {
         if slots.is_empty() {
@@ -75,11 +78,11 @@ impl Step<'_> {
         let Some(service) = service else {
             unreachable!("an agenda must exist to block its slots")
         };
-        self.state.find_opening(service, self.moment);
+        self.state.recompute_opening(service, self.moment);
         let facility =
             self.state.services.get(u64::from(service.0)).map(|service| service.facility);
         for (first, count) in runs(slots) {
-            self.happened(facility, Happening::SlotsBlocked { agenda, first, count, blocked });
+            self.emit(facility, EventKind::SlotsBlocked { agenda, first, count, blocked });
         }
     }
 }

@@ -15,13 +15,13 @@ use crate::model::{
     Agenda, AgendaId, AgendaShape, Assignment, CommitmentId, FacilityId, Feature, Moment, Opening,
     ServiceId, SlotId, Status,
 };
-use crate::state::{State, Step};
-use crate::{Bound, Happening, Refusal, Scheduled};
+use crate::state::{ApplyContext, State};
+use crate::{EventKind, Limit, Rejection, ScheduleEvent};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
 /// The plan of changes that make a service's agendas match its schedule.
-pub(crate) struct Fitting {
+pub(crate) struct ReconcilePlan {
     service: ServiceId,
     facility: FacilityId,
     /// Whether new agendas are weekly ones.
@@ -52,12 +52,12 @@ impl Change {
     /// agenda.
     fn shorten(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
         let has = |slots: &[u16], index| slots.binary_search(&index).is_ok();
-        let kept = self.kept_closed.as_deref().unwrap_or(agenda.closed());
+        let still_closed = self.kept_closed.as_deref().unwrap_or(agenda.closed());
         let last = agenda.slots().rfind(|&index| {
             let was_dropped = agenda.is_dropped(index) && !has(&self.restored, index);
             !(was_dropped || has(&self.dropped, index))
-                || agenda.taken.at(index) > 0
-                || has(kept, index)
+                || agenda.taken.count_at(index) > 0
+                || has(still_closed, index)
                 || is_correctable(index)
         });
         let rows = last.map_or(0, |last| last / agenda.shape.columns + 1);
@@ -65,38 +65,38 @@ impl Change {
     }
 }
 
-impl Fitting {
+impl ReconcilePlan {
     /// Plans the changes. The schedule replaces slots that start after now and before `replaced`;
     /// all other existing slots take precedence over it. Rejections, in order:
-    /// [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
+    /// [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
     pub fn plan(
-        step: &Step<'_>,
+        context: &ApplyContext<'_>,
         service: ServiceId,
         layout: Layout<'_>,
         replaced: Moment,
-    ) -> Result<Self, Refusal> {
-        let known = step.state.clinic(service)?;
-        let agenda = |id: &AgendaId| Some((*id, step.state.agendas.get(u64::from(id.0))?));
-        let agendas: Vec<_> = known.agendas.iter().filter_map(agenda).collect();
-        let is_weekly = step.state.level.supports(Feature::WeeklyAgendas);
+    ) -> Result<Self, Rejection> {
+        let record = context.state.open_clinic(service)?;
+        let agenda = |id: &AgendaId| Some((*id, context.state.agendas.get(u64::from(id.0))?));
+        let agendas: Vec<_> = record.agendas.iter().filter_map(agenda).collect();
+        let is_weekly = context.state.level.supports(Feature::WeeklyAgendas);
         // Rows after the last existing slot cannot overlap one, so they need no comparison.
         let end = agendas.iter().map(|(_, agenda)| agenda.shape.end()).max();
         let lanes =
-            layout.lanes(service, step.moment, |row| !is_weekly || Some(row.start) < end)?;
+            layout.lanes(service, context.moment, |row| !is_weekly || Some(row.start) < end)?;
         // Moving the horizon back would open a day twice and duplicate its dropped slots.
-        let open = known.timetable.0.as_ref().map_or(Moment::ZERO, |known| known.horizon.until);
+        let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |record| record.horizon.until);
         if is_weekly && layout.horizon.until < open {
-            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+            return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
         let is_near = lanes.iter().any(|lane| lane.near > 0);
-        let (facility, changes, new) = (known.facility, BTreeMap::new(), Vec::new());
+        let (facility, changes, new) = (record.facility, BTreeMap::new(), Vec::new());
         let mut plan = Self { service, facility, is_weekly, lanes, changes, new };
-        if is_near || replaced > step.moment {
-            plan.review(step, &agendas, replaced);
-            plan.shorten(step.state, &agendas);
+        if is_near || replaced > context.moment {
+            plan.review(context, &agendas, replaced);
+            plan.shorten(context.state, &agendas);
         }
         if plan.grow(&agendas) > AGENDAS_PER_SERVICE_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
+            return Err(Rejection::CatalogueFull { bound: Limit::Agendas });
         }
         Ok(plan)
     }
@@ -113,12 +113,13 @@ impl Fitting {
         });
         for (at, lane) in self.lanes.iter().enumerate() {
             let growths = if self.is_weekly {
-                let own = left.clone().filter(|one| one.2 && one.3 == lane.practitioner);
+                let own = left.clone().filter(|item| item.2 && item.3 == lane.practitioner);
                 pack(own.map(|(id, shape, ..)| (id, shape)), lane.missing().into_iter())
             } else {
-                let slots = lane.wanted.iter().map(|one| one.slot).filter(|slot| slot.capacity > 0);
-                let new = |shape| Growth { agenda: None, before: 0, shape };
-                AgendaShape::of(slots).into_iter().map(new).collect()
+                let slots =
+                    lane.wanted.iter().map(|item| item.slot).filter(|slot| slot.capacity > 0);
+                let new = |shape| Growth { agenda: None, previous_slots: 0, shape };
+                AgendaShape::from_openings(slots).into_iter().map(new).collect()
             };
             self.new.extend(growths.into_iter().map(|growth| (at, growth)));
         }
@@ -126,36 +127,41 @@ impl Fitting {
     }
 
     /// Decides what happens to each existing slot, and which wanted slots are still missing.
-    fn review(&mut self, step: &Step<'_>, agendas: &[(AgendaId, &Agenda)], replaced: Moment) {
+    fn review(
+        &mut self,
+        context: &ApplyContext<'_>,
+        agendas: &[(AgendaId, &Agenda)],
+        replaced: Moment,
+    ) {
         let mut replaceable = Vec::new();
         for (id, agenda) in agendas {
-            let attended = attended(step.state, agenda);
-            let mut kept = Vec::new();
+            let attended = attended(context.state, agenda);
+            let mut still_closed = Vec::new();
             for index in agenda.slots() {
                 let slot = agenda.shape.opening(index);
-                let stays = slot.start <= step.moment
+                let stays = slot.start <= context.moment
                     || slot.start >= replaced
                     || attended.contains(&index);
                 let in_use = !agenda.is_dropped(index);
-                let was_kept = agenda.closed().binary_search(&index).is_ok();
-                let closed = was_kept || (in_use && agenda.blocked.contains(&index));
-                let passed_on =
-                    self.mind(slot, agenda.practitioner(index), stays && in_use, closed);
-                let is_kept = if stays { was_kept } else { closed && !passed_on };
-                kept.extend(is_kept.then_some(index));
+                let was_closed = agenda.closed().binary_search(&index).is_ok();
+                let closed = was_closed || (in_use && agenda.blocked.contains(&index));
+                let has_successor =
+                    self.note_overlap(slot, agenda.practitioner(index), stays && in_use, closed);
+                let stays_closed = if stays { was_closed } else { closed && !has_successor };
+                still_closed.extend(stays_closed.then_some(index));
                 replaceable.extend((!stays).then_some((*id, *agenda, index, slot)));
             }
-            if step.state.level.supports(Feature::Quotas) && kept != agenda.closed() {
-                self.changes.entry(*id).or_default().kept_closed = Some(kept);
+            if context.state.level.supports(Feature::Quotas) && still_closed != agenda.closed() {
+                self.changes.entry(*id).or_default().kept_closed = Some(still_closed);
             }
         }
         // Match booked slots first, then those that are not dropped.
         replaceable.sort_by_cached_key(|(_, agenda, index, _)| {
-            (agenda.taken.at(*index) == 0, agenda.is_dropped(*index))
+            (agenda.taken.count_at(*index) == 0, agenda.is_dropped(*index))
         });
         replaceable.retain(|&(id, agenda, index, _)| !self.keep(id, agenda, index));
         for (id, agenda, index, _) in replaceable {
-            self.reassign_or_drop(step.state, id, agenda, index);
+            self.reassign_or_drop(context.state, id, agenda, index);
         }
         for change in self.changes.values_mut() {
             for slots in [&mut change.dropped, &mut change.restored, &mut change.closed] {
@@ -183,7 +189,7 @@ impl Fitting {
 
     /// Applies an existing slot's effect to the wanted slots that overlap it. Returns whether there
     /// are any.
-    fn mind(
+    fn note_overlap(
         &mut self,
         slot: Opening,
         practitioner: Option<u32>,
@@ -212,7 +218,7 @@ impl Fitting {
     }
 
     fn reassign_or_drop(&mut self, state: &State, id: AgendaId, agenda: &Agenda, index: u16) {
-        let (own, booked) = (agenda.practitioner(index), agenda.taken.at(index) > 0);
+        let (own, booked) = (agenda.practitioner(index), agenda.taken.count_at(index) > 0);
         for lane in 0..self.lanes.len() {
             let other = self.lanes[lane].practitioner;
             if other != own
@@ -228,19 +234,20 @@ impl Fitting {
     }
 
     /// Matches an existing slot to the lane's slot at the same time, if that has at least
-    /// `room_min` unclaimed places. Returns whether it matched.
+    /// `capacity_min` unclaimed places. Returns whether it matched.
     fn claim(
         &mut self,
         lane: usize,
         id: AgendaId,
         agenda: &Agenda,
         index: u16,
-        room_min: u8,
+        capacity_min: u8,
     ) -> bool {
         let (slot, lane) = (agenda.shape.opening(index), &mut self.lanes[lane]);
         let Some(wanted) = lane.find(slot).map(|at| &mut lane.wanted[at]) else { return false };
-        let (booked, was_dropped) = (agenda.taken.at(index) > 0, agenda.is_dropped(index));
-        if wanted.slot.capacity < room_min || !(booked || wanted.slot.capacity == slot.capacity) {
+        let (booked, was_dropped) = (agenda.taken.count_at(index) > 0, agenda.is_dropped(index));
+        if wanted.slot.capacity < capacity_min || !(booked || wanted.slot.capacity == slot.capacity)
+        {
             return false;
         }
         wanted.slot.capacity = wanted.slot.capacity.saturating_sub(slot.capacity);
@@ -252,67 +259,72 @@ impl Fitting {
 
     /// Returns the holds and bookings that would lose their slot. Waiting-list offers are excluded,
     /// because they are withdrawn.
-    pub fn stranded(&self, step: &Step<'_>) -> Vec<CommitmentId> {
-        let (state, mut found) = (&*step.state, Vec::new());
+    pub fn stranded(&self, context: &ApplyContext<'_>) -> Vec<CommitmentId> {
+        let (state, mut stranded_ids) = (&*context.state, Vec::new());
         for (id, change) in &self.changes {
             let Some(agenda) = state.agendas.get(u64::from(id.0)) else { continue };
             let loses = |index| {
                 change.dropped.binary_search(&index).is_ok() && !agenda.blocked.contains(&index)
             };
-            let waits = |id: CommitmentId| {
-                state.commitments.get(id.0).is_some_and(|one| one.status != Status::Arrived)
+            let is_pending = |id: CommitmentId| {
+                state.commitments.get(id.0).is_some_and(|item| item.status != Status::Arrived)
             };
-            let lost = agenda.taken.live().iter().filter(|(id, slot)| loses(*slot) && waits(*id));
-            found.extend(lost.map(|(id, _)| *id));
+            let lost =
+                agenda.taken.live().iter().filter(|(id, slot)| loses(*slot) && is_pending(*id));
+            stranded_ids.extend(lost.map(|(id, _)| *id));
         }
-        for (_, offer, _) in state.open_offers(self.service, step.moment) {
-            found.retain(|id| *id != offer);
+        for (_, offer, _) in state.open_offers(self.service, context.moment) {
+            stranded_ids.retain(|id| *id != offer);
         }
-        found.sort_unstable();
-        found
+        stranded_ids.sort_unstable();
+        stranded_ids
     }
 
-    pub fn write(&self, step: &mut Step<'_>) {
-        step.withdraw_offers(self.service, |slot| {
+    pub fn write(&self, context: &mut ApplyContext<'_>) {
+        context.withdraw_offers(self.service, |slot| {
             let change = self.changes.get(&slot.agenda);
             change.is_some_and(|change| change.dropped.binary_search(&slot.index).is_ok())
         });
         for (&agenda, change) in &self.changes {
             if change.rows == Some(0) {
-                step.state.withdraw(agenda);
-                step.happened(Some(self.facility), Happening::AgendaWithdrawn { agenda });
+                context.state.withdraw(agenda);
+                context.emit(Some(self.facility), EventKind::AgendaWithdrawn { agenda });
                 continue;
             }
             if let Some(slots) = change.kept_closed.clone() {
-                step.scheduled(Scheduled::KeptClosed { agenda, slots });
+                context.apply_schedule_event(ScheduleEvent::KeptClosed { agenda, slots });
             }
             for (slots, dropped) in [(&change.dropped, true), (&change.restored, false)] {
                 for (first, count) in runs(slots) {
-                    let known =
-                        step.scheduled(Scheduled::SlotsDropped { agenda, first, count, dropped });
-                    assert!(known, "the planned agenda must still exist");
+                    let record = context.apply_schedule_event(ScheduleEvent::SlotsDropped {
+                        agenda,
+                        first,
+                        count,
+                        dropped,
+                    });
+                    assert!(record, "the planned agenda must still exist");
                 }
             }
-            step.block(agenda, &change.closed, true);
-            let shortened = change.rows.is_none_or(|rows| step.set_rows(agenda, rows));
+            context.block(agenda, &change.closed, true);
+            let shortened = change.rows.is_none_or(|rows| context.set_rows(agenda, rows));
             assert!(shortened, "a row planned for removal is still in use");
             if !change.reassigned.is_empty() {
-                step.assign(agenda, |index| change.reassigned.get(&index).copied());
+                context.assign(agenda, |index| change.reassigned.get(&index).copied());
             }
         }
-        let any_closed = self.lanes.iter().flat_map(|lane| &lane.wanted).any(|one| one.closed);
-        for &(lane, Growth { agenda, before, shape }) in &self.new {
+        let any_closed = self.lanes.iter().flat_map(|lane| &lane.wanted).any(|item| item.closed);
+        for &(lane, Growth { agenda, previous_slots, shape }) in &self.new {
             let lane = &self.lanes[lane];
-            let grown = agenda.is_none_or(|id| step.set_rows(id, shape.rows));
+            let grown = agenda.is_none_or(|id| context.set_rows(id, shape.rows));
             assert!(grown, "the planned agenda must still exist");
             let owner = (self.service, self.facility);
-            let agenda = agenda.unwrap_or_else(|| step.publish(owner, shape, self.is_weekly));
-            step.assign(agenda, |index| (index >= before).then_some(lane.practitioner));
+            let agenda = agenda.unwrap_or_else(|| context.publish(owner, shape, self.is_weekly));
+            context.assign(agenda, |index| (index >= previous_slots).then_some(lane.practitioner));
             if any_closed {
                 let is_closed = |slot| lane.find(slot).is_some_and(|at| lane.wanted[at].closed);
-                let new = (0..).zip(shape.openings()).skip(before.into());
+                let new = (0..).zip(shape.openings()).skip(previous_slots.into());
                 let closed = new.filter_map(|(index, slot)| is_closed(slot).then_some(index));
-                step.block(agenda, &closed.collect::<Vec<_>>(), true);
+                context.block(agenda, &closed.collect::<Vec<_>>(), true);
             }
         }
     }
@@ -321,12 +333,12 @@ impl Fitting {
 /// Returns the slots whose patient has arrived, which count as started.
 fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
     let arrived = agenda.taken.live().iter().filter(|(id, _)| {
-        state.commitments.get(id.0).is_some_and(|one| one.status == Status::Arrived)
+        state.commitments.get(id.0).is_some_and(|item| item.status == Status::Arrived)
     });
     arrived.map(|(_, slot)| *slot).filter(|slot| !agenda.is_dropped(*slot)).collect()
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Gives each slot of an agenda the practitioner that `new` returns for it, if it returns any.
     fn assign(&mut self, id: AgendaId, new: impl Fn(u16) -> Option<Option<u32>>) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else { return };
@@ -341,6 +353,6 @@ impl Step<'_> {
                 runs.push(Assignment { first, practitioner });
             }
         }
-        self.scheduled(Scheduled::PractitionersSet { agenda: id, runs });
+        self.apply_schedule_event(ScheduleEvent::PractitionersSet { agenda: id, runs });
     }
 }

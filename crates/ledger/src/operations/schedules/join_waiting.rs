@@ -1,9 +1,9 @@
 //! Join the waiting list of a service.
 
-use crate::limits::{WAITERS_MAX, WAITING_SECONDS_MAX};
-use crate::model::{Moment, PersonId, ServiceId, Waiter};
-use crate::state::Step;
-use crate::{Bound, Done, Refusal, Scheduled};
+use crate::limits::{WAITING_ENTRIES_MAX, WAITING_SECONDS_MAX};
+use crate::model::{Moment, PersonId, ServiceId, WaitingEntry};
+use crate::state::ApplyContext;
+use crate::{Done, Limit, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
 
 /// Adds a patient to the waiting list for a time window. An existing entry keeps its position and
@@ -22,25 +22,25 @@ pub struct JoinWaiting {
 
 impl JoinWaiting {
     /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
-    /// [`Refusal::OtherPerson`], [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::PersonDied`], a legal denial of booking there now, [`Refusal::NotYours`],
-    /// [`Refusal::OutOfBounds`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (Self { service, person, earliest, latest }, now) = (self.clone(), step.moment);
-        let author = step.author.ok_or(Refusal::RoleMissing)?;
-        let known = step.state.clinic(service)?;
-        step.judge_named(Some(person))?;
-        step.state.may_wait(service, person, now)?;
+    /// [`Rejection::OtherPerson`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
+    /// [`Rejection::PersonDied`], a legal denial of booking there now, [`Rejection::NotYours`],
+    /// [`Rejection::OutOfBounds`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (Self { service, person, earliest, latest }, now) = (self.clone(), context.moment);
+        let author = context.author.ok_or(Rejection::RoleMissing)?;
+        let record = context.state.open_clinic(service)?;
+        context.check_named_person(Some(person))?;
+        context.state.may_wait(service, person, now)?;
         let latest = latest.min(now.plus_seconds(WAITING_SECONDS_MAX));
-        let waiter = match step.state.waiter(known, person) {
-            Some(waiter) => {
-                step.judge_waiter(known, waiter)?;
-                Waiter { earliest, latest, ..waiter.clone() }
+        let entry = match context.state.waiting_entry(record, person) {
+            Some(entry) => {
+                context.check_entry_access(record, entry)?;
+                WaitingEntry { earliest, latest, ..entry.clone() }
             }
-            None if known.waiters().len() >= WAITERS_MAX => {
-                return Err(Refusal::OutOfBounds { bound: Bound::Waiters });
+            None if record.waiting_entries().len() >= WAITING_ENTRIES_MAX => {
+                return Err(Rejection::OutOfBounds { bound: Limit::Waiters });
             }
-            None => Waiter {
+            None => WaitingEntry {
                 person,
                 author,
                 since: now,
@@ -50,11 +50,11 @@ impl JoinWaiting {
                 hold: None,
             },
         };
-        if latest <= waiter.wants_from(now) {
-            return Err(Refusal::OutOfBounds { bound: Bound::WaitingTime });
+        if latest <= entry.earliest_offer(now) {
+            return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
         }
 
-        step.scheduled(Scheduled::Waiting { service, waiter });
+        context.apply_schedule_event(ScheduleEvent::Waiting { service, entry });
         Ok(Done::Plain)
     }
 }

@@ -4,11 +4,11 @@
 use crate::limits::{OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
 use crate::model::{AgendaShape, Horizon, Moment, Opening, Practitioners, ServiceId, Sessions};
 use crate::operations::PublishAgenda;
-use crate::{Bound, Refusal};
+use crate::{Limit, Rejection};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-const INVALID: Refusal = Refusal::OutOfBounds { bound: Bound::Schedule };
+const INVALID: Rejection = Rejection::OutOfBounds { bound: Limit::Schedule };
 
 /// The slots in a schedule command.
 #[derive(Clone, Copy)]
@@ -51,7 +51,7 @@ impl Layout<'_> {
         service: ServiceId,
         now: Moment,
         is_near: impl Fn(&AgendaShape) -> bool,
-    ) -> Result<Vec<Lane>, Refusal> {
+    ) -> Result<Vec<Lane>, Rejection> {
         self.validate_sessions()?;
         let count: u64 = self.shapes.iter().map(|shape| u64::from(shape.slots())).sum();
         if count > SLOTS_PER_SCHEDULE_MAX
@@ -63,7 +63,7 @@ impl Layout<'_> {
         let next = Moment::from_micros(now.micros().saturating_add(1));
         let mut all = BTreeMap::<_, Vec<AgendaShape>>::new();
         for (at, &shape) in self.shapes.iter().enumerate() {
-            PublishAgenda { service, shape }.judge_shape(now)?;
+            PublishAgenda { service, shape }.validate_shape(now)?;
             let practitioner = self.practitioners.map(|all| all.numbers[at]).filter(|n| *n > 0);
             let rows = shape.each_row().filter_map(|row| row.within(next, Moment::MAX));
             all.entry(practitioner).or_default().extend(rows);
@@ -71,7 +71,7 @@ impl Layout<'_> {
         let lane = |(practitioner, rows): (_, Vec<AgendaShape>)| {
             let last = rows.last().map(|last| last.slot_start(last.columns - 1));
             if last >= Some(self.horizon.until)
-                || !rows.is_sorted_by(|one, next| one.end() <= next.start)
+                || !rows.is_sorted_by(|item, next| item.end() <= next.start)
             {
                 return Err(INVALID);
             }
@@ -83,11 +83,12 @@ impl Layout<'_> {
         all.into_iter().map(lane).collect()
     }
 
-    fn validate_sessions(self) -> Result<(), Refusal> {
+    fn validate_sessions(self) -> Result<(), Rejection> {
         let Some(Sessions { list, .. }) = self.sessions else { return Ok(()) };
-        let times =
-            list.iter().flat_map(|one| [one.from, one.until].map(|at| (one.practitioner.0, at)));
-        let single = list.iter().all(|one| one.weekly.0.is_none());
+        let times = list
+            .iter()
+            .flat_map(|item| [item.from, item.until].map(|at| (item.practitioner.0, at)));
+        let single = list.iter().all(|item| item.weekly.0.is_none());
         if !times.is_sorted() || !single || list.len() as u64 > SLOTS_PER_SCHEDULE_MAX {
             return Err(INVALID);
         }
@@ -105,24 +106,24 @@ impl Lane {
     /// The wanted slots that overlap this time.
     pub fn overlapping(&mut self, slot: Opening) -> impl Iterator<Item = &mut Wanted> {
         let first = self.wanted.partition_point(|wanted| wanted.slot.end <= slot.start);
-        self.wanted[first..].iter_mut().take_while(move |one| one.slot.start < slot.end)
+        self.wanted[first..].iter_mut().take_while(move |item| item.slot.start < slot.end)
     }
 
     /// Returns the parts of its rows that no existing agenda covers.
     pub fn missing(&self) -> Vec<AgendaShape> {
-        let (mut found, mut rest) = (Vec::new(), &self.wanted[..]);
+        let (mut parts, mut rest) = (Vec::new(), &self.wanted[..]);
         for row in &self.rows[..self.near] {
             let (own, later) = rest.split_at(row.columns.into());
             let mut first = 0;
-            for run in own.chunk_by(|one, next| one.slot.capacity == next.slot.capacity) {
+            for run in own.chunk_by(|item, next| item.slot.capacity == next.slot.capacity) {
                 let (end, capacity) = (first + run.len() as u16, run[0].slot.capacity);
-                let part = row.part(first..end).filter(|_| capacity > 0);
-                found.extend(part.map(|part| AgendaShape { capacity, ..part }));
+                let part = row.row_slice(first..end).filter(|_| capacity > 0);
+                parts.extend(part.map(|part| AgendaShape { capacity, ..part }));
                 first = end;
             }
             rest = later;
         }
-        found.extend(&self.rows[self.near..]);
-        found
+        parts.extend(&self.rows[self.near..]);
+        parts
     }
 }

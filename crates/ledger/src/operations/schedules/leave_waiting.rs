@@ -1,8 +1,8 @@
 //! Leave the waiting list of a service.
 
 use crate::model::{Ending, PersonId, ServiceId};
-use crate::state::Step;
-use crate::{Done, Refusal, Scheduled};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection, ScheduleEvent};
 
 /// Removes a patient from the waiting list and releases their offer. The cluster also issues it for
 /// exhausted entries.
@@ -15,22 +15,24 @@ pub struct LeaveWaiting {
 }
 
 impl LeaveWaiting {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::OtherPerson`],
-    /// [`Refusal::NotWaiting`], [`Refusal::NotYours`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::OtherPerson`],
+    /// [`Rejection::NotWaiting`], [`Rejection::NotYours`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = self.service;
-        let known = step.state.services.get(u64::from(service.0)).ok_or(Refusal::UnknownService)?;
-        step.judge_named(Some(self.person))?;
-        let waiter = step.state.waiter(known, self.person).ok_or(Refusal::NotWaiting)?;
-        if !step.state.waits_in_vain(service, waiter, step.moment) {
-            step.judge_waiter(known, waiter)?;
+        let record =
+            context.state.services.get(u64::from(service.0)).ok_or(Rejection::UnknownService)?;
+        context.check_named_person(Some(self.person))?;
+        let entry =
+            context.state.waiting_entry(record, self.person).ok_or(Rejection::NotWaiting)?;
+        if !context.state.is_entry_exhausted(service, entry, context.moment) {
+            context.check_entry_access(record, entry)?;
         }
-        let (person, hold) = (waiter.person, step.state.held_for(waiter, step.moment));
+        let (person, hold) = (entry.person, context.state.held_for(entry, context.moment));
 
         if let Some(hold) = hold {
-            step.end(hold, Ending::Released);
+            context.end(hold, Ending::Released);
         }
-        step.scheduled(Scheduled::Left { service, person });
+        context.apply_schedule_event(ScheduleEvent::Left { service, person });
         Ok(Done::Plain)
     }
 }

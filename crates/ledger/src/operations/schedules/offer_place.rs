@@ -1,10 +1,10 @@
 //! Offer a slot to a patient on a waiting list.
 
-use crate::limits::{WAITER_HOLD_SECONDS, WAITERS_TRIED_MAX};
-use crate::model::{Feature, PersonId, Place, Waiter};
+use crate::limits::{WAITING_ENTRIES_TRIED_MAX, WAITING_HOLD_SECONDS};
+use crate::model::{Feature, PersonId, Place, WaitingEntry};
 use crate::operations::{Hold, Terms};
-use crate::state::Step;
-use crate::{Done, Refusal, Scheduled};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -19,54 +19,61 @@ pub struct OfferPlace {
 }
 
 impl OfferPlace {
-    /// Rejections, in order: [`Refusal::NotWaiting`] for this place, then those of a [`Hold`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    /// Rejections, in order: [`Rejection::NotWaiting`] for this place, then those of a [`Hold`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let Self { place, person } = self.clone();
-        let (service, known) = step.state.service_of(place).map_err(|_| Refusal::NotWaiting)?;
-        let waiter = step.state.waiter(known, person).filter(|one| step.waits_for(one, place));
-        let mut waiter = waiter.ok_or(Refusal::NotWaiting)?.clone();
+        let (service, record) =
+            context.state.service_of(place).map_err(|_| Rejection::NotWaiting)?;
+        let entry = context
+            .state
+            .waiting_entry(record, person)
+            .filter(|candidate| context.entry_wants(candidate, place));
+        let mut entry = entry.ok_or(Rejection::NotWaiting)?.clone();
         let hold =
-            Hold::plain(vec![place], Terms::Hold { seconds: WAITER_HOLD_SECONDS }, Some(person));
-        let asks = step.author.replace(waiter.author);
-        let granted = hold.grant(step, None);
-        step.author = asks;
+            Hold::plain(vec![place], Terms::Hold { seconds: WAITING_HOLD_SECONDS }, Some(person));
+        let caller = context.author.replace(entry.author);
+        let granted = hold.grant(context, None);
+        context.author = caller;
         let granted = granted?;
 
-        waiter.offered.push(place);
-        waiter.hold = Some(granted.first);
-        step.scheduled(Scheduled::PlaceOffered { service, waiter });
+        entry.offered.push(place);
+        entry.hold = Some(granted.first);
+        context.apply_schedule_event(ScheduleEvent::PlaceOffered { service, entry });
         Ok(Done::Granted(granted))
     }
 }
 
-impl Step<'_> {
-    fn waits_for(&self, waiter: &Waiter, place: Place) -> bool {
+impl ApplyContext<'_> {
+    fn entry_wants(&self, entry: &WaitingEntry, place: Place) -> bool {
         let start = self.state.start_of(place);
-        let is_sooner = |service| start < self.state.wanted_until(service, waiter);
-        (waiter.wants_from(self.moment)..waiter.latest).contains(&start)
-            && !waiter.offered.contains(&place)
-            && !waiter.is_spent(self.moment)
-            && self.state.held_for(waiter, self.moment).is_none()
+        let is_sooner = |service| start < self.state.wanted_until(service, entry);
+        (entry.earliest_offer(self.moment)..entry.latest).contains(&start)
+            && !entry.offered.contains(&place)
+            && !entry.is_exhausted(self.moment)
+            && self.state.held_for(entry, self.moment).is_none()
             && self.state.service_at(place).is_ok_and(is_sooner)
     }
 
     /// Offers a slot that was just freed to the first suitable waiting patient, before another
     /// caller can book it. Patients who ignored their last offer are skipped: they may be asleep,
     /// and the ledger does not know the local time.
-    pub(crate) fn pass_on(&mut self, place: Place) {
+    pub(crate) fn offer_to_waiting_list(&mut self, place: Place) {
         if !self.state.level.supports(Feature::ImmediateOffers) || matches!(place, Place::Bed(_)) {
             return;
         }
         let Ok((_, service)) = self.state.service_of(place) else { return };
-        let suited = service.waiters().iter().filter(|one| self.waits_for(one, place));
-        let awake = suited.filter(|one| !self.state.was_silent(one)).take(WAITERS_TRIED_MAX);
-        let people: Vec<_> = awake.map(|one| one.person).collect();
-        let presence = core::mem::take(&mut self.presence);
+        let suited =
+            service.waiting_entries().iter().filter(|candidate| self.entry_wants(candidate, place));
+        let responsive = suited
+            .filter(|candidate| !self.state.ignored_last_offer(candidate))
+            .take(WAITING_ENTRIES_TRIED_MAX);
+        let people: Vec<_> = responsive.map(|candidate| candidate.person).collect();
+        let caller_context = core::mem::take(&mut self.caller);
         for person in people {
             if (OfferPlace { place, person }).apply(self).is_ok() {
                 break;
             }
         }
-        self.presence = presence;
+        self.caller = caller_context;
     }
 }

@@ -1,13 +1,13 @@
 //! Publish slots.
 
-use crate::bound::Bound;
+use crate::bound::Limit;
 use crate::limits::{
     AGENDA_AHEAD_SECONDS_MAX, AGENDAS_PER_SERVICE_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
 };
 use crate::model::{AgendaId, AgendaShape, Moment, ServiceId};
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{State, Step};
+use crate::refusal::Rejection;
+use crate::state::{ApplyContext, State};
 
 /// Publishes a block of slots of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
@@ -19,63 +19,63 @@ pub struct PublishAgenda {
 }
 
 impl PublishAgenda {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
-    /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::OutOfBounds`],
-    /// [`Refusal::CatalogueFull`], [`Refusal::AgendaOverlaps`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let service = step.state.open_service(self.service)?;
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
+    /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::OutOfBounds`],
+    /// [`Rejection::CatalogueFull`], [`Rejection::AgendaOverlaps`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let service = context.state.open_service(self.service)?;
         let facility = service.facility;
         if service.profile.kind.is_bed() {
-            return Err(Refusal::WrongKind);
+            return Err(Rejection::WrongKind);
         }
-        self.judge_shape(step.moment)?;
+        self.validate_shape(context.moment)?;
         if service.agendas.len() >= AGENDAS_PER_SERVICE_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
+            return Err(Rejection::CatalogueFull { bound: Limit::Agendas });
         }
-        self.judge_overlaps(step.state, service.agendas.iter().copied())?;
+        self.check_overlaps(context.state, service.agendas.iter().copied())?;
 
-        Ok(Done::Agenda(step.publish((self.service, facility), self.shape, false)))
+        Ok(Done::Agenda(context.publish((self.service, facility), self.shape, false)))
     }
 
-    pub(crate) fn judge_shape(&self, now: Moment) -> Result<(), Refusal> {
+    pub(crate) fn validate_shape(&self, now: Moment) -> Result<(), Rejection> {
         let shape = &self.shape;
         let row = u64::from(shape.columns) * u64::from(shape.step_seconds);
         let latest = now.plus_seconds(AGENDA_AHEAD_SECONDS_MAX);
         let bound = if shape.slots() == 0 || shape.slots() > SLOTS_PER_AGENDA_MAX {
-            Bound::Slots
+            Limit::Slots
         } else if shape.length_seconds == 0 || shape.length_seconds > shape.step_seconds {
-            Bound::SlotLength
+            Limit::SlotLength
         } else if shape.rows > 1 && u64::from(shape.row_seconds) < row {
-            Bound::RowLength
+            Limit::RowLength
         } else if shape.capacity == 0 || shape.capacity > SLOT_CAPACITY_MAX {
-            Bound::SlotCapacity
+            Limit::SlotCapacity
         } else if shape.end() <= now || shape.end() > latest {
-            Bound::AgendaTime
+            Limit::AgendaTime
         } else {
             return Ok(());
         };
-        Err(Refusal::OutOfBounds { bound })
+        Err(Rejection::OutOfBounds { bound })
     }
 
     /// Rejects slots that overlap the service's existing ones, which is a mistake. Model a second
     /// room as another service or as more capacity.
-    fn judge_overlaps(
+    fn check_overlaps(
         &self,
         state: &State,
-        mut known: impl Iterator<Item = AgendaId>,
-    ) -> Result<(), Refusal> {
-        let overlap = known.find(|id| {
+        mut existing: impl Iterator<Item = AgendaId>,
+    ) -> Result<(), Rejection> {
+        let overlap = existing.find(|id| {
             let agenda = state.agendas.get(u64::from(id.0));
             agenda.is_some_and(|agenda| {
-                let meets = |index| {
+                let overlaps_slot = |index| {
                     let slot = agenda.shape.opening(index);
-                    !agenda.is_dropped(index) && self.shape.meets(slot.start, slot.end)
+                    !agenda.is_dropped(index) && self.shape.overlaps_interval(slot.start, slot.end)
                 };
                 // A weekly agenda retains days that were removed from the schedule.
                 self.shape.overlaps(&agenda.shape)
-                    && (!agenda.is_weekly() || agenda.slots().any(meets))
+                    && (!agenda.is_weekly() || agenda.slots().any(overlaps_slot))
             })
         });
-        overlap.map_or(Ok(()), |agenda| Err(Refusal::AgendaOverlaps { agenda }))
+        overlap.map_or(Ok(()), |agenda| Err(Rejection::AgendaOverlaps { agenda }))
     }
 }

@@ -1,8 +1,8 @@
 //! Create, replace or remove a calendar feed.
 
 use crate::model::{Calendar, CalendarOwner};
-use crate::state::Step;
-use crate::{Done, Happening, Refusal, Shown};
+use crate::state::ApplyContext;
+use crate::{Done, EventKind, ReadEvent, Rejection};
 
 /// Sets or removes a calendar feed's secret URL. The previous URL stops working in either case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
@@ -14,23 +14,23 @@ pub struct PutCalendar {
 }
 
 impl PutCalendar {
-    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::UnknownPerson`],
-    /// [`Refusal::PersonErased`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let author = step.author.ok_or(Refusal::RoleMissing)?;
+    /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::UnknownPerson`],
+    /// [`Rejection::PersonErased`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let author = context.author.ok_or(Rejection::RoleMissing)?;
         let (owner, facility) = match self.owner {
             CalendarOwner::AtService { service } => {
-                let known = step.state.services.get(service.0.into());
-                (self.owner, Some(known.ok_or(Refusal::UnknownService)?.facility))
+                let record = context.state.services.get(service.0.into());
+                (self.owner, Some(record.ok_or(Rejection::UnknownService)?.facility))
             }
             CalendarOwner::OfPerson { person } => {
-                (CalendarOwner::OfPerson { person: step.state.people.person(person)?.0 }, None)
+                (CalendarOwner::OfPerson { person: context.state.people.person(person)?.0 }, None)
             }
         };
 
         let calendar = self.hash.map(|hash| Calendar { hash, author });
-        step.state.calendars.put(owner, calendar);
-        step.happened(facility, Happening::Shown(Shown::CalendarPut { owner, calendar }));
+        context.state.calendars.put(owner, calendar);
+        context.emit(facility, EventKind::Read(ReadEvent::CalendarPut { owner, calendar }));
         Ok(Done::Plain)
     }
 }

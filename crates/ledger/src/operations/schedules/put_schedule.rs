@@ -1,14 +1,14 @@
 //! Set a service's schedule.
 
-use super::fitting::Fitting;
+use super::fitting::ReconcilePlan;
 use super::lanes::Layout;
 use crate::digest::{Digester, Digestible};
-use crate::limits::NAMED_COMMITMENTS_MAX;
+use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
-    Added, AgendaShape, CommitmentId, Practitioners, Revision, ServiceId, Sessions, Timetable,
+    AgendaShape, CommitmentId, Practitioners, Revision, ServiceId, Sessions, Since, Timetable,
 };
-use crate::state::Step;
-use crate::{Bound, Done, Refusal, Scheduled};
+use crate::state::ApplyContext;
+use crate::{Done, Limit, Rejection, ScheduleEvent};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -23,17 +23,17 @@ pub struct PutSchedule {
     /// The schedule's slots, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
-    pub sessions: Added<Sessions>,
+    pub sessions: Since<Sessions>,
     /// The practitioner of each shape. If set, only each practitioner's shapes must be in order.
-    pub practitioners: Added<Practitioners>,
+    pub practitioners: Since<Practitioners>,
     /// Whether existing bookings may lose their slots.
-    pub strands: bool,
+    pub allow_stranding: bool,
 }
 
 /// The slots are excluded from the request's hash, because a retry recomputes them.
 impl Digestible for PutSchedule {
     fn feed(&self, digester: &mut Digester) {
-        (self.service, &self.timetable.schedule, self.strands).feed(digester);
+        (self.service, &self.timetable.schedule, self.allow_stranding).feed(digester);
     }
 }
 
@@ -48,37 +48,37 @@ impl PutSchedule {
     }
 
     /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
-    /// [`Refusal::ScheduleMoved`], [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`],
-    /// [`Refusal::WouldStrand`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let (service, said) = (self.service, &*self.timetable);
-        let known = step.state.clinic(service)?.timetable.0.as_ref();
-        if known.map_or(Revision::ZERO, |known| known.version) != said.version {
-            return Err(Refusal::ScheduleMoved);
+    /// [`Rejection::ScheduleMoved`], [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`],
+    /// [`Rejection::WouldStrand`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
+        let (service, requested) = (self.service, &*self.timetable);
+        let existing = context.state.open_clinic(service)?.timetable.0.as_ref();
+        if existing.map_or(Revision::ZERO, |existing| existing.version) != requested.version {
+            return Err(Rejection::ScheduleMoved);
         }
-        if !said.schedule.is_bounded() {
-            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+        if !requested.schedule.is_within_limits() {
+            return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
-        let plan = Fitting::plan(step, service, self.layout(), said.horizon.until)?;
-        self.judge_stranded(plan.stranded(step))?;
+        let plan = ReconcilePlan::plan(context, service, self.layout(), requested.horizon.until)?;
+        self.check_stranded(plan.stranded(context))?;
 
-        let timetable = Arc::new(Timetable { version: step.revision, ..said.clone() });
-        step.scheduled(Scheduled::Put { service, timetable });
-        plan.write(step);
-        step.set_sessions(service, None, self.sessions.0.as_ref());
+        let timetable = Arc::new(Timetable { version: context.revision, ..requested.clone() });
+        context.apply_schedule_event(ScheduleEvent::Put { service, timetable });
+        plan.write(context);
+        context.set_sessions(service, None, self.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 
     /// Checks that these bookings may lose their slots.
     ///
     /// # Errors
-    /// [`Refusal::WouldStrand`] if there are any and the request does not allow it.
-    pub fn judge_stranded(&self, mut named: Vec<CommitmentId>) -> Result<(), Refusal> {
-        if self.strands || named.is_empty() {
+    /// [`Rejection::WouldStrand`] if there are any and the request does not allow it.
+    pub fn check_stranded(&self, mut named: Vec<CommitmentId>) -> Result<(), Rejection> {
+        if self.allow_stranding || named.is_empty() {
             return Ok(());
         }
         let count = u32::try_from(named.len()).unwrap_or(u32::MAX);
-        named.truncate(NAMED_COMMITMENTS_MAX);
-        Err(Refusal::WouldStrand { count, named })
+        named.truncate(LISTED_CONFLICTS_MAX);
+        Err(Rejection::WouldStrand { count, named })
     }
 }

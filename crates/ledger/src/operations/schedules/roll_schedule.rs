@@ -1,12 +1,12 @@
 //! Advance a service's booking horizon.
 
-use super::fitting::Fitting;
+use super::fitting::ReconcilePlan;
 use super::lanes::Layout;
 use crate::model::{
-    Added, AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId, Sessions,
+    AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId, Sessions, Since,
 };
-use crate::state::Step;
-use crate::{Done, Refusal, Scheduled};
+use crate::state::ApplyContext;
+use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
 
 /// Advances a service's horizon. It takes effect once and not early, however often it is proposed.
@@ -22,9 +22,9 @@ pub struct RollSchedule {
     /// The slots between the old and the new horizon, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
-    pub sessions: Added<Sessions>,
+    pub sessions: Since<Sessions>,
     /// The practitioner of each shape. If set, only each practitioner's shapes must be in order.
-    pub practitioners: Added<Practitioners>,
+    pub practitioners: Since<Practitioners>,
 }
 
 impl RollSchedule {
@@ -38,20 +38,27 @@ impl RollSchedule {
     }
 
     /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
-    /// [`Refusal::NoSchedule`], [`Refusal::ScheduleMoved`] (also if it is too early),
-    /// [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+    /// [`Rejection::NoSchedule`], [`Rejection::ScheduleMoved`] (also if it is too early),
+    /// [`Rejection::OutOfBounds`], [`Rejection::CatalogueFull`].
+    pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = self.service;
-        let known = step.state.clinic(service)?.timetable.0.as_ref().ok_or(Refusal::NoSchedule)?;
-        if known.version != self.version || step.moment < known.horizon.next {
-            return Err(Refusal::ScheduleMoved);
+        let timetable = context
+            .state
+            .open_clinic(service)?
+            .timetable
+            .0
+            .as_ref()
+            .ok_or(Rejection::NoSchedule)?;
+        if timetable.version != self.version || context.moment < timetable.horizon.next {
+            return Err(Rejection::ScheduleMoved);
         }
-        let plan = Fitting::plan(step, service, self.layout(), Moment::ZERO)?;
+        let plan = ReconcilePlan::plan(context, service, self.layout(), Moment::ZERO)?;
 
-        step.scheduled(Scheduled::Rolled { service, horizon: self.horizon.clone() });
-        let first = AgendaId(step.state.next_agenda);
-        plan.write(step);
-        step.set_sessions(service, Some(first), self.sessions.0.as_ref());
+        context
+            .apply_schedule_event(ScheduleEvent::Rolled { service, horizon: self.horizon.clone() });
+        let first = AgendaId(context.state.next_agenda);
+        plan.write(context);
+        context.set_sessions(service, Some(first), self.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 }

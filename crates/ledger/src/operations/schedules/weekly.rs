@@ -12,7 +12,7 @@ pub(crate) struct Growth {
     /// The agenda's ID, if it already exists.
     pub agenda: Option<AgendaId>,
     /// Its previous number of slots.
-    pub before: u16,
+    pub previous_slots: u16,
     /// Its new shape.
     pub shape: AgendaShape,
 }
@@ -23,18 +23,25 @@ type Row = (Moment, u32, u32, u16, u8);
 /// Appends each row, in time order, to the agenda that has the same row a week earlier. If several
 /// match, the last is used.
 pub(crate) fn pack(
-    known: impl Iterator<Item = (AgendaId, AgendaShape)>,
+    existing: impl Iterator<Item = (AgendaId, AgendaShape)>,
     rows: impl Iterator<Item = AgendaShape>,
 ) -> Vec<Growth> {
-    let mut all: Vec<Growth> = known
-        .map(|(id, shape)| Growth { agenda: Some(id), before: shape.rows * shape.columns, shape })
+    let mut all: Vec<Growth> = existing
+        .map(|(id, shape)| Growth {
+            agenda: Some(id),
+            previous_slots: shape.rows * shape.columns,
+            shape,
+        })
         .collect();
-    let mut awaited: BTreeMap<Row, usize> =
-        all.iter().enumerate().filter_map(|(at, one)| Some((next(&one.shape)?, at))).collect();
+    let mut awaited: BTreeMap<Row, usize> = all
+        .iter()
+        .enumerate()
+        .filter_map(|(at, growth)| Some((next(&growth.shape)?, at)))
+        .collect();
     for row in rows {
         let at = awaited.remove(&key(row.start, &row)).unwrap_or_else(|| {
             let shape = AgendaShape { row_seconds: WEEK_SECONDS, rows: 0, ..row };
-            all.push(Growth { agenda: None, before: 0, shape });
+            all.push(Growth { agenda: None, previous_slots: 0, shape });
             all.len() - 1
         });
         all[at].shape.rows += 1;
@@ -42,12 +49,12 @@ pub(crate) fn pack(
             awaited.entry(next).and_modify(|other| *other = at.max(*other)).or_insert(at);
         }
     }
-    all.retain(|one| one.shape.slots() > one.before.into());
+    all.retain(|growth| growth.shape.slots() > growth.previous_slots.into());
     all
 }
 
-const fn key(start: Moment, like: &AgendaShape) -> Row {
-    (start, like.step_seconds, like.length_seconds, like.columns, like.capacity)
+const fn key(start: Moment, shape: &AgendaShape) -> Row {
+    (start, shape.step_seconds, shape.length_seconds, shape.columns, shape.capacity)
 }
 
 /// Returns the row that would continue an agenda, if one fits.

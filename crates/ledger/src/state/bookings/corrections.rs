@@ -1,14 +1,14 @@
 //! Undoing a booking status that was entered by mistake, together with its side effects.
 
-use crate::events::referral::Referred;
+use crate::events::referral::ReferralEvent;
 use crate::limits::CLOSED_SECONDS;
 use crate::model::{
-    Added, AgendaId, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer,
-    OfferAnswer, Place, ReferralId, SlotId, Stage, Status,
+    AgendaId, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer, OfferAnswer,
+    Place, ReferralId, Since, SlotId, Stage, Status,
 };
-use crate::refusal::Refusal;
-use crate::state::over;
-use crate::state::{Due, State, Step};
+use crate::refusal::Rejection;
+use crate::state::rejection_for_ending;
+use crate::state::{ApplyContext, Due, State};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -27,53 +27,56 @@ impl State {
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Returns the ward number that a restored booking gets, or a rejection if its place was given
     /// away.
     ///
     /// A ward that has reported since then already counts a patient who is in a bed. It may have
     /// counted an expected patient's bed as free, so that booking takes a new bed.
-    pub fn number_again(
+    pub fn restored_number(
         &self,
         id: CommitmentId,
         booking: &Commitment,
-        before: Status,
-    ) -> Result<u64, Refusal> {
-        let (place, beyond) = (booking.place, booking.is_beyond_room());
+        previous_status: Status,
+    ) -> Result<u64, Rejection> {
+        let (place, overcapacity) = (booking.place, booking.is_overcapacity());
         if booking.status.is_live() {
             return Ok(booking.number);
         }
         match place {
             Place::Bed(id) => {
                 let Some(ward) = &self.state.open_service(id)?.ward else {
-                    return Err(Refusal::WrongKind);
+                    return Err(Rejection::WrongKind);
                 };
                 let counted = ward.accounts_for(booking.number);
-                let there = before == Status::Arrived && counted && ward.returned == 0;
-                if there || ward.awaiting_return.contains(&booking.number) {
+                let is_counted_in_bed =
+                    previous_status == Status::Arrived && counted && ward.returned == 0;
+                if is_counted_in_bed || ward.awaiting_return.contains(&booking.number) {
                     return Ok(booking.number);
                 }
-                self.state.room(place, self.moment, 0, beyond).map_err(|why| match why {
-                    Refusal::Taken => Refusal::GivenAway,
-                    other => other,
-                })?;
+                self.state.check_capacity(place, self.moment, 0, overcapacity).map_err(
+                    |reason| match reason {
+                        Rejection::Taken => Rejection::GivenAway,
+                        other => other,
+                    },
+                )?;
                 Ok(if counted { ward.last_number + 1 } else { booking.number })
             }
             Place::Slot(slot) => {
                 let agenda = self.state.agenda_of(slot)?;
-                self.state.no_second_visit(place, booking.person, false, self.moment)?;
-                let most = if beyond { u8::MAX } else { agenda.capacity(slot.index) };
-                let group: Vec<_> = booking.joined(id).collect();
-                let is_busy = !beyond && self.state.is_busy_without(slot, &group);
-                let free = agenda.taken.at(slot.index) < most && !is_busy;
-                if free { Ok(0) } else { Err(Refusal::GivenAway) }
+                self.state.check_slot_not_duplicated(place, booking.person, false, self.moment)?;
+                let capacity = if overcapacity { u8::MAX } else { agenda.capacity(slot.index) };
+                let group: Vec<_> = booking.group_ids(id).collect();
+                let is_busy = !overcapacity && self.state.is_busy_without(slot, &group);
+                let free = agenda.taken.count_at(slot.index) < capacity && !is_busy;
+                if free { Ok(0) } else { Err(Rejection::GivenAway) }
             }
         }
     }
 
     /// Returns the deadline of a restored booking.
-    pub fn deadline_again(&self, booking: &Commitment, before: Status) -> Moment {
-        match before {
+    pub fn restored_deadline(&self, booking: &Commitment, previous_status: Status) -> Moment {
+        match previous_status {
             Status::Arrived => Moment::MAX,
             _ => self.state.booking_deadline(booking.place, self.moment, booking.arrival_seconds),
         }
@@ -81,23 +84,24 @@ impl Step<'_> {
 
     /// Returns a restored booking's referral and the stage that it returns to. Rejects if the
     /// referral has progressed since.
-    pub fn stage_again(
+    pub fn restored_stage(
         &self,
         id: CommitmentId,
         booking: &Commitment,
-        before: Status,
-    ) -> Result<Option<(ReferralId, Stage)>, Refusal> {
-        let named = booking.referral();
-        let known = named.and_then(|id| Some((id, self.state.referrals.records.get(id.0)?)));
-        let Some((named, referral)) = known else { return Ok(None) };
+        previous_status: Status,
+    ) -> Result<Option<(ReferralId, Stage)>, Rejection> {
+        let referral_id = booking.referral();
+        let record = referral_id.and_then(|id| Some((id, self.state.referrals.records.get(id.0)?)));
+        let Some((referral_id, referral)) = record else { return Ok(None) };
         let stage = referral.stage;
-        let lives = referral.commitment.is_none_or(|lives| lives == id || stage == Stage::Offered);
+        let linked =
+            referral.commitment.is_none_or(|linked| linked == id || stage == Stage::Offered);
         // The booking can be restored unless another facility has accepted.
         let accepted = |offer: &&Offer| offer.answer == OfferAnswer::Accepted;
-        let its = |offer: &Offer| is_its(offer, booking.place);
-        let free = referral.offers.iter().find(accepted).is_none_or(its);
-        let again = lives && free && referral.offers.iter().any(its);
-        let back = match (before, stage) {
+        let is_of_place = |offer: &Offer| is_finished_offer_of(offer, booking.place);
+        let free = referral.offers.iter().find(accepted).is_none_or(is_of_place);
+        let can_restore = linked && free && referral.offers.iter().any(is_of_place);
+        let target = match (previous_status, stage) {
             (Status::Arrived, Stage::ReturnOwed | Stage::Closed(CloseReason::Discharged)) => {
                 Stage::Arrived
             }
@@ -109,54 +113,54 @@ impl Step<'_> {
                 | Stage::Searching
                 | Stage::Offered
                 | Stage::Closed(CloseReason::NoShow),
-            ) if again => Stage::Accepted,
-            _ => return Err(Refusal::WrongStage { stage }),
+            ) if can_restore => Stage::Accepted,
+            _ => return Err(Rejection::WrongStage { stage }),
         };
-        Ok(Some((named, back)))
+        Ok(Some((referral_id, target)))
     }
 
     /// Restores a booking to its status before the ending, or before the arrival, and undoes the
     /// side effects.
-    pub fn take_back(
+    pub fn undo_status(
         &mut self,
         id: CommitmentId,
         ended: Option<Ending>,
         number: u64,
         deadline: Moment,
     ) {
-        let known = self.state.commitments.get(id.0).cloned();
-        let (Some(booking), Ok(before)) = (known, status_before(ended)) else { return };
-        let referral = self.stage_again(id, &booking, before).unwrap_or(None);
+        let record = self.state.commitments.get(id.0).cloned();
+        let (Some(booking), Ok(previous_status)) = (record, status_before(ended)) else { return };
+        let referral = self.restored_stage(id, &booking, previous_status).unwrap_or(None);
         if !booking.status.is_live() {
-            self.take_again(id, &booking, number);
+            self.reoccupy(id, &booking, number);
         }
-        let settled = self.state.commitments.update(id.0, |booking| {
-            (booking.status, booking.number, booking.overdue) = (before, number, false);
-            let settled = booking.rare.as_deref().and_then(|rare| rare.settled.0);
-            let settled = settled.filter(|_| before == Status::Booked);
-            if settled.is_some() {
-                booking.rare_mut().settled = Added(None);
+        let closed_at = self.state.commitments.update(id.0, |booking| {
+            (booking.status, booking.number, booking.overdue) = (previous_status, number, false);
+            let closed_at = booking.extras.as_deref().and_then(|rare| rare.referrals_closed_at.0);
+            let closed_at = closed_at.filter(|_| previous_status == Status::Booked);
+            if closed_at.is_some() {
+                booking.extras_mut().referrals_closed_at = Since(None);
             }
-            settled
+            closed_at
         });
         self.state.set_deadline(id, deadline);
-        self.state.file(id);
+        self.state.index_by_person(id);
         if let Some((referral, stage)) = referral {
-            self.goes_back(referral, id, stage);
+            self.rewind_referral(referral, id, stage);
         }
-        if let Some(at) = settled.flatten() {
-            self.unsettle(id, at);
+        if let Some(at) = closed_at.flatten() {
+            self.reopen_closed_referrals(id, at);
         }
     }
 
     /// Makes an ended booking occupy its place again.
-    fn take_again(&mut self, id: CommitmentId, booking: &Commitment, number: u64) {
-        let order = self.state.ended.iter_from(0).find(|(_, ended)| **ended == id);
-        if let Some(order) = order.map(|(order, _)| order) {
-            self.state.ended.remove(order);
+    fn reoccupy(&mut self, id: CommitmentId, booking: &Commitment, number: u64) {
+        let position = self.state.ended.iter_from(0).find(|(_, ended)| **ended == id);
+        if let Some(position) = position.map(|(position, _)| position) {
+            self.state.ended.remove(position);
         }
         if let Some(basis) = booking.basis() {
-            self.state.permissions.resting.insert(id, basis);
+            self.state.permissions.dependents.insert(id, basis);
         }
         match booking.place {
             Place::Bed(service) => {
@@ -169,13 +173,13 @@ impl Step<'_> {
                     *ward.unaccounted += u32::from(!ward.accounts_for(number));
                     Arc::make_mut(&mut ward.live).insert(number, id);
                 });
-                self.state.note_vacancy(service);
+                self.state.refresh_availability(service);
             }
             Place::Slot(slot) => {
-                self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
+                self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
                     agenda.taken.add(id, slot.index);
                 });
-                self.state.note_practitioner(slot, self.moment);
+                self.state.update_practitioner_busy(slot, self.moment);
                 if let Status::Ended(ending) = booking.status {
                     self.state.count_visit(slot, ending, -1);
                 }
@@ -184,55 +188,66 @@ impl Step<'_> {
     }
 
     /// Reattaches a referral to its booking and resets it to `stage`.
-    fn goes_back(&mut self, id: ReferralId, booking: CommitmentId, stage: Stage) {
-        let Some(known) = self.state.commitments.get(booking.0) else { return };
-        let (now, place) = (self.moment, known.place);
-        let expected = if stage == Stage::Arrived { Moment::ZERO } else { self.expected(known) };
-        let (service, facility, _) = self.whereabouts(place);
-        self.attach(booking, Some(id));
-        let accepted = self.state.change_referral(id, |referral| {
+    fn rewind_referral(&mut self, id: ReferralId, booking: CommitmentId, stage: Stage) {
+        let Some(record) = self.state.commitments.get(booking.0) else { return };
+        let (now, place) = (self.moment, record.place);
+        let expected =
+            if stage == Stage::Arrived { Moment::ZERO } else { self.expected_arrival(record) };
+        let (service, facility, _) = self.locate(place);
+        self.link_referral(booking, Some(id));
+        let accepted = self.state.update_referral(id, |referral| {
             if referral.accepted_offer().is_none()
-                && let Some(offer) = referral.offers.iter_mut().rfind(|one| is_its(one, place))
+                && let Some(offer) = referral
+                    .offers
+                    .iter_mut()
+                    .rfind(|candidate| is_finished_offer_of(candidate, place))
             {
                 offer.answer = OfferAnswer::Accepted;
             }
-            referral.passed.retain(|passed| *passed != service);
+            referral.skipped_services.retain(|passed| *passed != service);
             referral.round += 1;
             (referral.stage, referral.since, referral.escalated) = (stage, now, None);
-            (referral.expected, referral.announced) = (expected, Moment::ZERO);
+            (referral.expected_arrival, referral.announced_arrival) = (expected, Moment::ZERO);
             referral.commitment = Some(booking);
             referral.accepted_offer().map(|offer| offer.number)
         });
-        self.end_others(id, accepted, OfferAnswer::Ended);
-        let advanced = Referred::Advanced { stage, commitment: booking, announced: Moment::ZERO };
-        self.referred(id, Some(facility), advanced);
+        self.end_other_offers(id, accepted, OfferAnswer::Ended);
+        let advanced =
+            ReferralEvent::Advanced { stage, commitment: booking, announced: Moment::ZERO };
+        self.emit_referral_event(id, Some(facility), advanced);
     }
 
     /// Records the time at which a patient's arrival closed referrals, if it closed any.
-    pub fn remember_settled(&mut self, booking: CommitmentId) {
+    pub fn record_closed_referrals(&mut self, booking: CommitmentId) {
         if self.state.level.supports(Feature::Corrections)
-            && !self.settled(booking, self.moment).is_empty()
+            && !self.referrals_closed_by(booking, self.moment).is_empty()
         {
-            let at = Added(Some(self.moment));
-            self.state.commitments.update(booking.0, |booking| booking.rare_mut().settled = at);
+            let at = Since(Some(self.moment));
+            self.state
+                .commitments
+                .update(booking.0, |booking| booking.extras_mut().referrals_closed_at = at);
         }
     }
 
     /// Returns the referrals that were closed by the arrival of a booking's patient.
-    fn settled(&self, booking: CommitmentId, at: Moment) -> Vec<(ReferralId, CloseReason)> {
+    fn referrals_closed_by(
+        &self,
+        booking: CommitmentId,
+        at: Moment,
+    ) -> Vec<(ReferralId, CloseReason)> {
         let person = self.state.commitments.get(booking.0).and_then(|booking| booking.person);
         let Some(person) = person else { return Vec::new() };
         let now = |id| self.state.people.person(id).map_or(id, |(now, _)| now);
-        let forgotten = at.plus_seconds(CLOSED_SECONDS);
-        let due = self.state.deadlines.range((forgotten, Due::Referral(ReferralId(0)))..);
-        let due = due.take_while(|(moment, _)| *moment == forgotten);
+        let evict_at = at.plus_seconds(CLOSED_SECONDS);
+        let due = self.state.deadlines.range((evict_at, Due::Referral(ReferralId(0)))..);
+        let due = due.take_while(|(moment, _)| *moment == evict_at);
         let closed = due.filter_map(|(_, due)| {
             let Due::Referral(id) = due else { return None };
             let referral = self.state.referrals.records.get(id.0)?;
-            let theirs = referral.person.map(now) == Some(now(person));
+            let same_person = referral.person.map(now) == Some(now(person));
             match referral.stage {
-                Stage::Closed(why @ (CloseReason::TakenElsewhere | CloseReason::Returned)) => {
-                    (theirs && referral.since == at).then_some((*id, why))
+                Stage::Closed(reason @ (CloseReason::TakenElsewhere | CloseReason::Returned)) => {
+                    (same_person && referral.since == at).then_some((*id, reason))
                 }
                 _ => None,
             }
@@ -242,14 +257,14 @@ impl Step<'_> {
 
     /// Reopens the referrals that a mistaken arrival closed. A return referral waits for the visit
     /// again, and the others resume searching.
-    fn unsettle(&mut self, booking: CommitmentId, at: Moment) {
-        for (id, why) in self.settled(booking, at) {
-            if why == CloseReason::Returned {
-                self.goes_back(id, booking, Stage::Returned);
+    fn reopen_closed_referrals(&mut self, booking: CommitmentId, at: Moment) {
+        for (id, reason) in self.referrals_closed_by(booking, at) {
+            if reason == CloseReason::Returned {
+                self.rewind_referral(id, booking, Stage::Returned);
                 continue;
             }
             let now = self.moment;
-            let stage = self.state.change_referral(id, |referral| {
+            let stage = self.state.update_referral(id, |referral| {
                 if let Some(offer) = referral.accepted_offer() {
                     offer.answer = OfferAnswer::Ended;
                 }
@@ -260,21 +275,25 @@ impl Step<'_> {
                 referral.stage
             });
             let announced = Moment::ZERO;
-            self.referred(id, None, Referred::Advanced { stage, commitment: booking, announced });
+            self.emit_referral_event(
+                id,
+                None,
+                ReferralEvent::Advanced { stage, commitment: booking, announced },
+            );
         }
     }
 }
 
 /// Whether this is a finished offer of `place`.
-fn is_its(offer: &Offer, place: Place) -> bool {
+fn is_finished_offer_of(offer: &Offer, place: Place) -> bool {
     offer.place == place && !offer.answer.is_open()
 }
 
 /// Returns the status that a booking had before this ending or, for `None`, before the arrival.
-pub(crate) const fn status_before(ended: Option<Ending>) -> Result<Status, Refusal> {
+pub(crate) const fn status_before(ended: Option<Ending>) -> Result<Status, Rejection> {
     match ended {
         None | Some(Ending::NoShow | Ending::Cancelled) => Ok(Status::Booked),
         Some(Ending::Fulfilled) => Ok(Status::Arrived),
-        Some(other) => Err(over(other)),
+        Some(other) => Err(rejection_for_ending(other)),
     }
 }

@@ -1,39 +1,41 @@
 //! Exchanging the beds of two patients. Each bed keeps its number in its ward.
 
-use crate::events::Happening;
-use crate::model::{Added, Commitment, CommitmentId, Place, ServiceId};
-use crate::state::Step;
+use crate::events::EventKind;
+use crate::model::{Commitment, CommitmentId, Place, ServiceId, Since};
+use crate::state::ApplyContext;
 use alloc::sync::Arc;
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Swaps the beds of two admitted patients.
-    pub fn change_places(
+    pub fn swap_beds(
         &mut self,
-        (one, was): (CommitmentId, &Commitment),
-        (other, were): (CommitmentId, &Commitment),
+        (first, booking): (CommitmentId, &Commitment),
+        (other, other_booking): (CommitmentId, &Commitment),
     ) {
-        for (id, was, with, there) in [(one, was, other, were), (other, were, one, was)] {
-            let (place, number, person) = (there.place, there.number, was.person);
-            self.lie(id, place, number);
+        for (id, booking, with, target) in
+            [(first, booking, other, other_booking), (other, other_booking, first, booking)]
+        {
+            let (place, number, person) = (target.place, target.number, booking.person);
+            self.assign_bed(id, place, number);
             let facility = self.facility_of(id);
-            let exchanged = Happening::Exchanged { commitment: id, person, place, number, with };
-            self.happened(facility, exchanged);
+            let exchanged = EventKind::Exchanged { commitment: id, person, place, number, with };
+            self.emit(facility, exchanged);
         }
     }
 
     /// Assigns a booking to this bed, replacing its occupant. Destroys the booking's envelope,
     /// which only the former facility could read.
-    pub fn lie(&mut self, id: CommitmentId, place: Place, number: u64) {
-        let Some(known) = self.state.commitments.get(id.0) else { return };
-        let (former, before) = (known.place, known.number);
-        self.shred(id);
+    pub fn assign_bed(&mut self, id: CommitmentId, place: Place, number: u64) {
+        let Some(record) = self.state.commitments.get(id.0) else { return };
+        let (former, former_number) = (record.place, record.number);
+        self.destroy_envelope(id);
         let (Place::Bed(from), Place::Bed(to)) = (former, place) else { return };
-        self.in_ward(from, |live| {
-            if live.get(&before) == Some(&id) {
-                live.remove(&before);
+        self.update_ward_index(from, |live| {
+            if live.get(&former_number) == Some(&id) {
+                live.remove(&former_number);
             }
         });
-        self.in_ward(to, |live| {
+        self.update_ward_index(to, |live| {
             live.insert(number, id);
         });
         self.state.commitments.update(id.0, |booking| {
@@ -44,26 +46,27 @@ impl Step<'_> {
     /// Makes the patient's new service the one that accepted the referral, so that it owes the
     /// return.
     pub fn accepted_by_exchange(&mut self, id: CommitmentId) {
-        let known = self.state.commitments.get(id.0);
-        let Some((place, referral)) = known.and_then(|one| Some((one.place, one.referral()?)))
+        let record = self.state.commitments.get(id.0);
+        let Some((place, referral)) =
+            record.and_then(|first| Some((first.place, first.referral()?)))
         else {
             return;
         };
-        let (service, ..) = self.whereabouts(place);
-        let basis = Added(self.crossing(id).map(|crossing| crossing.basis));
-        self.state.change_referral(referral, |referral| {
+        let (service, ..) = self.locate(place);
+        let basis = Since(self.crossing(id).map(|crossing| crossing.basis));
+        self.state.update_referral(referral, |referral| {
             if let Some(offer) = referral.accepted_offer() {
                 (offer.service, offer.place, offer.basis) = (service, place, basis);
             }
         });
     }
 
-    fn in_ward(
+    fn update_ward_index(
         &mut self,
         service: ServiceId,
         change: impl FnOnce(&mut alloc::collections::BTreeMap<u64, CommitmentId>),
     ) {
-        self.state.services.derive(u64::from(service.0), |service| {
+        self.state.services.update_derived(u64::from(service.0), |service| {
             if let Some(ward) = &mut service.ward {
                 change(Arc::make_mut(&mut ward.live));
             }

@@ -1,7 +1,7 @@
 //! Moving slots that were booked together, such as the two halves of a long visit.
 
 use crate::model::{Booker, CommitmentId, Moment, Place, SlotId, Status};
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use crate::state::State;
 use alloc::vec::Vec;
 
@@ -10,43 +10,44 @@ impl State {
     /// keep their relative times. Those in its service follow it to the new service, and those with
     /// its practitioner to the new practitioner. The group's own slots count as free.
     ///
-    /// Rejections, in order: [`Refusal::GrantedTogether`] unless all are booked slots,
-    /// [`Refusal::WrongKind`], those of the new slot, [`Refusal::SideCannotFollow`].
-    pub(crate) fn group_moved(
+    /// Rejections, in order: [`Rejection::GrantedTogether`] unless all are booked slots,
+    /// [`Rejection::WrongKind`], those of the new slot, [`Rejection::SideCannotFollow`].
+    pub(crate) fn plan_group_move(
         &self,
         booker: Booker,
         id: CommitmentId,
         to: Place,
         now: Moment,
-    ) -> Result<Vec<(CommitmentId, Place)>, Refusal> {
-        let own = self.known(id)?;
+    ) -> Result<Vec<(CommitmentId, Place)>, Rejection> {
+        let commitment = self.find_commitment(id)?;
         let booked_slot = |id: CommitmentId| match self.commitments.get(id.0)? {
-            one if one.status != Status::Booked => None,
-            one if let Place::Slot(slot) = one.place => Some((id, slot)),
+            member if member.status != Status::Booked => None,
+            member if let Place::Slot(slot) = member.place => Some((id, slot)),
             _ => None,
         };
-        let group: Option<Vec<_>> = own.joined(id).map(booked_slot).collect();
-        let group = group.ok_or(Refusal::GrantedTogether)?;
-        if matches!(to, Place::Bed(_)) || self.is_remote(to)? != self.is_remote(own.place)? {
-            return Err(Refusal::WrongKind);
+        let group: Option<Vec<_>> = commitment.group_ids(id).map(booked_slot).collect();
+        let group = group.ok_or(Rejection::GrantedTogether)?;
+        if matches!(to, Place::Bed(_)) || self.is_remote(to)? != self.is_remote(commitment.place)? {
+            return Err(Rejection::WrongKind);
         }
         let vacated = self.without(&group, now);
-        vacated.room_for(booker, to, now, 0, false)?;
-        let [from, until] = [own.place, to].map(|place| self.start_of(place).micros());
+        vacated.check_capacity_for(booker, to, now, 0, false)?;
+        let [from, until] = [commitment.place, to].map(|place| self.start_of(place).micros());
         let mut places = alloc::vec![(id, to)];
         for &(other, slot) in group.iter().filter(|(other, _)| *other != id) {
             let place = Place::Slot(slot);
             let start = (self.start_of(place).micros() + until).saturating_sub(from);
-            let follows = self.service_at(place) == self.service_at(own.place);
-            let shares = follows && self.practitioner(place) == self.practitioner(own.place);
+            let same_service = self.service_at(place) == self.service_at(commitment.place);
+            let same_practitioner =
+                same_service && self.practitioner(place) == self.practitioner(commitment.place);
             let fits = |new: &Place| {
                 let taken = places.iter().filter(|(_, other)| other == new).count();
-                (!shares || self.practitioner(*new) == self.practitioner(to))
-                    && vacated.room_for(booker, *new, now, taken, false).is_ok()
+                (!same_practitioner || self.practitioner(*new) == self.practitioner(to))
+                    && vacated.check_capacity_for(booker, *new, now, taken, false).is_ok()
             };
-            let service = if follows { to } else { place };
-            let found = self.slots_beside(service, Moment::from_micros(start)).find(fits);
-            places.push((other, found.ok_or(Refusal::SideCannotFollow)?));
+            let service = if same_service { to } else { place };
+            let new_place = self.slots_starting_at(service, Moment::from_micros(start)).find(fits);
+            places.push((other, new_place.ok_or(Rejection::SideCannotFollow)?));
         }
         places.sort_unstable();
         Ok(places)
@@ -63,8 +64,8 @@ impl State {
         let mut copy = self.clone();
         for &(id, slot) in group {
             let agenda = u64::from(slot.agenda.0);
-            copy.agendas.derive(agenda, |agenda| agenda.taken.remove(id, slot.index));
-            copy.note_practitioner(slot, now);
+            copy.agendas.update_derived(agenda, |agenda| agenda.taken.remove(id, slot.index));
+            copy.update_practitioner_busy(slot, now);
         }
         copy
     }

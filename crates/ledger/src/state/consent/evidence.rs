@@ -1,32 +1,32 @@
 //! Which consents have enough evidence for an action, and the one booking that a lone staff
 //! statement permits.
 
-use crate::model::{Basis, BasisKind, Consent, ConsentId, Deed, Ending, EvidenceRules};
-use crate::state::{State, Wish};
+use crate::model::{Action, Basis, BasisKind, Consent, ConsentId, Ending, EvidenceRules};
+use crate::state::{AccessRequest, State};
 
 impl State {
     /// Whether a consent's evidence suffices for an action. Its scope is checked elsewhere.
     pub(crate) fn has_evidence_for(
         &self,
         (id, consent): (ConsentId, &Consent),
-        wish: &Wish,
+        request: &AccessRequest,
         rules: EvidenceRules,
     ) -> bool {
         let Some(attestation) = &consent.attestation.0 else { return true };
-        if !rules.accepts(attestation, wish.purpose) {
+        if !rules.accepts(attestation, request.purpose) {
             return false;
         }
-        if !attestation.is_lone_statement() || wish.continues(id) {
+        if !attestation.is_lone_statement() || request.continues(id) {
             return true;
         }
-        let takes_place = matches!(wish.deed, Deed::Hold | Deed::Book);
-        !(attestation.used || takes_place && self.is_in_use(id))
+        let reserves_place = matches!(request.action, Action::Hold | Action::Book);
+        !(attestation.used || reserves_place && self.is_in_use(id))
     }
 
     /// Whether a live commitment of an earlier command depends on a consent. Places that one
     /// command grants, such as a series, count as one booking.
     fn is_in_use(&self, id: ConsentId) -> bool {
-        let dependents = self.permissions.resting.on(BasisKind::Consent, id.0);
+        let dependents = self.permissions.dependents.of(BasisKind::Consent, id.0);
         let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));
         dependents.any(|commitment| commitment.fencing <= self.revision)
     }
@@ -46,7 +46,7 @@ impl State {
     }
 }
 
-impl Wish {
+impl AccessRequest {
     /// Whether the action continues or replaces a commitment that depends on this consent.
     pub(crate) fn continues(&self, id: ConsentId) -> bool {
         let current = self.current.filter(|basis| basis.kind == BasisKind::Consent);

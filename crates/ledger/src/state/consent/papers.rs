@@ -5,13 +5,13 @@ use crate::model::{ConsentId, ConsentRequestId, OrderId, PersonId};
 
 /// The low bits of a key, which identify the record. The high bits are the first half of the
 /// person's ID.
-const PAPER_BITS: u32 = 64;
+const RECORD_BITS: u32 = 64;
 /// The bits of the record's ID. The two bits above them are its kind.
-const NUMBER_BITS: u32 = 62;
+const ID_BITS: u32 = 62;
 
 /// A reference to a consent, order or consent request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Paper {
+pub(crate) enum BasisRecord {
     Consent(ConsentId),
     Order(OrderId),
     Request(ConsentRequestId),
@@ -20,20 +20,20 @@ pub(crate) enum Paper {
 /// The index of all such records. The key encodes both person and record and there is no value, so
 /// a leaf is copied as plain bytes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Papers(PersistentMap<()>);
+pub(crate) struct BasisIndex(PersistentMap<()>);
 
-impl Papers {
+impl BasisIndex {
     /// Returns a person's consents, orders and requests, each oldest first. It may include those of
     /// another person with the same ID prefix, so callers must check each record's person.
-    pub fn of(&self, person: PersonId) -> impl Iterator<Item = Paper> + use<'_> {
-        let first = person.key() >> PAPER_BITS << PAPER_BITS;
-        let same = move |key: &u128| key >> PAPER_BITS == first >> PAPER_BITS;
+    pub fn of(&self, person: PersonId) -> impl Iterator<Item = BasisRecord> + use<'_> {
+        let first = person.key() >> RECORD_BITS << RECORD_BITS;
+        let same = move |key: &u128| key >> RECORD_BITS == first >> RECORD_BITS;
         let keys = self.0.iter_from(first).map(|(key, ())| key).take_while(same);
-        keys.map(|key| paper(key as u64))
+        keys.map(|key| record(key as u64))
     }
 
-    pub fn contains(&self, person: PersonId, paper: Paper) -> bool {
-        self.0.get(key(person, paper)).is_some()
+    pub fn contains(&self, person: PersonId, record: BasisRecord) -> bool {
+        self.0.get(key(person, record)).is_some()
     }
 
     /// Returns the number of entries.
@@ -41,31 +41,31 @@ impl Papers {
         self.0.len()
     }
 
-    pub fn insert(&mut self, person: PersonId, paper: Paper) {
-        if !self.contains(person, paper) {
-            self.0.insert(key(person, paper), ());
+    pub fn insert(&mut self, person: PersonId, record: BasisRecord) {
+        if !self.contains(person, record) {
+            self.0.insert(key(person, record), ());
         }
     }
 
-    pub fn remove(&mut self, person: PersonId, paper: Paper) {
-        self.0.remove(key(person, paper));
+    pub fn remove(&mut self, person: PersonId, record: BasisRecord) {
+        self.0.remove(key(person, record));
     }
 }
 
-const fn key(person: PersonId, paper: Paper) -> u128 {
-    let (kind, number) = match paper {
-        Paper::Consent(id) => (0, id.0),
-        Paper::Order(id) => (1, id.0),
-        Paper::Request(id) => (2, id.0),
+const fn key(person: PersonId, record: BasisRecord) -> u128 {
+    let (kind, number) = match record {
+        BasisRecord::Consent(id) => (0, id.0),
+        BasisRecord::Order(id) => (1, id.0),
+        BasisRecord::Request(id) => (2, id.0),
     };
-    person.key() >> PAPER_BITS << PAPER_BITS | (kind << NUMBER_BITS | number) as u128
+    person.key() >> RECORD_BITS << RECORD_BITS | (kind << ID_BITS | number) as u128
 }
 
-const fn paper(low: u64) -> Paper {
-    let number = low & ((1 << NUMBER_BITS) - 1);
-    match low >> NUMBER_BITS {
-        0 => Paper::Consent(ConsentId(number)),
-        1 => Paper::Order(OrderId(number)),
-        _ => Paper::Request(ConsentRequestId(number)),
+const fn record(low: u64) -> BasisRecord {
+    let number = low & ((1 << ID_BITS) - 1);
+    match low >> ID_BITS {
+        0 => BasisRecord::Consent(ConsentId(number)),
+        1 => BasisRecord::Order(OrderId(number)),
+        _ => BasisRecord::Request(ConsentRequestId(number)),
     }
 }

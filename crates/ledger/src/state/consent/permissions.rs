@@ -1,21 +1,21 @@
 //! Legal bases: the policy, consents, judicial orders, consent requests and justifications, and the
 //! commitments that depend on them.
 
-use super::papers::{Paper, Papers};
-use super::resting::Resting;
-use crate::bound::Bound;
+use super::papers::{BasisIndex, BasisRecord};
+use super::resting::Dependents;
+use crate::bound::Limit;
 use crate::collections::persistent_array::PersistentArray;
-use crate::digest::{Digest, stamp};
-use crate::events::{Crossing, Happening};
+use crate::digest::{Digest, record_hash};
+use crate::events::{Crossing, EventKind};
 use crate::limits::{CONSENT_REQUESTS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, JUSTIFICATIONS_MAX};
 use crate::model::{
-    Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId,
-    Deed, Disposal, Ending, InstitutionCode, Justification, JustificationId, Moment, Order,
-    OrderId, PersonId, Policy, PolicyVersion, Purposes, Status,
+    Action, Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest,
+    ConsentRequestId, Disposition, Ending, InstitutionCode, Justification, JustificationId, Moment,
+    Order, OrderId, PersonId, Policy, PolicyVersion, Purposes, Status,
 };
 use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::{Due, State, Step, Wish};
+use crate::refusal::Rejection;
+use crate::state::{AccessRequest, ApplyContext, Due, State};
 use alloc::vec::Vec;
 use imbl::OrdSet;
 
@@ -33,9 +33,9 @@ pub(crate) struct Permissions {
     pub justifications: PersistentArray<Justification, 1>,
     pub next_justification: u64,
     /// The records of each person. Derived.
-    pub papers: Papers,
+    pub by_person: BasisIndex,
     /// The live commitments that depend on each basis. Derived.
-    pub resting: Resting,
+    pub dependents: Dependents,
     /// Live bookings that await the patient's decision, under the person ID of the booking.
     /// Derived.
     pub undecided: OrdSet<(PersonId, CommitmentId)>,
@@ -57,18 +57,18 @@ impl Permissions {
 
     /// A person's consents, oldest first.
     pub fn consents_of(&self, person: PersonId) -> impl Iterator<Item = (ConsentId, &Consent)> {
-        let all = self.papers.of(person).filter_map(|paper| match paper {
-            Paper::Consent(id) => Some((id, self.consents.get(id.0)?)),
-            Paper::Order(_) | Paper::Request(_) => None,
+        let all = self.by_person.of(person).filter_map(|record| match record {
+            BasisRecord::Consent(id) => Some((id, self.consents.get(id.0)?)),
+            BasisRecord::Order(_) | BasisRecord::Request(_) => None,
         });
         all.filter(move |(_, consent)| consent.person == person)
     }
 
     /// The orders about a person, oldest first.
     pub fn orders_of(&self, person: PersonId) -> impl Iterator<Item = (OrderId, &Order)> {
-        let all = self.papers.of(person).filter_map(|paper| match paper {
-            Paper::Order(id) => Some((id, self.orders.get(id.0)?)),
-            Paper::Consent(_) | Paper::Request(_) => None,
+        let all = self.by_person.of(person).filter_map(|record| match record {
+            BasisRecord::Order(id) => Some((id, self.orders.get(id.0)?)),
+            BasisRecord::Consent(_) | BasisRecord::Request(_) => None,
         });
         all.filter(move |(_, order)| order.person == person)
     }
@@ -78,27 +78,27 @@ impl Permissions {
         &self,
         person: PersonId,
     ) -> impl Iterator<Item = (ConsentRequestId, &ConsentRequest)> {
-        let all = self.papers.of(person).filter_map(|paper| match paper {
-            Paper::Request(id) => Some((id, self.requests.get(id.0)?)),
-            Paper::Consent(_) | Paper::Order(_) => None,
+        let all = self.by_person.of(person).filter_map(|record| match record {
+            BasisRecord::Request(id) => Some((id, self.requests.get(id.0)?)),
+            BasisRecord::Consent(_) | BasisRecord::Order(_) => None,
         });
         all.filter(move |(_, request)| request.person == person)
     }
 
     /// Reassigns all of one person's records to another.
-    pub fn hand_over(&mut self, from: PersonId, into: PersonId) {
-        let consents = self.consents_of(from).map(|(id, _)| Paper::Consent(id));
-        let orders = self.orders_of(from).map(|(id, _)| Paper::Order(id));
-        let requests = self.requests_of(from).map(|(id, _)| Paper::Request(id));
-        let papers: Vec<Paper> = consents.chain(orders).chain(requests).collect();
-        for paper in papers {
-            match paper {
-                Paper::Consent(id) => self.consents.update(id.0, |c| c.person = into),
-                Paper::Order(id) => self.orders.update(id.0, |o| o.person = into),
-                Paper::Request(id) => self.requests.update(id.0, |r| r.person = into),
+    pub fn reassign(&mut self, from: PersonId, into: PersonId) {
+        let consents = self.consents_of(from).map(|(id, _)| BasisRecord::Consent(id));
+        let orders = self.orders_of(from).map(|(id, _)| BasisRecord::Order(id));
+        let requests = self.requests_of(from).map(|(id, _)| BasisRecord::Request(id));
+        let records: Vec<BasisRecord> = consents.chain(orders).chain(requests).collect();
+        for record in records {
+            match record {
+                BasisRecord::Consent(id) => self.consents.update(id.0, |c| c.person = into),
+                BasisRecord::Order(id) => self.orders.update(id.0, |o| o.person = into),
+                BasisRecord::Request(id) => self.requests.update(id.0, |r| r.person = into),
             };
-            self.papers.remove(from, paper);
-            self.papers.insert(into, paper);
+            self.by_person.remove(from, record);
+            self.by_person.insert(into, record);
         }
     }
 
@@ -125,9 +125,9 @@ impl Permissions {
     fn sum(&self, tables: [Digest; 5]) -> Digest {
         let numbers =
             (self.next_consent, self.next_order, self.next_request, self.next_justification);
-        let mut sum = Digest(stamp(0, &numbers));
+        let mut sum = Digest(record_hash(0, &numbers));
         for (number, table) in (1..).zip(tables) {
-            sum = sum.plus(stamp(number, &table));
+            sum = sum.plus(record_hash(number, &table));
         }
         sum
     }
@@ -136,44 +136,46 @@ impl Permissions {
 impl State {
     /// Returns the live bookings that await this person's decision.
     pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
-        let numbers = self.people.numbers_of(person);
-        numbers.flat_map(|number| of_number(&self.permissions.undecided, number))
+        let numbers = self.people.ids_of(person);
+        numbers.flat_map(|number| commitments_under(&self.permissions.undecided, number))
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Sets a commitment's legal basis and clears any pending decision. Emits an event if anything
     /// changed.
-    pub fn rebase(&mut self, id: CommitmentId, basis: Option<Basis>) {
-        let waited = self.decided(id);
+    pub fn set_basis(&mut self, id: CommitmentId, basis: Option<Basis>) {
+        let was_undecided = self.clear_pending_decision(id);
         let Some(commitment) = self.state.commitments.get(id.0) else {
             unreachable!("a commitment must exist to change its basis")
         };
         let (before, person) = (commitment.basis().copied(), commitment.person);
         let same = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
-        if same(before) == same(basis) && !waited {
+        if same(before) == same(basis) && !was_undecided {
             return;
         }
         if let Some(before) = &before {
-            self.state.permissions.resting.remove(id, before);
+            self.state.permissions.dependents.remove(id, before);
         }
         if let Some(basis) = &basis {
-            self.state.permissions.resting.insert(id, basis);
+            self.state.permissions.dependents.insert(id, basis);
         }
         self.state.commitments.update(id.0, |commitment| {
-            commitment.rare_mut().basis = basis;
+            commitment.extras_mut().basis = basis;
         });
         let facility = self.facility_of(id);
         if let Some(person) = person {
-            self.happened(facility, Happening::BasisChanged { commitment: id, person, basis });
+            self.emit(facility, EventKind::BasisChanged { commitment: id, person, basis });
         }
     }
 
     /// Clears a booking's pending decision. Returns whether there was one.
-    pub fn decided(&mut self, id: CommitmentId) -> bool {
+    pub fn clear_pending_decision(&mut self, id: CommitmentId) -> bool {
         let undecided = self.state.commitments.update(id.0, |commitment| {
-            let waits = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());
-            let deadline = if waits { commitment.rare_mut().undecided.take() } else { None };
+            let is_undecided =
+                commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+            let deadline =
+                if is_undecided { commitment.extras_mut().decision_deadline.take() } else { None };
             Some((deadline?, commitment.person?))
         });
         let Some((deadline, person)) = undecided.flatten() else { return false };
@@ -183,37 +185,37 @@ impl Step<'_> {
     }
 
     /// Starts the policy's period for the patient to keep or release a booking.
-    pub fn ask_what_becomes(&mut self, id: CommitmentId) {
+    pub fn request_decision(&mut self, id: CommitmentId) {
         let policy = self.state.permissions.policy();
         let seconds = policy.map_or(0, |(_, policy)| policy.decide_seconds);
-        self.undecided(id, self.moment.plus_seconds(u64::from(seconds)));
+        self.await_decision(id, self.moment.plus_seconds(u64::from(seconds)));
     }
 
     /// Marks a booking as awaiting the patient's decision until `deadline`.
-    pub fn undecided(&mut self, id: CommitmentId, deadline: Moment) {
-        self.decided(id);
+    pub fn await_decision(&mut self, id: CommitmentId, deadline: Moment) {
+        self.clear_pending_decision(id);
         let person = self.state.commitments.update(id.0, |commitment| {
-            commitment.rare_mut().undecided = Some(deadline);
+            commitment.extras_mut().decision_deadline = Some(deadline);
             commitment.person
         });
         self.state.deadlines.insert((deadline, Due::Undecided(id)));
         if let Some(person) = person.flatten() {
             self.state.permissions.undecided.insert((person, id));
             let facility = self.facility_of(id);
-            let undecided = Happening::Undecided { commitment: id, person, deadline };
-            self.happened(facility, undecided);
+            let undecided = EventKind::Undecided { commitment: id, person, deadline };
+            self.emit(facility, undecided);
         }
     }
 
     /// Ends a commitment that lost its legal basis, along with its group, except where the patient
     /// has arrived. Returns the number ended.
-    pub fn give_up(&mut self, id: CommitmentId) -> u32 {
-        let joined = self.state.commitments.get(id.0).map(|commitment| commitment.joined(id));
+    pub fn withdraw_group(&mut self, id: CommitmentId) -> u32 {
+        let group = self.state.commitments.get(id.0).map(|commitment| commitment.group_ids(id));
         let mut ended = 0;
-        for one in joined.into_iter().flatten() {
-            let status = self.state.commitments.get(one.0).map(|commitment| commitment.status);
+        for member in group.into_iter().flatten() {
+            let status = self.state.commitments.get(member.0).map(|commitment| commitment.status);
             if matches!(status, Some(Status::Held | Status::Booked)) {
-                self.end(one, Ending::Withdrawn);
+                self.end(member, Ending::Withdrawn);
                 ended += 1;
             }
         }
@@ -221,73 +223,80 @@ impl Step<'_> {
     }
 
     /// Handles the loss of a legal basis. Each dependent commitment moves to another basis if
-    /// possible. Otherwise holds are released, and bookings follow `disposal` or, without one,
+    /// possible. Otherwise holds are released, and bookings follow `disposition` or, without one,
     /// await the patient's decision.
-    pub fn lose(&mut self, kind: BasisKind, reference: u64, disposal: Option<Disposal>) -> Done {
-        let resting: Vec<CommitmentId> =
-            self.state.permissions.resting.on(kind, reference).collect();
+    pub fn on_basis_lost(
+        &mut self,
+        kind: BasisKind,
+        reference: u64,
+        disposition: Option<Disposition>,
+    ) -> Done {
+        let dependents: Vec<CommitmentId> =
+            self.state.permissions.dependents.of(kind, reference).collect();
         let mut released = 0;
-        for id in &resting {
+        for id in &dependents {
             let id = *id;
             let Some(commitment) = self.state.commitments.get(id.0) else { continue };
             let (status, basis) = (commitment.status, commitment.basis().copied());
-            let deed = match (status, &basis) {
-                (Status::Held, _) => Deed::Hold,
-                (Status::Booked, _) => Deed::Book,
+            let action = match (status, &basis) {
+                (Status::Held, _) => Action::Hold,
+                (Status::Booked, _) => Action::Book,
                 // An arrived patient stays. The basis is replaced, because a false emergency must
                 // not carry over to a transfer.
                 (Status::Arrived, Some(basis)) if kind == BasisKind::Emergency => {
-                    let basis = self.kept(Some(basis));
-                    self.rebase(id, Some(basis));
+                    let basis = self.kept_basis(Some(basis));
+                    self.set_basis(id, Some(basis));
                     continue;
                 }
                 // The commitment may just have ended with its group.
                 (Status::Arrived | Status::Ended(_), _) => continue,
             };
-            if let Ok(other) = self.permitted_after(id, deed, None) {
-                self.rebase(id, other);
+            if let Ok(other) = self.basis_given(id, action, None) {
+                self.set_basis(id, other);
                 continue;
             }
-            match (status, disposal, basis) {
-                (Status::Booked, Some(Disposal::Keep), Some(basis)) => {
-                    let basis = self.kept(Some(&basis));
-                    self.rebase(id, Some(basis));
+            match (status, disposition, basis) {
+                (Status::Booked, Some(Disposition::Keep), Some(basis)) => {
+                    let basis = self.kept_basis(Some(&basis));
+                    self.set_basis(id, Some(basis));
                 }
-                (Status::Booked, None, _) => self.ask_what_becomes(id),
-                _ => released += self.give_up(id),
+                (Status::Booked, None, _) => self.request_decision(id),
+                _ => released += self.withdraw_group(id),
             }
         }
         // Count at the end, because a kept booking may have been released later with its group.
-        let live = resting.iter().filter_map(|id| self.state.commitments.get(id.0));
+        let live = dependents.iter().filter_map(|id| self.state.commitments.get(id.0));
         let (mut kept, mut undecided) = (0, 0);
         for commitment in live.filter(|commitment| commitment.status.is_live()) {
-            let waits = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());
-            *(if waits { &mut undecided } else { &mut kept }) += 1;
+            let is_undecided =
+                commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+            *(if is_undecided { &mut undecided } else { &mut kept }) += 1;
         }
         Done::Withdrawn { kept, released, undecided }
     }
 
     /// Destroys a commitment's envelope. Returns whether it had one.
-    pub fn shred(&mut self, id: CommitmentId) -> bool {
+    pub fn destroy_envelope(&mut self, id: CommitmentId) -> bool {
         let Some(envelope) = self.state.envelopes.remove(id.0) else {
             return false;
         };
         self.state.envelope_bytes -= envelope.sealed.bytes().len() as u64;
         if let Some(person) = self.state.commitments.get(id.0).and_then(|c| c.person) {
-            self.state.enveloped.remove(&(person, id));
+            self.state.envelopes_by_person.remove(&(person, id));
             let facility = self.facility_of(id);
-            self.happened(facility, Happening::EnvelopeShredded { commitment: id, person });
+            self.emit(facility, EventKind::EnvelopeShredded { commitment: id, person });
         }
         true
     }
 
     /// Destroys all of a person's envelopes, including those under the IDs of merged duplicates.
-    pub fn shred_all(&mut self, person: PersonId) {
-        let numbers = self.state.people.numbers_of(person);
-        let theirs = numbers.flat_map(|number| of_number(&self.state.enveloped, number));
-        let theirs: Vec<CommitmentId> = theirs.collect();
-        for id in theirs {
-            self.shred(id);
+    pub fn destroy_envelopes_of(&mut self, person: PersonId) {
+        let numbers = self.state.people.ids_of(person);
+        let entries =
+            numbers.flat_map(|number| commitments_under(&self.state.envelopes_by_person, number));
+        let entries: Vec<CommitmentId> = entries.collect();
+        for id in entries {
+            self.destroy_envelope(id);
         }
     }
 
@@ -306,75 +315,85 @@ impl Step<'_> {
 
     /// Returns the `Kept` basis for a booking that lost `lost`, which is `None` if it relied on the
     /// patient's own coverage.
-    pub fn kept(&self, lost: Option<&Basis>) -> Basis {
+    pub fn kept_basis(&self, lost: Option<&Basis>) -> Basis {
         let (policy, reference) =
             (self.state.permissions.version(), lost.map_or(0, |lost| lost.reference));
         Basis { kind: BasisKind::Kept, reference, policy }
     }
 
     /// Returns the policy's disposition for a patient who does not decide.
-    pub fn disposal(&self) -> Disposal {
-        self.state.permissions.policy().map_or(Disposal::Release, |(_, policy)| policy.undecided)
+    pub fn default_disposition(&self) -> Disposition {
+        self.state
+            .permissions
+            .policy()
+            .map_or(Disposition::Release, |(_, policy)| policy.default_disposition)
     }
 
     /// Creates a consent request that covers these actions. Returns its ID and deadline.
-    pub fn ask_person(
+    pub fn request_consent(
         &mut self,
         person: PersonId,
-        wishes: &[Wish],
-    ) -> Result<(ConsentRequestId, Moment), Refusal> {
-        self.make_room_for_question(person)?;
+        access_requests: &[AccessRequest],
+    ) -> Result<(ConsentRequestId, Moment), Rejection> {
+        self.make_room_for_request(person)?;
         let permissions = &self.state.permissions;
         let seconds = permissions.policy().map_or(0, |(_, policy)| policy.answer_seconds);
         let deadline = self.moment.plus_seconds(u64::from(seconds));
-        let mut institutions: Vec<InstitutionCode> = wishes.iter().map(|w| w.institution).collect();
+        let mut institutions: Vec<InstitutionCode> =
+            access_requests.iter().map(|w| w.institution).collect();
         institutions.sort_unstable();
         institutions.dedup();
         let request = ConsentRequest {
             person,
-            purposes: Purposes(wishes.iter().fold(0, |sum, wish| sum | wish.purpose as u8)),
+            purposes: Purposes(
+                access_requests.iter().fold(0, |sum, access| sum | access.purpose as u8),
+            ),
             institutions,
-            through: wishes.iter().map(Wish::lasts).max().unwrap_or(self.moment),
+            through: access_requests
+                .iter()
+                .map(AccessRequest::required_until)
+                .max()
+                .unwrap_or(self.moment),
             deadline,
         };
         let id = ConsentRequestId(permissions.next_request);
         self.state.permissions.next_request += 1;
-        self.state.permissions.papers.insert(person, Paper::Request(id));
+        self.state.permissions.by_person.insert(person, BasisRecord::Request(id));
         self.state.permissions.requests.insert(id.0, request);
         self.state.deadlines.insert((deadline, Due::ConsentRequest(id)));
-        self.happened(None, Happening::ConsentRequested { request: id, person, deadline });
+        self.emit(None, EventKind::ConsentRequested { request: id, person, deadline });
         Ok((id, deadline))
     }
 
     /// Ensures that another consent request fits within the limits. Evicts the person's oldest
     /// request that has no hold, so that abandoned requests do not block new ones.
-    fn make_room_for_question(&mut self, person: PersonId) -> Result<(), Refusal> {
+    fn make_room_for_request(&mut self, person: PersonId) -> Result<(), Rejection> {
         let permissions = &self.state.permissions;
         if permissions.requests_of(person).count() < CONSENT_REQUESTS_PER_PERSON_MAX {
-            let room = permissions.requests.len() < CONSENT_REQUESTS_MAX;
-            return room
+            let has_capacity = permissions.requests.len() < CONSENT_REQUESTS_MAX;
+            return has_capacity
                 .then_some(())
-                .ok_or(Refusal::OutOfBounds { bound: Bound::ConsentRequests });
+                .ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests });
         }
         let idle = |id: &ConsentRequestId| {
-            permissions.resting.on(BasisKind::ConsentRequest, id.0).next().is_none()
+            permissions.dependents.of(BasisKind::ConsentRequest, id.0).next().is_none()
         };
         let oldest = permissions.requests_of(person).map(|(id, _)| id).find(idle);
-        let oldest = oldest.ok_or(Refusal::OutOfBounds { bound: Bound::ConsentRequests })?;
-        self.request_over(oldest);
+        let oldest = oldest.ok_or(Rejection::OutOfBounds { bound: Limit::ConsentRequests })?;
+        self.expire_request(oldest);
         Ok(())
     }
 
     /// Expires an unanswered consent request.
-    pub fn request_over(&mut self, id: ConsentRequestId) {
+    pub fn expire_request(&mut self, id: ConsentRequestId) {
         if let Some(request) = self.close_request(id) {
             let person = request.person;
-            self.happened(None, Happening::ConsentRequestExpired { request: id, person });
+            self.emit(None, EventKind::ConsentRequestExpired { request: id, person });
         }
     }
 
     /// Creates the pending justification for a cross-institution emergency.
-    pub fn owe_justification(
+    pub fn require_justification(
         &mut self,
         person: PersonId,
         commitment: CommitmentId,
@@ -395,15 +414,15 @@ impl Step<'_> {
         self.state.permissions.next_justification += 1;
         self.state.permissions.justifications.insert(id.0, owed);
         self.state.deadlines.insert((due, Due::Justification(id)));
-        let owed = Happening::JustificationOwed { justification: id, commitment, person, due };
-        self.happened(None, owed);
+        let owed = EventKind::JustificationOwed { justification: id, commitment, person, due };
+        self.emit(None, owed);
         id
     }
 
     /// Removes an answered or expired consent request.
     pub fn close_request(&mut self, id: ConsentRequestId) -> Option<ConsentRequest> {
         let request = self.state.permissions.requests.remove(id.0)?;
-        self.state.permissions.papers.remove(request.person, Paper::Request(id));
+        self.state.permissions.by_person.remove(request.person, BasisRecord::Request(id));
         self.state.deadlines.remove(&(request.deadline, Due::ConsentRequest(id)));
         Some(request)
     }
@@ -417,10 +436,10 @@ impl Step<'_> {
 }
 
 /// Returns the commitments indexed under one person ID, oldest first.
-fn of_number(
-    filed: &OrdSet<(PersonId, CommitmentId)>,
+fn commitments_under(
+    index: &OrdSet<(PersonId, CommitmentId)>,
     number: PersonId,
 ) -> impl Iterator<Item = CommitmentId> + use<'_> {
-    let theirs = filed.range((number, CommitmentId(0))..);
-    theirs.take_while(move |key| key.0 == number).map(|(_, id)| *id)
+    let entries = index.range((number, CommitmentId(0))..);
+    entries.take_while(move |key| key.0 == number).map(|(_, id)| *id)
 }

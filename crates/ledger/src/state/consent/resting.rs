@@ -12,11 +12,11 @@ const KINDS: u64 = 8;
 /// The live commitments that depend on each legal basis, oldest first. The key encodes both and
 /// there is no value, so a leaf is copied as plain bytes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Resting(PersistentMap<()>);
+pub(crate) struct Dependents(PersistentMap<()>);
 
-impl Resting {
+impl Dependents {
     /// Returns the live commitments that depend on a basis, oldest first.
-    pub fn on(
+    pub fn of(
         &self,
         kind: BasisKind,
         reference: u64,
@@ -50,7 +50,7 @@ impl Resting {
 /// Returns the key for a basis and a commitment. The basis ID is scrambled so that consecutive IDs
 /// differ in the first digit, because the map is balanced only for random-looking keys.
 const fn key(kind: BasisKind, reference: u64, id: CommitmentId) -> u128 {
-    let right = reference.wrapping_mul(KINDS).wrapping_add(kind as u64);
-    let spread = right.wrapping_mul(0x9e37_79b9_7f4a_7c15).reverse_bits();
+    let basis_id = reference.wrapping_mul(KINDS).wrapping_add(kind as u64);
+    let spread = basis_id.wrapping_mul(0x9e37_79b9_7f4a_7c15).reverse_bits();
     (spread as u128) << COMMITMENT_BITS | id.0 as u128
 }

@@ -1,45 +1,46 @@
 //! Token revocations by caller.
 
-use crate::bound::Bound;
-use crate::digest::{Digest, stamp};
-use crate::limits::{LOGIN_SECONDS, LOGINS_ENDED_MAX};
+use crate::bound::Limit;
+use crate::digest::{Digest, record_hash};
+use crate::limits::{REVOCATION_SECONDS, REVOCATIONS_MAX};
 use crate::model::{Author, Moment};
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use imbl::{OrdMap, OrdSet};
 
 /// Expired revocations evicted per insertion. It exceeds one, so that the table stays small.
-const CLEARED: usize = 2;
+const EVICTED_PER_INSERT: usize = 2;
 
 /// The callers whose tokens were revoked, retained while such tokens may still be unexpired.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Logins {
-    ended: OrdMap<Author, Moment>,
+pub(crate) struct Revocations {
+    revoked_at: OrdMap<Author, Moment>,
     /// The same entries, oldest first. Derived.
     order: OrdSet<(Moment, Author)>,
     /// The sum of the record hashes. Derived.
     digest: Digest,
 }
 
-impl Logins {
+impl Revocations {
     /// Returns the time before which all tokens issued to `author` are revoked.
-    pub fn ended(&self, author: Author) -> Option<Moment> {
-        self.ended.get(&author).copied()
+    pub fn revoked_at(&self, author: Author) -> Option<Moment> {
+        self.revoked_at.get(&author).copied()
     }
 
     /// Iterates over all revocations, by caller.
     pub fn iter(&self) -> impl Iterator<Item = (Author, Moment)> {
-        self.ended.iter().map(|(author, moment)| (*author, *moment))
+        self.revoked_at.iter().map(|(author, moment)| (*author, *moment))
     }
 
     /// Revokes all tokens issued to `author` before `now`.
-    pub fn end(&mut self, author: Author, now: Moment) -> Result<(), Refusal> {
-        let over = |at: Moment| now.seconds_since(at) >= LOGIN_SECONDS;
-        let full = self.ended.len() >= LOGINS_ENDED_MAX && !self.ended.contains_key(&author);
-        if full && !self.order.get_min().is_some_and(|(at, _)| over(*at)) {
-            return Err(Refusal::CatalogueFull { bound: Bound::LoginsEnded });
+    pub fn revoke(&mut self, author: Author, now: Moment) -> Result<(), Rejection> {
+        let is_expired = |at: Moment| now.seconds_since(at) >= REVOCATION_SECONDS;
+        let full =
+            self.revoked_at.len() >= REVOCATIONS_MAX && !self.revoked_at.contains_key(&author);
+        if full && !self.order.get_min().is_some_and(|(at, _)| is_expired(*at)) {
+            return Err(Rejection::CatalogueFull { bound: Limit::LoginsEnded });
         }
-        for _ in 0..CLEARED {
-            let Some((_, oldest)) = self.order.get_min().copied().filter(|(at, _)| over(*at))
+        for _ in 0..EVICTED_PER_INSERT {
+            let Some((_, oldest)) = self.order.get_min().copied().filter(|(at, _)| is_expired(*at))
             else {
                 break;
             };
@@ -52,15 +53,15 @@ impl Logins {
     /// Inserts or replaces a caller's revocation.
     pub fn insert(&mut self, author: Author, at: Moment) {
         self.remove(author);
-        self.ended.insert(author, at);
+        self.revoked_at.insert(author, at);
         self.order.insert((at, author));
-        self.digest = self.digest.plus(stamp(0, &(author, at)));
+        self.digest = self.digest.plus(record_hash(0, &(author, at)));
     }
 
     fn remove(&mut self, author: Author) {
-        if let Some(at) = self.ended.remove(&author) {
+        if let Some(at) = self.revoked_at.remove(&author) {
             self.order.remove(&(at, author));
-            self.digest = self.digest.minus(stamp(0, &(author, at)));
+            self.digest = self.digest.minus(record_hash(0, &(author, at)));
         }
     }
 
@@ -69,12 +70,12 @@ impl Logins {
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        self.iter().fold(Digest::default(), |sum, one| sum.plus(stamp(0, &one)))
+        self.iter().fold(Digest::default(), |sum, entry| sum.plus(record_hash(0, &entry)))
     }
 
     /// Whether the eviction order contains exactly the stored revocations.
-    pub fn is_filed(&self) -> bool {
-        self.ended.len() == self.order.len()
+    pub fn is_consistent(&self) -> bool {
+        self.revoked_at.len() == self.order.len()
             && self.iter().all(|(author, at)| self.order.contains(&(at, author)))
     }
 }

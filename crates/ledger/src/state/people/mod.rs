@@ -4,14 +4,14 @@ pub(crate) mod belonging;
 pub(crate) mod logins;
 pub(crate) mod representations;
 
-use crate::bound::Bound;
+use crate::bound::Limit;
 use crate::collections::persistent_map::PersistentMap;
-use crate::digest::{Digest, stamp};
+use crate::digest::{Digest, record_hash};
 use crate::limits::{LINKS_PER_PERSON_MAX, PEOPLE_MAX};
 use crate::model::{
-    CredentialStatus, Day, InstitutionCode, Link, Moment, Person, PersonId, Standing,
+    CredentialStatus, Day, InstitutionCode, Link, Moment, Person, PersonId, PersonStatus,
 };
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
 
@@ -38,21 +38,23 @@ pub struct Feed {
     /// The sequence number of the last applied batch.
     pub sequence: u64,
     /// The time at which that batch was applied.
-    pub heard: Moment,
+    pub received_at: Moment,
     /// The total number of lines that changed something.
     pub changed: u64,
 }
 
 impl People {
     /// Returns a person's current ID, following merges, and their record.
-    pub fn person(&self, id: PersonId) -> Result<(PersonId, &Person), Refusal> {
+    pub fn person(&self, id: PersonId) -> Result<(PersonId, &Person), Rejection> {
         let mut id = id;
         loop {
-            let person = self.records.get(id.key()).ok_or(Refusal::UnknownPerson)?;
+            let person = self.records.get(id.key()).ok_or(Rejection::UnknownPerson)?;
             match person.merged_into() {
                 // At most one hop, because a merge also redirects the duplicate's own duplicates.
                 Some(into) => id = into,
-                None if person.standing == Standing::Erased => return Err(Refusal::PersonErased),
+                None if person.status == PersonStatus::Erased => {
+                    return Err(Rejection::PersonErased);
+                }
                 None => return Ok((id, person)),
             }
         }
@@ -64,7 +66,7 @@ impl People {
     }
 
     /// Returns a person's ID and the IDs of the duplicates merged into them.
-    pub fn numbers_of(&self, id: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
+    pub fn ids_of(&self, id: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
         let merged = self.record(id).map_or(&[][..], |record| record.merged_from());
         core::iter::once(id).chain(merged.iter().copied())
     }
@@ -88,7 +90,7 @@ impl People {
             let same = |key: u128| key & !half == person;
             let people = self.records.iter_from(person).take_while(|(key, _)| same(*key));
             for (key, record) in people {
-                if record.links().any(|known| known == link) {
+                if record.links().any(|existing| existing == link) {
                     return NonZeroU128::new(key).map(PersonId);
                 }
             }
@@ -97,9 +99,9 @@ impl People {
     }
 
     /// Checks that the limit on people allows one more.
-    pub const fn room(&self) -> Result<(), Refusal> {
+    pub const fn check_capacity(&self) -> Result<(), Rejection> {
         if self.records.len() >= PEOPLE_MAX {
-            return Err(Refusal::CatalogueFull { bound: Bound::People });
+            return Err(Rejection::CatalogueFull { bound: Limit::People });
         }
         Ok(())
     }
@@ -107,7 +109,7 @@ impl People {
     /// Inserts a person under an unused ID.
     pub fn insert(&mut self, id: PersonId, person: Person) {
         for link in person.links() {
-            self.lead(step_of(link, id));
+            self.add_index_key(index_key(link, id));
         }
         self.representing.extend(person.representatives().iter().map(|r| (r.representative, id)));
         self.records.insert(id.key(), person);
@@ -122,29 +124,29 @@ impl People {
     pub fn link(&mut self, id: PersonId, link: Link) {
         let added = self.records.update(id.key(), |person| person.add_link(link));
         assert!(added.is_some(), "a linked person must be registered");
-        self.lead(step_of(&link, id));
+        self.add_index_key(index_key(&link, id));
     }
 
     /// Adds an index key. IDs and tokens are external input, so several tokens may share a key.
-    fn lead(&mut self, step: u128) {
-        if self.index.get(step).is_none() {
-            self.index.insert(step, ());
+    fn add_index_key(&mut self, entry: u128) {
+        if self.index.get(entry).is_none() {
+            self.index.insert(entry, ());
         }
     }
 
     /// Whether any identifier token still uses this index key.
-    fn leads(&self, step: u128) -> bool {
-        let first = step << 64;
+    fn is_index_key_used(&self, entry: u128) -> bool {
+        let first = entry << 64;
         let people = self.records.iter_from(first).take_while(|(key, _)| key >> 64 == first >> 64);
         people
             .flat_map(|(_, person)| person.links())
-            .any(|link| half(&link.token) >> 64 == step >> 64)
+            .any(|link| half(&link.token) >> 64 == entry >> 64)
     }
 
     /// Checks that a person can have `more` additional identifier tokens.
-    pub fn room_for_links(person: &Person, more: usize) -> Result<(), Refusal> {
+    pub fn check_link_capacity(person: &Person, more: usize) -> Result<(), Rejection> {
         if person.links().count() + more > LINKS_PER_PERSON_MAX {
-            return Err(Refusal::OutOfBounds { bound: Bound::Links });
+            return Err(Rejection::OutOfBounds { bound: Limit::Links });
         }
         Ok(())
     }
@@ -154,32 +156,33 @@ impl People {
         let links = self.records.update(id.key(), |person| {
             let links: alloc::vec::Vec<Link> = person.links().copied().collect();
             person.link = None;
-            if person.rare.is_some() {
-                person.rare_mut().links.clear();
+            if person.extras.is_some() {
+                person.extras_mut().links.clear();
             }
             links
         });
         let links = links.unwrap_or_default();
         for link in &links {
-            self.mislead(step_of(link, id));
+            self.remove_index_key(index_key(link, id));
         }
         links
     }
 
     /// Removes one identifier token from a person. Returns whether they had it.
     pub fn unlink_one(&mut self, id: PersonId, link: &Link) -> bool {
-        let leads = self.record(id).is_some_and(|person| person.links().any(|one| one == link));
-        if leads {
+        let has_link =
+            self.record(id).is_some_and(|person| person.links().any(|existing| existing == link));
+        if has_link {
             self.records.update(id.key(), |person| person.remove_link(link));
-            self.mislead(step_of(link, id));
+            self.remove_index_key(index_key(link, id));
         }
-        leads
+        has_link
     }
 
     /// Removes an index key, unless another token still uses it.
-    fn mislead(&mut self, step: u128) {
-        if !self.leads(step) {
-            self.index.remove(step);
+    fn remove_index_key(&mut self, entry: u128) {
+        if !self.is_index_key_used(entry) {
+            self.index.remove(entry);
         }
     }
 
@@ -192,7 +195,7 @@ impl People {
     pub fn void(&mut self, id: PersonId, generation: u16, until: Day) {
         let entry = (until, id, generation);
         if self.voided.insert(entry).is_none() {
-            self.voided_digest = self.voided_digest.plus(stamp(0, &entry));
+            self.voided_digest = self.voided_digest.plus(record_hash(0, &entry));
         }
     }
 
@@ -200,12 +203,12 @@ impl People {
     pub fn unvoid(&mut self, id: PersonId, generation: u16, until: Day) {
         let entry = (until, id, generation);
         if self.voided.remove(&entry).is_some() {
-            self.voided_digest = self.voided_digest.minus(stamp(0, &entry));
+            self.voided_digest = self.voided_digest.minus(record_hash(0, &entry));
         }
     }
 
     /// Evicts a few expired credentials from the revocation list.
-    pub fn forget_voided(&mut self, today: Day) {
+    pub fn evict_voided(&mut self, today: Day) {
         for _ in 0..4 {
             match self.voided.get_min().copied() {
                 Some((until, id, generation)) if until <= today => {
@@ -221,29 +224,29 @@ impl People {
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        let voided = self.voided.iter().map(|entry| stamp(0, entry));
+        let voided = self.voided.iter().map(|entry| record_hash(0, entry));
         let voided = voided.fold(Digest::default(), Digest::plus);
         self.sum(self.records.recomputed_digest(), voided)
     }
 
     fn sum(&self, records: Digest, voided: Digest) -> Digest {
-        let feeds = self.feeds.iter().map(|feed| stamp(1, &feed));
-        feeds.chain([stamp(2, &voided)]).fold(records, Digest::plus)
+        let feeds = self.feeds.iter().map(|feed| record_hash(1, &feed));
+        feeds.chain([record_hash(2, &voided)]).fold(records, Digest::plus)
     }
 
     /// Whether the index matches the records.
-    pub fn is_sound(&self) -> bool {
-        let mut steps = 0;
-        let known = self.records.iter_from(0).all(|(key, person)| {
+    pub fn is_consistent(&self) -> bool {
+        let mut link_count = 0;
+        let all_indexed = self.records.iter_from(0).all(|(key, person)| {
             NonZeroU128::new(key).map(PersonId).is_some_and(|id| {
                 person.links().all(|link| {
-                    steps += 1;
-                    self.index.get(step_of(link, id)).is_some() && self.find(link) == Some(id)
+                    link_count += 1;
+                    self.index.get(index_key(link, id)).is_some() && self.find(link) == Some(id)
                 })
             })
         });
         // Tokens with the same prefix share one index key.
-        known && self.index.len() <= steps
+        all_indexed && self.index.len() <= link_count
     }
 }
 
@@ -251,7 +254,7 @@ impl People {
 impl Person {
     /// Whether the credential of this generation is valid on `day`.
     #[must_use]
-    pub fn credential_holds(&self, generation: u16, day: Day) -> bool {
+    pub fn is_credential_valid(&self, generation: u16, day: Day) -> bool {
         self.credential.is_some_and(|held| {
             held.generation == generation
                 && held.status == CredentialStatus::Active
@@ -266,6 +269,6 @@ const fn half(token: &[u8; 16]) -> u128 {
 }
 
 /// Returns the index key for a token and its person.
-const fn step_of(link: &Link, person: PersonId) -> u128 {
+const fn index_key(link: &Link, person: PersonId) -> u128 {
     half(&link.token) | (person.key() >> 64)
 }

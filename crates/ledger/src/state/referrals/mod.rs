@@ -4,15 +4,15 @@ pub(crate) mod invited;
 pub(crate) mod offers;
 pub(crate) mod transitions;
 
-use super::{Due, State, Step};
+use super::{ApplyContext, Due, State};
 use crate::collections::persistent_array::PersistentArray;
-use crate::events::Happening;
-use crate::events::referral::Referred;
+use crate::events::EventKind;
+use crate::events::referral::ReferralEvent;
 use crate::model::{
-    Clocks, CommitmentId, FacilityId, Moment, PersonId, Referral, ReferralId, ReferralTimes,
-    ServiceClass, ServiceId, Stage, Triage, Turn,
+    CommitmentId, FacilityId, Moment, PersonId, QueuePriority, Referral, ReferralId, ReferralTimes,
+    ServiceClass, ServiceId, Stage, StageTimeouts, Triage,
 };
-use crate::refusal::Refusal;
+use crate::refusal::Rejection;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -26,98 +26,106 @@ pub(crate) struct Referrals {
     /// The ID ranges lost in restorations. Derived.
     pub lost: Vec<Range<u64>>,
     /// Searching referrals, by service class and priority.
-    pub queue: OrdSet<(ServiceClass, Turn, ReferralId)>,
+    pub queue: OrdSet<(ServiceClass, QueuePriority, ReferralId)>,
     /// Open referrals by person.
-    pub people: OrdSet<(PersonId, ReferralId)>,
+    pub by_person: OrdSet<(PersonId, ReferralId)>,
     /// Open referrals by stage and the time at which they entered it.
-    pub stages: OrdSet<(u8, Moment, ReferralId)>,
+    pub by_stage: OrdSet<(u8, Moment, ReferralId)>,
     /// Escalated referrals, by urgency and escalation time.
     pub worklist: OrdSet<(Triage, Moment, ReferralId)>,
     /// Services with open offers.
-    pub asked: OrdSet<(ServiceId, ReferralId)>,
+    pub offered: OrdSet<(ServiceId, ReferralId)>,
 }
 
 impl Referrals {
     /// Returns an open or recently closed referral.
-    pub fn known(&self, id: ReferralId) -> Result<&Referral, Refusal> {
+    pub fn find(&self, id: ReferralId) -> Result<&Referral, Rejection> {
         match self.records.get(id.0) {
             Some(referral) => Ok(referral),
             None if self.lost.iter().any(|lost| lost.contains(&id.0)) => {
-                Err(Refusal::UnknownReferral)
+                Err(Rejection::UnknownReferral)
             }
-            None if id.0 < self.next => Err(Refusal::Forgotten),
-            None => Err(Refusal::UnknownReferral),
+            None if id.0 < self.next => Err(Rejection::Forgotten),
+            None => Err(Rejection::UnknownReferral),
         }
     }
 
     /// Returns an open referral.
-    pub fn open(&self, id: ReferralId) -> Result<&Referral, Refusal> {
-        let referral = self.known(id)?;
+    pub fn open(&self, id: ReferralId) -> Result<&Referral, Rejection> {
+        let referral = self.find(id)?;
         match referral.stage {
-            Stage::Closed(reason) => Err(Refusal::ReferralClosed { reason }),
+            Stage::Closed(reason) => Err(Rejection::ReferralClosed { reason }),
             _ => Ok(referral),
         }
     }
 
     /// The open referrals of a person, oldest first.
     pub fn of(&self, person: PersonId) -> impl Iterator<Item = (ReferralId, &Referral)> {
-        let from = self.people.range((person, ReferralId(0))..);
+        let from = self.by_person.range((person, ReferralId(0))..);
         let same = from.take_while(move |(other, _)| *other == person);
         same.filter_map(|(_, id)| Some((*id, self.records.get(id.0)?)))
     }
 
     /// Inserts and indexes a referral.
     pub fn insert(&mut self, id: ReferralId, referral: Referral) {
-        self.file(id, &referral, true);
+        self.set_indexed(id, &referral, true);
         self.records.insert(id.0, referral);
     }
 
     /// Removes a referral and its index entries.
     fn remove(&mut self, id: ReferralId) {
         if let Some(referral) = self.records.remove(id.0) {
-            self.file(id, &referral, false);
+            self.set_indexed(id, &referral, false);
         }
     }
 
-    /// Adds a referral to the indexes or, if `filed` is false, removes it.
-    fn file(&mut self, id: ReferralId, referral: &Referral, filed: bool) {
+    /// Adds a referral to the indexes or, if `indexed` is false, removes it.
+    fn set_indexed(&mut self, id: ReferralId, referral: &Referral, indexed: bool) {
         if !referral.stage.is_open() {
             return;
         }
         if referral.stage == Stage::Searching {
-            put(&mut self.queue, (referral.need.kind.class(), referral.turn(), id), filed);
+            set_member(
+                &mut self.queue,
+                (referral.need.kind.class(), referral.queue_priority(), id),
+                indexed,
+            );
         }
         if let Some(person) = referral.person {
-            put(&mut self.people, (person, id), filed);
+            set_member(&mut self.by_person, (person, id), indexed);
         }
-        put(&mut self.stages, (referral.stage.number(), referral.since, id), filed);
+        set_member(&mut self.by_stage, (referral.stage.number(), referral.since, id), indexed);
         if let Some(escalated) = referral.escalated {
-            put(&mut self.worklist, (referral.pressing(), escalated, id), filed);
+            set_member(
+                &mut self.worklist,
+                (referral.escalation_priority(), escalated, id),
+                indexed,
+            );
         }
         for offer in referral.open_offers() {
-            put(&mut self.asked, (offer.service, id), filed);
+            set_member(&mut self.offered, (offer.service, id), indexed);
         }
     }
 
     /// Whether the indexes match the records.
-    pub fn is_sound(&self) -> bool {
+    pub fn is_consistent(&self) -> bool {
         let mut fresh = Self::default();
         for (number, referral) in self.records.iter_from(0) {
-            fresh.file(ReferralId(number), referral, true);
+            fresh.set_indexed(ReferralId(number), referral, true);
         }
         fresh.queue == self.queue
-            && fresh.people == self.people
-            && fresh.stages == self.stages
+            && fresh.by_person == self.by_person
+            && fresh.by_stage == self.by_stage
             && fresh.worklist == self.worklist
-            && fresh.asked == self.asked
+            && fresh.offered == self.offered
     }
 }
 
-fn put<K: Ord + Clone>(order: &mut OrdSet<K>, key: K, filed: bool) {
-    if filed {
-        order.insert(key);
+fn set_member<K: Ord + Clone>(index: &mut OrdSet<K>, key: K, indexed: bool) {
+    if indexed {
+        index.insert(key);
     } else {
-        order.remove(&key);
+        index.remove(&key);
     }
 }
 
@@ -125,14 +133,17 @@ impl State {
     /// Returns the current policy's time limits, or the defaults.
     pub fn referral_times(&self) -> Arc<ReferralTimes> {
         let policy = self.permissions.policy();
-        policy.map_or_else(|| Arc::new(ReferralTimes::usual()), |(_, one)| one.referral.clone())
+        policy.map_or_else(
+            || Arc::new(ReferralTimes::standard()),
+            |(_, current)| current.referral.clone(),
+        )
     }
 
     /// Returns the time limits for a referral from this origin.
-    pub fn clocks(&self, origin: Option<FacilityId>) -> Clocks {
+    pub fn stage_timeouts(&self, origin: Option<FacilityId>) -> StageTimeouts {
         let times = self.referral_times();
         let origin = origin.and_then(|id| self.facilities.get(u64::from(id.0)));
-        Clocks {
+        StageTimeouts {
             within: times.within(origin.map(|facility| facility.profile.institution)),
             triage_seconds: u64::from(times.triage_seconds),
             return_seconds: u64::from(times.return_seconds),
@@ -141,13 +152,13 @@ impl State {
     }
 
     /// Inserts a new or restored referral and starts its timer.
-    pub fn enter_referral(&mut self, id: ReferralId, referral: Referral) {
+    pub fn insert_referral(&mut self, id: ReferralId, referral: Referral) {
         self.deadlines.insert((referral.deadline, Due::Referral(id)));
         self.referrals.insert(id, referral);
     }
 
     /// Changes a referral, then updates its indexes and timer.
-    pub fn change_referral<R>(
+    pub fn update_referral<R>(
         &mut self,
         id: ReferralId,
         change: impl FnOnce(&mut Referral) -> R,
@@ -155,35 +166,40 @@ impl State {
         let Some(before) = self.referrals.records.get(id.0) else {
             unreachable!("a referral must exist to be updated")
         };
-        let (before, clocks) = (before.clone(), self.clocks(before.origin));
-        self.referrals.file(id, &before, false);
+        let (before, timeouts) = (before.clone(), self.stage_timeouts(before.origin));
+        self.referrals.set_indexed(id, &before, false);
         self.deadlines.remove(&(before.deadline, Due::Referral(id)));
         let changed = self.referrals.records.update(id.0, |referral| {
             let result = change(referral);
-            referral.deadline = referral.clock(&clocks);
+            referral.deadline = referral.next_deadline(&timeouts);
             (result, referral.clone())
         });
         let Some((result, after)) = changed else { unreachable!("the referral was just read") };
         self.deadlines.insert((after.deadline, Due::Referral(id)));
-        self.referrals.file(id, &after, true);
+        self.referrals.set_indexed(id, &after, true);
         result
     }
 
     /// Reassigns one person's open referrals to another.
-    pub fn hand_referrals_over(&mut self, from: PersonId, into: PersonId) {
+    pub fn reassign_referrals(&mut self, from: PersonId, into: PersonId) {
         let open: Vec<_> = self.referrals.of(from).map(|(id, _)| id).collect();
         for id in open {
-            self.change_referral(id, |referral| referral.person = Some(into));
+            self.update_referral(id, |referral| referral.person = Some(into));
         }
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Emits a referral event for the facility `at`, or else for the referral's origin.
-    pub fn referred(&mut self, id: ReferralId, at: Option<FacilityId>, step: Referred) {
-        let known = self.state.referrals.records.get(id.0);
-        let (person, origin) = known.map_or((None, None), |known| (known.person, known.origin));
-        self.happened(at.or(origin), Happening::Referral { referral: id, person, step });
+    pub fn emit_referral_event(
+        &mut self,
+        id: ReferralId,
+        at: Option<FacilityId>,
+        event: ReferralEvent,
+    ) {
+        let record = self.state.referrals.records.get(id.0);
+        let (person, origin) = record.map_or((None, None), |record| (record.person, record.origin));
+        self.emit(at.or(origin), EventKind::Referral { referral: id, person, event });
     }
 
     /// The facility of a service.
@@ -192,16 +208,16 @@ impl Step<'_> {
     }
 
     /// Sets or clears a commitment's link to its referral.
-    pub fn attach(&mut self, commitment: CommitmentId, referral: Option<ReferralId>) {
+    pub fn link_referral(&mut self, commitment: CommitmentId, referral: Option<ReferralId>) {
         self.state.commitments.update(commitment.0, |commitment| {
             if commitment.referral() != referral {
-                commitment.rare_mut().referral = referral;
+                commitment.extras_mut().referral = referral;
             }
         });
     }
 
     /// Evicts a closed referral.
-    pub fn forget_referral(&mut self, id: ReferralId) {
+    pub fn evict_referral(&mut self, id: ReferralId) {
         if let Some(referral) = self.state.referrals.records.get(id.0) {
             self.state.deadlines.remove(&(referral.deadline, Due::Referral(id)));
         }

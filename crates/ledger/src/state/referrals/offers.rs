@@ -1,18 +1,18 @@
 //! Ending offers, and tracking the reliability of the services that received them.
 
-use crate::events::referral::Referred;
-use crate::limits::PASSED_MAX;
+use crate::events::referral::ReferralEvent;
+use crate::limits::SKIPPED_SERVICES_MAX;
 use crate::model::{
-    Ending, Feature, Offer, OfferAnswer, OfferKind, Referral, ReferralId, RefusalReason, ServiceId,
+    DeclineReason, Ending, Feature, Offer, OfferAnswer, OfferKind, Referral, ReferralId, ServiceId,
     Stage,
 };
-use crate::state::Step;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 impl Referral {
     /// Sets an offer's outcome. If no open offer remains, the search resumes without resetting its
     /// timer.
-    pub(crate) fn answered(&mut self, number: u32, answer: OfferAnswer) {
+    pub(crate) fn set_answer(&mut self, number: u32, answer: OfferAnswer) {
         if let Some(offer) = self.offers.iter_mut().find(|offer| offer.number == number) {
             offer.answer = answer;
         }
@@ -24,41 +24,41 @@ impl Referral {
     }
 
     /// Excludes a service from further offers in this search.
-    pub(crate) fn pass(&mut self, service: ServiceId) {
-        if !self.passed.contains(&service) {
-            if self.passed.len() >= PASSED_MAX {
-                self.passed.remove(0);
+    pub(crate) fn skip_service(&mut self, service: ServiceId) {
+        if !self.skipped_services.contains(&service) {
+            if self.skipped_services.len() >= SKIPPED_SERVICES_MAX {
+                self.skipped_services.remove(0);
             }
-            self.passed.push(service);
+            self.skipped_services.push(service);
         }
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Handles an offer's timeout. A held place is released with it.
     pub fn offer_due(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) => self.end(hold, Ending::Expired),
             // A service that accepted but got no patient may be invited again immediately.
             _ if offer.answer == OfferAnswer::Agreed => {
-                self.over(id, offer, OfferAnswer::Ended, false);
+                self.end_offer(id, offer, OfferAnswer::Ended, false);
             }
             OfferKind::Invited | OfferKind::Notified(_) => {
                 // The place was not held, so the missing answer is compared with its current
                 // availability.
-                let free = self.state.room(offer.place, self.moment, 0, false).is_ok();
-                self.silent(id, offer, free);
+                let free = self.state.check_capacity(offer.place, self.moment, 0, false).is_ok();
+                self.end_unanswered(id, offer, free);
             }
         }
     }
 
     /// Records that a facility accepted an offer that cannot be booked now. It does not count as
     /// unanswered, and the facility may accept again.
-    pub fn agrees(&mut self, id: ReferralId, number: u32) {
+    pub fn record_agreement(&mut self, id: ReferralId, number: u32) {
         if !self.state.level.supports(Feature::PlaceProtection) {
             return;
         }
-        self.state.change_referral(id, |referral| {
+        self.state.update_referral(id, |referral| {
             let offer = referral.offers.iter_mut().find(|offer| offer.number == number);
             if let Some(offer) = offer {
                 offer.answer = OfferAnswer::Agreed;
@@ -68,65 +68,81 @@ impl Step<'_> {
 
     /// Ends an open offer that can no longer succeed, without penalising the service. Other
     /// services are tried before this one again.
-    pub fn offer_void(&mut self, id: ReferralId, number: u32) {
+    pub fn void_offer(&mut self, id: ReferralId, number: u32) {
         let referral = self.state.referrals.records.get(id.0);
         if let Some(offer) = referral.and_then(|referral| referral.offer(number)).copied() {
-            self.over(id, &offer, OfferAnswer::Ended, false);
-            self.state.change_referral(id, |referral| referral.pass(offer.service));
+            self.end_offer(id, &offer, OfferAnswer::Ended, false);
+            self.state.update_referral(id, |referral| referral.skip_service(offer.service));
         }
     }
 
-    pub fn silent(&mut self, id: ReferralId, offer: &Offer, broken: bool) {
-        self.over(id, offer, OfferAnswer::Unanswered, broken);
-        self.state.change_referral(id, |referral| referral.pass(offer.service));
+    pub fn end_unanswered(&mut self, id: ReferralId, offer: &Offer, contradicts_report: bool) {
+        self.end_offer(id, offer, OfferAnswer::Unanswered, contradicts_report);
+        self.state.update_referral(id, |referral| referral.skip_service(offer.service));
     }
 
     /// Ends an offer for any reason other than the facility declining it.
-    pub fn over(&mut self, id: ReferralId, offer: &Offer, answer: OfferAnswer, broken: bool) {
+    pub fn end_offer(
+        &mut self,
+        id: ReferralId,
+        offer: &Offer,
+        answer: OfferAnswer,
+        contradicts_report: bool,
+    ) {
         let (number, service) = (offer.number, offer.service);
-        self.state.change_referral(id, |referral| referral.answered(number, answer));
-        if broken {
-            self.break_word(service);
+        self.state.update_referral(id, |referral| referral.set_answer(number, answer));
+        if contradicts_report {
+            self.record_unreliability(service);
         }
         let facility = self.facility_of_service(service);
-        let ended = Referred::OfferEnded { offer: number, service, answer, broken };
-        self.referred(id, facility, ended);
+        let ended =
+            ReferralEvent::OfferEnded { offer: number, service, answer, contradicts_report };
+        self.emit_referral_event(id, facility, ended);
     }
 
     /// Declines an offer and releases its place.
-    pub fn refuse(&mut self, id: ReferralId, offer: &Offer, reason: RefusalReason) {
+    pub fn decline_offer(&mut self, id: ReferralId, offer: &Offer, reason: DeclineReason) {
         let free = match offer.kind {
             OfferKind::Held(_) | OfferKind::Notified(_) => true,
-            OfferKind::Invited => self.state.room(offer.place, self.moment, 0, false).is_ok(),
+            OfferKind::Invited => {
+                self.state.check_capacity(offer.place, self.moment, 0, false).is_ok()
+            }
         };
-        let (number, service, broken) = (offer.number, offer.service, free && reason.contradicts());
-        self.state.change_referral(id, |referral| {
-            referral.answered(number, OfferAnswer::Refused(reason));
-            referral.pass(service);
+        let (number, service, contradicts_report) =
+            (offer.number, offer.service, free && reason.contradicts_report());
+        self.state.update_referral(id, |referral| {
+            referral.set_answer(number, OfferAnswer::Refused(reason));
+            referral.skip_service(service);
         });
-        if broken {
-            self.break_word(service);
+        if contradicts_report {
+            self.record_unreliability(service);
         }
         let facility = self.facility_of_service(service);
-        self.referred(id, facility, Referred::Refused { offer: number, service, reason, broken });
+        self.emit_referral_event(
+            id,
+            facility,
+            ReferralEvent::Refused { offer: number, service, reason, contradicts_report },
+        );
         if let OfferKind::Held(hold) = offer.kind {
             self.end(hold, Ending::Released);
         }
     }
 
     /// Increments a service's unreliability count.
-    pub fn break_word(&mut self, service: ServiceId) {
+    pub fn record_unreliability(&mut self, service: ServiceId) {
         let now = self.moment;
-        self.state.services.update(u64::from(service.0), |service| service.trust.break_at(now));
+        self.state
+            .services
+            .update(u64::from(service.0), |service| service.unreliability.record_incident(now));
     }
 
     /// Ends all open offers other than `except`.
-    pub fn end_others(&mut self, id: ReferralId, except: Option<u32>, answer: OfferAnswer) {
+    pub fn end_other_offers(&mut self, id: ReferralId, except: Option<u32>, answer: OfferAnswer) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         let others = referral.open_offers().filter(|offer| Some(offer.number) != except);
         let others: Vec<Offer> = others.copied().collect();
         for offer in others {
-            self.over(id, &offer, answer, false);
+            self.end_offer(id, &offer, answer, false);
             if let OfferKind::Held(hold) = offer.kind {
                 self.end(hold, Ending::Released);
             }

@@ -1,12 +1,12 @@
 //! Referral transitions caused by timeouts and by changes to the referral's commitment.
 
-use crate::events::referral::Referred;
+use crate::events::referral::ReferralEvent;
 use crate::limits::ARRIVAL_MARGIN_SECONDS;
 use crate::model::{
-    Added, BasisKind, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer,
-    OfferAnswer, Place, Referral, ReferralId, Role, Stage, Status,
+    BasisKind, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer, OfferAnswer,
+    Place, Referral, ReferralId, Role, Since, Stage, Status,
 };
-use crate::state::Step;
+use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
 impl Referral {
@@ -19,13 +19,13 @@ impl Referral {
     pub(crate) fn search_again(&mut self, now: Moment) {
         self.stage = Stage::Searching;
         self.since = now;
-        (self.expected, self.announced) = (Moment::ZERO, Moment::ZERO);
+        (self.expected_arrival, self.announced_arrival) = (Moment::ZERO, Moment::ZERO);
         (self.escalated, self.commitment) = (None, None);
         self.round += 1;
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Handles a referral's timer. It implements the last column of the table in
     /// [`crate::words::Referral`]'s module.
     pub fn referral_due(&mut self, id: ReferralId) {
@@ -36,7 +36,7 @@ impl Step<'_> {
         let due: Vec<Offer> =
             referral.open_offers().filter(|offer| offer.deadline <= now).copied().collect();
         match (referral.stage, referral.escalated) {
-            (Stage::Closed(_), _) => self.forget_referral(id),
+            (Stage::Closed(_), _) => self.evict_referral(id),
             (Stage::Offered, _) if !due.is_empty() => {
                 due.into_iter().for_each(|offer| self.offer_due(id, &offer));
             }
@@ -51,15 +51,15 @@ impl Step<'_> {
 
     fn escalate(&mut self, id: ReferralId) {
         let now = self.moment;
-        let stage = self.state.change_referral(id, |referral| {
+        let stage = self.state.update_referral(id, |referral| {
             referral.escalated = Some(now);
             referral.stage
         });
-        self.referred(id, None, Referred::Escalated { stage });
+        self.emit_referral_event(id, None, ReferralEvent::Escalated { stage });
     }
 
     /// Returns the time by which a booking's patient should arrive.
-    pub fn expected(&self, booking: &Commitment) -> Moment {
+    pub fn expected_arrival(&self, booking: &Commitment) -> Moment {
         match booking.place {
             Place::Bed(_) => booking.deadline,
             Place::Slot(_) => {
@@ -68,10 +68,10 @@ impl Step<'_> {
         }
     }
 
-    /// Updates a referral whose commitment ended. [`Step::end`] calls this for every commitment
-    /// that has a referral. `was` is the commitment before it ended.
-    pub fn place_ended(&mut self, commitment: CommitmentId, was: &Commitment) {
-        let Some(id) = was.referral() else { return };
+    /// Updates a referral whose commitment ended. [`ApplyContext::end`] calls this for every commitment
+    /// that has a referral. `previous` is the commitment before it ended.
+    pub fn on_commitment_ended(&mut self, commitment: CommitmentId, previous: &Commitment) {
+        let Some(id) = previous.referral() else { return };
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if referral.commitment != Some(commitment) {
             // The referral was detached before the commitment ended.
@@ -84,35 +84,41 @@ impl Step<'_> {
         };
         let held = referral.offer_of(commitment).copied();
         // A no-show reported before the arrival deadline counts as the ward taking the bed back.
-        let absent =
-            ending == Ending::NoShow && (was.overdue || matches!(was.place, Place::Slot(_)));
+        let absent = ending == Ending::NoShow
+            && (previous.overdue || matches!(previous.place, Place::Slot(_)));
         match (referral.stage, ending) {
             (Stage::Offered, _) if let Some(offer) = held => {
-                self.hold_ended(id, &offer, was, ending);
+                self.on_hold_ended(id, &offer, previous, ending);
             }
-            (Stage::Arrived | Stage::Admitted, _) => self.discharged(id, commitment),
+            (Stage::Arrived | Stage::Admitted, _) => self.on_discharged(id, commitment),
             (Stage::Returned, _) if absent || ending == Ending::Unreported => {
                 self.close_referral(id, CloseReason::Unreturned);
             }
-            (Stage::Returned, _) => self.owe_return(id),
+            (Stage::Returned, _) => self.require_return(id),
             // A no-show is not searched for again. If a place is still needed, a new referral is
             // requested.
             _ if absent => self.close_referral(id, CloseReason::NoShow),
-            (_, Ending::Unreported) => self.unreported(id, commitment),
-            _ => self.reopen(id, commitment, was, ending),
+            (_, Ending::Unreported) => self.on_unreported(id, commitment),
+            _ => self.reopen(id, commitment, previous, ending),
         }
     }
 
     /// Ends the offer whose hold ended. The facility is penalised only if it did not answer, not if
     /// the hold was released or was waiting for consent.
-    fn hold_ended(&mut self, id: ReferralId, offer: &Offer, was: &Commitment, ending: Ending) {
-        match given_up(was, ending) {
+    fn on_hold_ended(
+        &mut self,
+        id: ReferralId,
+        offer: &Offer,
+        previous: &Commitment,
+        ending: Ending,
+    ) {
+        match outcome_of_lost_place(previous, ending) {
             OfferAnswer::Ended
                 if ending == Ending::Expired && offer.answer == OfferAnswer::Open =>
             {
-                self.silent(id, offer, true);
+                self.end_unanswered(id, offer, true);
             }
-            answer => self.over(id, offer, answer, false),
+            answer => self.end_offer(id, offer, answer, false),
         }
     }
 
@@ -124,32 +130,32 @@ impl Step<'_> {
         &mut self,
         id: ReferralId,
         commitment: CommitmentId,
-        was: &Commitment,
+        previous: &Commitment,
         ending: Ending,
     ) {
         let (now, cancelled) = (self.moment, matches!(ending, Ending::Cancelled | Ending::NoShow));
-        let passed = cancelled || ending == Ending::Withdrawn && was.basis().is_none();
-        let (service, ..) = self.whereabouts(was.place);
-        self.state.change_referral(id, |referral| {
+        let skip_service = cancelled || ending == Ending::Withdrawn && previous.basis().is_none();
+        let (service, ..) = self.locate(previous.place);
+        self.state.update_referral(id, |referral| {
             if let Some(offer) = referral.accepted_offer() {
-                offer.answer = given_up(was, ending);
+                offer.answer = outcome_of_lost_place(previous, ending);
             }
-            if passed {
-                referral.pass(service);
+            if skip_service {
+                referral.skip_service(service);
             }
             referral.search_again(now);
         });
         let by_facility = self.author.is_some_and(|author| author.role == Role::Facility);
-        if cancelled && by_facility && !was.is_beyond_room() {
-            self.break_word(service);
+        if cancelled && by_facility && !previous.is_overcapacity() {
+            self.record_unreliability(service);
         }
-        self.referred(id, None, Referred::Reopened { commitment, ending });
+        self.emit_referral_event(id, None, ReferralEvent::Reopened { commitment, ending });
     }
 
     /// Handles a discharge. A patient referred from another facility must be referred back.
-    fn discharged(&mut self, id: ReferralId, booking: CommitmentId) {
+    fn on_discharged(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.came_from_elsewhere(id, booking) {
-            self.owe_return(id);
+            self.require_return(id);
         } else {
             self.close_referral(id, CloseReason::Discharged);
         }
@@ -157,9 +163,9 @@ impl Step<'_> {
 
     /// Handles a visit whose outcome was never reported. Most patients attend, so the return is
     /// owed and the referral stays on the worklist. The search does not resume.
-    fn unreported(&mut self, id: ReferralId, booking: CommitmentId) {
+    fn on_unreported(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.came_from_elsewhere(id, booking) {
-            self.owe_return(id);
+            self.require_return(id);
             self.escalate(id);
         } else {
             self.close_referral(id, CloseReason::Expired);
@@ -168,22 +174,22 @@ impl Step<'_> {
 
     /// Whether the referral has an origin that differs from the booking's facility.
     fn came_from_elsewhere(&self, id: ReferralId, booking: CommitmentId) -> bool {
-        let origin = self.state.referrals.records.get(id.0).and_then(|known| known.origin);
-        let now = |facility| self.state.survivor(facility);
-        origin.is_some() && origin.map(now) != self.facility_of(booking).map(now)
+        let origin = self.state.referrals.records.get(id.0).and_then(|record| record.origin);
+        let surviving = |facility| self.state.surviving_facility(facility);
+        origin.is_some() && origin.map(surviving) != self.facility_of(booking).map(surviving)
     }
 
-    fn owe_return(&mut self, id: ReferralId) {
+    fn require_return(&mut self, id: ReferralId) {
         let now = self.moment;
-        let origin = self.state.change_referral(id, |referral| {
+        let origin = self.state.update_referral(id, |referral| {
             referral.stage = Stage::ReturnOwed;
-            (referral.since, referral.expected) = (now, Moment::ZERO);
+            (referral.since, referral.expected_arrival) = (now, Moment::ZERO);
             (referral.escalated, referral.commitment) = (None, None);
             referral.origin
         });
-        let due = self.state.referrals.records.get(id.0).map_or(now, |known| known.deadline);
+        let due = self.state.referrals.records.get(id.0).map_or(now, |record| record.deadline);
         if let Some(origin) = origin {
-            self.referred(id, None, Referred::ReturnOwed { origin, due });
+            self.emit_referral_event(id, None, ReferralEvent::ReturnOwed { origin, due });
         }
     }
 
@@ -191,21 +197,23 @@ impl Step<'_> {
     /// after a timeout, marked as a no-show. An arrived patient keeps their place.
     pub fn close_referral(&mut self, id: ReferralId, reason: CloseReason) {
         let now = self.moment;
-        let commitment = self.state.change_referral(id, |referral| referral.commitment.take());
-        self.end_others(id, None, OfferAnswer::Ended);
-        self.state.change_referral(id, |referral| {
+        let commitment = self.state.update_referral(id, |referral| referral.commitment.take());
+        self.end_other_offers(id, None, OfferAnswer::Ended);
+        self.state.update_referral(id, |referral| {
             referral.stage = Stage::Closed(reason);
-            (referral.since, referral.escalated, referral.expected) = (now, None, Moment::ZERO);
+            (referral.since, referral.escalated, referral.expected_arrival) =
+                (now, None, Moment::ZERO);
         });
-        self.referred(id, None, Referred::Closed { reason });
+        self.emit_referral_event(id, None, ReferralEvent::Closed { reason });
         let Some(commitment) = commitment else { return };
         // An ended commitment keeps its link to the referral, so that a mistake can be corrected.
-        let ended = self.state.known(commitment).is_ok_and(|known| !known.status.is_live());
+        let ended =
+            self.state.find_commitment(commitment).is_ok_and(|record| !record.status.is_live());
         if !ended || !self.state.level.supports(Feature::Corrections) {
-            self.attach(commitment, None);
+            self.link_referral(commitment, None);
         }
         let in_time = !matches!(reason, CloseReason::Expired | CloseReason::Unreturned);
-        match self.state.commitments.get(commitment.0).map(|known| known.status) {
+        match self.state.commitments.get(commitment.0).map(|record| record.status) {
             Some(Status::Held) => self.end(commitment, Ending::Released),
             Some(Status::Booked) if in_time => self.end(commitment, Ending::Cancelled),
             Some(Status::Booked) => self.end(commitment, Ending::NoShow),
@@ -214,64 +222,72 @@ impl Step<'_> {
     }
 
     /// Advances a booking's referral when the patient arrives.
-    pub fn reached(&mut self, commitment: CommitmentId) {
-        let known = self.state.commitments.get(commitment.0);
-        let Some(id) = known.and_then(Commitment::referral) else { return };
+    pub fn on_arrival(&mut self, commitment: CommitmentId) {
+        let record = self.state.commitments.get(commitment.0);
+        let Some(id) = record.and_then(Commitment::referral) else { return };
         let now = self.moment;
         let referral = self.state.referrals.records.get(id.0);
         if referral.is_some_and(|referral| referral.stage == Stage::Returned) {
             // Arrival at the origin completes the referral, whatever the visit's outcome.
             return self.close_referral(id, CloseReason::Returned);
         }
-        let arrived = self.state.change_referral(id, |referral| {
+        let arrived = self.state.update_referral(id, |referral| {
             if !referral.stage.is_on_the_way() {
                 return None;
             }
             referral.stage = Stage::Arrived;
             (referral.since, referral.escalated) = (now, None);
-            Some(referral.announced)
+            Some(referral.announced_arrival)
         });
         if let Some(announced) = arrived {
             let (stage, at) = (Stage::Arrived, self.facility_of(commitment));
-            self.referred(id, at, Referred::Advanced { stage, commitment, announced });
+            self.emit_referral_event(
+                id,
+                at,
+                ReferralEvent::Advanced { stage, commitment, announced },
+            );
         }
     }
 
     /// Moves a referral to the booking that replaces its current one. The patient counts as
     /// travelling again.
-    pub fn moved(&mut self, from: CommitmentId, to: CommitmentId) {
+    pub fn on_moved(&mut self, from: CommitmentId, to: CommitmentId) {
         self.keep_modality(from, to);
-        let known = self.state.commitments.get(from.0);
-        let Some(id) = known.and_then(Commitment::referral) else { return };
-        self.attach(from, None);
-        self.attach(to, Some(id));
+        let record = self.state.commitments.get(from.0);
+        let Some(id) = record.and_then(Commitment::referral) else { return };
+        self.link_referral(from, None);
+        self.link_referral(to, Some(id));
         let Some(booking) = self.state.commitments.get(to.0) else { return };
-        let (now, expected, place) = (self.moment, self.expected(booking), booking.place);
-        let basis = Added(booking.basis().copied());
-        let (service, ..) = self.whereabouts(place);
-        let stage = self.state.change_referral(id, |referral| {
+        let (now, expected, place) = (self.moment, self.expected_arrival(booking), booking.place);
+        let basis = Since(booking.basis().copied());
+        let (service, ..) = self.locate(place);
+        let stage = self.state.update_referral(id, |referral| {
             if referral.stage != Stage::Returned {
                 referral.stage = Stage::Accepted;
                 // The new service counts as the accepting one and will owe the return.
                 if let Some(offer) = referral.accepted_offer() {
                     (offer.service, offer.place, offer.basis) = (service, place, basis);
-                    offer.kind = offer.kind.kept_by(to);
+                    offer.kind = offer.kind.with_commitment(to);
                 }
             }
             (referral.since, referral.escalated) = (now, None);
-            (referral.expected, referral.announced) = (expected, Moment::ZERO);
+            (referral.expected_arrival, referral.announced_arrival) = (expected, Moment::ZERO);
             referral.commitment = Some(to);
             referral.stage
         });
         let (at, announced) = (self.facility_of(to), Moment::ZERO);
-        self.referred(id, at, Referred::Advanced { stage, commitment: to, announced });
+        self.emit_referral_event(
+            id,
+            at,
+            ReferralEvent::Advanced { stage, commitment: to, announced },
+        );
     }
 }
 
 /// Returns the outcome of an offer whose place was given up: declined if consent was lacking,
 /// otherwise ended.
-fn given_up(was: &Commitment, ending: Ending) -> OfferAnswer {
-    match (ending, was.basis().map(|basis| basis.kind)) {
+fn outcome_of_lost_place(previous: &Commitment, ending: Ending) -> OfferAnswer {
+    match (ending, previous.basis().map(|basis| basis.kind)) {
         (Ending::Withdrawn, Some(BasisKind::Consent | BasisKind::ConsentRequest))
         | (Ending::Expired, Some(BasisKind::ConsentRequest)) => OfferAnswer::Declined,
         _ => OfferAnswer::Ended,

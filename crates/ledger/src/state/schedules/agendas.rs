@@ -1,9 +1,9 @@
 //! The lifecycle of an agenda: publishing, resizing, withdrawal and eviction.
 
 use crate::collections::derived::Derived;
-use crate::events::Happening;
-use crate::model::{Added, Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId};
-use crate::state::{Due, State, Step};
+use crate::events::EventKind;
+use crate::model::{Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId, Since};
+use crate::state::{ApplyContext, Due, State};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 
@@ -12,16 +12,16 @@ impl State {
     pub fn withdraw(&mut self, id: AgendaId) {
         let Some(agenda) = self.agendas.remove(u64::from(id.0)) else { return };
         assert!(agenda.taken.live().is_empty(), "a withdrawn agenda must have no live commitments");
-        self.deadlines.remove(&(agenda.next_forgotten().1, Due::Agenda(id)));
+        self.deadlines.remove(&(agenda.next_eviction().1, Due::Agenda(id)));
         self.unindex_practitioners(id, &agenda);
-        self.services.derive(u64::from(agenda.service.0), |service| {
+        self.services.update_derived(u64::from(agenda.service.0), |service| {
             Arc::make_mut(&mut service.agendas).remove(&id);
         });
-        self.note_vacancy(agenda.service);
+        self.refresh_availability(agenda.service);
     }
 }
 
-impl Step<'_> {
+impl ApplyContext<'_> {
     /// Creates an agenda from a validated shape and returns its ID.
     pub fn publish(
         &mut self,
@@ -36,25 +36,25 @@ impl Step<'_> {
             facility,
             shape,
             blocked: BTreeSet::new(),
-            dropped: Added(None),
-            closed: Added(None),
-            sessions: Added(None),
-            served: Added(None),
-            weeks_over: Added(is_weekly.then_some(0)),
-            staffing: Added(None),
+            dropped: Since(None),
+            closed: Since(None),
+            sessions: Since(None),
+            served: Since(None),
+            evicted_weeks: Since(is_weekly.then_some(0)),
+            staffing: Since(None),
             taken: Derived::default(),
         };
-        self.state.deadlines.insert((agenda.next_forgotten().1, Due::Agenda(id)));
+        self.state.deadlines.insert((agenda.next_eviction().1, Due::Agenda(id)));
         self.state.agendas.insert(u64::from(id.0), agenda);
-        self.state.services.derive(u64::from(service.0), |service| {
+        self.state.services.update_derived(u64::from(service.0), |service| {
             Arc::make_mut(&mut service.agendas).insert(id);
         });
-        self.state.note_vacancy(service);
-        self.state.note_agenda(service, shape.start, self.moment);
-        let weekly = Added(is_weekly.then_some(true));
-        self.happened(
+        self.state.refresh_availability(service);
+        self.state.on_agenda_added(service, shape.start, self.moment);
+        let weekly = Since(is_weekly.then_some(true));
+        self.emit(
             Some(facility),
-            Happening::AgendaPublished { service, agenda: id, shape, weekly },
+            EventKind::AgendaPublished { service, agenda: id, shape, weekly },
         );
         id
     }
@@ -64,7 +64,7 @@ impl Step<'_> {
     pub fn set_rows(&mut self, id: AgendaId, rows: u16) -> bool {
         let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
             let (before, end) = (agenda.slots().end, rows.checked_mul(agenda.shape.columns)?);
-            if rows <= agenda.weeks_over.0? || !agenda.taken.counts_from(end).is_empty() {
+            if rows <= agenda.evicted_weeks.0? || !agenda.taken.counts_from(end).is_empty() {
                 return None;
             }
             agenda.shape.rows = rows;
@@ -73,11 +73,11 @@ impl Step<'_> {
         });
         let Some((service, facility, shape, before)) = changed.flatten() else { return false };
         self.state.refresh_busy(id);
-        self.state.note_agenda(service, shape.slot_start(before), self.moment);
-        let weekly = Added(Some(true));
-        self.happened(
+        self.state.on_agenda_added(service, shape.slot_start(before), self.moment);
+        let weekly = Since(Some(true));
+        self.emit(
             Some(facility),
-            Happening::AgendaPublished { service, agenda: id, shape, weekly },
+            EventKind::AgendaPublished { service, agenda: id, shape, weekly },
         );
         true
     }
@@ -88,18 +88,20 @@ impl Step<'_> {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else {
             unreachable!("an agenda with a timer must exist")
         };
-        let (over, due_at) = agenda.next_forgotten();
-        if let Some((live, _)) = agenda.taken.live().iter().rfind(|(_, slot)| over.contains(slot)) {
+        let (evicted, due_at) = agenda.next_eviction();
+        if let Some((live, _)) =
+            agenda.taken.live().iter().rfind(|(_, slot)| evicted.contains(slot))
+        {
             return self.end(*live, Ending::Unreported);
         }
-        if over == agenda.slots() {
+        if evicted == agenda.slots() {
             return self.state.withdraw(id);
         }
         self.state.deadlines.remove(&(due_at, Due::Agenda(id)));
         let next = self.state.agendas.update(u64::from(id.0), |agenda| {
-            *agenda.weeks_over.0.get_or_insert(0) += 1;
+            *agenda.evicted_weeks.0.get_or_insert(0) += 1;
             agenda.trim();
-            (agenda.next_forgotten().1, Due::Agenda(id))
+            (agenda.next_eviction().1, Due::Agenda(id))
         });
         self.state.deadlines.extend(next);
     }

@@ -1,13 +1,13 @@
 //! Calendar feeds: at most one per person and one per service.
 
-use crate::digest::{Digest, stamp};
+use crate::digest::{Digest, record_hash};
 use crate::model::{Calendar, CalendarOwner, ServiceId};
 use imbl::{OrdMap, OrdSet};
 
 /// Calendars by their owners.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calendars {
-    shared: OrdMap<CalendarOwner, Calendar>,
+    by_owner: OrdMap<CalendarOwner, Calendar>,
     /// Index by the hash of the secret. Derived.
     hashes: OrdSet<([u8; 32], CalendarOwner)>,
     /// The sum of the record hashes. Derived.
@@ -18,23 +18,23 @@ impl Calendars {
     pub fn find(&self, hash: [u8; 32]) -> Option<(CalendarOwner, Calendar)> {
         let least = CalendarOwner::AtService { service: ServiceId(0) };
         let (_, owner) = self.hashes.get_next(&(hash, least)).filter(|next| next.0 == hash)?;
-        Some((*owner, *self.shared.get(owner)?))
+        Some((*owner, *self.by_owner.get(owner)?))
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (CalendarOwner, Calendar)> {
-        self.shared.iter().map(|(owner, calendar)| (*owner, *calendar))
+        self.by_owner.iter().map(|(owner, calendar)| (*owner, *calendar))
     }
 
     /// Replaces an owner's calendar, or removes it.
     pub fn put(&mut self, owner: CalendarOwner, calendar: Option<Calendar>) {
-        if let Some(former) = self.shared.remove(&owner) {
+        if let Some(former) = self.by_owner.remove(&owner) {
             self.hashes.remove(&(former.hash, owner));
-            self.digest = self.digest.minus(stamp(1, &(owner, former)));
+            self.digest = self.digest.minus(record_hash(1, &(owner, former)));
         }
         if let Some(calendar) = calendar {
-            self.shared.insert(owner, calendar);
+            self.by_owner.insert(owner, calendar);
             self.hashes.insert((calendar.hash, owner));
-            self.digest = self.digest.plus(stamp(1, &(owner, calendar)));
+            self.digest = self.digest.plus(record_hash(1, &(owner, calendar)));
         }
     }
 
@@ -43,6 +43,6 @@ impl Calendars {
     }
 
     pub fn recomputed_digest(&self) -> Digest {
-        self.iter().fold(Digest::default(), |sum, one| sum.plus(stamp(1, &one)))
+        self.iter().fold(Digest::default(), |sum, entry| sum.plus(record_hash(1, &entry)))
     }
 }

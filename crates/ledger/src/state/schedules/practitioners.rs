@@ -37,7 +37,7 @@ impl State {
             other.slots_of(practitioner, time).any(|slot| {
                 let is_ignored =
                     |id: &&CommitmentId| other.taken.live().binary_search(&(**id, slot)).is_ok();
-                usize::from(other.taken.at(slot)) > ignored.iter().filter(is_ignored).count()
+                usize::from(other.taken.count_at(slot)) > ignored.iter().filter(is_ignored).count()
             })
         })
     }
@@ -68,14 +68,15 @@ impl State {
 
     /// Recomputes the busy slots of an agenda whose slots or practitioners changed.
     pub fn refresh_busy(&mut self, id: AgendaId) {
-        let staffed = self.agendas.get(u64::from(id.0)).filter(|one| one.staffing.0.is_some());
+        let staffed =
+            self.agendas.get(u64::from(id.0)).filter(|candidate| candidate.staffing.0.is_some());
         if let Some(busy) = staffed.map(|agenda| self.busy_slots(agenda)) {
-            self.change_busy(id, |known| *known = busy);
+            self.change_busy(id, |busy_set| *busy_set = busy);
         }
     }
 
     fn change_busy(&mut self, id: AgendaId, change: impl FnOnce(&mut BTreeSet<u16>)) {
-        self.agendas.derive(u64::from(id.0), |agenda| {
+        self.agendas.update_derived(u64::from(id.0), |agenda| {
             if let Some(staffing) = &mut agenda.staffing.0 {
                 change(&mut Arc::make_mut(staffing).busy);
             }
@@ -83,7 +84,7 @@ impl State {
     }
 
     /// Updates the practitioner's other services after a slot was taken or freed.
-    pub fn note_practitioner(&mut self, slot: SlotId, now: Moment) {
+    pub fn update_practitioner_busy(&mut self, slot: SlotId, now: Moment) {
         let Ok(agenda) = self.agenda_of(slot) else { return };
         if let Some(practitioner) = agenda.practitioner(slot.index) {
             self.refresh_others(slot.agenda, practitioner, agenda.shape.opening(slot.index), now);
@@ -103,14 +104,14 @@ impl State {
             }
         }
         for (id, index, busy, service, start) in changed {
-            self.change_busy(id, |known| {
+            self.change_busy(id, |busy_set| {
                 if busy {
-                    known.insert(index);
+                    busy_set.insert(index);
                 } else {
-                    known.remove(&index);
+                    busy_set.remove(&index);
                 }
             });
-            self.note_slot(service, start, now);
+            self.on_slot_changed(service, start, now);
         }
     }
 

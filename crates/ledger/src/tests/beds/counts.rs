@@ -45,9 +45,11 @@ fn future_or_outdated_count_time_is_rejected() {
     );
     let (_, service) =
         script.ledger.service_of(script.place("OCIMB000011/icu")).expect("the service exists");
-    let heard =
-        service.ward.as_ref().map(|ward| ward.heard.seconds() - crate::tests::script::BEGINNING);
-    assert_eq!(heard, Some(700));
+    let last_heard = service
+        .ward
+        .as_ref()
+        .map(|ward| ward.last_heard.seconds() - crate::tests::script::START_SECONDS);
+    assert_eq!(last_heard, Some(700));
 }
 
 #[test]

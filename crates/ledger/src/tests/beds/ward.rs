@@ -4,7 +4,7 @@ use crate::tests::check;
 use crate::tests::script::Script;
 
 #[track_caller]
-fn beds(script: &Script, place: &str, available: u32, overcommitted: u32) {
+fn assert_beds(script: &Script, place: &str, available: u32, overcommitted: u32) {
     let (_, service) = script.ledger.service_of(script.place(place)).expect("the service exists");
     let ward = service.ward.as_ref().expect("the service has a ward");
     assert_eq!((ward.available(), ward.overcommitted()), (available, overcommitted));
@@ -24,7 +24,7 @@ fn unreported_commitment_is_subtracted() {
         3 d2 hold OCIMB000011/icu => Taken
         ",
     );
-    beds(&script, "OCIMB000011/icu", 0, 0);
+    assert_beds(&script, "OCIMB000011/icu", 0, 0);
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn reported_commitment_is_not_subtracted_twice() {
         2 d2 hold OCIMB000011/icu => Taken
         ",
     );
-    beds(&script, "OCIMB000011/icu", 0, 0);
+    assert_beds(&script, "OCIMB000011/icu", 0, 0);
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn report_can_exclude_an_earlier_commitment() {
         2 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok
         ",
     );
-    beds(&script, "OCIMB000011/icu", 2, 0);
+    assert_beds(&script, "OCIMB000011/icu", 2, 0);
 }
 
 #[test]
@@ -61,30 +61,36 @@ fn report_is_compared_with_recorded_arrivals() {
             script.ledger.service_of(script.place("OCIMB000011/icu")).expect("the service exists");
         service.ward.as_ref().and_then(|ward| ward.contradicted.0)
     };
-    let told = "
+    let arrivals = "
         1 d1 book OCIMB000011/icu arrival=100 => granted 0 at 0
         1 d1 book OCIMB000011/icu arrival=100 => granted 1 at 0
         2 f1 arrive 0 => ok
     ";
-    let said = |report: &str| contradicted(&alloc::format!("{told}\n{report}"));
+    let after_report = |report: &str| contradicted(&alloc::format!("{arrivals}\n{report}"));
     // One patient has arrived and one is expected.
-    assert_eq!(said("3 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), None);
+    assert_eq!(after_report("3 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), None);
     // The arrived patient is not included, or is included but no bed is occupied.
     assert_eq!(
-        said("3 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok"),
+        after_report("3 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok"),
         Some(1)
     );
-    assert_eq!(said("3 f1 report OCIMB000011/icu #2 total=4 free=4 through=2 => ok"), Some(1));
+    assert_eq!(
+        after_report("3 f1 report OCIMB000011/icu #2 total=4 free=4 through=2 => ok"),
+        Some(1)
+    );
     // The overdue patient was admitted without a record, or an empty bed is reported as occupied.
-    assert_eq!(said("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), Some(1));
+    assert_eq!(
+        after_report("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"),
+        Some(1)
+    );
     // A bed is set aside for the overdue patient, and walk-ins occupy the others.
     let aside = "101 f1 report OCIMB000011/icu #2 total=4 free=1 available=0 through=2 => ok";
-    assert_eq!(said(aside), None);
+    assert_eq!(after_report(aside), None);
     // The next report resets the count.
     let both = "101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok
         102 f1 arrive 1 => ok
         103 f1 report OCIMB000011/icu #3 total=4 free=1 through=2 => ok";
-    assert_eq!(said(both), None);
+    assert_eq!(after_report(both), None);
 }
 
 #[test]
@@ -110,7 +116,7 @@ fn ending_a_commitment_never_raises_a_reported_count() {
         5 f3 ack OCIMB000023/none 1 => UnknownService
         ",
     );
-    beds(&script, "OCIMB000011/icu", 0, 0);
+    assert_beds(&script, "OCIMB000011/icu", 0, 0);
 }
 
 #[test]
@@ -125,7 +131,7 @@ fn acknowledgement_after_a_newer_report_is_rejected() {
         5 f1 ack OCIMB000011/icu 1 => NothingToReturn
         ",
     );
-    beds(&script, "OCIMB000011/icu", 2, 0);
+    assert_beds(&script, "OCIMB000011/icu", 2, 0);
 }
 
 #[test]
@@ -141,7 +147,7 @@ fn report_below_the_commitments_is_accepted() {
         3 d2 hold OCIMB000011/icu => Taken
         ",
     );
-    beds(&script, "OCIMB000011/icu", 0, 0);
+    assert_beds(&script, "OCIMB000011/icu", 0, 0);
 }
 
 #[test]
@@ -170,7 +176,7 @@ fn stale_or_invalid_reports_change_nothing() {
         3 f1 report OCIMB000011/icu #6 total=4 free=4 open=1 blocked=3 available=1 through=1 => ok
         ",
     );
-    beds(&script, "OCIMB000011/icu", 1, 0);
+    assert_beds(&script, "OCIMB000011/icu", 1, 0);
 }
 
 #[test]
@@ -200,7 +206,7 @@ fn beds_are_granted_only_after_capacity_is_confirmed() {
         6 d1 hold OCIMB000011/ward => NeverReported
         ",
     );
-    beds(&script, "OCIMB000011/er", 0, 0);
+    assert_beds(&script, "OCIMB000011/er", 0, 0);
 }
 
 #[test]
@@ -224,7 +230,7 @@ fn beds_beyond_confirmed_capacity_are_not_offered() {
         5 d1 hold OCIMB000011/icu => Taken
         ",
     );
-    beds(&script, "OCIMB000011/icu", 0, 0);
+    assert_beds(&script, "OCIMB000011/icu", 0, 0);
 }
 
 #[test]
@@ -246,7 +252,7 @@ fn lower_capacity_offers_less_and_keeps_the_watermark() {
         4 d1 hold OCIMB000011/icu => Taken
         ",
     );
-    beds(&script, "OCIMB000011/icu", 0, 0);
+    assert_beds(&script, "OCIMB000011/icu", 0, 0);
 }
 
 #[test]

@@ -5,16 +5,16 @@
 
 use crate::model::*;
 use crate::operations::*;
-use crate::tests::script::{BEGINNING, INCARNATION};
-use crate::{Act, Command, Event, Happening, Ledger, Outcome};
+use crate::tests::script::{INCARNATION, START_SECONDS};
+use crate::{Command, Event, EventKind, Ledger, Operation, Outcome};
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use proptest::prelude::*;
 
 /// The confirmed number of beds, followed by the ward's minimum and maximum.
 const BEDS: u32 = 5;
-const BEDS_LEAST: usize = 3;
-const BEDS_MOST: usize = 8;
+const BEDS_MIN: usize = 3;
+const BEDS_MAX: usize = 8;
 const WARD: ServiceId = ServiceId(0);
 
 /// One random step.
@@ -25,7 +25,7 @@ enum Step {
     /// The holder or the ward advances or ends one of the live commitments.
     Move { which: usize, how: u8 },
     /// The ward receives its next notification.
-    Hear,
+    Notify,
     /// A commitment's patient turns up, perhaps before the ward was notified.
     TurnUp { which: usize },
     /// A patient unknown to cupo occupies or leaves a bed.
@@ -36,7 +36,7 @@ enum Step {
     Count,
     /// A report in flight reaches the ledger: usually the oldest, sometimes reordered or
     /// duplicated.
-    Arrive { which: usize, again: bool },
+    Arrive { which: usize, duplicate: bool },
     /// Time passes.
     Wait { seconds: u64 },
 }
@@ -57,38 +57,38 @@ struct Counted {
     with_bed: BTreeSet<u64>,
 }
 
-struct Story {
+struct Scenario {
     ledger: Ledger,
     now: Moment,
     beds: Vec<Bed>,
     /// Notifications in flight to the ward: a commitment number, and `true` if granted or `false`
     /// if ended.
-    line: VecDeque<(u64, bool)>,
+    notifications: VecDeque<(u64, bool)>,
     /// The highest commitment number that the ward knows of.
-    heard: u64,
+    highest_known: u64,
     /// The commitment numbers that the ward knows to have ended.
     ended: BTreeSet<u64>,
     sent: VecDeque<Counted>,
     sequence: u64,
     /// The newest report that the ledger accepted.
-    believed: Counted,
+    accepted: Counted,
     /// Beds returned by acknowledgement since that report.
     returned: u32,
     events: Vec<Event>,
 }
 
-impl Story {
+impl Scenario {
     fn new() -> Self {
-        let mut story = Self {
+        let mut scenario = Self {
             ledger: Ledger::new(INCARNATION),
-            now: Moment::from_seconds(BEGINNING),
+            now: Moment::from_seconds(START_SECONDS),
             beds: (0..BEDS).map(|_| Bed::Free).collect(),
-            line: VecDeque::new(),
-            heard: 0,
+            notifications: VecDeque::new(),
+            highest_known: 0,
             ended: BTreeSet::new(),
             sent: VecDeque::new(),
             sequence: 0,
-            believed: Counted {
+            accepted: Counted {
                 report: report(0, [0, 0], 0, Vec::new()),
                 with_bed: BTreeSet::new(),
             },
@@ -97,22 +97,23 @@ impl Story {
         };
         let code = InstitutionCode::parse("IMB").unwrap();
         let institution = Institution::named(Text::new("IMSS-Bienestar").unwrap());
-        story.apply(Act::PutInstitution(PutInstitution { code, institution }));
+        scenario.apply(Operation::PutInstitution(PutInstitution { code, institution }));
         let bed =
-            BedType { ventilator: true, censable: false, ..BedType::usual(BedArea::Intensive) };
+            BedType { ventilator: true, censable: false, ..BedType::standard(BedArea::Intensive) };
         let ward = PutService::new("icu", ServiceKind::Bed(bed)).with_beds(BEDS);
-        story.apply(Act::PutFacility(PutFacility::example("OCIMB000011", Vec::from([ward]))));
-        story
+        scenario
+            .apply(Operation::PutFacility(PutFacility::example("OCIMB000011", Vec::from([ward]))));
+        scenario
     }
 
-    fn apply(&mut self, act: Act) -> Outcome {
+    fn apply(&mut self, operation: Operation) -> Outcome {
         let mut events = Vec::new();
-        let command = Command::natural(act);
+        let command = Command::unkeyed(operation);
         let outcome = self.ledger.apply(self.now, &[command], &mut events).remove(0).outcome;
         for event in &events {
-            match event.happening {
-                Happening::Granted { number, .. } => self.line.push_back((number, true)),
-                Happening::Ended { number, .. } => self.line.push_back((number, false)),
+            match event.kind {
+                EventKind::Granted { number, .. } => self.notifications.push_back((number, true)),
+                EventKind::Ended { number, .. } => self.notifications.push_back((number, false)),
                 _ => {}
             }
         }
@@ -135,7 +136,7 @@ impl Story {
         match step {
             Step::Take { seconds } => self.take(seconds),
             Step::Move { which, how } => self.move_on(which, how),
-            Step::Hear => self.hear(),
+            Step::Notify => self.deliver_notification(),
             Step::TurnUp { which } => self.turn_up(which),
             Step::Outsider { comes } => {
                 let (from, to) =
@@ -146,20 +147,20 @@ impl Story {
             }
             Step::Resize { opens } => self.resize(opens),
             Step::Count => self.count(),
-            Step::Arrive { which, again } => self.arrive(which, again),
+            Step::Arrive { which, duplicate } => self.arrive(which, duplicate),
             Step::Wait { seconds } => {
                 self.now = self.now.plus_seconds(seconds);
-                self.apply(Act::Tick);
+                self.apply(Operation::Tick);
             }
         }
     }
 
     fn resize(&mut self, opens: bool) {
-        if opens && self.beds.len() < BEDS_MOST {
+        if opens && self.beds.len() < BEDS_MAX {
             self.beds.push(Bed::Free);
         }
         let free = self.beds.iter().position(|bed| *bed == Bed::Free);
-        if let (false, Some(free)) = (opens || self.beds.len() <= BEDS_LEAST, free) {
+        if let (false, Some(free)) = (opens || self.beds.len() <= BEDS_MIN, free) {
             self.beds.remove(free);
         }
     }
@@ -167,23 +168,23 @@ impl Story {
     /// Requests a bed. A grant is correct only if the beds reported free, plus those returned
     /// since, exceed the live commitments that had no bed at the time of the count.
     fn take(&mut self, seconds: u32) {
-        self.apply(Act::Tick);
+        self.apply(Operation::Tick);
         let without_bed =
-            self.live().keys().filter(|n| !self.believed.with_bed.contains(n)).count();
-        let room = (self.believed.report.available + self.returned) as usize;
+            self.live().keys().filter(|n| !self.accepted.with_bed.contains(n)).count();
+        let capacity = (self.accepted.report.available + self.returned) as usize;
         let terms = if seconds.is_multiple_of(3) { Terms::Book } else { Terms::Hold { seconds } };
-        let outcome = self.apply(Act::Hold(Hold {
-            legs: Vec::from([Leg { candidates: Vec::from([Place::Bed(WARD)]) }]),
+        let outcome = self.apply(Operation::Hold(Hold {
+            items: Vec::from([HoldItem { candidates: Vec::from([Place::Bed(WARD)]) }]),
             terms,
             arrival_seconds: 900,
             person: None,
             triage: None,
-            asks: false,
-            another: Added(None),
+            request_consent: false,
+            allow_conflict: Since(None),
             overcapacity: None,
         }));
         if outcome.granted().is_some() {
-            assert!(without_bed < room, "a bed was granted twice: {without_bed} of {room}");
+            assert!(without_bed < capacity, "a bed was granted twice: {without_bed} of {capacity}");
         }
     }
 
@@ -194,24 +195,24 @@ impl Story {
         }
         let commitment = live[which % live.len()];
         let fencing = self.ledger.commitment(commitment).expect("the commitment is live").fencing;
-        let act = match how % 7 {
-            0 => Act::Confirm(Confirm { commitment, fencing }),
-            1 => Act::Release(Release { commitment, fencing }),
-            2 => Act::Cancel(Cancel { commitment }),
-            3 => Act::NoShow(NoShow { commitment }),
-            4 => Act::Arrive(Arrive { commitment }),
-            5 => Act::Discharge(Discharge { commitment }),
-            _ => Act::Extend(Extend { commitment, fencing, seconds: 90 }),
+        let operation = match how % 7 {
+            0 => Operation::Confirm(Confirm { commitment, fencing }),
+            1 => Operation::Release(Release { commitment, fencing }),
+            2 => Operation::Cancel(Cancel { commitment }),
+            3 => Operation::NoShow(NoShow { commitment }),
+            4 => Operation::Arrive(Arrive { commitment }),
+            5 => Operation::Discharge(Discharge { commitment }),
+            _ => Operation::Extend(Extend { commitment, fencing, seconds: 90 }),
         };
-        self.apply(act);
+        self.apply(operation);
     }
 
     /// Delivers a notification. On a grant the ward sets a free bed aside; on an end it frees the
     /// bed and sends an acknowledgement.
-    fn hear(&mut self) {
-        let Some((number, granted)) = self.line.pop_front() else { return };
+    fn deliver_notification(&mut self) {
+        let Some((number, granted)) = self.notifications.pop_front() else { return };
         if granted {
-            self.heard = self.heard.max(number);
+            self.highest_known = self.highest_known.max(number);
             self.assign(number);
             return;
         }
@@ -219,7 +220,7 @@ impl Story {
         let Some(bed) = self.beds.iter_mut().find(|bed| **bed == Bed::For(number)) else { return };
         *bed = Bed::Free;
         let acknowledge = Acknowledge { service: WARD, incarnation: INCARNATION, number };
-        if self.apply(Act::Acknowledge(acknowledge)) == Outcome::Done(crate::Done::Plain) {
+        if self.apply(Operation::Acknowledge(acknowledge)) == Outcome::Done(crate::Done::Plain) {
             self.returned += 1;
         }
     }
@@ -240,7 +241,7 @@ impl Story {
         }
         let number = live[which % live.len()];
         // The patient's paperwork names the commitment, so the ward may know 7 before 5.
-        self.heard = self.heard.max(number);
+        self.highest_known = self.highest_known.max(number);
         self.assign(number);
     }
 
@@ -252,45 +253,45 @@ impl Story {
         let with_bed: BTreeSet<u64> = with_bed.collect();
         let free = self.beds.iter().filter(|bed| **bed == Bed::Free).count();
         let counts = [free, self.beds.len()].map(|beds| u32::try_from(beds).unwrap_or(u32::MAX));
-        let exceptions = (1..=self.heard).filter(|n| !with_bed.contains(n)).collect();
+        let exceptions = (1..=self.highest_known).filter(|n| !with_bed.contains(n)).collect();
         self.sequence += 1;
-        let report = report(self.sequence, counts, self.heard, exceptions);
+        let report = report(self.sequence, counts, self.highest_known, exceptions);
         self.sent.push_back(Counted { report, with_bed });
     }
 
-    fn arrive(&mut self, which: usize, again: bool) {
+    fn arrive(&mut self, which: usize, duplicate: bool) {
         if self.sent.is_empty() {
             return;
         }
         let at = if which.is_multiple_of(4) { which % self.sent.len() } else { 0 };
         let counted = self.sent[at].clone();
-        if !again {
+        if !duplicate {
             self.sent.remove(at);
         }
-        let newest = self.believed.report.sequence;
-        let outcome = self.apply(Act::Report(counted.report.clone()));
+        let newest = self.accepted.report.sequence;
+        let outcome = self.apply(Operation::Report(counted.report.clone()));
         match outcome {
             Outcome::Done(crate::Done::Stale { sequence }) => {
                 assert_eq!(sequence, newest);
                 assert!(counted.report.sequence <= newest);
             }
             Outcome::Done(_) => {
-                self.believed = counted;
+                self.accepted = counted;
                 self.returned = 0;
             }
-            Outcome::Refused(refusal) => panic!("a truthful report was rejected: {refusal:?}"),
+            Outcome::Rejected(rejection) => panic!("a truthful report was rejected: {rejection:?}"),
         }
     }
 
     /// Returns the ward's beds beyond the confirmed number, which are never granted.
-    fn beyond(&self) -> usize {
+    fn unconfirmed_beds(&self) -> usize {
         self.beds.len().saturating_sub(BEDS as usize)
     }
 
     /// Delivers all notifications and a final report, then checks that no bed has leaked.
     fn settle(&mut self) {
-        while !self.line.is_empty() {
-            self.hear();
+        while !self.notifications.is_empty() {
+            self.deliver_notification();
         }
         for number in self.live().into_keys() {
             self.assign(number);
@@ -299,9 +300,10 @@ impl Story {
         self.count();
         self.arrive(0, false);
         let free = self.beds.iter().filter(|bed| **bed == Bed::Free).count();
-        let homeless = self.live().keys().filter(|n| !self.beds.contains(&Bed::For(**n))).count();
-        let room = free.saturating_sub(homeless + self.beyond());
-        assert_eq!(self.available() as usize, room, "a place leaked");
+        let without_bed =
+            self.live().keys().filter(|n| !self.beds.contains(&Bed::For(**n))).count();
+        let capacity = free.saturating_sub(without_bed + self.unconfirmed_beds());
+        assert_eq!(self.available() as usize, capacity, "a place leaked");
     }
 }
 
@@ -320,7 +322,7 @@ fn report(
         available: free,
         accounted_through,
         exceptions,
-        counted: Added(None),
+        counted: Since(None),
     }
 }
 
@@ -329,12 +331,12 @@ fn step(outsiders: bool) -> impl Strategy<Value = Step> {
     prop_oneof![
         6 => (5_u32..300).prop_map(|seconds| Step::Take { seconds }),
         5 => (any::<usize>(), any::<u8>()).prop_map(|(which, how)| Step::Move { which, how }),
-        5 => Just(Step::Hear),
+        5 => Just(Step::Notify),
         1 => any::<usize>().prop_map(|which| Step::TurnUp { which }),
         2 * outsider => any::<bool>().prop_map(|comes| Step::Outsider { comes }),
         1 => any::<bool>().prop_map(|opens| Step::Resize { opens }),
         3 => Just(Step::Count),
-        3 => (any::<usize>(), any::<bool>()).prop_map(|(which, again)| Step::Arrive { which, again }),
+        3 => (any::<usize>(), any::<bool>()).prop_map(|(which, duplicate)| Step::Arrive { which, duplicate }),
         2 => (0_u64..200).prop_map(|seconds| Step::Wait { seconds }),
     ]
 }
@@ -345,21 +347,21 @@ proptest! {
     /// A bed is never granted twice, and leaks at most until the next report.
     #[test]
     fn bed_is_never_granted_twice(steps in proptest::collection::vec(step(true), 1..120)) {
-        let mut story = Story::new();
-        steps.into_iter().for_each(|step| story.step(step));
-        story.settle();
+        let mut scenario = Scenario::new();
+        steps.into_iter().for_each(|step| scenario.step(step));
+        scenario.settle();
     }
 
     /// Without admissions unknown to cupo, commitments never exceed the confirmed beds.
     #[test]
     fn commitments_never_exceed_the_beds(steps in proptest::collection::vec(step(false), 1..120)) {
-        let mut story = Story::new();
+        let mut scenario = Scenario::new();
         for step in steps {
-            story.step(step);
-            prop_assert!(story.live().len() <= BEDS as usize);
+            scenario.step(step);
+            prop_assert!(scenario.live().len() <= BEDS as usize);
         }
-        story.settle();
-        let beds = story.beds.len().min(BEDS as usize);
-        prop_assert_eq!(story.available() as usize, beds.saturating_sub(story.live().len()));
+        scenario.settle();
+        let beds = scenario.beds.len().min(BEDS as usize);
+        prop_assert_eq!(scenario.available() as usize, beds.saturating_sub(scenario.live().len()));
     }
 }

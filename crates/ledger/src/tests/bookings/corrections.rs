@@ -1,6 +1,6 @@
 //! Undoing a mistaken booking status and its side effects.
 
-use crate::Happening;
+use crate::EventKind;
 use crate::model::{CommitmentId, Moment, ReferralId, Stage, Status};
 use crate::tests::check;
 
@@ -42,15 +42,15 @@ fn slot_booking_is_restored_unless_given_away() {
         18100 f3 correct 0 noshow => Forgotten
         ",
     );
-    let told = script.events.iter().filter_map(|event| match &event.happening {
-        Happening::Corrected { commitment, reason, .. } => {
+    let corrections = script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Corrected { commitment, reason, .. } => {
             Some((commitment.0, event.author?.principal, &**reason))
         }
         _ => None,
     });
-    let told: alloc::vec::Vec<_> = told.collect();
-    assert_eq!(told.first(), Some(&(0, 3, "otro paciente")));
-    assert_eq!(told.len(), 5);
+    let corrections: alloc::vec::Vec<_> = corrections.collect();
+    assert_eq!(corrections.first(), Some(&(0, 3, "otro paciente")));
+    assert_eq!(corrections.len(), 5);
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn bed_booking_is_restored_according_to_ward_reports() {
 }
 
 /// A patient with two referrals, one of which has an origin and is accepted.
-const FOLLOWED: &str = "
+const TWO_REFERRALS: &str = "
     0 o1 level 3 => ok
     0 - register 1 registered => person 1
     1 d1 refer icu from=OCIMB000011 triage=yellow person=1 => referral 0 Searching round 0
@@ -101,27 +101,27 @@ const FOLLOWED: &str = "
 ";
 
 #[track_caller]
-fn follow(table: &str, stages: [Stage; 2]) {
-    let script = check(&alloc::format!("{FOLLOWED}\n{table}"));
-    let found = script.ledger.referrals_from(ReferralId(0)).map(|(_, known)| known.stage);
-    assert_eq!(found.collect::<alloc::vec::Vec<_>>(), stages);
+fn check_stages(table: &str, stages: [Stage; 2]) {
+    let script = check(&alloc::format!("{TWO_REFERRALS}\n{table}"));
+    let actual = script.ledger.referrals_from(ReferralId(0)).map(|(_, referral)| referral.stage);
+    assert_eq!(actual.collect::<alloc::vec::Vec<_>>(), stages);
 }
 
 #[test]
 fn correction_undoes_referral_side_effects() {
     use Stage::{Accepted, Arrived, Searching};
     let elsewhere = Stage::Closed(crate::model::CloseReason::TakenElsewhere);
-    follow("4 f2 arrive 0 => ok", [Arrived, elsewhere]);
-    follow("4 f2 arrive 0 => ok\n 5 f2 correct 0 arrival => ok", [Accepted, Searching]);
-    let gone = "4 f2 arrive 0 => ok\n 5 f2 discharge 0 => ok";
-    follow(gone, [Stage::ReturnOwed, elsewhere]);
-    follow(&alloc::format!("{gone}\n 6 f2 correct 0 end => ok"), [Arrived, elsewhere]);
-    follow("4 f2 noshow 0 => ok\n 5 f2 correct 0 noshow => ok", [Accepted, Searching]);
+    check_stages("4 f2 arrive 0 => ok", [Arrived, elsewhere]);
+    check_stages("4 f2 arrive 0 => ok\n 5 f2 correct 0 arrival => ok", [Accepted, Searching]);
+    let discharged = "4 f2 arrive 0 => ok\n 5 f2 discharge 0 => ok";
+    check_stages(discharged, [Stage::ReturnOwed, elsewhere]);
+    check_stages(&alloc::format!("{discharged}\n 6 f2 correct 0 end => ok"), [Arrived, elsewhere]);
+    check_stages("4 f2 noshow 0 => ok\n 5 f2 correct 0 noshow => ok", [Accepted, Searching]);
 }
 
 #[test]
 fn correction_is_rejected_after_another_acceptance() {
-    follow(
+    check_stages(
         "
         4 f2 noshow 0 => ok
         5 - offer 0 OCIMB000011/icu round=3 => referral 0 Offered round 4 by 1
@@ -131,7 +131,7 @@ fn correction_is_rejected_after_another_acceptance() {
         [Stage::Accepted, Stage::Searching],
     );
     // The correction ends an offer that was not accepted yet.
-    follow(
+    check_stages(
         "
         4 f2 noshow 0 => ok
         5 - offer 0 OCIMB000011/icu round=3 => referral 0 Offered round 4 by 1

@@ -2,11 +2,11 @@
 
 use crate::model::{CloseReason, CommitmentId, Ending, ReferralId, Stage, Status};
 use crate::tests::check;
-use crate::tests::referrals::lifecycle::steps;
+use crate::tests::referrals::lifecycle::event_names;
 use alloc::format;
 
 /// A patient with a held place for a non-urgent referral. The tests add an emergency referral.
-const WAITS: &str = "
+const NON_URGENT_HOLD: &str = "
     0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
     0 - register 1 registered => person 1
     1 d1 refer icu triage=green person=1 => referral 0 Searching round 0
@@ -16,7 +16,7 @@ const WAITS: &str = "
 #[test]
 fn emergency_releases_a_less_urgent_hold() {
     let script = check(&format!(
-        "{WAITS}
+        "{NON_URGENT_HOLD}
         2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
         2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
         # The other one goes on searching, and waits for this one.
@@ -25,7 +25,10 @@ fn emergency_releases_a_less_urgent_hold() {
         4 - offer 0 OCIMB000011/icu round=2 => referral 0 Offered round 3 by 2
         "
     ));
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered OfferEnded Decided Offered");
+    assert_eq!(
+        event_names(&script, 0),
+        "Requested Triaged Decided Offered OfferEnded Decided Offered"
+    );
     let hold = script.ledger.commitment(CommitmentId(0)).map(|hold| hold.status);
     assert_eq!(hold, Some(Status::Ended(Ending::Released)));
 }
@@ -33,13 +36,13 @@ fn emergency_releases_a_less_urgent_hold() {
 #[test]
 fn emergency_ends_a_less_urgent_booking() {
     let script = check(&format!(
-        "{WAITS}
+        "{NON_URGENT_HOLD}
         2 f1 accept 0 1 => referral 0 Accepted round 2 by 0
         2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
         2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
         "
     ));
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Reopened");
+    assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Accepted Reopened");
     assert_eq!(script.ledger.held_elsewhere(ReferralId(0)), Some(ReferralId(1)));
     let booking = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.status);
     assert_eq!(booking, Some(Status::Ended(Ending::Transferred)));

@@ -1,6 +1,6 @@
 //! Atomically exchanging the beds of two patients in full wards.
 
-use crate::Happening;
+use crate::EventKind;
 use crate::model::{CommitmentId, Status};
 use crate::tests::check;
 use crate::tests::recovery::restoring::check_restored;
@@ -36,13 +36,13 @@ fn patients_in_full_wards_exchange_beds_atomically() {
         9 d1 book OCIMS000015/icu => granted 2 at 0
         "
     ));
-    let one = script.ledger.commitment(CommitmentId(1)).expect("the booking exists");
-    assert_eq!((one.place, one.status), (script.place("OCIMB000011/icu"), Status::Arrived));
-    let told = script.events.iter().filter_map(|event| match event.happening {
-        Happening::Exchanged { commitment, with, .. } => Some((commitment.0, with.0)),
+    let booking = script.ledger.commitment(CommitmentId(1)).expect("the booking exists");
+    assert_eq!((booking.place, booking.status), (script.place("OCIMB000011/icu"), Status::Arrived));
+    let exchanges = script.events.iter().filter_map(|event| match event.kind {
+        EventKind::Exchanged { commitment, with, .. } => Some((commitment.0, with.0)),
         _ => None,
     });
-    assert_eq!(told.take(2).collect::<alloc::vec::Vec<_>>(), [(0, 1), (1, 0)]);
+    assert_eq!(exchanges.take(2).collect::<alloc::vec::Vec<_>>(), [(0, 1), (1, 0)]);
     check_restored(&script.ledger);
 }
 

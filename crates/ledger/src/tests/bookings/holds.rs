@@ -3,7 +3,7 @@
 use crate::model::CommitmentId;
 use crate::tests::check;
 use crate::tests::recovery::restoring::check_restored;
-use crate::{Act, Command, Outcome, Refusal};
+use crate::{Command, Operation, Outcome, Rejection};
 use alloc::vec::Vec;
 
 #[test]
@@ -50,19 +50,20 @@ fn rejection_names_the_oldest_hold() {
     );
     let place = script.place("OCIMB000011/icu");
     let hold = crate::operations::Hold {
-        legs: [crate::operations::Leg { candidates: [place].into() }].into(),
+        items: [crate::operations::HoldItem { candidates: [place].into() }].into(),
         terms: crate::operations::Terms::Hold { seconds: 60 },
         arrival_seconds: 0,
         person: script.ledger.commitment(CommitmentId(0)).and_then(|hold| hold.person),
         triage: None,
-        asks: false,
-        another: crate::model::Added(None),
+        request_consent: false,
+        allow_conflict: crate::model::Since(None),
         overcapacity: None,
     };
     let now = script.ledger.moment();
-    let applied = script.ledger.apply(now, &[Command::natural(Act::Hold(hold))], &mut Vec::new());
-    let refusal = Refusal::HoldsAnother { hold: Some(CommitmentId(1)) };
-    assert_eq!(applied[0].outcome, Outcome::Refused(refusal));
+    let applied =
+        script.ledger.apply(now, &[Command::unkeyed(Operation::Hold(hold))], &mut Vec::new());
+    let rejection = Rejection::HoldsAnother { hold: Some(CommitmentId(1)) };
+    assert_eq!(applied[0].outcome, Outcome::Rejected(rejection));
     check_restored(&script.ledger);
 }
 
@@ -127,11 +128,11 @@ fn accidental_double_booking_is_rejected() {
         4 d1 transfer 9 0-2 => granted 10 at 0
         ",
     );
-    let in_the_way = |id| script.ledger.in_the_way(CommitmentId(id));
-    assert_eq!(in_the_way(3), [CommitmentId(0)]);
-    assert_eq!(in_the_way(10), [CommitmentId(5)], "they overlap by half an hour");
-    assert_eq!(in_the_way(6), [], "members of one group do not conflict");
-    assert_eq!(in_the_way(2), []);
+    let conflicts = |id| script.ledger.conflicts_of(CommitmentId(id));
+    assert_eq!(conflicts(3), [CommitmentId(0)]);
+    assert_eq!(conflicts(10), [CommitmentId(5)], "they overlap by half an hour");
+    assert_eq!(conflicts(6), [], "members of one group do not conflict");
+    assert_eq!(conflicts(2), []);
     check_restored(&script.ledger);
 }
 

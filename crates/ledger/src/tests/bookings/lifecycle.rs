@@ -1,6 +1,6 @@
 //! The lifecycle of holds and bookings: hold, confirm, release, extend, cancel and transfer.
 
-use crate::Happening;
+use crate::EventKind;
 use crate::model::{CommitmentId, Ending, Status};
 use crate::tests::check;
 
@@ -92,8 +92,8 @@ fn hold_ends_exactly_once() {
         660 d1 confirm 1 => Forgotten
         ",
     );
-    let endings = script.events.iter().filter_map(|event| match &event.happening {
-        Happening::Ended { commitment, ending, .. } => Some((commitment.0, *ending)),
+    let endings = script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Ended { commitment, ending, .. } => Some((commitment.0, *ending)),
         _ => None,
     });
     let endings: alloc::vec::Vec<_> = endings.collect();
@@ -164,11 +164,15 @@ fn status_updates_are_idempotent() {
         609 f1 discharge 0 => Forgotten
         ",
     );
-    let said = |event: &&crate::Event| {
-        use Happening::{Arrived, Disputed, Ended};
-        matches!(event.happening, Arrived { .. } | Disputed { .. } | Ended { .. })
+    let is_status_event = |event: &&crate::Event| {
+        use EventKind::{Arrived, Disputed, Ended};
+        matches!(event.kind, Arrived { .. } | Disputed { .. } | Ended { .. })
     };
-    assert_eq!(script.events.iter().filter(said).count(), 4, "each event must be emitted once");
+    assert_eq!(
+        script.events.iter().filter(is_status_event).count(),
+        4,
+        "each event must be emitted once"
+    );
 }
 
 #[test]
@@ -183,7 +187,7 @@ fn overdue_bed_booking_still_uses_capacity() {
         7101 f1 noshow 1 => ok
         ",
     );
-    let overdue = |event: &&crate::Event| matches!(event.happening, Happening::Overdue { .. });
+    let overdue = |event: &&crate::Event| matches!(event.kind, EventKind::Overdue { .. });
     assert_eq!(script.events.iter().filter(overdue).count(), 2);
 }
 
@@ -200,8 +204,8 @@ fn policy_ends_long_overdue_bookings() {
         170 d2 hold OCIMS000015/icu => granted 3 at 0
         ",
     );
-    let endings = script.events.iter().filter_map(|event| match event.happening {
-        Happening::Ended { commitment, ending, .. } => Some((commitment.0, ending, event.author)),
+    let endings = script.events.iter().filter_map(|event| match event.kind {
+        EventKind::Ended { commitment, ending, .. } => Some((commitment.0, ending, event.author)),
         _ => None,
     });
     assert!(endings.eq([(0, Ending::NoShow, None), (2, Ending::NoShow, None)]));
@@ -245,7 +249,7 @@ fn transfer_moves_a_booking_atomically() {
         ",
     );
     let moved = script.ledger.commitment(CommitmentId(1)).expect("the new booking exists");
-    let from = moved.rare.as_ref().and_then(|rare| rare.transferred_from);
+    let from = moved.extras.as_ref().and_then(|extras| extras.transferred_from);
     assert_eq!((from, moved.status), (Some(CommitmentId(0)), Status::Booked));
 }
 
@@ -286,8 +290,8 @@ fn overcapacity_needs_an_author_and_a_reason() {
     let (_, service) =
         script.ledger.service_of(script.place("OCIMS000015/icu")).expect("the service exists");
     assert_eq!(service.ward.as_ref().map(|ward| ward.overcommitted()), Some(1));
-    let reasons = script.events.iter().filter_map(|event| match &event.happening {
-        Happening::Granted { reason, .. } => reason.as_deref(),
+    let reasons = script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Granted { reason, .. } => reason.as_deref(),
         _ => None,
     });
     assert!(reasons.eq(["accident", "outbreak", "outbreak"]), "the journal must record the reason");
@@ -303,25 +307,25 @@ fn facility_can_dispute_a_commitment() {
         1 d2 hold OCIMS000015/icu => Taken
         ",
     );
-    let disputed = script.ledger.commitment(CommitmentId(0)).and_then(|c| c.rare.as_ref());
-    let why = disputed.and_then(|rare| rare.dispute.as_deref());
-    assert_eq!(why, Some("unknown-to-us"));
-    let told = script.events.iter().find_map(|event| match &event.happening {
-        Happening::Disputed { reason, .. } => reason.as_deref(),
+    let disputed = script.ledger.commitment(CommitmentId(0)).and_then(|c| c.extras.as_ref());
+    let stored_reason = disputed.and_then(|extras| extras.dispute.as_deref());
+    assert_eq!(stored_reason, Some("unknown-to-us"));
+    let event_reason = script.events.iter().find_map(|event| match &event.kind {
+        EventKind::Disputed { reason, .. } => reason.as_deref(),
         _ => None,
     });
-    assert_eq!(told, why, "the event must carry the dispute's reason");
+    assert_eq!(event_reason, stored_reason, "the event must carry the dispute's reason");
 }
 
 #[test]
 fn mass_expiry_is_spread_over_several_entries() {
     use crate::model::{AgendaId, AgendaShape, Moment, Place, SlotId};
-    use crate::operations::{Hold, Leg, PublishAgenda, Terms};
-    use crate::tests::script::brief;
-    use crate::{Act, Command, limits};
+    use crate::operations::{Hold, HoldItem, PublishAgenda, Terms};
+    use crate::tests::script::format_outcome;
+    use crate::{Command, Operation, limits};
     let mut script = check("");
     let shape = AgendaShape {
-        start: Moment::from_seconds(crate::tests::script::BEGINNING + 90_000),
+        start: Moment::from_seconds(crate::tests::script::START_SECONDS + 90_000),
         step_seconds: 60,
         length_seconds: 60,
         columns: 60,
@@ -330,22 +334,22 @@ fn mass_expiry_is_spread_over_several_entries() {
         capacity: 1,
     };
     let service = script.service("OCIMB000023/tele");
-    let publish = Command::natural(Act::PublishAgenda(PublishAgenda { service, shape }));
-    let at = |seconds| Moment::from_seconds(crate::tests::script::BEGINNING + seconds);
+    let publish = Command::unkeyed(Operation::PublishAgenda(PublishAgenda { service, shape }));
+    let at = |seconds| Moment::from_seconds(crate::tests::script::START_SECONDS + seconds);
     let (ledger, events) = (&mut script.ledger, &mut script.events);
-    assert_eq!(brief(&ledger.apply(at(1), &[publish], events)[0].outcome), "agenda 1");
+    assert_eq!(format_outcome(&ledger.apply(at(1), &[publish], events)[0].outcome), "agenda 1");
     let hold = |index| {
         let slot = Place::Slot(SlotId { agenda: AgendaId(1), index });
-        let legs = [Leg { candidates: [slot].into() }].into();
+        let items = [HoldItem { candidates: [slot].into() }].into();
         let terms = Terms::Hold { seconds: 60 };
-        Command::natural(Act::Hold(Hold {
-            legs,
+        Command::unkeyed(Operation::Hold(Hold {
+            items,
             terms,
             arrival_seconds: 0,
             person: None,
             triage: None,
-            asks: false,
-            another: crate::model::Added(None),
+            request_consent: false,
+            allow_conflict: crate::model::Since(None),
             overcapacity: None,
         }))
     };
@@ -354,7 +358,7 @@ fn mass_expiry_is_spread_over_several_entries() {
     let mut entries = 0;
     while ledger.next_due().is_some_and(|due| due <= at(62)) {
         events.clear();
-        ledger.apply(at(62), &[Command::natural(Act::Tick)], events);
+        ledger.apply(at(62), &[Command::unkeyed(Operation::Tick)], events);
         assert!(events.len() <= limits::EXPIRIES_PER_ENTRY_MAX);
         entries += 1;
     }

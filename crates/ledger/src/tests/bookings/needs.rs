@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::vec::Vec;
 
 /// A patient with several referrals and holds for a bed, and one of each for a visit.
-const SOUGHT: &str = "
+const SEVERAL_SEARCHES: &str = "
     0 - register 1 registered => person 1
     0 - register 2 registered => person 2
     1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
@@ -22,11 +22,11 @@ const SOUGHT: &str = "
 ";
 
 fn stages(script: &Script) -> Vec<Stage> {
-    script.ledger.referrals_from(ReferralId(0)).map(|(_, known)| known.stage).collect()
+    script.ledger.referrals_from(ReferralId(0)).map(|(_, record)| record.stage).collect()
 }
 
 fn statuses<const N: usize>(script: &Script, ids: [u64; N]) -> [Option<Status>; N] {
-    ids.map(|id| script.ledger.commitment(CommitmentId(id)).map(|known| known.status))
+    ids.map(|id| script.ledger.commitment(CommitmentId(id)).map(|record| record.status))
 }
 
 const RELEASED: Option<Status> = Some(Status::Ended(Ending::Released));
@@ -35,11 +35,11 @@ const RELEASED: Option<Status> = Some(Status::Ended(Ending::Released));
 fn arrival_in_a_bed_ends_other_bed_searches() {
     use Stage::{Closed, Offered, Searching};
     let elsewhere = Closed(crate::model::CloseReason::TakenElsewhere);
-    let script = check(&format!("0 o1 level 2 => ok\n{SOUGHT}\n4 f2 arrive 2 => ok"));
+    let script = check(&format!("0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
     assert_eq!(stages(&script), [elsewhere, elsewhere, Searching, Searching]);
     assert_eq!(statuses(&script, [0, 1]), [RELEASED, Some(Status::Held)]);
     // At the first feature level, the searches continue.
-    let script = check(&format!("{SOUGHT}\n4 f2 arrive 2 => ok"));
+    let script = check(&format!("{SEVERAL_SEARCHES}\n4 f2 arrive 2 => ok"));
     assert_eq!(stages(&script), [Offered, Searching, Searching, Searching]);
     assert_eq!(statuses(&script, [0, 1]), [Some(Status::Held); 2]);
 }
@@ -86,7 +86,7 @@ fn arrival_cancels_a_bed_booked_elsewhere() {
 #[test]
 fn death_closes_referrals_and_releases_holds() {
     let script = check(&format!(
-        "0 o1 level 2 => ok\n{SOUGHT}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2"
+        "0 o1 level 2 => ok\n{SEVERAL_SEARCHES}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2"
     ));
     let died = Stage::Closed(crate::model::CloseReason::Died);
     assert_eq!(stages(&script), [died, died, died, Stage::Searching]);
@@ -96,7 +96,7 @@ fn death_closes_referrals_and_releases_holds() {
 #[test]
 fn booking_for_a_dead_person_is_rejected() {
     let script = check(&format!(
-        "0 o1 level 4 => ok\n{SOUGHT}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2
+        "0 o1 level 4 => ok\n{SEVERAL_SEARCHES}\n4 d1 exit 0 died => referral 0 Closed(Died) round 2
         5 d1 book 0-1 person=1 => PersonDied
         5 d1 hold OCIMB000011/icu person=1 => PersonDied
         5 d1 refer icu triage=red person=1 => PersonDied
@@ -114,9 +114,10 @@ fn booking_for_a_dead_person_is_rejected() {
         8 d1 died 9 => UnknownPerson
         "
     ));
-    let told = script.events.iter().filter(|event| {
-        matches!(event.happening, crate::Happening::PersonDied { mistake: None, .. })
-    });
-    assert_eq!(told.count(), 2);
+    let deaths = script
+        .events
+        .iter()
+        .filter(|event| matches!(event.kind, crate::EventKind::PersonDied { mistake: None, .. }));
+    assert_eq!(deaths.count(), 2);
     check_restored(&script.ledger);
 }

@@ -37,7 +37,7 @@ fn participants_move_atomically() {
     );
     assert_eq!([3, 4].map(|id| place(&script, id)), [(1, 2), (0, 2)]);
     let specialist = script.ledger.commitment(CommitmentId(3)).unwrap();
-    assert_eq!((specialist.joint.count, specialist.modality()), (2, Some(Modality::Telephone)));
+    assert_eq!((specialist.group.count, specialist.modality()), (2, Some(Modality::Telephone)));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Granting, requesting, revoking and expiry of consent.
 
-use crate::Happening;
+use crate::EventKind;
 use crate::model::{BasisKind, CommitmentId, InstitutionCode};
 use crate::tests::check;
 use crate::tests::script::Script;
@@ -9,21 +9,21 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Person 1 is covered by IMS; the agenda belongs to IMB.
-const LAW: &str = "
+const SETUP: &str = "
     0 o1 policy consent:all:all asking:hold:all => policy 1
     0 - register 1 registered => person 1
     0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
 ";
 
 #[track_caller]
-fn law(table: &str) -> Script {
-    check(&[LAW, table].concat())
+fn run(table: &str) -> Script {
+    check(&[SETUP, table].concat())
 }
 
 /// The patient must be able to see who booked across institutions on their consent.
 #[test]
 fn anonymous_cross_institution_booking_is_rejected() {
-    law("
+    run("
         0 c1 grant 1 => consent 0
         0 - hold 0-0 person=1 => RoleMissing
         0 - book 0-0 person=1 => RoleMissing
@@ -37,7 +37,7 @@ fn anonymous_cross_institution_booking_is_rejected() {
 /// A disclosure without a legal basis is journalled, even for an anonymous caller.
 #[test]
 fn denied_disclosure_is_journalled() {
-    let script = law("
+    let script = run("
         0 - look 9 IMB => UnknownPerson
         0 - look 1 => RoleMissing
         0 - look 1 IMS => RoleMissing
@@ -52,14 +52,14 @@ fn denied_disclosure_is_journalled() {
         0 - look 1 IMB => RoleMissing
         0 d1 look 1 IMB => ok
     ");
-    let denied = |event: &&crate::Event| matches!(event.happening, Happening::Denied { .. });
+    let denied = |event: &&crate::Event| matches!(event.kind, EventKind::Denied { .. });
     let authors = script.events.iter().filter(denied).map(|event| event.author.is_some());
     assert_eq!(authors.collect::<Vec<_>>(), [false, true]);
 }
 
 #[test]
 fn consent_needs_own_credential_or_a_witness() {
-    law("
+    run("
         0 - grant 1 => RoleMissing
         0 d1 grant 1 => RoleMissing
         0 a1 grant 1 via=counter witness=3 => RoleMissing
@@ -80,7 +80,7 @@ fn consent_needs_own_credential_or_a_witness() {
 
 #[test]
 fn consent_is_limited_by_purpose_institution_and_time() {
-    let script = law("
+    let script = run("
         0 d1 hold 0-0 person=1 => NeedsPermission
         0 c1 grant 1 for=tele+documents => consent 0
         0 c1 grant 1 at=IMS => consent 1
@@ -98,12 +98,14 @@ fn consent_is_limited_by_purpose_institution_and_time() {
         # The newest that covers it is what is meant.
         100 c1 revoke 2 => kept 0 released 0 undecided 0
     ");
-    let denied = script.events.iter().find_map(|event| match event.happening {
-        Happening::Denied { person, deed, institution, .. } => Some((person, deed, institution)),
+    let denied = script.events.iter().find_map(|event| match event.kind {
+        EventKind::Denied { person, action, institution, .. } => {
+            Some((person, action, institution))
+        }
         _ => None,
     });
-    let (person, deed, institution) = denied.expect("a denial was journalled");
-    assert_eq!((person.key(), deed), (1, crate::model::Deed::Hold));
+    let (person, action, institution) = denied.expect("a denial was journalled");
+    assert_eq!((person.key(), action), (1, crate::model::Action::Hold));
     assert_eq!(institution, InstitutionCode::parse("IMB"));
     let basis = script.ledger.commitment(CommitmentId(1)).and_then(|c| c.basis().copied());
     assert_eq!(basis.map(|b| (b.kind, b.reference)), Some((BasisKind::Consent, 4)));
@@ -111,7 +113,7 @@ fn consent_is_limited_by_purpose_institution_and_time() {
 
 #[test]
 fn revocation_takes_effect_at_its_revision() {
-    law("
+    run("
         0 c1 grant 1 => consent 0
         0 d1 hold 0-0 person=1 for=600 => granted 0 at 0
         0 d1 book 0-1 person=1 => granted 1 at 0
@@ -128,7 +130,7 @@ fn revocation_takes_effect_at_its_revision() {
         1 d1 transfer 1 0-2 => NeedsPermission
         2 f3 arrive 1 => ok
     ");
-    law("
+    run("
         0 c1 grant 1 => consent 0
         0 c1 grant 1 until=3601 => consent 1
         0 d1 book 0-0 person=1 => granted 0 at 0
@@ -137,7 +139,7 @@ fn revocation_takes_effect_at_its_revision() {
         0 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0
     ");
     // One member of the group has another consent, but the whole group ends.
-    law("
+    run("
         0 c1 grant 1 until=3601 => consent 0
         0 c1 grant 1 => consent 1
         0 d1 hold 0-0 + 0-1 person=1 => granted 0 at 0,0
@@ -179,13 +181,13 @@ fn undecided_booking_falls_back_to_policy_default() {
          600 c1 decide 0 keep => NothingToDecide",
     ];
     for case in cases {
-        law(&[undecided, case].concat());
+        run(&[undecided, case].concat());
     }
 }
 
 #[test]
 fn consent_must_outlast_the_arrival_deadline() {
-    law("
+    run("
         # Four hours, where nothing else is said.
         0 c1 grant 1 until=14400 => consent 0
         0 d1 book OCIMB000011/icu person=1 => PermissionTooShort
@@ -203,7 +205,7 @@ fn consent_must_outlast_the_arrival_deadline() {
 
 #[test]
 fn place_is_held_while_consent_is_requested() {
-    let asked = "
+    let requested = "
         0 d1 book 0-0 person=1 ask=yes => NeedsPermission
         0 d1 hold 0-0 + 0-1 person=1 ask=yes for=600 => granted 0 at 0,0
         1 d1 confirm 0 => AwaitingAnswer
@@ -238,11 +240,11 @@ fn place_is_held_while_consent_is_requested() {
          60 c1 erase 1 => ok",
     ];
     for case in cases {
-        law(&[asked, case].concat());
+        run(&[requested, case].concat());
     }
     // Without a duration, a hold lasts until the request's deadline, or five minutes if there is no
     // request.
-    law("
+    run("
         0 o1 policy asking:hold:all consent:all:all answer=900 replaces=1 => policy 2
         0 d1 hold 0-0 person=1 ask=yes for=0 => granted 0 at 0
         0 d1 hold OCIMS000015/icu person=1 ask=yes for=0 => granted 1 at 0
@@ -251,7 +253,7 @@ fn place_is_held_while_consent_is_requested() {
         899 d1 confirm 0 => ok
     ");
     // Any accepted answer lasts long enough to confirm the bed until its hold expires.
-    law("
+    run("
         0 o1 policy asking:hold:all consent:all:all answer=7200 replaces=1 => policy 2
         0 d1 hold OCIMB000011/icu person=1 ask=yes for=7200 => granted 0 at 0
         600 c1 answer 0 yes until=14401 => OutOfBounds ScopeTime
@@ -260,7 +262,7 @@ fn place_is_held_while_consent_is_requested() {
         7199 d1 confirm 0 => ok
     ");
     // A consent is not a sufficient basis unless the policy accepts it.
-    law("
+    run("
         0 o1 policy asking:hold:all consent:book:booking order:hold:all replaces=1 => policy 2
         0 d1 hold 0-0 + 0-1 person=1 ask=yes for=600 => granted 0 at 0,0
         0 f3 publish OCIMB000023/tele start=3600 step=3600 => agenda 1
@@ -273,7 +275,7 @@ fn place_is_held_while_consent_is_requested() {
         0 d1 confirm 2 => ok
     ");
     // The consent from a request covers only what was requested.
-    law("
+    run("
         0 d1 hold 0-0 person=1 ask=yes => granted 0 at 0
         0 c1 answer 0 yes until=90000 => consent 0
         0 d1 hold OCIMB000011/icu person=1 => granted 1 at 0
@@ -314,7 +316,7 @@ fn dependents_of_one_consent_are_limited() {
          3 d1 cancel 6 => ok
          3 d1 transfer 1 1-3 => granted 260 at 0
     ";
-    law(&table);
+    run(&table);
 }
 
 /// Only requests that still have a hold count towards the limit. The test reaches the limit by
@@ -347,8 +349,8 @@ fn consent_requests_without_holds_are_evicted() {
         10 c1 answer 0 yes until=100000 => consent 0
         10 d1 confirm 0 => ok
     ";
-    let script = law(&table);
-    let over =
-        |event: &&crate::Event| matches!(event.happening, Happening::ConsentRequestExpired { .. });
-    assert_eq!(script.events.iter().filter(over).count(), 2);
+    let script = run(&table);
+    let is_expiry =
+        |event: &&crate::Event| matches!(event.kind, EventKind::ConsentRequestExpired { .. });
+    assert_eq!(script.events.iter().filter(is_expiry).count(), 2);
 }

@@ -5,7 +5,7 @@ use crate::tests::check;
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
-const LAW: &str = "
+const SETUP: &str = "
     0 o1 policy emergency:hold+book+receive:booking => policy 1
     0 - register 1 registered => person 1
     0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
@@ -22,14 +22,14 @@ fn emergency_basis_does_not_cover_later_appointments() {
         0 d1 transfer 0 1-1 => NeedsPermission
         3600 d1 transfer 0 1-1 => granted 1 at 0
     ";
-    check(&[LAW, table].concat());
+    check(&[SETUP, table].concat());
 }
 
 #[test]
 fn emergency_needs_an_author_and_a_later_justification() {
     let script = check(
         &[
-            LAW,
+            SETUP,
             "
         0 d1 hold OCIMB000011/icu person=1 triage=yellow => NeedsPermission
         0 d1 hold OCIMB000011/icu person=1 => NeedsPermission
@@ -52,17 +52,17 @@ fn emergency_needs_an_author_and_a_later_justification() {
         ]
         .concat(),
     );
-    let owed = |script: &crate::tests::script::Script| {
-        let owed = script.ledger.justifications_from(JustificationId(0));
-        owed.map(|(id, owed)| (id.0, owed.overdue)).collect::<Vec<_>>()
+    let pending = |script: &crate::tests::script::Script| {
+        let pending = script.ledger.justifications_from(JustificationId(0));
+        pending.map(|(id, pending)| (id.0, pending.overdue)).collect::<Vec<_>>()
     };
-    assert_eq!(owed(&script), [(1, false)]);
+    assert_eq!(pending(&script), [(1, false)]);
     let mut script = script;
     assert_eq!(script.line("600 d1 tick"), "ok");
-    assert_eq!(owed(&script), [(1, true)]);
+    assert_eq!(pending(&script), [(1, true)]);
     // An overdue justification is still accepted.
     assert_eq!(script.line("900 d1 justify 1"), "ok");
-    assert_eq!(owed(&script), []);
+    assert_eq!(pending(&script), []);
 }
 
 /// Commitments that depend on an emergency declared in error lose their basis, as after a revoked
@@ -113,7 +113,7 @@ fn emergency_declared_in_error_is_no_legal_basis() {
          4 f1 transfer 0 OCSSA000018/icu => granted 1 at 0",
     ];
     for case in cases {
-        check(&[LAW, mistaken, case].concat());
+        check(&[SETUP, mistaken, case].concat());
     }
 }
 
@@ -126,7 +126,7 @@ fn undecided_booking_is_listed_after_a_merge() {
         1 d1 justify 0 error => kept 0 released 0 undecided 1
         2 - same 1 2 => person 2
     ";
-    let mut script = check(&[LAW, table].concat());
+    let mut script = check(&[SETUP, table].concat());
     let person = PersonId(NonZeroU128::new(2).expect("the ID is not zero"));
     assert_eq!(script.ledger.undecided_of(person).collect::<Vec<_>>(), [CommitmentId(0)]);
     assert_eq!(script.line("3 c1 decide 0 release"), "kept 0 released 1 undecided 0");
@@ -137,7 +137,7 @@ fn undecided_booking_is_listed_after_a_merge() {
 fn policy_can_disable_the_emergency_basis() {
     check(
         &[
-            LAW,
+            SETUP,
             "
         0 d1 hold OCIMB000011/icu person=1 triage=red for=600 => granted 0 at 0
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 1 at 0
@@ -169,5 +169,5 @@ fn return_after_an_emergency_needs_another_basis() {
         5 c1 grant 1 => consent 0
         6 f2 return 0 0-0 => referral 0 Returned round 2 by 1
     ";
-    check(&[LAW, table].concat());
+    check(&[SETUP, table].concat());
 }

@@ -5,7 +5,7 @@ use crate::tests::check;
 use alloc::format;
 use alloc::string::String;
 
-const LAW: &str = "
+const SETUP: &str = "
     0 o1 policy order:all:all => policy 1
     0 - register 1 registered => person 1
     0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
@@ -50,7 +50,7 @@ fn order_takes_effect_when_countersigned() {
          4000 f3 arrive 0 => NeedsPermission",
     ];
     for case in cases {
-        check(&[LAW, entered, case].concat());
+        check(&[SETUP, entered, case].concat());
     }
 }
 
@@ -58,7 +58,7 @@ fn order_takes_effect_when_countersigned() {
 fn expired_order_cannot_be_countersigned() {
     check(
         &[
-            LAW,
+            SETUP,
             "
         0 o1 order 1 until=10 => order 0
         0 o1 order 1 => order 1
@@ -84,7 +84,7 @@ fn expired_order_of_erased_person_can_be_redacted() {
         20 o1 end-order 1 => kept 0 released 0 undecided 0
         20 o1 end-order 1 => OrderOver
     ";
-    let script = check(&[LAW, table].concat());
+    let script = check(&[SETUP, table].concat());
     let mut orders = script.ledger.orders_from(OrderId(0));
     assert!(orders.all(|(_, order)| order.issuer.is_empty() && order.case.is_empty()));
 }
@@ -93,7 +93,7 @@ fn expired_order_of_erased_person_can_be_redacted() {
 /// after merges.
 #[test]
 fn orders_per_person_are_limited() {
-    let mut table = String::from(LAW);
+    let mut table = String::from(SETUP);
     for number in 0..256 {
         table += &format!("1 o1 order 1 => order {number}\n");
         if number >= 15 {

@@ -16,7 +16,7 @@ const PLACES: [(&str, &str); 3] =
     [("IMB", "OCIMB000011/icu"), ("IMS", "OCIMS000015/icu"), ("SSA", "OCSSA000018/icu")];
 
 /// Seconds for which a booked bed waits for its patient. The legal basis must last that long.
-const WAITS: u64 = 60;
+const ARRIVAL_SECONDS: u64 = 60;
 
 const SETUP: [&str; 10] = [
     "0 o1 institution IMB",
@@ -33,9 +33,9 @@ const SETUP: [&str; 10] = [
 
 /// One random step. Its indexes select among the existing records.
 #[derive(Clone, Copy, Debug)]
-enum Turn {
+enum Step {
     Grant { person: usize, place: usize, until: u64 },
-    Revoke { which: usize, says: usize },
+    Revoke { which: usize, disposition: usize },
     Order { person: usize, place: usize, until: u64 },
     Countersign { which: usize },
     EndOrder { which: usize },
@@ -49,44 +49,44 @@ enum Turn {
     Wait { seconds: u64 },
 }
 
-fn turn() -> impl Strategy<Value = Turn> {
+fn step() -> impl Strategy<Value = Step> {
     let until = 1..400_u64;
     prop_oneof![
         3 => (0..4_usize, 0..4_usize, until.clone())
-            .prop_map(|(person, place, until)| Turn::Grant { person, place, until }),
-        2 => (0..64_usize, 0..3_usize).prop_map(|(which, says)| Turn::Revoke { which, says }),
+            .prop_map(|(person, place, until)| Step::Grant { person, place, until }),
+        2 => (0..64_usize, 0..3_usize).prop_map(|(which, disposition)| Step::Revoke { which, disposition }),
         2 => (0..4_usize, 0..4_usize, until)
-            .prop_map(|(person, place, until)| Turn::Order { person, place, until }),
-        2 => (0..64_usize).prop_map(|which| Turn::Countersign { which }),
-        1 => (0..64_usize).prop_map(|which| Turn::EndOrder { which }),
+            .prop_map(|(person, place, until)| Step::Order { person, place, until }),
+        2 => (0..64_usize).prop_map(|which| Step::Countersign { which }),
+        1 => (0..64_usize).prop_map(|which| Step::EndOrder { which }),
         1 => (0..4_usize, 0..3_usize, any::<bool>())
-            .prop_map(|(person, place, active)| Turn::Affiliate { person, place, active }),
-        1 => (0..4_usize, 0..4_usize).prop_map(|(from, into)| Turn::Merge { from, into }),
+            .prop_map(|(person, place, active)| Step::Affiliate { person, place, active }),
+        1 => (0..4_usize, 0..4_usize).prop_map(|(from, into)| Step::Merge { from, into }),
         1 => (any::<bool>(), any::<bool>(), any::<bool>(), 0..50_u64)
-            .prop_map(|(consent, order, keeps, starts)| Turn::Policy {
+            .prop_map(|(consent, order, keeps, starts)| Step::Policy {
                 consent, order, keeps, starts
             }),
         5 => (0..4_usize, 0..3_usize, any::<bool>())
-            .prop_map(|(person, place, book)| Turn::Hold { person, place, book }),
-        3 => (0..64_usize).prop_map(|which| Turn::Confirm { which }),
-        3 => (0..64_usize).prop_map(|which| Turn::Arrive { which }),
-        1 => (0..64_usize, any::<bool>()).prop_map(|(which, keep)| Turn::Decide { which, keep }),
-        3 => (1..90_u64).prop_map(|seconds| Turn::Wait { seconds }),
+            .prop_map(|(person, place, book)| Step::Hold { person, place, book }),
+        3 => (0..64_usize).prop_map(|which| Step::Confirm { which }),
+        3 => (0..64_usize).prop_map(|which| Step::Arrive { which }),
+        1 => (0..64_usize, any::<bool>()).prop_map(|(which, keep)| Step::Decide { which, keep }),
+        3 => (1..90_u64).prop_map(|seconds| Step::Wait { seconds }),
     ]
 }
 
 /// The model's consent or judicial order.
-struct Paper {
+struct ModelBasis {
     person: usize,
     /// The index of its institution; one past the last means all.
     place: usize,
     until: u64,
     signed: bool,
-    over: bool,
+    ended: bool,
 }
 
 /// The model's commitment: its patient and place.
-struct Taken {
+struct ModelCommitment {
     person: usize,
     place: usize,
     /// Whether it was kept by the patient's decision or the policy's default.
@@ -94,15 +94,15 @@ struct Taken {
 }
 
 /// The reference model of the legal rules.
-struct Law {
+struct Model {
     now: u64,
     /// The person that each person resolves to after merges.
-    leads: [usize; 4],
+    resolves_to: [usize; 4],
     /// Each person's coverage by each institution.
-    own: [[Option<bool>; 3]; 4],
-    consents: Vec<Paper>,
-    orders: Vec<Paper>,
-    taken: Vec<Taken>,
+    coverage_of: [[Option<bool>; 3]; 4],
+    consents: Vec<ModelBasis>,
+    orders: Vec<ModelBasis>,
+    taken: Vec<ModelCommitment>,
     /// Whether the policy accepts consents and orders, and from when.
     consent: bool,
     order: bool,
@@ -111,21 +111,21 @@ struct Law {
     feeds: [u64; 3],
 }
 
-impl Law {
+impl Model {
     /// Whether an action is lawful now, on a basis that lasts another `lasts` seconds.
     fn permits(&self, person: usize, place: usize, lasts: u64) -> bool {
-        let person = self.leads[person];
-        let own = self.own[person];
-        let nobody = own.iter().all(|answers| *answers != Some(true));
-        if own[place] == Some(true) || (nobody && place == 0) {
+        let person = self.resolves_to[person];
+        let coverage_of = self.coverage_of[person];
+        let is_unaffiliated = coverage_of.iter().all(|is_active| *is_active != Some(true));
+        if coverage_of[place] == Some(true) || (is_unaffiliated && place == 0) {
             return true;
         }
-        let covers = |paper: &Paper| {
-            self.leads[paper.person] == person
-                && (paper.place == place || paper.place == PLACES.len())
-                && paper.signed
-                && !paper.over
-                && self.now + lasts < paper.until
+        let covers = |model_basis: &ModelBasis| {
+            self.resolves_to[model_basis.person] == person
+                && (model_basis.place == place || model_basis.place == PLACES.len())
+                && model_basis.signed
+                && !model_basis.ended
+                && self.now + lasts < model_basis.until
         };
         self.starts <= self.now
             && ((self.consent && self.consents.iter().any(covers))
@@ -138,18 +138,18 @@ impl Law {
     }
 }
 
-struct Story {
+struct Scenario {
     script: Script,
-    law: Law,
+    model: Model,
 }
 
-impl Story {
+impl Scenario {
     fn new() -> Self {
         let script = Script { ledger: Ledger::new(7), events: Vec::new() };
-        let law = Law {
+        let model = Model {
             now: 0,
-            leads: [0, 1, 2, 3],
-            own: [[None; 3]; 4],
+            resolves_to: [0, 1, 2, 3],
+            coverage_of: [[None; 3]; 4],
             consents: Vec::new(),
             orders: Vec::new(),
             taken: Vec::new(),
@@ -159,14 +159,14 @@ impl Story {
             versions: 1,
             feeds: [0; 3],
         };
-        let mut story = Self { script, law };
-        SETUP.iter().for_each(|line| drop(story.script.line(line)));
-        (1..=4).for_each(|person| drop(story.say(&format!("- register {person} registered"))));
-        story
+        let mut scenario = Self { script, model };
+        SETUP.iter().for_each(|line| drop(scenario.script.line(line)));
+        (1..=4).for_each(|person| drop(scenario.run(&format!("- register {person} registered"))));
+        scenario
     }
 
-    fn say(&mut self, words: &str) -> String {
-        self.script.line(&format!("{} {words}", self.law.now))
+    fn run(&mut self, line_text: &str) -> String {
+        self.script.line(&format!("{} {line_text}", self.model.now))
     }
 
     fn status(&self, which: usize) -> Option<Status> {
@@ -174,148 +174,162 @@ impl Story {
     }
 
     /// Asserts that the ledger's outcome agrees with the model.
-    fn judged(&self, answer: &str, expected: bool, what: &str) {
-        let law = ["NeedsPermission", "PermissionTooShort", "NotYetLawful", "NotCountersigned"];
-        let refused = law.contains(&answer);
-        assert_eq!(!refused, expected, "{what} at {}: {answer}", self.law.now);
+    fn assert_agrees(&self, outcome: &str, expected: bool, what: &str) {
+        let denials = ["NeedsPermission", "PermissionTooShort", "NotYetLawful", "NotCountersigned"];
+        let denied = denials.contains(&outcome);
+        assert_eq!(!denied, expected, "{what} at {}: {outcome}", self.model.now);
     }
 
-    fn carry_out(&mut self, turn: Turn) {
-        let law = &mut self.law;
-        match turn {
-            Turn::Wait { seconds } => {
-                law.now += seconds;
-                self.say("- tick");
-                self.policy_decides();
+    fn execute(&mut self, step: Step) {
+        let model = &mut self.model;
+        match step {
+            Step::Wait { seconds } => {
+                model.now += seconds;
+                self.run("- tick");
+                self.sync_kept();
             }
-            Turn::Grant { person, place, until } => {
-                let until = law.now + until;
-                let scope = Law::scope(place, until);
-                law.consents.push(Paper { person, place, until, signed: true, over: false });
-                let answer = self.say(&format!("c1 grant {} {scope}", person + 1));
-                assert_eq!(answer, format!("consent {}", self.law.consents.len() - 1));
+            Step::Grant { person, place, until } => {
+                let until = model.now + until;
+                let scope = Model::scope(place, until);
+                model.consents.push(ModelBasis {
+                    person,
+                    place,
+                    until,
+                    signed: true,
+                    ended: false,
+                });
+                let outcome = self.run(&format!("c1 grant {} {scope}", person + 1));
+                assert_eq!(outcome, format!("consent {}", self.model.consents.len() - 1));
             }
-            Turn::Revoke { which, says } => {
-                let Some(at) = which.checked_rem(law.consents.len()) else { return };
-                law.consents[at].over = true;
-                let says = ["", "bookings=keep", "bookings=release"][says];
-                self.say(&format!("c1 revoke {at} {says}"));
-                self.policy_decides();
+            Step::Revoke { which, disposition } => {
+                let Some(at) = which.checked_rem(model.consents.len()) else { return };
+                model.consents[at].ended = true;
+                let disposition = ["", "bookings=keep", "bookings=release"][disposition];
+                self.run(&format!("c1 revoke {at} {disposition}"));
+                self.sync_kept();
             }
-            Turn::Order { person, place, until } => {
-                let until = law.now + until;
-                let scope = Law::scope(place, until);
-                let answer = self.say(&format!("o1 order {} {scope}", person + 1));
-                if answer.starts_with("order") {
-                    let paper = Paper { person, place, until, signed: false, over: false };
-                    self.law.orders.push(paper);
+            Step::Order { person, place, until } => {
+                let until = model.now + until;
+                let scope = Model::scope(place, until);
+                let outcome = self.run(&format!("o1 order {} {scope}", person + 1));
+                if outcome.starts_with("order") {
+                    let model_basis =
+                        ModelBasis { person, place, until, signed: false, ended: false };
+                    self.model.orders.push(model_basis);
                 }
             }
-            Turn::Countersign { which } => {
-                let Some(at) = which.checked_rem(law.orders.len()) else { return };
-                let answer = self.say(&format!("o2 countersign {at}"));
-                self.law.orders[at].signed |= answer == "ok";
+            Step::Countersign { which } => {
+                let Some(at) = which.checked_rem(model.orders.len()) else { return };
+                let outcome = self.run(&format!("o2 countersign {at}"));
+                self.model.orders[at].signed |= outcome == "ok";
             }
-            Turn::EndOrder { which } => {
-                let Some(at) = which.checked_rem(law.orders.len()) else { return };
+            Step::EndOrder { which } => {
+                let Some(at) = which.checked_rem(model.orders.len()) else { return };
                 // An expired order cannot be ended; its bookings are rejected on arrival.
-                law.orders[at].over |= law.now < law.orders[at].until;
-                self.say(&format!("o1 end-order {at}"));
-                self.policy_decides();
+                model.orders[at].ended |= model.now < model.orders[at].until;
+                self.run(&format!("o1 end-order {at}"));
+                self.sync_kept();
             }
-            Turn::Affiliate { person, place, active } => {
-                law.feeds[place] += 1;
-                let (institution, part) = (PLACES[place].0, law.feeds[place]);
-                let into = law.leads[person];
-                law.own[into][place] = Some(active);
+            Step::Affiliate { person, place, active } => {
+                model.feeds[place] += 1;
+                let (institution, part) = (PLACES[place].0, model.feeds[place]);
+                let into = model.resolves_to[person];
+                model.coverage_of[into][place] = Some(active);
                 let coverage = if active { "active" } else { "suspended" };
                 let line = format!("{}:{coverage}:0:never", person + 1);
-                self.say(&format!("- feed {institution} {part} {line}"));
+                self.run(&format!("- feed {institution} {part} {line}"));
             }
-            Turn::Merge { from, into } => {
-                let (one, other) = (law.leads[from], law.leads[into]);
-                let answer = self.say(&format!("- same {} {}", from + 1, into + 1));
+            Step::Merge { from, into } => {
+                let (one, other) = (model.resolves_to[from], model.resolves_to[into]);
+                let outcome = self.run(&format!("- same {} {}", from + 1, into + 1));
                 if one == other {
-                    return assert_eq!(answer, "SamePerson");
+                    return assert_eq!(outcome, "SamePerson");
                 }
-                assert_eq!(answer, format!("person {}", other + 1));
-                let law = &mut self.law;
+                assert_eq!(outcome, format!("person {}", other + 1));
+                let model = &mut self.model;
                 for place in 0..PLACES.len() {
-                    let said = law.own[other][place].or(law.own[one][place]);
-                    law.own[other][place] = said;
+                    let coverage_status =
+                        model.coverage_of[other][place].or(model.coverage_of[one][place]);
+                    model.coverage_of[other][place] = coverage_status;
                 }
-                law.leads.iter_mut().filter(|to| **to == one).for_each(|to| *to = other);
+                model.resolves_to.iter_mut().filter(|to| **to == one).for_each(|to| *to = other);
             }
-            Turn::Policy { consent, order, keeps, starts } => {
-                (law.consent, law.order) = (consent, order);
-                law.starts = law.now + starts;
+            Step::Policy { consent, order, keeps, starts } => {
+                (model.consent, model.order) = (consent, order);
+                model.starts = model.now + starts;
                 let rule = |on, name| {
-                    if on { format!("{name}:all:all:{}", law.starts) } else { String::new() }
+                    if on { format!("{name}:all:all:{}", model.starts) } else { String::new() }
                 };
                 let (one, two) = (rule(consent, "consent"), rule(order, "order"));
                 let undecided = if keeps { "keep" } else { "release" };
-                let replaces = law.versions;
-                law.versions += 1;
-                let answer = self.say(&format!(
+                let replaces = model.versions;
+                model.versions += 1;
+                let outcome = self.run(&format!(
                     "o1 policy {one} {two} unaffiliated=IMB decide=60 undecided={undecided} \
                      replaces={replaces}"
                 ));
-                assert_eq!(answer, format!("policy {}", replaces + 1));
+                assert_eq!(outcome, format!("policy {}", replaces + 1));
             }
-            Turn::Hold { person, place, book } => {
-                let lawful = law.permits(person, place, WAITS);
+            Step::Hold { person, place, book } => {
+                let lawful = model.permits(person, place, ARRIVAL_SECONDS);
                 let verb = if book { "book" } else { "hold" };
-                let answer = self.say(&format!(
-                    "d1 {verb} {} person={} for=120 arrival={WAITS}",
+                let outcome = self.run(&format!(
+                    "d1 {verb} {} person={} for=120 arrival={ARRIVAL_SECONDS}",
                     PLACES[place].1,
                     person + 1
                 ));
                 // A second hold is rejected regardless of the legal basis.
-                if answer == "HoldsAnother" {
+                if outcome == "HoldsAnother" {
                     return assert!(!book, "a hold must not block a booking");
                 }
-                self.judged(&answer, lawful, "taking");
+                self.assert_agrees(&outcome, lawful, "taking");
                 if lawful {
-                    assert_eq!(answer, format!("granted {} at 0", self.law.taken.len()));
-                    self.law.taken.push(Taken { person, place, kept: false });
+                    assert_eq!(outcome, format!("granted {} at 0", self.model.taken.len()));
+                    self.model.taken.push(ModelCommitment { person, place, kept: false });
                 }
             }
-            Turn::Confirm { which } => {
-                let Some(at) = which.checked_rem(law.taken.len()) else { return };
-                let lawful = law.permits(law.taken[at].person, law.taken[at].place, WAITS);
+            Step::Confirm { which } => {
+                let Some(at) = which.checked_rem(model.taken.len()) else { return };
+                let lawful =
+                    model.permits(model.taken[at].person, model.taken[at].place, ARRIVAL_SECONDS);
                 let held = self.status(at) == Some(Status::Held);
-                let answer = self.say(&format!("d1 confirm {at}"));
-                if held && answer != "Expired" {
-                    self.judged(&answer, lawful, "confirming");
+                let outcome = self.run(&format!("d1 confirm {at}"));
+                if held && outcome != "Expired" {
+                    self.assert_agrees(&outcome, lawful, "confirming");
                 }
             }
-            Turn::Arrive { which } => {
-                let Some(at) = which.checked_rem(law.taken.len()) else { return };
-                let taken = &law.taken[at];
-                let lawful = taken.kept || law.permits(taken.person, taken.place, 0);
+            Step::Arrive { which } => {
+                let Some(at) = which.checked_rem(model.taken.len()) else { return };
+                let taken = &model.taken[at];
+                let lawful = taken.kept || model.permits(taken.person, taken.place, 0);
                 let booked = self.status(at) == Some(Status::Booked);
-                let answer = self.say(&format!("f1 arrive {at}"));
+                let outcome = self.run(&format!("f1 arrive {at}"));
                 if booked {
-                    self.judged(&answer, lawful, "receiving");
-                    assert!(!lawful || answer == "ok", "{answer}");
+                    self.assert_agrees(&outcome, lawful, "receiving");
+                    assert!(!lawful || outcome == "ok", "{outcome}");
                     // The booking may have moved to another basis.
-                    self.policy_decides();
+                    self.sync_kept();
                 }
             }
-            Turn::Decide { which, keep } => {
-                let Some(at) = which.checked_rem(law.taken.len()) else { return };
+            Step::Decide { which, keep } => {
+                let Some(at) = which.checked_rem(model.taken.len()) else { return };
                 let how = if keep { "keep" } else { "release" };
-                self.say(&format!("c1 decide {at} {how}"));
-                self.policy_decides();
+                self.run(&format!("c1 decide {at} {how}"));
+                self.sync_kept();
             }
         }
     }
 
     /// Copies from the ledger which bookings are marked as kept, and checks that this happens only
     /// after a revocation.
-    fn policy_decides(&mut self) {
-        let withdrawn = self.law.consents.iter().chain(&self.law.orders).any(|paper| paper.over);
-        for (number, taken) in self.law.taken.iter_mut().enumerate() {
+    fn sync_kept(&mut self) {
+        let withdrawn = self
+            .model
+            .consents
+            .iter()
+            .chain(&self.model.orders)
+            .any(|model_basis| model_basis.ended);
+        for (number, taken) in self.model.taken.iter_mut().enumerate() {
             let basis = self.script.ledger.commitment(CommitmentId(number as u64));
             let basis = basis.and_then(|commitment| commitment.basis());
             taken.kept = basis.is_some_and(|basis| basis.kind == BasisKind::Kept);
@@ -328,18 +342,21 @@ impl Story {
 
     /// Checks that no live commitment depends on a revoked basis, unless it is undecided or its
     /// patient has arrived.
-    fn nothing_rests_on_what_was_withdrawn(&self) {
+    fn check_no_revoked_basis(&self) {
         for (id, commitment) in self.script.ledger.commitments_from(CommitmentId(0)) {
-            let waits = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());
-            let bound = matches!(commitment.status, Status::Held | Status::Booked) && !waits;
-            let Some(basis) = commitment.basis().filter(|_| bound) else { continue };
-            let papers = match basis.kind {
-                BasisKind::Consent => &self.law.consents,
-                BasisKind::JudicialOrder => &self.law.orders,
+            let is_undecided =
+                commitment.extras.as_deref().is_some_and(|rare| rare.decision_deadline.is_some());
+            let needs_basis =
+                matches!(commitment.status, Status::Held | Status::Booked) && !is_undecided;
+            let Some(basis) = commitment.basis().filter(|_| needs_basis) else { continue };
+            let model_bases = match basis.kind {
+                BasisKind::Consent => &self.model.consents,
+                BasisKind::JudicialOrder => &self.model.orders,
                 _ => continue,
             };
-            let paper = &papers[usize::try_from(basis.reference).expect("the ID fits in usize")];
-            assert!(paper.signed && !paper.over, "{id} depends on a revoked basis");
+            let model_basis =
+                &model_bases[usize::try_from(basis.reference).expect("the ID fits in usize")];
+            assert!(model_basis.signed && !model_basis.ended, "{id} depends on a revoked basis");
         }
     }
 }
@@ -348,11 +365,11 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
 
     #[test]
-    fn ledger_permits_exactly_what_the_model_permits(turns in prop::collection::vec(turn(), 1..60)) {
-        let mut story = Story::new();
-        for turn in turns {
-            story.carry_out(turn);
-            story.nothing_rests_on_what_was_withdrawn();
+    fn ledger_permits_exactly_what_the_model_permits(steps in prop::collection::vec(step(), 1..60)) {
+        let mut scenario = Scenario::new();
+        for step in steps {
+            scenario.execute(step);
+            scenario.check_no_revoked_basis();
         }
     }
 }

@@ -76,11 +76,11 @@ fn appointment_after_coverage_ends_awaits_decision() {
         1 - review 1 => ok
         1 - review 1 => NothingToDecide
     ";
-    let comes = "100000 f3 arrive 1 => ok";
+    let arrival = "100000 f3 arrive 1 => ok";
     let cases = [
-        ("2 c1 decide 1 keep => kept 1 released 0 undecided 0", comes),
-        ("2 - feed IMB 2 1:active:0:never => fed 1 unknown 0", comes),
-        ("2 c1 grant 1 until=never => consent 0", comes),
+        ("2 c1 decide 1 keep => kept 1 released 0 undecided 0", arrival),
+        ("2 - feed IMB 2 1:active:0:never => fed 1 unknown 0", arrival),
+        ("2 c1 grant 1 until=never => consent 0", arrival),
         (
             "2 c1 decide 1 release => kept 0 released 1 undecided 0",
             "601 f3 arrive 1 => AlreadyEnded",
@@ -93,11 +93,11 @@ fn appointment_after_coverage_ends_awaits_decision() {
         // Without an answer the booking stays but has no basis, so consent is needed on arrival.
         ("", "100000 f3 arrive 1 => NeedsPermission"),
     ];
-    for (said, then) in cases {
-        let script = check(&format!("{booked}{said}\n601 - tick => ok\n{then}"));
+    for (action, then) in cases {
+        let script = check(&format!("{booked}{action}\n601 - tick => ok\n{then}"));
         let person = script.ledger.commitment(CommitmentId(1)).and_then(|booking| booking.person);
         let waiting = person.map(|person| script.ledger.undecided_of(person).count());
-        assert_eq!(waiting, Some(0), "{said}");
+        assert_eq!(waiting, Some(0), "{action}");
     }
 }
 

@@ -1,10 +1,10 @@
 //! Credentials: enrolment cohorts, generations and the revocation list.
 
 use crate::tests::check;
-use crate::{Event, Happening};
+use crate::{Event, EventKind};
 use alloc::vec::Vec;
 
-const LAW: &str = "
+const SETUP: &str = "
     0 o1 policy born:1900:1941:10 born:1942:1950:100 days=2 => policy 1
     0 - register 1 registered => person 1
     0 - register 2 newborn => person 2
@@ -14,7 +14,7 @@ const LAW: &str = "
 fn credential_follows_its_state_transitions() {
     check(
         &[
-            LAW,
+            SETUP,
             "
         9 o1 credential 9 issue born=1940 => UnknownPerson
         9 o1 credential 2 issue born=1940 => PersonTemporary
@@ -49,7 +49,7 @@ fn credential_follows_its_state_transitions() {
 fn national_identifier_upgrades_a_temporary_record() {
     let script = check(
         &[
-            LAW,
+            SETUP,
             "
         10 - link 2 7 => person 2
         10 o1 credential 2 issue born=1941 => PersonTemporary
@@ -62,21 +62,21 @@ fn national_identifier_upgrades_a_temporary_record() {
         ]
         .concat(),
     );
-    let registered = |event: &&Event| matches!(event.happening, Happening::PersonRegistered { person, .. } if person.key() == 2);
+    let registered = |event: &&Event| matches!(event.kind, EventKind::PersonRegistered { person, .. } if person.key() == 2);
     assert_eq!(script.events.iter().filter(registered).count(), 2);
 }
 
 /// Checks the generations on the revocation list after running a table.
 #[track_caller]
-fn voided(table: &str, expected: &[u16]) {
-    let script = check(&[LAW, table].concat());
+fn check_revocation_list(table: &str, expected: &[u16]) {
+    let script = check(&[SETUP, table].concat());
     let listed: Vec<u16> = script.ledger.voided_credentials().map(|(.., g)| g).collect();
     assert_eq!(listed, expected);
 }
 
 #[test]
 fn revocation_list_has_credentials_invalidated_early() {
-    voided("10 o1 credential 1 issue born=1940 => ok", &[]);
+    check_revocation_list("10 o1 credential 1 issue born=1940 => ok", &[]);
     let issued = "10 o1 credential 1 issue born=1940 => ok\n";
     let cases: [(&str, &[u16]); 7] = [
         ("11 o1 credential 1 suspend => ok", &[1]),
@@ -89,6 +89,6 @@ fn revocation_list_has_credentials_invalidated_early() {
         ("108000 - erase 1 => ok", &[]),
     ];
     for (table, listed) in cases {
-        voided(&[issued, table].concat(), listed);
+        check_revocation_list(&[issued, table].concat(), listed);
     }
 }

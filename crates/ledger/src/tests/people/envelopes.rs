@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, FacilityId};
 use crate::tests::check;
-use crate::{Event, Happening};
+use crate::{Event, EventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -36,9 +36,9 @@ fn erasure_destroys_the_persons_envelopes() {
         3 f3 arrive 0 => ok
         ",
     );
-    let kept: Vec<u64> =
+    let retained: Vec<u64> =
         script.ledger.envelopes_from(CommitmentId(0)).map(|(id, _)| id.0).collect();
-    assert_eq!(kept, [2]);
+    assert_eq!(retained, [2]);
 }
 
 /// The envelope is destroyed even though its facility can no longer be determined, because the
@@ -121,13 +121,13 @@ fn envelope_needs_a_booking_and_a_legal_basis() {
         702 - tick => ok
         ",
     );
-    let kept =
+    let retained =
         |script: &crate::tests::script::Script| script.ledger.envelope(CommitmentId(1)).is_some();
-    assert!(kept(&script));
+    assert!(retained(&script));
     // The envelope is destroyed when the booking is evicted.
     let mut script = script;
     assert_eq!(script.line("703 - tick"), "ok");
-    assert!(!kept(&script));
+    assert!(!retained(&script));
 }
 
 /// An ended booking can outlive its agenda. Its envelope is still destroyed on eviction.
@@ -152,8 +152,7 @@ fn envelope_outliving_its_agenda_is_destroyed() {
     for case in cases {
         let script = check(&[booked, case].concat());
         assert!(script.ledger.envelope(CommitmentId(0)).is_none(), "{case}");
-        let shredded =
-            |event: &Event| matches!(event.happening, Happening::EnvelopeShredded { .. });
+        let shredded = |event: &Event| matches!(event.kind, EventKind::EnvelopeShredded { .. });
         assert!(script.events.iter().any(shredded), "{case}");
     }
 }
@@ -187,10 +186,10 @@ fn envelope_must_use_a_published_key() {
         keys(1..=8)
     ));
     let facility = script.ledger.facility(FacilityId(2)).expect("the facility exists");
-    let kept: Vec<u8> = facility.envelope_keys().iter().map(|key| key.fingerprint.0[0]).collect();
-    assert_eq!(kept, [3, 4, 5, 6, 7, 8, 9, 2]);
-    let published =
-        |event: &&Event| matches!(event.happening, Happening::EnvelopeKeyPublished { .. });
+    let retained: Vec<u8> =
+        facility.envelope_keys().iter().map(|key| key.fingerprint.0[0]).collect();
+    assert_eq!(retained, [3, 4, 5, 6, 7, 8, 9, 2]);
+    let published = |event: &&Event| matches!(event.kind, EventKind::EnvelopeKeyPublished { .. });
     assert_eq!(
         script.events.iter().filter(published).count(),
         11,

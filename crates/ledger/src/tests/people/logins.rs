@@ -1,16 +1,16 @@
 //! Token revocation: who may revoke, how long it is retained, and its effect on the digest.
 
-use crate::limits::LOGIN_SECONDS;
+use crate::limits::REVOCATION_SECONDS;
 use crate::model::{Author, Moment, Role};
 use crate::tests::check;
 use crate::tests::recovery::restoring::check_restored;
-use crate::tests::script::BEGINNING;
-use crate::{Happening, Ledger};
+use crate::tests::script::START_SECONDS;
+use crate::{EventKind, Ledger};
 use alloc::format;
 
-fn ended(ledger: &Ledger, role: Role, principal: u64) -> Option<u64> {
-    let at = ledger.logins_ended(Author { principal, role })?;
-    Some(at.seconds() - BEGINNING)
+fn revoked_at(ledger: &Ledger, role: Role, principal: u64) -> Option<u64> {
+    let at = ledger.tokens_revoked_at(Author { principal, role })?;
+    Some(at.seconds() - START_SECONDS)
 }
 
 #[test]
@@ -29,18 +29,19 @@ fn callers_revoke_own_tokens_and_operators_any() {
         ",
     );
     let ledger = &script.ledger;
-    assert_eq!(ended(ledger, Role::Desk, 1), Some(5));
-    assert_eq!(ended(ledger, Role::Citizen, 7), Some(3));
+    assert_eq!(revoked_at(ledger, Role::Desk, 1), Some(5));
+    assert_eq!(revoked_at(ledger, Role::Citizen, 7), Some(3));
     // The same principal in another role is a different caller.
-    assert_eq!(ended(ledger, Role::Facility, 1), None);
-    let told = |event: &&crate::Event| matches!(event.happening, Happening::LoginsEnded { .. });
-    assert_eq!(script.events.iter().filter(told).count(), 4);
+    assert_eq!(revoked_at(ledger, Role::Facility, 1), None);
+    let is_revocation =
+        |event: &&crate::Event| matches!(event.kind, EventKind::TokensRevoked { .. });
+    assert_eq!(script.events.iter().filter(is_revocation).count(), 4);
     check_restored(ledger);
 }
 
 #[test]
 fn revocation_is_evicted_after_max_token_lifetime() {
-    let later = LOGIN_SECONDS + 10;
+    let later = REVOCATION_SECONDS + 10;
     let script = check(&format!(
         "
         0 o1 level 4 => ok
@@ -52,16 +53,16 @@ fn revocation_is_evicted_after_max_token_lifetime() {
         {later} d4 end-logins d4 => ok
         "
     ));
-    let known = [1, 2, 3, 4, 5].map(|desk| ended(&script.ledger, Role::Desk, desk));
-    assert_eq!(known, [None, None, None, Some(later), Some(later)]);
+    let retained = [1, 2, 3, 4, 5].map(|desk| revoked_at(&script.ledger, Role::Desk, desk));
+    assert_eq!(retained, [None, None, None, Some(later), Some(later)]);
     check_restored(&script.ledger);
 }
 
 #[test]
 fn empty_revocation_table_does_not_affect_the_digest() {
     let (mut one, mut other) = (Ledger::new(7), Ledger::new(7));
-    one.state_mut().logins.insert(Author { principal: 1, role: Role::Desk }, Moment::ZERO);
+    one.state_mut().revocations.insert(Author { principal: 1, role: Role::Desk }, Moment::ZERO);
     assert_ne!(one.digest(), other.digest());
-    other.state_mut().logins = Default::default();
+    other.state_mut().revocations = Default::default();
     assert_eq!(other.digest(), Ledger::new(7).digest());
 }

@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, PersonId};
 use crate::tests::check;
-use crate::{Event, Happening};
+use crate::{Event, EventKind};
 use alloc::format;
 use alloc::string::String;
 use core::num::NonZeroU128;
@@ -66,7 +66,7 @@ fn wrong_link_can_be_removed() {
         0 - unlink 1 1 => PersonErased
         ",
     );
-    let unlinked = |event: &&Event| matches!(event.happening, Happening::PersonUnlinked { .. });
+    let unlinked = |event: &&Event| matches!(event.kind, EventKind::PersonUnlinked { .. });
     assert_eq!(script.events.iter().filter(unlinked).count(), 3);
 }
 
@@ -144,8 +144,8 @@ fn records_after_a_merge_use_the_surviving_id() {
     );
     let of = |number| script.ledger.commitment(CommitmentId(number)).and_then(|c| c.person);
     assert_eq!([0, 1, 2].map(|number| of(number).map(PersonId::key)), [Some(2), Some(1), Some(1)]);
-    let denied = |event: &Event| match event.happening {
-        Happening::Denied { person, .. } => Some(person.key()),
+    let denied = |event: &Event| match event.kind {
+        EventKind::Denied { person, .. } => Some(person.key()),
         _ => None,
     };
     assert_eq!(script.events.iter().find_map(denied), Some(1));

@@ -82,7 +82,7 @@ fn representation_survives_merge_but_not_death_or_erasure() {
         0 o1 erase 2 => ok
     ",
     );
-    assert!(script.ledger.people_from(0).all(|(_, one)| one.representatives().is_empty()));
+    assert!(script.ledger.people_from(0).all(|(_, record)| record.representatives().is_empty()));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, Feature, Moment, ReferralId, Revision};
 use crate::tests::check;
-use crate::tests::script::{BEGINNING, INCARNATION, Script};
+use crate::tests::script::{INCARNATION, START_SECONDS, Script};
 
 /// The first ID of the new incarnation.
 const FIRST: u64 = 5_000_000;
@@ -16,7 +16,7 @@ fn restored() -> Script {
         3 d1 book 0-1 stream=1/1 => granted 2 at 0
         ",
     );
-    let now = Moment::from_seconds(BEGINNING + 100);
+    let now = Moment::from_seconds(START_SECONDS + 100);
     script.ledger.begin_incarnation(INCARNATION + 1, FIRST, now);
     assert_eq!(script.ledger.violation(), None);
     assert_eq!(script.ledger.level(), Feature::Restore.level());
@@ -25,7 +25,7 @@ fn restored() -> Script {
 }
 
 #[track_caller]
-fn says(script: &mut Script, rows: &[(&str, &str)]) {
+fn check_lines(script: &mut Script, rows: &[(&str, &str)]) {
     for (line, expected) in rows {
         assert_eq!(script.line(line), *expected, "in line: {line}");
     }
@@ -35,7 +35,7 @@ fn says(script: &mut Script, rows: &[(&str, &str)]) {
 fn ids_continue_after_a_gap() {
     let mut script = restored();
     let last = script.ledger.restorations()[0].last;
-    says(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
+    check_lines(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
     let booked = script.ledger.commitment(CommitmentId(FIRST)).expect("the booking exists");
     assert!(booked.fencing >= Revision(FIRST), "a fencing token is a revision");
     // IDs in the lost range are unknown, as are those not assigned yet.
@@ -43,17 +43,17 @@ fn ids_continue_after_a_gap() {
         let line = alloc::format!("102 d1 cancel {number}");
         assert_eq!(script.line(&line), "UnknownCommitment");
     }
-    assert!(script.ledger.lost_in(last).is_none());
-    assert!(script.ledger.lost_in(last.next()).is_some());
-    assert!(script.ledger.lost_in(Revision(FIRST - 1)).is_some());
-    assert!(script.ledger.lost_in(Revision(FIRST)).is_none());
+    assert!(script.ledger.restoration_that_lost(last).is_none());
+    assert!(script.ledger.restoration_that_lost(last.next()).is_some());
+    assert!(script.ledger.restoration_that_lost(Revision(FIRST - 1)).is_some());
+    assert!(script.ledger.restoration_that_lost(Revision(FIRST)).is_none());
     assert!(script.ledger.referral(ReferralId(0)).is_none());
 }
 
 #[test]
 fn old_requests_get_cached_outcome_or_are_rejected() {
     let mut script = restored();
-    says(
+    check_lines(
         &mut script,
         &[
             // A retry of a recovered request gets its cached outcome.
@@ -71,7 +71,7 @@ fn old_requests_get_cached_outcome_or_are_rejected() {
 #[test]
 fn ward_must_report_again_before_beds_are_granted() {
     let mut script = restored();
-    says(
+    check_lines(
         &mut script,
         &[
             ("101 d1 hold OCIMB000011/icu", "NeverReported"),

@@ -3,35 +3,43 @@
 
 use crate::model::{AgendaId, CommitmentId, Place, Status};
 use crate::tests::check;
-use crate::{Event, Happening, Ledger};
+use crate::{Event, EventKind, Ledger};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
 /// Checks that replaying `events` onto `copy` recovers every live commitment exactly once and
 /// leaves a consistent, working ledger. Commitments at places that the journal does not describe
 /// are exempt.
-pub fn check_redone(copy: &Ledger, events: &[Event], truth: &Ledger) {
-    let mut redone = copy.clone();
-    let left = redone.redo(events, truth.revision());
-    assert_eq!(redone.violation(), None);
-    assert_eq!(redone.digest(), redone.recomputed_digest());
-    assert_eq!(redone.revision(), truth.revision());
-    let lost = left.iter().filter(|event| matches!(event.happening, Happening::Granted { .. }));
-    let lost: BTreeSet<_> = lost.filter_map(|event| event.happening.commitment()).collect();
+pub fn check_replay(copy: &Ledger, events: &[Event], original: &Ledger) {
+    let mut replayed = copy.clone();
+    let skipped = replayed.replay(events, original.revision());
+    assert_eq!(replayed.violation(), None);
+    assert_eq!(replayed.digest(), replayed.recomputed_digest());
+    assert_eq!(replayed.revision(), original.revision());
+    let lost = skipped.iter().filter(|event| matches!(event.kind, EventKind::Granted { .. }));
+    let lost: BTreeSet<_> = lost.filter_map(|event| event.kind.commitment()).collect();
     let live = |ledger: &Ledger| -> Vec<_> {
         let all = ledger.commitments_from(CommitmentId(0));
-        let live = all.filter(|(id, one)| one.status.is_live() && !lost.contains(id));
-        let same = live.map(|(id, one)| {
-            (id, one.place, one.number, one.status, one.fencing, one.person, one.author)
+        let live = all.filter(|(id, commitment)| commitment.status.is_live() && !lost.contains(id));
+        let same = live.map(|(id, commitment)| {
+            (
+                id,
+                commitment.place,
+                commitment.number,
+                commitment.status,
+                commitment.fencing,
+                commitment.person,
+                commitment.author,
+            )
         });
         same.collect()
     };
-    assert_eq!(live(&redone), live(truth));
+    assert_eq!(live(&replayed), live(original));
     for _ in 0..3 {
-        let Some(due) = redone.next_due() else { break };
-        let tick = [crate::Command::natural(crate::Act::Tick)];
-        redone.apply(due.max(redone.moment()), &tick, &mut Vec::new());
-        assert_eq!(redone.violation(), None);
+        let Some(due) = replayed.next_due() else { break };
+        let tick = [crate::Command::unkeyed(crate::Operation::Tick)];
+        replayed.apply(due.max(replayed.moment()), &tick, &mut Vec::new());
+        assert_eq!(replayed.violation(), None);
     }
 }
 
@@ -51,10 +59,10 @@ fn replay_reports_events_that_it_cannot_apply() {
         ",
     );
     let mut copy = check("").ledger;
-    let known = check("").events.len();
-    let left = copy.redo(&script.events[known..], script.ledger.revision());
-    let told = left.iter().filter_map(|event| event.happening.commitment());
-    assert_eq!(told.collect::<Vec<_>>(), [CommitmentId(0)]);
+    let base_events = check("").events.len();
+    let skipped = copy.replay(&script.events[base_events..], script.ledger.revision());
+    let skipped_ids = skipped.iter().filter_map(|event| event.kind.commitment());
+    assert_eq!(skipped_ids.collect::<Vec<_>>(), [CommitmentId(0)]);
     assert!(copy.commitment(CommitmentId(0)).is_none(), "its facility is not in the copy");
     let booked = copy.commitment(CommitmentId(2)).expect("its agenda was replayed");
     assert_eq!(booked.status, Status::Booked);

@@ -1,8 +1,8 @@
 //! Search results that are computed in advance and sent with a referral request.
 
-use super::lifecycle::steps;
+use super::lifecycle::event_names;
 use crate::tests::check;
-use crate::{Event, Happening, Referred};
+use crate::{Event, EventKind, ReferralEvent};
 use alloc::vec::Vec;
 
 #[test]
@@ -17,10 +17,13 @@ fn request_with_initial_offering_returns_a_place() {
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
         ",
     );
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted");
+    assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Accepted");
     // The decision has no author, as when the cluster's worker searches.
-    let found: Vec<_> = script.events.iter().filter(|event| is_decided(event)).collect();
-    assert!(found.len() == 3 && found.iter().all(|event| event.author.is_none()), "{found:?}");
+    let decisions: Vec<_> = script.events.iter().filter(|event| is_decided(event)).collect();
+    assert!(
+        decisions.len() == 3 && decisions.iter().all(|event| event.author.is_none()),
+        "{decisions:?}"
+    );
 }
 
 #[test]
@@ -54,5 +57,5 @@ fn retry_with_different_offering_is_the_same_request() {
 }
 
 fn is_decided(event: &Event) -> bool {
-    matches!(event.happening, Happening::Referral { step: Referred::Decided { .. }, .. })
+    matches!(event.kind, EventKind::Referral { event: ReferralEvent::Decided { .. }, .. })
 }

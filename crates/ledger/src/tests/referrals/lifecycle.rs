@@ -2,44 +2,44 @@
 
 use crate::limits::REFERRALS_MAX;
 use crate::model::{
-    Added, Author, CloseReason, CommitmentId, Ending, Level, Moment, Need, NeedKind, OfferKind,
-    Position, ReferralId, Role, ServiceId, Sex, Specialty, Stage, Status, Triage,
+    Author, CloseReason, CommitmentId, Ending, Level, Moment, Need, NeedKind, OfferKind, Position,
+    ReferralId, Role, ServiceId, Sex, Since, Specialty, Stage, Status, Triage,
 };
-use crate::operations::{Advice, RequestReferral};
+use crate::operations::{InitialOffering, RequestReferral};
 use crate::tests::check;
 use crate::tests::script::Script;
-use crate::{Act, Command, Done, Happening, Ledger, Outcome, Referred, Refusal};
+use crate::{Command, Done, EventKind, Ledger, Operation, Outcome, ReferralEvent, Rejection};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Two triaged referrals by one desk, both searching for an intensive-care bed.
-const TWO: &str = "
+const TWO_REFERRALS: &str = "
     1 d1 refer icu from=OCIMB000023 triage=yellow => referral 0 Searching round 0
     1 d1 refer icu triage=green => referral 1 Searching round 0
 ";
 
 #[track_caller]
-pub fn told(table: &str) -> Script {
-    check(&format!("{TWO}{table}"))
+pub fn check_with_referrals(table: &str) -> Script {
+    check(&format!("{TWO_REFERRALS}{table}"))
 }
 
 /// Returns the names of a referral's events.
-pub fn steps(script: &Script, id: u64) -> String {
-    let steps = script.events.iter().filter_map(|event| match &event.happening {
-        Happening::Referral { referral, step, .. } if referral.0 == id => Some(step),
+pub fn event_names(script: &Script, id: u64) -> String {
+    let event_names = script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Referral { referral, event, .. } if referral.0 == id => Some(event),
         _ => None,
     });
-    let name = |step: &Referred| {
-        let debug = format!("{step:?}");
+    let name = |referral_event: &ReferralEvent| {
+        let debug = format!("{referral_event:?}");
         String::from(debug.split([' ', '{']).next().unwrap_or_default())
     };
-    steps.map(name).collect::<Vec<_>>().join(" ")
+    event_names.map(name).collect::<Vec<_>>().join(" ")
 }
 
 #[test]
 fn referral_runs_from_request_to_return() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu | OCIMB000011/icu rows=2 => referral 0 Offered round 1 by 0
         # The place is kept, and only its referral moves it.
@@ -61,7 +61,7 @@ fn referral_runs_from_request_to_return() {
     );
     let expected = "Requested Triaged Decided Offered Accepted Advanced Advanced Advanced Advanced \
         ReturnOwed Returned Closed";
-    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(event_names(&script, 0), expected);
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn total_number_of_referrals_is_limited() {
     #[track_caller]
     fn check(count: u64, expected: &Outcome) {
         let mut ledger = Ledger::new(0);
-        ledger.pretend_referrals(count);
+        ledger.set_referral_count_for_test(count);
         let kind = NeedKind::Slot {
             specialty: Specialty(1),
             remote: false,
@@ -124,24 +124,24 @@ fn total_number_of_referrals_is_limited() {
         };
         let near = Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 });
         let need = Need { kind, near, level: Level::NotApplicable, sex: Sex::Any };
-        let act = RequestReferral {
+        let operation = RequestReferral {
             origin: None,
             person: None,
             need,
             triage: None,
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         };
         let author = Some(Author { principal: 1, role: Role::Desk });
-        let command = Command { author, ..Command::natural(Act::RequestReferral(act)) };
+        let command = Command { author, ..Command::unkeyed(Operation::RequestReferral(operation)) };
         let applied = ledger.apply(Moment::from_seconds(1), &[command], &mut Vec::new());
         assert_eq!(&applied[0].outcome, expected, "with {count} existing referrals");
     }
     let (referral, stage) = (ReferralId(0), Stage::Requested);
     let entered = Done::Referral { referral, stage, round: 0, commitment: None };
     check(REFERRALS_MAX - 1, &Outcome::Done(entered));
-    check(REFERRALS_MAX, &Outcome::Refused(Refusal::TooManyReferrals));
+    check(REFERRALS_MAX, &Outcome::Rejected(Rejection::TooManyReferrals));
 }
 
 #[test]
@@ -153,9 +153,9 @@ fn known_at_defaults_to_the_origin() {
         1 d1 refer icu triage=green => referral 2 Searching round 0
         ",
     );
-    let known = |id| script.ledger.referral(ReferralId(id)).unwrap().known_at();
+    let record = |id| script.ledger.referral(ReferralId(id)).unwrap().known_at();
     let (origin, other) = (script.facility("OCIMB000023"), script.facility("OCIMS000015"));
-    assert_eq!([0, 1, 2].map(known), [Some(origin), Some(other), None]);
+    assert_eq!([0, 1, 2].map(record), [Some(origin), Some(other), None]);
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn triage_needs_a_person_and_rules_can_only_raise_it() {
 
 #[test]
 fn colleague_at_the_origin_can_close_a_referral() {
-    let mut script = told(
+    let mut script = check_with_referrals(
         "
         2 o1 level 4 => ok
         2 d9 exit 0 withdrawn office=OCIMB000023 => NotYours
@@ -200,7 +200,7 @@ fn colleague_at_the_origin_can_close_a_referral() {
 
 #[test]
 fn closing_checks_the_caller_and_releases_the_place() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 c9 exit 0 withdrawn => NotYours
         2 d9 exit 0 withdrawn => NotYours
@@ -218,14 +218,14 @@ fn closing_checks_the_caller_and_releases_the_place() {
         8 o1 exit 1 elsewhere => referral 1 Closed(TakenElsewhere) round 2
         ",
     );
-    let status = |id| script.ledger.commitment(CommitmentId(id)).map(|known| known.status);
+    let status = |id| script.ledger.commitment(CommitmentId(id)).map(|record| record.status);
     assert_eq!(status(0), Some(Status::Ended(Ending::Released)));
     assert_eq!(status(2), Some(Status::Ended(Ending::Cancelled)));
 }
 
 #[test]
 fn after_arrival_only_death_closes_a_referral() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -238,14 +238,17 @@ fn after_arrival_only_death_closes_a_referral() {
         6 f2 discharge 0 => ok
         ",
     );
-    let known = script.ledger.commitment(CommitmentId(0)).expect("the booking exists");
-    assert_eq!((known.status, known.referral()), (Status::Ended(Ending::Fulfilled), None));
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Advanced Closed");
+    let record = script.ledger.commitment(CommitmentId(0)).expect("the booking exists");
+    assert_eq!((record.status, record.referral()), (Status::Ended(Ending::Fulfilled), None));
+    assert_eq!(
+        event_names(&script, 0),
+        "Requested Triaged Decided Offered Accepted Advanced Closed"
+    );
 }
 
 #[test]
 fn transport_stages_advance_in_order() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 d1 advance 0 arranged expected=50 => WrongStage
         2 - offer 0 OCIMS000015/icu arrival=100 => referral 0 Offered round 1 by 0
@@ -274,8 +277,8 @@ fn transport_stages_advance_in_order() {
     );
     let expected = "Requested Triaged Decided Offered Accepted Advanced Advanced Escalated \
         Advanced Advanced Advanced Advanced";
-    assert_eq!(steps(&script, 0), expected);
-    let overdue = |event: &&crate::Event| matches!(event.happening, Happening::Overdue { .. });
+    assert_eq!(event_names(&script, 0), expected);
+    let overdue = |event: &&crate::Event| matches!(event.kind, EventKind::Overdue { .. });
     assert_eq!(script.events.iter().filter(overdue).count(), 1);
 }
 
@@ -305,7 +308,7 @@ fn departure_never_shortens_the_arrival_deadline() {
 
 #[test]
 fn search_resumes_after_the_place_is_lost() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -322,16 +325,17 @@ fn search_resumes_after_the_place_is_lost() {
         ",
     );
     // Only the facility's cancellation counts against it, because it had reported a free bed.
-    let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
-    assert_eq!(trust.map(|trust| trust.broken), Some(1));
+    let unreliability =
+        script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.unreliability);
+    assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(1));
     let expected = "Requested Triaged Decided Offered Accepted Reopened Decided Offered Accepted \
         Reopened Decided Offered Accepted";
-    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(event_names(&script, 0), expected);
 }
 
 #[test]
 fn no_show_closes_the_referral() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu arrival=60 => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -339,7 +343,10 @@ fn no_show_closes_the_referral() {
         64 - offer 0 OCIMB000011/icu round=2 => ReferralClosed
         ",
     );
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Escalated Closed");
+    assert_eq!(
+        event_names(&script, 0),
+        "Requested Triaged Decided Offered Accepted Escalated Closed"
+    );
     let closed = script.ledger.referral(ReferralId(0)).map(|referral| referral.stage);
     assert_eq!(closed, Some(Stage::Closed(CloseReason::NoShow)));
 }
@@ -362,11 +369,12 @@ fn early_no_show_reopens_the_referral() {
         9 f2 return 0 OCIMB000011/icu => referral 0 Returned round 5 by 3
         ",
     );
-    let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
-    assert_eq!(trust.map(|trust| trust.broken), Some(1));
+    let unreliability =
+        script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.unreliability);
+    assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(1));
     let expected = "Requested Triaged Decided Offered Accepted Reopened Decided Offered Accepted \
         Advanced ReturnOwed Returned ReturnOwed Returned";
-    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(event_names(&script, 0), expected);
 }
 
 #[test]
@@ -389,13 +397,16 @@ fn unreported_visit_does_not_restart_the_search() {
     );
     let expected = "Requested Triaged Decided Offered Accepted Advanced Escalated ReturnOwed \
         Escalated Returned Closed";
-    assert_eq!(steps(&script, 0), expected);
-    assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Accepted Escalated Closed");
+    assert_eq!(event_names(&script, 0), expected);
+    assert_eq!(
+        event_names(&script, 1),
+        "Requested Triaged Decided Offered Accepted Escalated Closed"
+    );
 }
 
 #[test]
 fn discharge_requires_a_return_visit_or_a_reason() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 d1 return 0 0-0 => WrongStage
         2 - notify 0 OCIMS000015/icu => NotAnEmergency
@@ -427,9 +438,9 @@ fn discharge_requires_a_return_visit_or_a_reason() {
     );
     let expected = "Requested Triaged Triaged Decided Offered Accepted Advanced ReturnOwed \
         Returned ReturnOwed Returned Closed";
-    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(event_names(&script, 0), expected);
     assert_eq!(
-        steps(&script, 1),
+        event_names(&script, 1),
         "Requested Triaged Triaged Decided Offered Accepted Advanced Closed"
     );
 }
@@ -487,9 +498,9 @@ fn arrival_at_the_origin_closes_as_returned() {
         ",
     );
     let expected = "Requested Triaged Decided Offered Accepted Advanced ReturnOwed Returned Closed";
-    assert_eq!(steps(&script, 0), expected);
-    let returned = script.events.iter().any(|event| match event.happening {
-        Happening::Referral { step: Referred::Closed { reason }, .. } => {
+    assert_eq!(event_names(&script, 0), expected);
+    let returned = script.events.iter().any(|event| match event.kind {
+        EventKind::Referral { event: ReferralEvent::Closed { reason }, .. } => {
             reason == CloseReason::Returned
         }
         _ => false,
@@ -545,17 +556,17 @@ fn every_stage_times_out() {
         60041 d1 triage 4 triage=red => ReferralClosed
         ",
     );
-    assert_eq!(steps(&script, 0), "Requested Escalated Triaged Closed");
+    assert_eq!(event_names(&script, 0), "Requested Escalated Triaged Closed");
     let worse = "Requested Triaged Escalated Triaged Escalated Triaged Escalated Triaged Closed";
-    assert_eq!(steps(&script, 1), worse);
+    assert_eq!(event_names(&script, 1), worse);
     let lost = "Requested Triaged Decided Offered Accepted Escalated Closed";
-    assert_eq!(steps(&script, 2), lost);
-    let there = "Requested Triaged Decided Offered Accepted Advanced Escalated Escalated Escalated \
+    assert_eq!(event_names(&script, 2), lost);
+    let arrived = "Requested Triaged Decided Offered Accepted Advanced Escalated Escalated Escalated \
         Advanced Escalated Escalated ReturnOwed Escalated Closed";
-    assert_eq!(steps(&script, 3), there);
-    assert_eq!(steps(&script, 4), "Requested Triaged Escalated Closed");
-    let no_show = script.events.iter().any(|event| match event.happening {
-        Happening::Ended { commitment, ending, .. } => {
+    assert_eq!(event_names(&script, 3), arrived);
+    assert_eq!(event_names(&script, 4), "Requested Triaged Escalated Closed");
+    let no_show = script.events.iter().any(|event| match event.kind {
+        EventKind::Ended { commitment, ending, .. } => {
             (commitment, ending) == (CommitmentId(0), Ending::NoShow)
         }
         _ => false,
@@ -574,7 +585,10 @@ fn no_return_is_owed_within_the_same_facility() {
         5 d1 return 0 because=healed => ReferralClosed
         ",
     );
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Advanced Closed");
+    assert_eq!(
+        event_names(&script, 0),
+        "Requested Triaged Decided Offered Accepted Advanced Closed"
+    );
 }
 
 #[test]
@@ -629,7 +643,7 @@ fn referrals_follow_a_merge_and_close_on_erasure() {
         5 d1 exit 0 withdrawn => ReferralClosed
         ",
     );
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Closed");
+    assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Accepted Closed");
     let closed = script.ledger.referral(ReferralId(0)).expect("the referral exists");
     assert_eq!(closed.person.map(|person| person.key()), Some(1));
 }
@@ -650,7 +664,7 @@ fn set_intake_is_validated_and_idempotent() {
         1 f1 intake OCIMB000011/ward => ServiceClosed
         ",
     );
-    let set = |event: &&crate::Event| matches!(event.happening, Happening::IntakeSet { .. });
+    let set = |event: &&crate::Event| matches!(event.kind, EventKind::IntakeSet { .. });
     assert_eq!(script.events.iter().filter(set).count(), 2);
 }
 
@@ -678,7 +692,7 @@ fn last_beds_are_reserved_for_own_affiliates() {
 
 #[test]
 fn declining_despite_free_beds_lowers_reliability() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
         3 f2 refuse 0 1 bed => referral 0 Searching round 2
@@ -695,13 +709,15 @@ fn declining_despite_free_beds_lowers_reliability() {
         126 - tick => ok
         ",
     );
-    let broken = |id| script.ledger.service(ServiceId(id)).map(|service| service.trust.broken);
+    let incidents =
+        |id| script.ledger.service(ServiceId(id)).map(|service| service.unreliability.count);
     let service = |name| script.service(name).0;
-    assert_eq!(broken(service("OCIMS000015/icu")), Some(2));
-    assert_eq!(broken(service("OCIMB000011/icu")), Some(1));
-    let since = Moment::from_seconds(crate::tests::script::BEGINNING + 126);
-    let trust = script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.trust);
-    assert_eq!(trust.map(|trust| trust.since), Some(since));
+    assert_eq!(incidents(service("OCIMS000015/icu")), Some(2));
+    assert_eq!(incidents(service("OCIMB000011/icu")), Some(1));
+    let since = Moment::from_seconds(crate::tests::script::START_SECONDS + 126);
+    let unreliability =
+        script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.unreliability);
+    assert_eq!(unreliability.map(|unreliability| unreliability.since), Some(since));
 }
 
 #[test]

@@ -1,13 +1,13 @@
 //! Offers: held one at a time, by invitation, and by emergency notification.
 
-use super::lifecycle::{steps, told};
+use super::lifecycle::{check_with_referrals, event_names};
 use crate::limits::OFFERS_MAX;
 use crate::model::{
-    Basis, BasisKind, CommitmentId, Deed, InstitutionCode, OfferAnswer, ReferralId, Status,
+    Action, Basis, BasisKind, CommitmentId, InstitutionCode, OfferAnswer, ReferralId, Status,
 };
 use crate::tests::check;
 use crate::tests::script::Script;
-use crate::{Happening, Referred};
+use crate::{EventKind, ReferralEvent};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -20,7 +20,7 @@ fn answers(script: &Script, id: u64) -> Vec<OfferAnswer> {
 
 #[test]
 fn proposal_is_validated_before_any_place_is_taken() {
-    told(
+    check_with_referrals(
         "
         2 c1 offer 9 0-9 for=4 => RoleMissing
         2 f1 offer 9 0-9 for=4 => RoleMissing
@@ -51,7 +51,7 @@ fn proposal_is_validated_before_any_place_is_taken() {
 
 #[test]
 fn facility_can_accept_over_capacity_with_a_reason() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - invite 0 OCIMS000015/icu => referral 0 Offered round 1
         3 d9 book OCIMS000015/icu => granted 0 at 0
@@ -62,8 +62,8 @@ fn facility_can_accept_over_capacity_with_a_reason() {
         ",
     );
     let booking = script.ledger.commitment(CommitmentId(1)).expect("the booking exists");
-    let why = booking.rare.as_ref().and_then(|rare| rare.overcapacity.as_deref());
-    assert_eq!((booking.status, why), (Status::Booked, Some("sismo")));
+    let reason = booking.extras.as_ref().and_then(|extras| extras.overcapacity.as_deref());
+    assert_eq!((booking.status, reason), (Status::Booked, Some("sismo")));
 }
 
 /// While an invitation is open, a ward's last bed is not given to a lower-priority request.
@@ -113,7 +113,8 @@ fn open_invitation_reserves_the_last_slot_place() {
 /// A ward whose acceptance fails because the bed was taken does not count as unresponsive.
 #[test]
 fn failed_acceptance_does_not_lower_reliability() {
-    for (level, answer, broken) in [(1, OfferAnswer::Unanswered, 1), (2, OfferAnswer::Ended, 0)] {
+    for (level, answer, incidents) in [(1, OfferAnswer::Unanswered, 1), (2, OfferAnswer::Ended, 0)]
+    {
         let script = check(&format!(
             "
             0 o1 level {level} => ok
@@ -127,14 +128,15 @@ fn failed_acceptance_does_not_lower_reliability() {
             "
         ));
         assert_eq!(answers(&script, 0), [answer]);
-        let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
-        assert_eq!(trust.map(|trust| trust.broken), Some(broken));
+        let unreliability =
+            script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.unreliability);
+        assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(incidents));
     }
 }
 
 #[test]
 fn held_offers_go_to_one_facility_at_a_time() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 d9 book OCIMS000015/icu => granted 0 at 0
         # The first that has room.
@@ -158,9 +160,9 @@ fn held_offers_go_to_one_facility_at_a_time() {
     );
     let expected = "Requested Triaged Decided Offered Refused Decided Decided Offered OfferEnded \
         Decided Offered Accepted";
-    assert_eq!(steps(&script, 0), expected);
-    let rows = script.events.iter().filter_map(|event| match &event.happening {
-        Happening::Referral { step: Referred::Decided { decision, offers, .. }, .. } => {
+    assert_eq!(event_names(&script, 0), expected);
+    let rows = script.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Referral { event: ReferralEvent::Decided { decision, offers, .. }, .. } => {
             Some((decision.rows.len(), *offers))
         }
         _ => None,
@@ -171,7 +173,7 @@ fn held_offers_go_to_one_facility_at_a_time() {
 
 #[test]
 fn first_accepted_invitation_ends_the_others() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - invite 0 OCIMS000015/icu | OCIMB000011/icu | 0-0 arrival=9 => referral 0 Offered round 1
         2 - invite 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 1
@@ -186,11 +188,12 @@ fn first_accepted_invitation_ends_the_others() {
         ",
     );
     let (lost, accepted) = (OfferAnswer::Lost, OfferAnswer::Accepted);
-    let refused = OfferAnswer::Refused(crate::model::RefusalReason::NeedsHigherLevel);
-    assert_eq!(answers(&script, 0), [lost, accepted, refused]);
+    let declined = OfferAnswer::Refused(crate::model::DeclineReason::NeedsHigherLevel);
+    assert_eq!(answers(&script, 0), [lost, accepted, declined]);
     assert_eq!(answers(&script, 1), [lost, accepted]);
-    let waits = script.ledger.commitment(CommitmentId(1)).map(|booking| booking.arrival_seconds);
-    assert_eq!(waits, Some(9));
+    let arrival_seconds =
+        script.ledger.commitment(CommitmentId(1)).map(|booking| booking.arrival_seconds);
+    assert_eq!(arrival_seconds, Some(9));
     let asked = |name| script.ledger.offered_to(script.service(name)).count();
     assert_eq!(asked("OCIMS000015/icu"), 0);
 }
@@ -218,18 +221,22 @@ fn emergency_is_booked_and_facility_is_notified() {
         ",
     );
     let expected = "Requested Triaged Decided Offered Accepted";
-    assert_eq!(steps(&script, 0), expected);
-    let over = script.ledger.commitment(CommitmentId(2)).and_then(|booking| booking.rare.clone());
-    assert!(over.is_some_and(|rare| rare.overcapacity.is_some()));
+    assert_eq!(event_names(&script, 0), expected);
+    let extras_of_booking =
+        script.ledger.commitment(CommitmentId(2)).and_then(|booking| booking.extras.clone());
+    assert!(extras_of_booking.is_some_and(|extras| extras.overcapacity.is_some()));
     // The caller who declared the emergency must justify it.
-    let owed: Vec<_> =
+    let pending: Vec<_> =
         script.ledger.justifications_from(crate::model::JustificationId(0)).collect();
-    assert_eq!(owed.iter().map(|(_, owed)| owed.author.principal).collect::<Vec<_>>(), [1]);
+    assert_eq!(
+        pending.iter().map(|(_, pending)| pending.author.principal).collect::<Vec<_>>(),
+        [1]
+    );
 }
 
 #[test]
 fn automatic_service_accepts_immediately() {
-    let script = told(
+    let script = check_with_referrals(
         "
         1 f2 intake OCIMS000015/icu automatic => ok
         2 - offer 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
@@ -247,7 +254,7 @@ fn automatic_service_accepts_immediately() {
 }
 
 /// A policy that allows holding a place while consent is requested, and one referral.
-const ASKING: &str = "
+const CONSENT_REQUESTS: &str = "
     0 o1 policy consent:all:all asking:hold:all unaffiliated=IMS answer=100 => policy 1
     0 - register 1 registered => person 1
     1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
@@ -256,7 +263,7 @@ const ASKING: &str = "
 #[test]
 fn accepted_offer_is_booked_when_consent_arrives() {
     let script = check(&format!(
-        "{ASKING}
+        "{CONSENT_REQUESTS}
         2 - offer 0 OCIMB000011/icu for=3000 => referral 0 Offered round 1 by 0
         3 f1 accept 0 1 => referral 0 Offered round 2 by 0
         3 f1 accept 0 1 => AwaitingAnswer
@@ -268,13 +275,13 @@ fn accepted_offer_is_booked_when_consent_arrives() {
         (booked, answers(&script, 0)),
         (Some(Status::Booked), [OfferAnswer::Accepted].into())
     );
-    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Agreed Accepted");
+    assert_eq!(event_names(&script, 0), "Requested Triaged Decided Offered Agreed Accepted");
 }
 
 #[test]
 fn facility_can_confirm_or_decline_an_agreed_offer() {
     let script = check(&format!(
-        "{ASKING}
+        "{CONSENT_REQUESTS}
         2 - offer 0 OCIMB000011/icu for=3000 => referral 0 Offered round 1 by 0
         3 f1 accept 0 1 => referral 0 Offered round 2 by 0
         3 f1 refuse 0 1 bed => referral 0 Searching round 3
@@ -287,14 +294,14 @@ fn facility_can_confirm_or_decline_an_agreed_offer() {
     ));
     let expected = "Requested Triaged Decided Offered Agreed Refused Decided Offered Agreed \
         Accepted";
-    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(event_names(&script, 0), expected);
 }
 
 #[test]
 fn declined_or_missing_consent_does_not_penalise_ward() {
     for (answer, ended) in [("4 c1 answer 0 no => kept 0 released 1 undecided 0", 4), ("", 102)] {
         let script = check(&format!(
-            "{ASKING}
+            "{CONSENT_REQUESTS}
             2 - invite 0 OCIMB000011/icu | 0-0 for=3000 => referral 0 Offered round 1
             # The first acceptance ends the others, though it waits for the person.
             3 f1 accept 0 1 => referral 0 Offered round 3 by 0
@@ -304,21 +311,22 @@ fn declined_or_missing_consent_does_not_penalise_ward() {
             104 - offer 0 OCIMB000011/icu round=4 => referral 0 Offered round 5 by 1
             "
         ));
-        let found = script.events.iter().find_map(|event| match &event.happening {
-            Happening::Ended { .. } => {
-                Some(event.moment.seconds() - crate::tests::script::BEGINNING)
+        let ended_at = script.events.iter().find_map(|event| match &event.kind {
+            EventKind::Ended { .. } => {
+                Some(event.moment.seconds() - crate::tests::script::START_SECONDS)
             }
             _ => None,
         });
-        assert_eq!(found.map(|found| found.min(102)), Some(ended), "{answer}");
+        assert_eq!(ended_at.map(|ended_at| ended_at.min(102)), Some(ended), "{answer}");
         assert_eq!(answers(&script, 0)[0], OfferAnswer::Declined);
-        let trust = script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.trust);
-        assert_eq!(trust.map(|trust| trust.broken), Some(0));
+        let unreliability =
+            script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.unreliability);
+        assert_eq!(unreliability.map(|unreliability| unreliability.count), Some(0));
     }
 }
 
 /// A referral for a visit in an hour, and a consent that ends before it.
-const SHORT: &str = "
+const SHORT_CONSENT: &str = "
     0 - register 1 registered => person 1
     0 c1 grant 1 until=3000 => consent 0
     1 d1 refer card triage=yellow person=1 => referral 0 Searching round 0
@@ -330,7 +338,7 @@ fn consent_is_requested_when_existing_one_is_too_short() {
         check(&format!(
             "
             0 o1 policy consent:all:all asking:hold:all unaffiliated=IMS answer=100 => policy 1
-            {SHORT}
+            {SHORT_CONSENT}
             2 - {offered} => referral 0 Offered round 1{by}
             3 f3 accept 0 1 => referral 0 Offered round 2 by 0
             4 c1 answer 0 yes until=100000 => consent 1
@@ -382,24 +390,24 @@ fn every_invitation_names_its_legal_basis() {
         (2, &[by(BasisKind::Consent)]),
     ];
     for (id, expected) in cases {
-        let kept =
+        let stored =
             script.ledger.referral(ReferralId(id)).expect("the referral is open").offers.iter();
-        let told = script.events.iter().filter_map(|event| match &event.happening {
-            Happening::Referral { referral, step: Referred::Offered { basis, .. }, .. } => {
-                (referral.0 == id).then_some(*basis)
-            }
+        let journalled = script.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Referral {
+                referral, event: ReferralEvent::Offered { basis, .. }, ..
+            } => (referral.0 == id).then_some(*basis),
             _ => None,
         });
         let short = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
-        assert_eq!(kept.map(|offer| short(offer.basis.0)).collect::<Vec<_>>(), expected);
-        assert_eq!(told.map(short).collect::<Vec<_>>(), expected);
+        assert_eq!(stored.map(|offer| short(offer.basis.0)).collect::<Vec<_>>(), expected);
+        assert_eq!(journalled.map(short).collect::<Vec<_>>(), expected);
     }
-    let tried = script.events.iter().filter_map(|event| match event.happening {
-        Happening::Denied { deed, institution, .. } => Some((deed, institution)),
+    let denials = script.events.iter().filter_map(|event| match event.kind {
+        EventKind::Denied { action, institution, .. } => Some((action, institution)),
         _ => None,
     });
-    let there = InstitutionCode::parse("IMB");
-    assert_eq!(tried.collect::<Vec<_>>(), [(Deed::Hold, there)]);
+    let other_institution = InstitutionCode::parse("IMB");
+    assert_eq!(denials.collect::<Vec<_>>(), [(Action::Hold, other_institution)]);
 }
 
 #[test]
@@ -427,17 +435,17 @@ fn offer_without_a_legal_basis_is_denied() {
 fn finished_offers_are_evicted_at_the_limit() {
     let mut lines = String::new();
     for round in 0..40_u32 {
-        let (asked, refused) = (2 * round, 2 * round + 1);
+        let (asked, declined) = (2 * round, 2 * round + 1);
         let offered = "referral 0 Offered round";
         lines += &format!(
-            "2 - offer 0 OCIMS000015/icu round={asked} widened=1 => {offered} {refused} by {round}
+            "2 - offer 0 OCIMS000015/icu round={asked} widened=1 => {offered} {declined} by {round}
             2 f2 refuse 0 {} level => referral 0 Searching round {}
             ",
             round + 1,
-            refused + 1
+            declined + 1
         );
     }
-    let script = told(&format!("{lines}2 f2 accept 0 1 => UnknownOffer"));
+    let script = check_with_referrals(&format!("{lines}2 f2 accept 0 1 => UnknownOffer"));
     let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
     assert_eq!((referral.offers.len(), referral.offers[0].number), (OFFERS_MAX, 9));
 }

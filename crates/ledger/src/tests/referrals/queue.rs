@@ -1,6 +1,6 @@
 //! Queue order and freedom from starvation.
 
-use super::lifecycle::told;
+use super::lifecycle::check_with_referrals;
 use crate::model::referrals::times::QUEUE_HEAD_START;
 use crate::model::{Referral, ReferralId, Stage, Triage};
 use crate::tests::script::Script;
@@ -15,7 +15,7 @@ fn queue(script: &Script, service: &str) -> Vec<u64> {
 
 #[test]
 fn queue_order_and_positions_follow_priority() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 d1 refer icu triage=red => referral 2 Searching round 0
         3 d1 refer ward triage=red => referral 3 Searching round 0
@@ -35,13 +35,13 @@ fn queue_order_and_positions_follow_priority() {
     let position = |id| script.ledger.queue_position(ReferralId(id));
     let positions: Vec<_> = (0..8).map(position).collect();
     assert_eq!(positions, [Some(1), Some(3), Some(0), Some(0), Some(2), Some(0), None, None]);
-    let women = told("2 f1 intake OCIMB000011/icu female=1 => ok");
+    let women = check_with_referrals("2 f1 intake OCIMB000011/icu female=1 => ok");
     assert_eq!(queue(&women, "OCIMB000011/icu"), [0_u64; 0]);
 }
 
 #[test]
 fn overtaking_is_limited_and_emergencies_go_first() {
-    let script = told(
+    let script = check_with_referrals(
         "
         1 d1 refer tele triage=blue => referral 2 Searching round 0
         1123200 d1 refer tele triage=yellow => referral 3 Searching round 0
@@ -79,20 +79,20 @@ proptest! {
                 "{} d1 refer icu triage={level} => referral {id} Searching round 0\n", now + 2
             );
         }
-        let script = told(&lines);
+        let script = check_with_referrals(&lines);
         let queue = queue(&script, "OCIMB000011/icu");
         let bound = QUEUE_HEAD_START.of(Triage::Blue);
         for (at, id) in queue.iter().enumerate() {
-            let one = script.ledger.referral(ReferralId(*id)).expect("the queued referral exists");
-            prop_assert_eq!(one.stage, Stage::Searching);
+            let referral_at = script.ledger.referral(ReferralId(*id)).expect("the queued referral exists");
+            prop_assert_eq!(referral_at.stage, Stage::Searching);
             for before in &queue[..at] {
                 let other = script.ledger.referral(ReferralId(*before)).expect("the queued referral exists");
-                let later = other.requested.seconds_since(one.requested);
-                let danger = |referral: &Referral| referral.urgency() <= Some(Triage::Orange);
-                prop_assert!(danger(other) || !danger(one), "an emergency is queued behind {other:?}");
-                prop_assert!(danger(other) || later <= bound, "overtaken by a request made {later} s later");
-                prop_assert!(one.urgency() != other.urgency() || later == 0);
-                prop_assert!(other.urgency() <= one.urgency() || other.requested <= one.requested);
+                let later = other.requested.seconds_since(referral_at.requested);
+                let is_emergency = |referral: &Referral| referral.urgency() <= Some(Triage::Orange);
+                prop_assert!(is_emergency(other) || !is_emergency(referral_at), "an emergency is queued behind {other:?}");
+                prop_assert!(is_emergency(other) || later <= bound, "overtaken by a request made {later} s later");
+                prop_assert!(referral_at.urgency() != other.urgency() || later == 0);
+                prop_assert!(other.urgency() <= referral_at.urgency() || other.requested <= referral_at.requested);
             }
         }
         prop_assert_eq!(queue.len(), arrivals.len() + 2);

@@ -1,23 +1,23 @@
 //! Raising the urgency of a referral that is waiting for an answer or already has a place.
 
-use super::lifecycle::{steps, told};
+use super::lifecycle::{check_with_referrals, event_names};
 use crate::model::{
     BasisKind, CommitmentId, Ending, JustificationId, Moment, OfferAnswer, OfferKind, ReferralId,
     Stage, Status,
 };
 use crate::tests::check;
-use crate::tests::script::{BEGINNING, Script};
-use crate::{Happening, Referred};
+use crate::tests::script::{START_SECONDS, Script};
+use crate::{EventKind, ReferralEvent};
 use alloc::format;
 use alloc::vec::Vec;
 
 fn status(script: &Script, id: u64) -> Option<Status> {
-    script.ledger.commitment(CommitmentId(id)).map(|known| known.status)
+    script.ledger.commitment(CommitmentId(id)).map(|record| record.status)
 }
 
 #[test]
 fn higher_urgency_shortens_open_offers() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 1 OCIMS000015/icu for=3600 => referral 1 Offered round 1 by 0
         3 d1 triage 1 triage=yellow => referral 1 Offered round 2 by 0
@@ -27,12 +27,15 @@ fn higher_urgency_shortens_open_offers() {
         ",
     );
     assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Expired)));
-    assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Triaged Offered OfferEnded");
+    assert_eq!(
+        event_names(&script, 1),
+        "Requested Triaged Decided Offered Triaged Offered OfferEnded"
+    );
 }
 
 #[test]
 fn new_emergency_books_the_held_place() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
         2 - invite 0 OCIMB000011/icu => referral 0 Offered round 1
@@ -52,18 +55,21 @@ fn new_emergency_books_the_held_place() {
         OfferKind::Notified(CommitmentId(0)),
         "the offer must become a notification"
     );
-    assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Triaged Offered Accepted");
+    assert_eq!(
+        event_names(&script, 1),
+        "Requested Triaged Decided Offered Triaged Offered Accepted"
+    );
     // The facility that expects the patient is notified of the new level.
-    let heard = script.events.iter().rev().find_map(|event| match &event.happening {
-        Happening::Referral { step: Referred::Triaged { .. }, .. } => event.facility,
+    let notified = script.events.iter().rev().find_map(|event| match &event.kind {
+        EventKind::Referral { event: ReferralEvent::Triaged { .. }, .. } => event.facility,
         _ => None,
     });
-    assert_eq!(heard, Some(script.facility("OCIMB000011")));
+    assert_eq!(notified, Some(script.facility("OCIMB000011")));
 }
 
 #[test]
 fn nearer_place_replaces_the_held_one_atomically() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
         2 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
@@ -81,7 +87,7 @@ fn nearer_place_replaces_the_held_one_atomically() {
 }
 
 /// A policy that accepts emergencies and consent requests, and a citizen's triaged self-referral.
-const ASKED: &str = "
+const SELF_REFERRAL: &str = "
     0 o1 policy emergency:all:all asking:hold:all unaffiliated=IMS answer=600 => policy 1
     0 - register 1 registered => person 1
     1 c7 refer icu person=1 => referral 0 Requested round 0
@@ -105,18 +111,21 @@ fn caller_who_declares_the_emergency_must_justify_it() {
             ""
         };
         let script = check(&format!(
-            "{ASKED}
+            "{SELF_REFERRAL}
             {offered}
             3 d4 triage 0 triage=red => referral 0 {declared}{by}
             {notify}
             "
         ));
-        let owed: Vec<_> = script.ledger.justifications_from(JustificationId(0)).collect();
-        assert_eq!(owed.iter().map(|(_, owed)| owed.author.principal).collect::<Vec<_>>(), [4]);
+        let pending: Vec<_> = script.ledger.justifications_from(JustificationId(0)).collect();
+        assert_eq!(
+            pending.iter().map(|(_, pending)| pending.author.principal).collect::<Vec<_>>(),
+            [4]
+        );
         let basis =
-            script.ledger.commitment(CommitmentId(0)).and_then(|known| known.basis().copied());
+            script.ledger.commitment(CommitmentId(0)).and_then(|record| record.basis().copied());
         assert_eq!(basis.map(|basis| basis.kind), Some(BasisKind::Emergency));
-        let author = script.ledger.commitment(CommitmentId(0)).and_then(|known| known.author);
+        let author = script.ledger.commitment(CommitmentId(0)).and_then(|record| record.author);
         assert_eq!(
             author.map(|author| author.principal),
             Some(7),
@@ -128,7 +137,7 @@ fn caller_who_declares_the_emergency_must_justify_it() {
 #[test]
 fn any_desk_manages_a_self_referral() {
     let script = check(&format!(
-        "{ASKED}
+        "{SELF_REFERRAL}
         2 d3 triage 0 triage=red => referral 0 Searching round 2
         2 - notify 0 OCIMB000011/icu round=2 => referral 0 Accepted round 4 by 0
         3 a1 advance 0 departed expected=100 => RoleMissing
@@ -147,7 +156,7 @@ fn any_desk_manages_a_self_referral() {
 
 #[test]
 fn emergency_retries_services_that_did_not_answer() {
-    told(
+    check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
         3 f2 refuse 0 1 bed => referral 0 Searching round 2
@@ -187,7 +196,7 @@ fn emergency_in_transit_replaces_the_earlier_referral() {
 
 #[test]
 fn worklist_is_ordered_by_urgency() {
-    let script = told(
+    let script = check_with_referrals(
         "
         1 d1 refer icu => referral 2 Requested round 0
         301 - tick => ok
@@ -198,16 +207,16 @@ fn worklist_is_ordered_by_urgency() {
         ",
     );
     let late: Vec<_> =
-        script.ledger.escalated().map(|(id, known)| (id.0, known.escalated)).collect();
+        script.ledger.escalated().map(|(id, record)| (id.0, record.escalated)).collect();
     assert_eq!(late.iter().map(|(id, _)| *id).collect::<Vec<_>>(), [1, 2, 0]);
     // Higher urgency restarts the timer, so the referral escalates again.
     assert!(late[0].1 > late[2].1);
-    assert_eq!(steps(&script, 1), "Requested Triaged Escalated Triaged Escalated");
+    assert_eq!(event_names(&script, 1), "Requested Triaged Escalated Triaged Escalated");
 }
 
 #[test]
 fn repeated_departure_corrects_the_arrival_estimate() {
-    let script = told(
+    let script = check_with_referrals(
         "
         2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
         3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
@@ -217,9 +226,9 @@ fn repeated_departure_corrects_the_arrival_estimate() {
     );
     let referral = script.ledger.referral(ReferralId(0)).expect("the referral is open");
     // The bed keeps its default arrival deadline.
-    let usual = u64::from(crate::limits::ARRIVAL_SECONDS_DEFAULT);
-    let expected = Moment::from_seconds(BEGINNING + 2 + usual);
-    assert_eq!((referral.stage, referral.expected), (Stage::Departed, expected));
+    let default_seconds = u64::from(crate::limits::ARRIVAL_SECONDS_DEFAULT);
+    let expected = Moment::from_seconds(START_SECONDS + 2 + default_seconds);
+    assert_eq!((referral.stage, referral.expected_arrival), (Stage::Departed, expected));
     let deadline = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.deadline);
     assert_eq!(deadline, Some(expected));
 }

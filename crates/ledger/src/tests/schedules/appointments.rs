@@ -1,9 +1,9 @@
 //! Attendance confirmation, waiting lists and series.
 
 use super::publishing::check;
-use crate::limits::{WAITER_OFFERS_MAX, WAITERS_MAX};
+use crate::limits::{WAITING_ENTRIES_MAX, WAITING_OFFERS_MAX};
 use crate::model::{CommitmentId, Moment};
-use crate::tests::script::BEGINNING;
+use crate::tests::script::START_SECONDS;
 use alloc::format;
 
 #[test]
@@ -21,8 +21,8 @@ fn patient_confirms_attendance_unless_slot_is_blocked() {
         3600 d1 attend 0 => SlotBegun
         ",
     );
-    let rare = script.ledger.commitment(CommitmentId(0)).unwrap().rare.as_ref().unwrap();
-    assert_eq!(rare.attending.0, Some(Moment::from_seconds(BEGINNING + 3)));
+    let extras = script.ledger.commitment(CommitmentId(0)).unwrap().extras.as_ref().unwrap();
+    assert_eq!(extras.attendance_confirmed_at.0, Some(Moment::from_seconds(START_SECONDS + 3)));
 }
 
 #[test]
@@ -54,15 +54,15 @@ fn waiting_offer_lasts_an_hour_and_is_made_once() {
 #[test]
 fn waiting_list_and_offers_are_limited() {
     let mut script = check("1 f3 hours CARD 10 11 12 13 14 15 => ok");
-    for person in 1..=WAITERS_MAX + 1 {
-        let expected = if person > WAITERS_MAX { "OutOfBounds Waiters" } else { "ok" };
+    for person in 1..=WAITING_ENTRIES_MAX + 1 {
+        let expected = if person > WAITING_ENTRIES_MAX { "OutOfBounds Waiters" } else { "ok" };
         assert_eq!(
             script.line(&format!("1 d1 join-list OCIMB000023/card person={person}")),
             expected
         );
     }
     let leave = "2 - leave-list OCIMB000023/card person=1";
-    for offer in 0..WAITER_OFFERS_MAX {
+    for offer in 0..WAITING_OFFERS_MAX {
         script.line(&format!("2 - offer-place 1-{offer} person=1"));
         assert_eq!(script.line(leave), "NotYours");
         assert_eq!(script.line(&format!("2 d1 release {offer}")), "ok");

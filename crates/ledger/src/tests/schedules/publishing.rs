@@ -2,8 +2,8 @@
 
 use crate::model::{AgendaId, Moment};
 use crate::tests::recovery::restoring::check_restored;
-use crate::tests::script::{BEGINNING, Script};
-use crate::{Act, Command};
+use crate::tests::script::{START_SECONDS, Script};
+use crate::{Command, Operation};
 use alloc::format;
 use alloc::vec::Vec;
 
@@ -17,9 +17,9 @@ pub fn check(table: &str) -> Script {
     ));
     check_restored(&script.ledger);
     let Script { ledger: mut copy, events } = crate::tests::check("");
-    copy.redo(&script.events[events.len()..], script.ledger.revision());
+    copy.replay(&script.events[events.len()..], script.ledger.revision());
     // Eviction emits no event, so apply a tick to trigger it.
-    copy.apply(script.ledger.moment(), &[Command::natural(Act::Tick)], &mut Vec::new());
+    copy.apply(script.ledger.moment(), &[Command::unkeyed(Operation::Tick)], &mut Vec::new());
     let clinic = script.service("OCIMB000023/card");
     assert_eq!(copy.service(clinic), script.ledger.service(clinic));
     assert!(copy.agendas_from(AgendaId(0)).eq(script.ledger.agendas_from(AgendaId(0))));
@@ -29,9 +29,10 @@ pub fn check(table: &str) -> Script {
 /// Returns the hour and free places of each available slot.
 pub fn free(script: &Script) -> Vec<(u64, u8)> {
     let agendas = script.ledger.agendas_from(AgendaId(0));
-    let open = agendas.flat_map(|(_, agenda)| agenda.open(Moment::ZERO, Moment::MAX));
-    let mut free: Vec<_> =
-        open.map(|(_, at, room)| ((at.seconds() - BEGINNING) / 3_600, room)).collect();
+    let open = agendas.flat_map(|(_, agenda)| agenda.available_slots(Moment::ZERO, Moment::MAX));
+    let mut free: Vec<_> = open
+        .map(|(_, at, free_places)| ((at.seconds() - START_SECONDS) / 3_600, free_places))
+        .collect();
     free.sort_unstable();
     free
 }

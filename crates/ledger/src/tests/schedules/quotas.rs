@@ -67,28 +67,29 @@ fn counter_books_unused_places_until_session_ends() {
 
 #[test]
 fn no_shows_allow_overbooking_up_to_declared_limit() {
-    let hours = |most| format!("3700 f3 hours CARD 10 11 12 13 cap=5 quotas=00000 overbook={most}");
+    let hours =
+        |limit| format!("3700 f3 hours CARD 10 11 12 13 cap=5 quotas=00000 overbook={limit}");
     let missed: alloc::string::String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
         .collect();
-    let after = |missed: &str, most| check(&format!("{missed}{} => ok", hours(most)));
+    let after = |missed: &str, limit| check(&format!("{missed}{} => ok", hours(limit)));
     assert_eq!(free(&after("", 20))[1..], [(10, 5), (11, 5), (12, 5), (13, 5)]);
     assert_eq!(free(&after(&missed, 5))[1..], [(10, 5), (11, 5), (12, 5), (13, 6)]);
     let mut script = after(&missed, 20);
     assert_eq!(free(&script)[1..], [(10, 5), (11, 6), (12, 5), (13, 6)]);
     for id in 12..18 {
         script.line("3800 c1 book 1-1");
-        assert_eq!(script.ledger.commitment(CommitmentId(id)).unwrap().is_beyond_room(), id == 17);
+        assert_eq!(script.ledger.commitment(CommitmentId(id)).unwrap().is_overcapacity(), id == 17);
     }
     assert_eq!(script.line("3800 c1 book 1-1"), "Taken");
 }
 
 #[test]
 fn overbooking_rate_follows_recent_visits() {
-    let mut came = Attendance { fulfilled: 0, no_shows: 900 };
-    assert_eq!(came.overbooking(u8::MAX), 20);
-    (0..3_000).for_each(|_| came.count(Ending::Fulfilled, 1));
-    assert_eq!(came.overbooking(20), 0);
+    let mut attendance = Attendance { fulfilled: 0, no_shows: 900 };
+    assert_eq!(attendance.overbooking(u8::MAX), 20);
+    (0..3_000).for_each(|_| attendance.count(Ending::Fulfilled, 1));
+    assert_eq!(attendance.overbooking(20), 0);
 }
 
 #[test]

@@ -56,12 +56,12 @@ fn slot_is_bookable_until_it_starts() {
 #[test]
 fn earliest_opening_tracks_the_first_free_slot() {
     #[track_caller]
-    fn check_opens(story: &str, expected: Option<u16>) {
+    fn check_opens(table: &str, expected: Option<u16>) {
         let published = "0 f3 publish OCIMB000023/tele start=1000 step=600 cols=3 => agenda 1\n";
-        let ledger = check(&format!("{published}{story}")).ledger;
+        let ledger = check(&format!("{published}{table}")).ledger;
         let agenda = ledger.agenda(AgendaId(1)).unwrap();
         let expected = expected.map_or(Moment::MAX, |index| agenda.shape.slot_start(index));
-        assert_eq!(ledger.opens(agenda.service), expected, "{story}");
+        assert_eq!(ledger.earliest_opening(agenda.service), expected, "{table}");
     }
     let full = "1 d1 book 1-0 => granted 0 at 0\n1 d1 book 1-1 => granted 1 at 0\n";
     check_opens("", Some(0));

@@ -75,8 +75,8 @@ fn accepted_offer_replaces_the_later_booking() {
     );
     let [old, new] = [0, 1].map(|id| script.ledger.commitment(CommitmentId(id)).unwrap());
     assert_eq!(old.status, Status::Ended(Ending::Transferred));
-    assert_eq!(old.rare.as_ref().unwrap().successor.0, Some(CommitmentId(1)));
-    assert_eq!(new.rare.as_ref().unwrap().transferred_from, Some(CommitmentId(0)));
+    assert_eq!(old.extras.as_ref().unwrap().successor.0, Some(CommitmentId(1)));
+    assert_eq!(new.extras.as_ref().unwrap().transferred_from, Some(CommitmentId(0)));
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn offer_of_a_closed_slot_is_withdrawn_and_does_not_count() {
         ",
     );
     let service = script.ledger.service(script.service("OCIMB000023/card")).unwrap();
-    assert_eq!(service.waiters()[0].offered, []);
+    assert_eq!(service.waiting_entries()[0].offered, []);
 }
 
 #[test]

@@ -108,19 +108,19 @@ fn week_keeps_its_overbooking_and_taken_extra_places() {
     let missed: String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
         .collect();
-    let terms = |most| format!("cap=10 quotas=00000 until=600 overbook={most} => ok\n");
-    let hours = |most| format!("3700 f3 hours CARD 24 25 192 193 {}", terms(most));
-    let room = |table: &str| -> Vec<u8> {
+    let terms = |limit| format!("cap=10 quotas=00000 until=600 overbook={limit} => ok\n");
+    let hours = |limit| format!("3700 f3 hours CARD 24 25 192 193 {}", terms(limit));
+    let free_places = |table: &str| -> Vec<u8> {
         let all = free(&check(&format!("{missed}{table}"))).into_iter();
-        all.filter(|(hour, _)| *hour >= 24).map(|(_, room)| room).collect()
+        all.filter(|(hour, _)| *hour >= 24).map(|(_, free_places)| free_places).collect()
     };
     let rolled = format!("{}3700 - roll CARD 360 361 {}", hours(5), terms(10));
-    assert_eq!(room(&rolled), [10, 11, 10, 11, 11, 11]);
+    assert_eq!(free_places(&rolled), [10, 11, 10, 11, 11, 11]);
 
     let full: String =
         (12..23).map(|n| format!("3700 d1 book 1-1 => granted {n} at 0\n")).collect();
-    assert_eq!(room(&format!("{}{full}{}", hours(5), hours(10))), [10, 11, 11]);
-    assert_eq!(room(&format!("{}{full}{}", hours(10), hours(5))), [10, 10, 11]);
+    assert_eq!(free_places(&format!("{}{full}{}", hours(5), hours(10))), [10, 11, 11]);
+    assert_eq!(free_places(&format!("{}{full}{}", hours(10), hours(5))), [10, 10, 11]);
 }
 
 #[test]

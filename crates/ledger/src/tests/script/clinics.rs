@@ -1,8 +1,8 @@
 //! The table verbs for clinics. Slots are given by their start hours: `hours SERVICE 1 2 3`.
 //! `staff=7,8` gives these hours to each of the practitioners 7 and 8.
 
-use super::{BEGINNING, Script, number};
-use crate::Act;
+use super::{START_SECONDS, Script, number};
+use crate::Operation;
 use crate::model::*;
 use crate::operations::*;
 use alloc::collections::BTreeMap;
@@ -10,47 +10,55 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 const fn hour(hour: u64) -> Moment {
-    Moment::from_seconds(BEGINNING + 3_600 * hour)
+    Moment::from_seconds(START_SECONDS + 3_600 * hour)
 }
 
-pub fn act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> Option<Act> {
+pub fn operation(
+    script: &Script,
+    words: &[&str],
+    options: &BTreeMap<&str, &str>,
+) -> Option<Operation> {
     let person = options.get("person").map(|text| super::people::person(text));
     match words[0] {
         "attend" => {
-            return Some(Act::Attend(Attend { commitment: CommitmentId(number(words[1])) }));
+            return Some(Operation::Attend(Attend { commitment: CommitmentId(number(words[1])) }));
         }
         "modality" => {
-            let named = |one: &Modality| alloc::format!("{one:?}") == words[2];
+            let named = |item: &Modality| alloc::format!("{item:?}") == words[2];
             let modality = Modality::ALL.into_iter().find(named)?;
             let commitment = CommitmentId(number(words[1]));
-            return Some(Act::SetModality(SetModality { commitment, modality }));
+            return Some(Operation::SetModality(SetModality { commitment, modality }));
         }
         "cancel-series" => {
             let commitment = CommitmentId(number(words[1]));
-            return Some(Act::CancelSeries(CancelSeries { commitment }));
+            return Some(Operation::CancelSeries(CancelSeries { commitment }));
         }
         "move-series" => {
             let place = script.place(words[2]);
             let commitment = CommitmentId(number(words[1]));
-            return Some(Act::TransferSeries(TransferSeries { commitment, place }));
+            return Some(Operation::TransferSeries(TransferSeries { commitment, place }));
         }
         "offer-place" => {
-            return Some(Act::OfferPlace(OfferPlace {
+            return Some(Operation::OfferPlace(OfferPlace {
                 place: script.place(words[1]),
                 person: person?,
             }));
         }
         _ => {}
     }
-    service_act(script, words, options)
+    service_operation(script, words, options)
 }
 
 /// The verbs that name a service.
-fn service_act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> Option<Act> {
+fn service_operation(
+    script: &Script,
+    words: &[&str],
+    options: &BTreeMap<&str, &str>,
+) -> Option<Operation> {
     let option = |name: &str, default: u64| options.get(name).map_or(default, |n| number(n));
     let person = options.get("person").map(|text| super::people::person(text));
     let staff = options.get("staff").into_iter().flat_map(|list| list.split(','));
-    let staff: Vec<u32> = staff.map(|one| number(one) as u32).collect();
+    let staff: Vec<u32> = staff.map(|item| number(item) as u32).collect();
     let service = script.service(words[1]);
     let starts = words[2..].iter().map(|word| hour(number(word)));
     let shapes = || {
@@ -62,31 +70,32 @@ fn service_act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) 
         });
         // A row for each day.
         let slots: Vec<_> = slots.collect();
-        let days = slots.chunk_by(|one, next| next.start < one.start.plus_seconds(86_400));
-        days.flat_map(|day| AgendaShape::of(day.iter().copied())).collect::<Vec<_>>()
+        let days = slots.chunk_by(|item, next| next.start < item.start.plus_seconds(86_400));
+        days.flat_map(|day| AgendaShape::from_openings(day.iter().copied())).collect::<Vec<_>>()
     };
-    let known = script.ledger.service(service).and_then(|known| known.timetable.0.as_ref());
-    let version = Revision(option("version", known.map_or(0, |known| known.version.0)));
+    let existing =
+        script.ledger.service(service).and_then(|existing| existing.timetable.0.as_ref());
+    let version = Revision(option("version", existing.map_or(0, |existing| existing.version.0)));
     let (until, next) = (hour(option("until", 24)), hour(option("next", 1)));
     let horizon = Horizon { until, next, ..Horizon::default() };
     let rows = shapes();
-    let sessions = Added(options.get("quotas").map(|digits| Sessions {
+    let sessions = Since(options.get("quotas").map(|digits| Sessions {
         list: sessions(&rows, digits, staff.first().copied()),
         overbooking: option("overbook", 0) as u8,
     }));
-    let numbers = staff.iter().flat_map(|one| rows.iter().map(|_| *one)).collect();
-    let practitioners = Added((!staff.is_empty()).then_some(Practitioners { numbers }));
+    let numbers = staff.iter().flat_map(|item| rows.iter().map(|_| *item)).collect();
+    let practitioners = Since((!staff.is_empty()).then_some(Practitioners { numbers }));
     let shapes = rows.repeat(staff.len().max(1));
     Some(match words[0] {
-        "hours" => Act::PutSchedule(PutSchedule {
+        "hours" => Operation::PutSchedule(PutSchedule {
             service,
             timetable: Arc::new(Timetable { horizon, version, ..Timetable::default() }),
             shapes,
             practitioners,
             sessions,
-            strands: options.contains_key("strand"),
+            allow_stranding: options.contains_key("strand"),
         }),
-        "roll" => Act::RollSchedule(RollSchedule {
+        "roll" => Operation::RollSchedule(RollSchedule {
             service,
             version,
             horizon,
@@ -94,19 +103,19 @@ fn service_act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) 
             practitioners,
             sessions,
         }),
-        "join-list" => Act::JoinWaiting(JoinWaiting {
+        "join-list" => Operation::JoinWaiting(JoinWaiting {
             service,
             person: person?,
             earliest: Moment::ZERO,
             latest: until,
         }),
-        "leave-list" => Act::LeaveWaiting(LeaveWaiting { service, person: person? }),
-        "series" => Act::BookSeries(BookSeries {
+        "leave-list" => Operation::LeaveWaiting(LeaveWaiting { service, person: person? }),
+        "series" => Operation::BookSeries(BookSeries {
             service,
             person,
             starts: starts.collect(),
             best_effort: options.contains_key("some"),
-            practitioner: Added(staff.first().copied()),
+            practitioner: Since(staff.first().copied()),
         }),
         _ => return None,
     })
@@ -121,8 +130,8 @@ fn sessions(rows: &[AgendaShape], digits: &str, practitioner: Option<u32>) -> Ve
         until: of.end(),
         step_seconds: of.step_seconds,
         quotas: Quotas { walk_in, desk, app, first_visit, follow_up },
-        weekly: Added(None),
-        practitioner: Added(practitioner),
+        weekly: Since(None),
+        practitioner: Since(practitioner),
     };
     rows.iter().map(session).collect()
 }

@@ -14,10 +14,10 @@ mod clinics;
 mod people;
 mod referrals;
 
-use super::recovery::replay::check_redone;
+use super::recovery::replay::check_replay;
 use crate::model::*;
 use crate::operations::*;
-use crate::{Act, Command, Done, Event, Happening, Ledger, Outcome, Refusal};
+use crate::{Command, Done, Event, EventKind, Ledger, Operation, Outcome, Rejection};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -28,7 +28,7 @@ pub const INCARNATION: u64 = 7;
 
 /// The common setup: two hospitals with two and one free ICU beds, and a clinic with two
 /// appointment services, one of which has three hourly slots from second 3600.
-pub const WORLD: &str = "
+pub const BASE_SETUP: &str = "
     0 o1 institution IMB => ok
     0 o1 institution IMS => ok
     0 o1 facility OCIMB000011 icu:beds=4! ward:beds=9 er:beds => facility 0
@@ -45,14 +45,14 @@ pub struct Script {
     pub events: Vec<Event>,
 }
 
-/// Runs a table after the lines of [`WORLD`].
+/// Runs a table after the lines of [`BASE_SETUP`].
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let mut script = Script { ledger: Ledger::new(INCARNATION), events: Vec::new() };
-    script.lines(WORLD);
-    let (copy, known) = (script.ledger.clone(), script.events.len());
+    script.lines(BASE_SETUP);
+    let (copy, base_events) = (script.ledger.clone(), script.events.len());
     script.lines(table);
-    check_redone(&copy, &script.events[known..], &script.ledger);
+    check_replay(&copy, &script.events[base_events..], &script.ledger);
     script
 }
 
@@ -66,8 +66,8 @@ impl Script {
             }
             let (command, expected) =
                 line.rsplit_once("=>").expect("a line must have `=>` and an outcome");
-            let found = self.line(command.trim());
-            assert_eq!(found, expected.trim(), "in line: {line}");
+            let actual = self.line(command.trim());
+            assert_eq!(actual, expected.trim(), "in line: {line}");
         }
     }
 
@@ -75,63 +75,65 @@ impl Script {
     pub fn line(&mut self, line: &str) -> String {
         let mut words = line.split_whitespace();
         let seconds = words.next().expect("a line must start with seconds");
-        let moment = Moment::from_seconds(BEGINNING + number(seconds));
+        let moment = Moment::from_seconds(START_SECONDS + number(seconds));
         let author = author(words.next().expect("a line must name an author"));
         let words: Vec<&str> = words.collect();
         let (options, arguments): (Vec<&str>, Vec<&str>) =
             words.iter().partition(|word| word.contains('=') && !word.contains(':'));
         let options: BTreeMap<&str, &str> =
             options.into_iter().filter_map(|word| word.split_once('=')).collect();
-        let act = self.act(&arguments, &options);
+        let operation = self.operation(&arguments, &options);
         let command = Command {
             request: request(&options),
             not_after: options
                 .get("by")
-                .map_or(Moment::ZERO, |by| Moment::from_seconds(BEGINNING + number(by))),
+                .map_or(Moment::ZERO, |by| Moment::from_seconds(START_SECONDS + number(by))),
             author,
-            presence: Presence {
-                facility: Added(options.get("office").map(|office| self.facility(office))),
-                person: Added(options.get("named").map(|named| people::person(named))),
-                representative: Added(options.get("agent").map(|one| people::person(one))),
+            caller: CallerContext {
+                facility: Since(options.get("office").map(|office| self.facility(office))),
+                person: Since(options.get("named").map(|named| people::person(named))),
+                representative: Since(options.get("agent").map(|text| people::person(text))),
             },
             policy: None,
-            act,
+            operation,
         };
         self.apply(moment, command)
     }
 
     fn apply(&mut self, moment: Moment, command: Command) -> String {
         // Fire the timers first, so that the effect of a rejected command can be isolated.
-        self.ledger.apply(moment, &[Command::natural(Act::Tick)], &mut self.events);
+        self.ledger.apply(moment, &[Command::unkeyed(Operation::Tick)], &mut self.events);
         let (before, events) = (self.ledger.clone(), self.events.len());
         // A facility's acceptance is recorded even if the command is rejected.
-        let heard = matches!(command.act, Act::AnswerOffer(_));
+        let answers_offer = matches!(command.operation, Operation::AnswerOffer(_));
         let applied = self.ledger.apply(moment, &[command], &mut self.events);
-        if let Outcome::Refused(refusal) = &applied[0].outcome {
-            let left: Vec<&Happening> =
-                self.events[events..].iter().map(|event| &event.happening).collect();
-            match (refusal.denial(), &left[..]) {
+        if let Outcome::Rejected(rejection) = &applied[0].outcome {
+            let emitted: Vec<&EventKind> =
+                self.events[events..].iter().map(|event| &event.kind).collect();
+            match (rejection.denial(), &emitted[..]) {
                 (None, []) => {}
-                (Some(why), [Happening::Denied { denial, .. }]) => assert_eq!(why, *denial),
-                _ => panic!("{refusal:?} emitted {left:?}"),
+                (Some(reason), [EventKind::Denied { denial, .. }]) => assert_eq!(reason, *denial),
+                _ => panic!("{rejection:?} emitted {emitted:?}"),
             }
             assert_eq!(before.commitment_count(), self.ledger.commitment_count());
-            let [before, after] = [&before, &self.ledger].map(|ledger| tables(ledger, !heard));
+            let [before, after] =
+                [&before, &self.ledger].map(|ledger| table_digests(ledger, !answers_offer));
             assert_eq!(before, after, "a rejected command changed a record");
         }
         assert_eq!(self.ledger.violation(), None);
         assert_eq!(self.ledger.digest(), self.ledger.recomputed_digest());
-        brief(&applied[0].outcome)
+        format_outcome(&applied[0].outcome)
     }
 
-    fn act(&self, words: &[&str], options: &BTreeMap<&str, &str>) -> Act {
+    fn operation(&self, words: &[&str], options: &BTreeMap<&str, &str>) -> Operation {
         let option = |name: &str, default: u64| options.get(name).map_or(default, |n| number(n));
         let small = |name: &str, default: u64| u32::try_from(option(name, default)).unwrap();
         let commitment = || CommitmentId(number(words[1]));
         // The fencing token defaults to the correct one; a table sets it only to test a mismatch.
-        let known = |id| self.ledger.commitment(id).map_or(Revision::ZERO, |c| c.fencing);
-        let fencing =
-            || options.get("f").map_or_else(|| known(commitment()), |f| Revision(number(f)));
+        let current_fencing = |id| self.ledger.commitment(id).map_or(Revision::ZERO, |c| c.fencing);
+        let fencing = || {
+            options.get("f").map_or_else(|| current_fencing(commitment()), |f| Revision(number(f)))
+        };
         let beds = || BedCount {
             free: small("free", 0),
             occupied: small("total", 0).saturating_sub(small("free", 0)),
@@ -139,37 +141,40 @@ impl Script {
             blocked: small("blocked", 0),
             ..BedCount::default()
         };
-        let counted = options.get("counted").map(|at| Moment::from_seconds(BEGINNING + number(at)));
+        let counted =
+            options.get("counted").map(|at| Moment::from_seconds(START_SECONDS + number(at)));
         match words[0] {
-            "tick" => Act::Tick,
-            "level" => Act::RaiseLevel(RaiseLevel {
+            "tick" => Operation::Tick,
+            "level" => Operation::RaiseLevel(RaiseLevel {
                 to: FeatureLevel(u16::try_from(number(words[1])).unwrap()),
             }),
-            "end-logins" => Act::EndLogins(EndLogins { author: author(words[1]).unwrap() }),
-            "institution" => Act::PutInstitution(PutInstitution {
+            "end-logins" => Operation::EndLogins(EndLogins { author: author(words[1]).unwrap() }),
+            "institution" => Operation::PutInstitution(PutInstitution {
                 code: InstitutionCode::parse(words[1]).unwrap(),
                 institution: Institution::named(Text::new(words[1]).unwrap()),
             }),
-            "facility" => Act::PutFacility(facility(words, options)),
+            "facility" => Operation::PutFacility(facility(words, options)),
             "close-facility" => {
-                Act::CloseFacility(CloseFacility { facility: self.facility(words[1]) })
+                Operation::CloseFacility(CloseFacility { facility: self.facility(words[1]) })
             }
-            "merge" => Act::MergeFacility(MergeFacility {
+            "merge" => Operation::MergeFacility(MergeFacility {
                 duplicate: self.facility(words[1]),
                 into: self.facility(words[2]),
             }),
-            "close-service" => Act::CloseService(CloseService { service: self.service(words[1]) }),
+            "close-service" => {
+                Operation::CloseService(CloseService { service: self.service(words[1]) })
+            }
             "reopen-facility" => {
-                Act::ReopenFacility(ReopenFacility { facility: self.facility(words[1]) })
+                Operation::ReopenFacility(ReopenFacility { facility: self.facility(words[1]) })
             }
             "reopen-service" => {
-                Act::ReopenService(ReopenService { service: self.service(words[1]) })
+                Operation::ReopenService(ReopenService { service: self.service(words[1]) })
             }
-            "capacity" => Act::ConfirmCapacity(ConfirmCapacity {
+            "capacity" => Operation::ConfirmCapacity(ConfirmCapacity {
                 service: self.service(words[1]),
                 beds: u32::try_from(number(words[2])).unwrap(),
             }),
-            "report" => Act::Report(Report {
+            "report" => Operation::Report(Report {
                 service: self.service(words[1]),
                 sequence: number(words[2]),
                 incarnation: option("incarnation", INCARNATION),
@@ -180,27 +185,27 @@ impl Script {
                     .get("except")
                     .map(|list| list.split(',').map(number).collect())
                     .unwrap_or_default(),
-                counted: Added(counted),
+                counted: Since(counted),
             }),
-            "count" | "as-before" => Act::CountBeds(CountBeds {
+            "count" | "as-before" => Operation::CountBeds(CountBeds {
                 service: self.service(words[1]),
                 beds: (words[0] == "count").then(beds),
                 available: small("available", u64::from(small("free", 0))),
                 counted,
             }),
-            "heartbeat" => Act::Heartbeat(Heartbeat {
+            "heartbeat" => Operation::Heartbeat(Heartbeat {
                 facility: self.facility(words[1]),
                 incarnation: option("incarnation", INCARNATION),
             }),
-            "ack" => Act::Acknowledge(Acknowledge {
+            "ack" => Operation::Acknowledge(Acknowledge {
                 service: self.service(words[1]),
                 incarnation: option("incarnation", INCARNATION),
                 number: number(words[2]),
             }),
-            "publish" => Act::PublishAgenda(PublishAgenda {
+            "publish" => Operation::PublishAgenda(PublishAgenda {
                 service: self.service(words[1]),
                 shape: AgendaShape {
-                    start: Moment::from_seconds(BEGINNING + option("start", 0)),
+                    start: Moment::from_seconds(START_SECONDS + option("start", 0)),
                     step_seconds: small("step", 600),
                     length_seconds: small("length", u64::from(small("step", 600))),
                     columns: u16::try_from(option("cols", 1)).unwrap(),
@@ -209,17 +214,17 @@ impl Script {
                     capacity: u8::try_from(option("cap", 1)).unwrap(),
                 },
             }),
-            "block" | "unblock" => Act::BlockSlots(BlockSlots {
+            "block" | "unblock" => Operation::BlockSlots(BlockSlots {
                 agenda: AgendaId(u32::try_from(number(words[1])).unwrap()),
                 first: u16::try_from(number(words[2])).unwrap(),
                 count: u16::try_from(number(words[3])).unwrap(),
                 blocked: words[0] == "block",
             }),
-            "withdraw" => Act::WithdrawAgenda(WithdrawAgenda {
+            "withdraw" => Operation::WithdrawAgenda(WithdrawAgenda {
                 agenda: AgendaId(u32::try_from(number(words[1])).unwrap()),
             }),
-            "hold" | "book" => Act::Hold(Hold {
-                legs: words[1..].join(" ").split('+').map(|leg| self.leg(leg)).collect(),
+            "hold" | "book" => Operation::Hold(Hold {
+                items: words[1..].join(" ").split('+').map(|item| self.item(item)).collect(),
                 terms: if words[0] == "book" {
                     Terms::Book
                 } else {
@@ -228,35 +233,40 @@ impl Script {
                 arrival_seconds: small("arrival", 0),
                 person: options.get("person").map(|text| people::person(text)),
                 triage: options.get("triage").map(|text| people::triage(text)),
-                asks: options.contains_key("ask"),
-                another: Added(options.contains_key("another").then_some(true)),
-                overcapacity: options.get("over").map(|why| Text::new(why).unwrap()),
+                request_consent: options.contains_key("ask"),
+                allow_conflict: Since(options.contains_key("another").then_some(true)),
+                overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
             }),
-            "confirm" => Act::Confirm(Confirm { commitment: commitment(), fencing: fencing() }),
-            "release" => Act::Release(Release { commitment: commitment(), fencing: fencing() }),
-            "extend" => Act::Extend(Extend {
+            "confirm" => {
+                Operation::Confirm(Confirm { commitment: commitment(), fencing: fencing() })
+            }
+            "release" => {
+                Operation::Release(Release { commitment: commitment(), fencing: fencing() })
+            }
+            "extend" => Operation::Extend(Extend {
                 commitment: commitment(),
                 fencing: fencing(),
                 seconds: small("for", 60),
             }),
-            "cancel" => Act::Cancel(Cancel { commitment: commitment() }),
-            "arrive" => Act::Arrive(Arrive { commitment: commitment() }),
-            "discharge" => Act::Discharge(Discharge { commitment: commitment() }),
-            "fulfil" => Act::Fulfil(Fulfil { commitment: commitment() }),
-            "noshow" => Act::NoShow(NoShow { commitment: commitment() }),
-            "transfer" => Act::Transfer(Transfer {
+            "cancel" => Operation::Cancel(Cancel { commitment: commitment() }),
+            "arrive" => Operation::Arrive(Arrive { commitment: commitment() }),
+            "discharge" => Operation::Discharge(Discharge { commitment: commitment() }),
+            "fulfil" => Operation::Fulfil(Fulfil { commitment: commitment() }),
+            "noshow" => Operation::NoShow(NoShow { commitment: commitment() }),
+            "transfer" => Operation::Transfer(Transfer {
                 commitment: commitment(),
-                candidates: self.leg(&words[2..].join(" ")).candidates,
+                candidates: self.item(&words[2..].join(" ")).candidates,
                 arrival_seconds: small("arrival", 0),
             }),
-            "exchange" => {
-                Act::Exchange(Exchange { one: commitment(), other: CommitmentId(number(words[2])) })
-            }
-            "dispute" => Act::Dispute(Dispute {
+            "exchange" => Operation::Exchange(Exchange {
+                one: commitment(),
+                other: CommitmentId(number(words[2])),
+            }),
+            "dispute" => Operation::Dispute(Dispute {
                 commitment: commitment(),
                 reason: Text::new(words[2]).unwrap(),
             }),
-            "correct" => Act::Correct(Correct {
+            "correct" => Operation::Correct(Correct {
                 commitment: commitment(),
                 ended: match words[2] {
                     "arrival" => None,
@@ -267,16 +277,16 @@ impl Script {
                 },
                 reason: Text::new("otro paciente").unwrap(),
             }),
-            verb => people::act(words, options)
-                .or_else(|| referrals::act(self, words, options))
-                .or_else(|| clinics::act(self, words, options))
+            verb => people::operation(words, options)
+                .or_else(|| referrals::operation(self, words, options))
+                .or_else(|| clinics::operation(self, words, options))
                 .unwrap_or_else(|| panic!("unknown verb: {verb}")),
         }
     }
 
-    fn leg(&self, text: &str) -> Leg {
+    fn item(&self, text: &str) -> HoldItem {
         let candidates = text.split('|').map(str::trim).filter(|place| !place.is_empty());
-        Leg { candidates: candidates.map(|place| self.place(place)).collect() }
+        HoldItem { candidates: candidates.map(|place| self.place(place)).collect() }
     }
 
     /// Parses a place.
@@ -305,12 +315,12 @@ impl Script {
 }
 
 /// The start time of all tables. It is well after 1970, so that request IDs can be older.
-pub const BEGINNING: u64 = 1_767_225_600;
+pub const START_SECONDS: u64 = 1_767_225_600;
 
 fn facility(words: &[&str], options: &BTreeMap<&str, &str>) -> PutFacility {
     let services = words[2..].iter().map(|text| service(text)).collect();
     let mut put = PutFacility::example(words[1], services);
-    let since = options.get("since").map(|since| BEGINNING + number(since));
+    let since = options.get("since").map(|since| START_SECONDS + number(since));
     let since = Moment::from_seconds(since.unwrap_or_default());
     let also = options.get("also").into_iter().flat_map(|list| list.split(','));
     put.aliases = also.map(|text| Alias { clues: Clues::parse(text).unwrap(), since }).collect();
@@ -334,7 +344,7 @@ fn service(text: &str) -> PutService {
     let (kind, beds) = kind.split_once('=').map_or((kind, None), |(kind, n)| (kind, Some(n)));
     let area = if code == "icu" { BedArea::Intensive } else { BedArea::General };
     let kind = match kind {
-        "beds" => ServiceKind::Bed(BedType { censable: code != "icu", ..BedType::usual(area) }),
+        "beds" => ServiceKind::Bed(BedType { censable: code != "icu", ..BedType::standard(area) }),
         "slots" => ServiceKind::Outpatient(Specialty(1)),
         "tele" => ServiceKind::Teleconsultation(Specialty(1)),
         _ => panic!("unknown service kind: {kind}"),
@@ -375,7 +385,7 @@ fn request(options: &BTreeMap<&str, &str>) -> RequestId {
 }
 
 fn uuid(seconds: &str, rest: u64) -> u128 {
-    let seconds = i128::from(BEGINNING) + seconds.parse::<i128>().unwrap();
+    let seconds = i128::from(START_SECONDS) + seconds.parse::<i128>().unwrap();
     u128::try_from(seconds * 1_000).unwrap() << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(rest)
 }
 
@@ -385,43 +395,43 @@ fn number(text: &str) -> u64 {
 
 /// Returns the digests of everything that a rejected command must not change, optionally including
 /// the referrals.
-fn tables(ledger: &Ledger, referrals: bool) -> Vec<u64> {
+fn table_digests(ledger: &Ledger, referrals: bool) -> Vec<u64> {
     let mut sums = Vec::new();
-    let mut push = |number, digest| sums.push(crate::digest::stamp(number, &digest));
-    ledger.facilities_from(FacilityId(0)).for_each(|(id, f)| push(u64::from(id.0), stamp(f)));
-    ledger.services_from(ServiceId(0)).for_each(|(id, s)| push(u64::from(id.0), stamp(s)));
-    ledger.agendas_from(AgendaId(0)).for_each(|(id, a)| push(u64::from(id.0), stamp(a)));
-    ledger.commitments_from(CommitmentId(0)).for_each(|(id, c)| push(id.0, stamp(c)));
+    let mut push = |number, digest| sums.push(crate::digest::record_hash(number, &digest));
+    ledger.facilities_from(FacilityId(0)).for_each(|(id, f)| push(u64::from(id.0), hash_of(f)));
+    ledger.services_from(ServiceId(0)).for_each(|(id, s)| push(u64::from(id.0), hash_of(s)));
+    ledger.agendas_from(AgendaId(0)).for_each(|(id, a)| push(u64::from(id.0), hash_of(a)));
+    ledger.commitments_from(CommitmentId(0)).for_each(|(id, c)| push(id.0, hash_of(c)));
     let state = ledger.state();
     sums.extend([
         state.people.digest().0,
         state.permissions.digest().0,
-        state.logins.digest().0,
+        state.revocations.digest().0,
         state.envelopes.digest().0,
         state.deadlines.len() as u64,
-        state.permissions.resting.len(),
+        state.permissions.dependents.len(),
         state.referrals.next,
     ]);
     sums.extend(referrals.then(|| state.referrals.records.digest().0));
     sums
 }
 
-fn stamp<T: crate::Digestible>(record: &T) -> u64 {
-    crate::digest::stamp(0, record)
+fn hash_of<T: crate::Digestible>(record: &T) -> u64 {
+    crate::digest::record_hash(0, record)
 }
 
 /// Formats an outcome in the tables' short form.
-pub fn brief(outcome: &Outcome) -> String {
+pub fn format_outcome(outcome: &Outcome) -> String {
     match outcome {
-        Outcome::Refused(Refusal::OutOfBounds { bound }) => format!("OutOfBounds {bound:?}"),
-        Outcome::Refused(Refusal::Inconsistent { bound }) => format!("Inconsistent {bound:?}"),
-        Outcome::Refused(Refusal::CatalogueFull { bound }) => format!("CatalogueFull {bound:?}"),
-        Outcome::Refused(Refusal::HasCommitments { count, named }) => {
+        Outcome::Rejected(Rejection::OutOfBounds { bound }) => format!("OutOfBounds {bound:?}"),
+        Outcome::Rejected(Rejection::Inconsistent { bound }) => format!("Inconsistent {bound:?}"),
+        Outcome::Rejected(Rejection::CatalogueFull { bound }) => format!("CatalogueFull {bound:?}"),
+        Outcome::Rejected(Rejection::HasCommitments { count, named }) => {
             let named: Vec<String> = named.iter().map(ToString::to_string).collect();
             format!("HasCommitments {count}: {}", named.join(","))
         }
-        Outcome::Refused(refusal) => {
-            let debug = format!("{refusal:?}");
+        Outcome::Rejected(rejection) => {
+            let debug = format!("{rejection:?}");
             debug.split([' ', '{']).next().unwrap_or_default().to_string()
         }
         Outcome::Done(done) => match done {
@@ -430,7 +440,7 @@ pub fn brief(outcome: &Outcome) -> String {
             Done::Facility(id) => format!("facility {id}"),
             Done::Agenda(id) => format!("agenda {id}"),
             Done::Granted(granted) => {
-                let choices = &granted.choices[..usize::from(granted.legs)];
+                let choices = &granted.choices[..usize::from(granted.items)];
                 let choices: Vec<String> = choices.iter().map(ToString::to_string).collect();
                 format!("granted {} at {}", granted.first, choices.join(","))
             }
@@ -439,7 +449,7 @@ pub fn brief(outcome: &Outcome) -> String {
             Done::ClaimHeld { registered } => format!("claim over {registered}"),
             Done::Overcommitted { by } => format!("overcommitted {by}"),
             Done::Person(id) => format!("person {}", id.key()),
-            Done::Fed { changed, unknown } => format!("fed {changed} unknown {unknown}"),
+            Done::FeedApplied { changed, unknown } => format!("fed {changed} unknown {unknown}"),
             Done::Consent(id) => format!("consent {id}"),
             Done::Withdrawn { kept, released, undecided } => {
                 format!("kept {kept} released {released} undecided {undecided}")

@@ -3,8 +3,8 @@
 //! Days and seconds are counted from the start of the tables. Several purposes, actions or
 //! institutions are separated by `+`; `all` means all of them.
 
-use super::{BEGINNING, number, referrals};
-use crate::Act;
+use super::{START_SECONDS, number, referrals};
+use crate::Operation;
 use crate::model::*;
 use crate::operations::*;
 use alloc::collections::BTreeMap;
@@ -15,10 +15,10 @@ use core::num::{NonZeroU8, NonZeroU128};
 pub type Options<'a> = BTreeMap<&'a str, &'a str>;
 
 /// Parses a verb about people or consent. Returns `None` for any other verb.
-pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
+pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
     let numbered = || number(words[1]);
     let (channel, witness) = channel(options);
-    let evidence = Added(options.get("evidence").map(|text| match *text {
+    let evidence = Since(options.get("evidence").map(|text| match *text {
         "account" => Evidence::Account,
         "credential" => Evidence::Credential,
         "statement" => Evidence::StaffStatement,
@@ -26,41 +26,44 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
     }));
     Some(match words[0] {
         "countersign-consent" => {
-            Act::CountersignConsent(CountersignConsent { consent: ConsentId(numbered()) })
+            Operation::CountersignConsent(CountersignConsent { consent: ConsentId(numbered()) })
         }
-        "dispute-consent" => Act::DisputeConsent(DisputeConsent {
+        "dispute-consent" => Operation::DisputeConsent(DisputeConsent {
             consent: ConsentId(numbered()),
-            bookings: options.get("bookings").map(|text| disposal(text)),
+            bookings: options.get("bookings").map(|text| disposition(text)),
         }),
         "close-dispute" => {
-            Act::CloseConsentDispute(CloseConsentDispute { consent: ConsentId(numbered()) })
+            Operation::CloseConsentDispute(CloseConsentDispute { consent: ConsentId(numbered()) })
         }
-        "register" => Act::RegisterPerson(RegisterPerson {
+        "register" => Operation::RegisterPerson(RegisterPerson {
             person: person(words[1]),
-            standing: match words[2] {
-                "registered" => Standing::Registered,
-                "newborn" => Standing::Newborn,
-                "foreigner" => Standing::Foreigner,
-                "unidentified" => Standing::Unidentified,
-                "merged" => Standing::Merged,
-                "erased" => Standing::Erased,
+            status: match words[2] {
+                "registered" => PersonStatus::Registered,
+                "newborn" => PersonStatus::Newborn,
+                "foreigner" => PersonStatus::Foreigner,
+                "unidentified" => PersonStatus::Unidentified,
+                "merged" => PersonStatus::Merged,
+                "erased" => PersonStatus::Erased,
                 other => panic!("unknown person status: {other}"),
             },
             link: options.get("link").map(|token| link(token)),
         }),
-        "link" => Act::LinkPerson(LinkPerson { person: person(words[1]), link: link(words[2]) }),
-        "unlink" => Act::UnlinkPerson(UnlinkPerson {
+        "link" => {
+            Operation::LinkPerson(LinkPerson { person: person(words[1]), link: link(words[2]) })
+        }
+        "unlink" => Operation::UnlinkPerson(UnlinkPerson {
             person: person(words[1]),
             links: words[2..].iter().map(|token| link(token)).collect(),
         }),
-        "same" => {
-            Act::MergePersons(MergePersons { duplicate: person(words[1]), into: person(words[2]) })
-        }
-        "died" => Act::RecordDeath(RecordDeath {
-            person: person(words[1]),
-            mistake: options.get("mistake").map(|why| Text::new(why).unwrap()),
+        "same" => Operation::MergePersons(MergePersons {
+            duplicate: person(words[1]),
+            into: person(words[2]),
         }),
-        "represent" => Act::Represent(Representation {
+        "died" => Operation::RecordDeath(RecordDeath {
+            person: person(words[1]),
+            mistake: options.get("mistake").map(|reason| Text::new(reason).unwrap()),
+        }),
+        "represent" => Operation::Represent(Representation {
             representative: person(words[1]),
             person: person(words[2]),
             kind: match words[3] {
@@ -69,101 +72,107 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
             },
             until: day(words[4]),
         }),
-        "dismiss" => Act::EndRepresentation(EndRepresentation {
+        "dismiss" => Operation::EndRepresentation(EndRepresentation {
             representative: person(words[1]),
             person: person(words[2]),
         }),
-        "erase" => Act::ErasePerson(ErasePerson { person: person(words[1]) }),
-        "feed" => Act::FeedAffiliations(FeedAffiliations {
+        "erase" => Operation::ErasePerson(ErasePerson { person: person(words[1]) }),
+        "feed" => Operation::FeedAffiliations(FeedAffiliations {
             institution: institution(words[1]),
             sequence: number(words[2]),
             lines: words[3..].iter().map(|text| line(text)).collect(),
         }),
-        "credential" => Act::ChangeCredential(ChangeCredential {
+        "credential" => Operation::ChangeCredential(ChangeCredential {
             person: person(words[1]),
             change: credential(words[2], options),
         }),
-        "grant" => Act::GrantConsent(GrantConsent {
+        "grant" => Operation::GrantConsent(GrantConsent {
             person: person(words[1]),
             scope: scope(options),
             channel,
             witness,
             evidence,
         }),
-        "revoke" => Act::RevokeConsent(RevokeConsent {
+        "revoke" => Operation::RevokeConsent(RevokeConsent {
             consent: ConsentId(numbered()),
-            bookings: options.get("bookings").map(|text| disposal(text)),
+            bookings: options.get("bookings").map(|text| disposition(text)),
             channel,
             witness,
         }),
-        "answer" => Act::AnswerConsentRequest(AnswerConsentRequest {
+        "answer" => Operation::AnswerConsentRequest(AnswerConsentRequest {
             request: ConsentRequestId(numbered()),
             answer: match words[2] {
-                "yes" => Answer::Yes { until: moment(options["until"]) },
-                _ => Answer::No,
+                "yes" => ConsentAnswer::Yes { until: moment(options["until"]) },
+                _ => ConsentAnswer::No,
             },
             channel,
             witness,
             evidence,
         }),
-        "review" => Act::ReviewBooking(ReviewBooking { commitment: CommitmentId(numbered()) }),
-        "decide" => Act::DecideBooking(DecideBooking {
+        "review" => {
+            Operation::ReviewBooking(ReviewBooking { commitment: CommitmentId(numbered()) })
+        }
+        "decide" => Operation::DecideBooking(DecideBooking {
             commitment: CommitmentId(numbered()),
-            disposal: disposal(words[2]),
+            disposition: disposition(words[2]),
             channel,
             witness,
         }),
-        "order" => Act::EnterOrder(EnterOrder {
+        "order" => Operation::EnterOrder(EnterOrder {
             person: person(words[1]),
             scope: scope(options),
             issuer: Text::new(options.get("issuer").unwrap_or(&"Juzgado")).unwrap(),
             case: Text::new(options.get("case").unwrap_or(&"12/2026")).unwrap(),
         }),
-        "countersign" => Act::CountersignOrder(CountersignOrder { order: OrderId(numbered()) }),
-        "end-order" => Act::EndOrder(EndOrder { order: OrderId(numbered()) }),
-        "justify" => Act::Justify(Justify {
+        "countersign" => {
+            Operation::CountersignOrder(CountersignOrder { order: OrderId(numbered()) })
+        }
+        "end-order" => Operation::EndOrder(EndOrder { order: OrderId(numbered()) }),
+        "justify" => Operation::Justify(Justify {
             justification: JustificationId(numbered()),
             reason: match words.get(2) {
                 Some(&"error") => JustificationReason::DeclaredInError,
                 _ => JustificationReason::LifeInDanger,
             },
         }),
-        "policy" => Act::PutPolicy(PutPolicy {
+        "policy" => Operation::PutPolicy(PutPolicy {
             replaces: options
                 .get("replaces")
                 .map(|text| PolicyVersion(u32::try_from(number(text)).unwrap())),
             policy: policy(&words[1..], options),
         }),
-        "attach" => Act::AttachEnvelope(AttachEnvelope {
+        "attach" => Operation::AttachEnvelope(AttachEnvelope {
             commitment: CommitmentId(numbered()),
             hash: [7; 32],
             sealed: Sealed::new(options.get("sealed").unwrap_or(&"sealed").as_bytes()).unwrap(),
-            sealed_to: Added(options.get("to").map(|key| fingerprint(key))),
+            sealed_to: Since(options.get("to").map(|key| fingerprint(key))),
         }),
-        "key" => Act::PublishEnvelopeKey(PublishEnvelopeKey {
+        "key" => Operation::PublishEnvelopeKey(PublishEnvelopeKey {
             facility: FacilityId(u32::try_from(numbered()).unwrap()),
             clues: Clues::parse("OCIMB000011").unwrap(),
             public: [7; 32],
             fingerprint: fingerprint(words[2]),
         }),
-        "open" => Act::ReleaseEnvelope(ReleaseEnvelope { commitment: CommitmentId(numbered()) }),
-        "look" => Act::Disclose(Disclose {
+        "open" => {
+            Operation::ReleaseEnvelope(ReleaseEnvelope { commitment: CommitmentId(numbered()) })
+        }
+        "look" => Operation::Disclose(Disclose {
             person: person(words[1]),
             institution: words.get(2).map(|text| institution(text)),
             purpose: Purpose::Availability,
         }),
-        "export" => Act::HandOut(HandOut {
-            extract: if words[1] == "copy" { Extract::Copy } else { Extract::Journal },
+        "export" => Operation::RecordExport(RecordExport {
+            kind: if words[1] == "copy" { ExportKind::Backup } else { ExportKind::Journal },
             first: Revision(1),
             last: Revision(9),
             to: Text::new("MX").unwrap(),
         }),
-        "tell" => Act::Tell(Tell {
+        "tell" => Operation::RecordRead(RecordRead {
             person: person(words[1]),
             institution: words.get(2).map(|text| institution(text)),
             purpose: Purpose::Booking,
         }),
-        "shred" => Act::ShredEnvelope(ShredEnvelope { commitment: CommitmentId(numbered()) }),
+        "shred" => Operation::ShredEnvelope(ShredEnvelope { commitment: CommitmentId(numbered()) }),
         _ => return None,
     })
 }
@@ -198,7 +207,7 @@ pub fn institution(text: &str) -> InstitutionCode {
 pub fn moment(text: &str) -> Moment {
     match text {
         "never" => Moment::MAX,
-        text => Moment::from_seconds(BEGINNING + number(text)),
+        text => Moment::from_seconds(START_SECONDS + number(text)),
     }
 }
 
@@ -209,8 +218,8 @@ fn day(text: &str) -> Day {
     }
 }
 
-fn disposal(text: &str) -> Disposal {
-    if text == "keep" { Disposal::Keep } else { Disposal::Release }
+fn disposition(text: &str) -> Disposition {
+    if text == "keep" { Disposition::Keep } else { Disposition::Release }
 }
 
 fn channel(options: &Options<'_>) -> (Channel, Option<u64>) {
@@ -251,25 +260,25 @@ fn purposes(text: &str) -> Purposes {
     Purposes(text.split('+').map(purpose).sum())
 }
 
-fn deeds(text: &str) -> Deeds {
-    let deed = |text| match text {
-        "hold" => Deed::Hold as u8,
-        "book" => Deed::Book as u8,
-        "receive" => Deed::Receive as u8,
-        "disclose" => Deed::Disclose as u8,
+fn actions(text: &str) -> Actions {
+    let action = |text| match text {
+        "hold" => Action::Hold as u8,
+        "book" => Action::Book as u8,
+        "receive" => Action::Receive as u8,
+        "disclose" => Action::Disclose as u8,
         "none" => 0,
-        "all" => Deeds::ALL.0,
+        "all" => Actions::ALL.0,
         other => panic!("unknown action: {other}"),
     };
-    Deeds(text.split('+').map(deed).sum())
+    Actions(text.split('+').map(action).sum())
 }
 
 /// `person[@link]:active|suspended:from:until`.
 fn line(text: &str) -> AffiliationLine {
     let parts: Vec<&str> = text.split(':').collect();
-    let (who, token) = parts[0].split_once('@').map_or((parts[0], None), |(w, t)| (w, Some(t)));
+    let (id, token) = parts[0].split_once('@').map_or((parts[0], None), |(w, t)| (w, Some(t)));
     AffiliationLine {
-        person: person(who),
+        person: person(id),
         link: token.map(link),
         coverage: if parts[1] == "active" { Coverage::Active } else { Coverage::Suspended },
         from: day(parts[2]),
@@ -305,7 +314,7 @@ fn policy(words: &[&str], options: &Options<'_>) -> Policy {
         emergency: triage(options.get("emergency").unwrap_or(&"orange")),
         answer_seconds: small("answer", 60),
         decide_seconds: small("decide", 600),
-        undecided: disposal(options.get("undecided").unwrap_or(&"release")),
+        default_disposition: disposition(options.get("undecided").unwrap_or(&"release")),
         justify_seconds: small("justify", 600),
         order_roles: Roles(1 << Role::Operator as u8),
         credential_days: u16::try_from(small("days", 10)).unwrap(),
@@ -319,15 +328,15 @@ fn policy(words: &[&str], options: &Options<'_>) -> Policy {
             .collect(),
         routing: Routing {
             night_permille: u16::try_from(small("night", 1_100)).unwrap(),
-            ..Routing::usual()
+            ..Routing::standard()
         },
         journal_days: JournalDays(u16::try_from(small("journal", 0)).unwrap()),
-        overdue_seconds: Added(options.contains_key("overdue").then(|| small("overdue", 0))),
-        evidence: Added(options.get("statement").map(|text| EvidenceRules {
+        overdue_seconds: Since(options.contains_key("overdue").then(|| small("overdue", 0))),
+        evidence: Since(options.get("statement").map(|text| EvidenceRules {
             staff_statement: purposes(text),
             countersigned: purposes(options["countersigned"]),
         })),
-        feeders: Added(None),
+        feeders: Since(None),
         referral: Arc::new(referrals::times(options)),
     }
 }
@@ -342,7 +351,7 @@ fn rule(parts: &[&str]) -> Rule {
             "kept" => BasisKind::Kept,
             other => panic!("unknown basis: {other}"),
         },
-        deeds: deeds(parts[1]),
+        actions: actions(parts[1]),
         purposes: purposes(parts[2]),
         from: moment(parts.get(3).unwrap_or(&"0")),
         until: moment(parts.get(4).unwrap_or(&"never")),

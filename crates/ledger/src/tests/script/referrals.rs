@@ -6,24 +6,24 @@
 
 use super::people::{Options, institution, moment, person, triage};
 use super::{Script, number};
-use crate::Act;
+use crate::Operation;
 use crate::model::*;
 use crate::operations::*;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Parses a verb about referrals. Returns `None` for any other verb.
-pub fn act(script: &Script, words: &[&str], options: &Options<'_>) -> Option<Act> {
+pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Option<Operation> {
     let id = || ReferralId(number(words[1]));
     let level = |name: &str| options.get(name).map(|text| triage(text));
     let suggested = level("suggested").map(|triage| Suggestion { triage, rules: 3, reasons: 5 });
     let seconds =
         |name: &str| options.get(name).map_or(0, |text| u32::try_from(number(text)).unwrap());
     let expected = || moment(options["expected"]);
-    let found = |how: &&str| offering(how, script, &words[2..], options);
-    let advice = || Advice(options.get("advice").map(found));
+    let to_offering = |mode: &&str| offering(mode, script, &words[2..], options);
+    let initial_offering = || InitialOffering(options.get("advice").map(to_offering));
     Some(match words[0] {
-        "intake" => Act::SetIntake(SetIntake {
+        "intake" => Operation::SetIntake(SetIntake {
             service: script.service(words[1]),
             intake: Intake {
                 sex: if options.contains_key("female") { Sex::Female } else { Sex::Any },
@@ -31,48 +31,48 @@ pub fn act(script: &Script, words: &[&str], options: &Options<'_>) -> Option<Act
                 accepts: if words.contains(&"automatic") {
                     Acceptance::Automatic
                 } else {
-                    Acceptance::Asked
+                    Acceptance::Manual
                 },
             },
         }),
-        "refer" => Act::RequestReferral(RequestReferral {
+        "refer" => Operation::RequestReferral(RequestReferral {
             origin: options.get("from").map(|text| script.facility(text)),
             person: options.get("person").map(|text| person(text)),
             need: need(words[1], options),
             triage: level("triage"),
             suggested,
-            known_at: Added(options.get("known").map(|text| script.facility(text))),
-            advice: advice(),
+            known_at: Since(options.get("known").map(|text| script.facility(text))),
+            initial_offering: initial_offering(),
         }),
-        "triage" => Act::TriageReferral(TriageReferral {
+        "triage" => Operation::TriageReferral(TriageReferral {
             referral: id(),
             triage: level("triage"),
             suggested,
-            advice: advice(),
+            initial_offering: initial_offering(),
         }),
-        "offer" | "invite" | "notify" => Act::MakeOffers(MakeOffers {
+        "offer" | "invite" | "notify" => Operation::MakeOffers(MakeOffers {
             referral: id(),
             round: seconds("round"),
             offering: offering(words[0], script, &words[2..], options),
         }),
-        "accept" => Act::AnswerOffer(AnswerOffer {
+        "accept" => Operation::AnswerOffer(AnswerOffer {
             referral: id(),
             offer: u32::try_from(number(words[2])).unwrap(),
             answer: match options.get("over") {
-                Some(why) => OfferReply::Overcapacity(Text::new(why).unwrap()),
+                Some(reason) => OfferReply::Overcapacity(Text::new(reason).unwrap()),
                 None => OfferReply::Accept,
             },
         }),
-        "refuse" => Act::AnswerOffer(AnswerOffer {
+        "refuse" => Operation::AnswerOffer(AnswerOffer {
             referral: id(),
             offer: u32::try_from(number(words[2])).unwrap(),
-            answer: OfferReply::Refuse(match words.get(3) {
-                Some(&"staff") => RefusalReason::NoStaff,
-                Some(&"level") => RefusalReason::NeedsHigherLevel,
-                _ => RefusalReason::NoBed,
+            answer: OfferReply::Decline(match words.get(3) {
+                Some(&"staff") => DeclineReason::NoStaff,
+                Some(&"level") => DeclineReason::NeedsHigherLevel,
+                _ => DeclineReason::NoBed,
             }),
         }),
-        "advance" => Act::AdvanceReferral(AdvanceReferral {
+        "advance" => Operation::AdvanceReferral(AdvanceReferral {
             referral: id(),
             progress: match words[2] {
                 "arranged" => Progress::TransportArranged { expected: expected() },
@@ -80,42 +80,42 @@ pub fn act(script: &Script, words: &[&str], options: &Options<'_>) -> Option<Act
                 _ => Progress::Admitted,
             },
         }),
-        "exit" => Act::CloseReferral(CloseReferral {
+        "exit" => Operation::CloseReferral(CloseReferral {
             referral: id(),
             exit: match words[2] {
-                "withdrawn" => Exit::Withdrawn,
-                "died" => Exit::Died,
-                "improved" => Exit::Improved,
-                _ => Exit::TakenElsewhere,
+                "withdrawn" => EarlyCloseReason::Withdrawn,
+                "died" => EarlyCloseReason::Died,
+                "improved" => EarlyCloseReason::Improved,
+                _ => EarlyCloseReason::TakenElsewhere,
             },
         }),
-        "return" => Act::ReturnReferral(ReturnReferral {
+        "return" => Operation::ReturnReferral(ReturnReferral {
             referral: id(),
-            how: match options.get("because") {
-                Some(&"died") => Return::Stated(ReturnReason::Died),
-                Some(_) => Return::Stated(ReturnReason::NotNeeded),
-                None => Return::Visit { candidates: script.leg(&words[2..].join(" ")).candidates },
+            method: match options.get("because") {
+                Some(&"died") => Return::Waived(ReturnReason::Died),
+                Some(_) => Return::Waived(ReturnReason::NotNeeded),
+                None => Return::Visit { candidates: script.item(&words[2..].join(" ")).candidates },
             },
         }),
         _ => return None,
     })
 }
 
-/// Builds a search result in the mode named by `how`: `offer`, `invite` or `notify`.
-fn offering(how: &str, script: &Script, places: &[&str], options: &Options<'_>) -> Offering {
+/// Builds a search result in the mode named by `mode`: `offer`, `invite` or `notify`.
+fn offering(mode: &str, script: &Script, places: &[&str], options: &Options<'_>) -> Offering {
     let count = |name: &str| options.get(name).map_or(0, |text| number(text));
     let seconds = |name: &str| u32::try_from(count(name)).unwrap();
     Offering {
-        mode: match how {
+        mode: match mode {
             "offer" => OfferMode::Held,
             "invite" => OfferMode::Invited,
             _ => OfferMode::Notified,
         },
-        candidates: script.leg(&places.join(" ")).candidates,
+        candidates: script.item(&places.join(" ")).candidates,
         seconds: seconds("for"),
         arrival_seconds: seconds("arrival"),
         widened: options.contains_key("widened"),
-        overcapacity: options.get("over").map(|why| Text::new(why).unwrap()),
+        overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
         decision: Arc::new(decision(usize::try_from(count("rows")).unwrap())),
     }
 }
@@ -143,17 +143,17 @@ fn need(text: &str, options: &Options<'_>) -> Need {
 
 /// Builds a decision record with this many rows, whose content the ledger ignores.
 pub fn decision(rows: usize) -> Decision {
-    let row = |at: usize| Row {
+    let row = |at: usize| RankedCandidate {
         service: ServiceId(u32::try_from(at).unwrap()),
         metres: 12_000,
-        way_seconds: 900,
+        travel_seconds: 900,
         wait_seconds: 0,
         load_permille: 500,
-        heard_seconds: 60,
-        broken: 0,
+        report_age_seconds: 60,
+        unreliability: 0,
         divergence: 0,
         crossing: false,
-        known: true,
+        patient_known: true,
         cost: 1_200,
     };
     Decision {
@@ -163,46 +163,50 @@ pub fn decision(rows: usize) -> Decision {
         policy: None,
         rows: (0..rows).map(row).collect(),
         excluded: Vec::from([Excluded { reason: 2, count: 37 }, Excluded { reason: 5, count: 12 }]),
-        within_seconds: Added(None),
+        radius_seconds: Since(None),
     }
 }
 
 /// Parses the referral time limits of a table's policy, with defaults for the rest.
 pub fn times(options: &Options<'_>) -> ReferralTimes {
-    let usual = ReferralTimes::usual();
+    let defaults = ReferralTimes::standard();
     let small = |name: &str, default: u32| {
         options.get(name).map_or(default, |text| u32::try_from(number(text)).unwrap())
     };
     let levels = |name: &str, default: ByTriage| {
         options.get(name).map_or(default, |text| {
-            let mut levels = text.split('/').map(|one| u32::try_from(number(one)).unwrap());
+            let mut levels = text.split('/').map(|value| u32::try_from(number(value)).unwrap());
             ByTriage(core::array::from_fn(|_| levels.next().unwrap()))
         })
     };
     ReferralTimes {
-        within: levels("within", usual.within),
+        within: levels("within", defaults.within),
         institutions: options
             .get("at")
             .map(|text| {
-                let within = levels("own", usual.within);
+                let within = levels("own", defaults.within);
                 let own = |code| InstitutionTimes { institution: institution(code), within };
                 text.split('+').map(own).collect()
             })
             .unwrap_or_default(),
-        answer: levels("offers", usual.answer),
-        invitations: u8::try_from(small("invitations", u32::from(usual.invitations))).unwrap(),
-        triage_seconds: small("triages", usual.triage_seconds),
-        return_seconds: small("returns", usual.return_seconds),
-        expire_seconds: small("expires", usual.expire_seconds),
-        reach: Added(options.get("reach").map(|text| {
+        answer: levels("offers", defaults.answer),
+        invitations: u8::try_from(small("invitations", u32::from(defaults.invitations))).unwrap(),
+        triage_seconds: small("triages", defaults.triage_seconds),
+        return_seconds: small("returns", defaults.return_seconds),
+        expire_seconds: small("expires", defaults.expire_seconds),
+        search_radius: Since(options.get("reach").map(|text| {
             let growth = u8::try_from(small("growth", 2)).unwrap();
-            let way = levels("reach", usual.within);
+            let radius = levels("reach", defaults.within);
             assert!(text.contains('/'), "`reach` needs one radius per triage level");
-            Reach { way, stay: levels("stay", ByTriage([0; 5])), growth }
+            SearchRadius { radius, widen_after: levels("stay", ByTriage([0; 5])), growth }
         })),
-        overcapacity: Added(options.get("beyond").map(|reason| {
+        overcapacity: Since(options.get("beyond").map(|reason| {
             let reason = Text::new(reason).unwrap();
-            Overcapacity { way_seconds: small("past", 3_600), beds: small("beds", 1), reason }
+            Overcapacity {
+                extra_travel_seconds: small("past", 3_600),
+                beds: small("beds", 1),
+                reason,
+            }
         })),
     }
 }

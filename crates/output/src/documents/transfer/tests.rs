@@ -1,6 +1,6 @@
 //! Tests of the transfer form's layout.
 
-use super::{Party, Transfer, pages};
+use super::{Party, TransferForm, pages};
 use crate::documents::note::{self, Note};
 use crate::drawing::{Drawing, Shape, text_width_um};
 use prost_types::Timestamp;
@@ -18,7 +18,7 @@ fn party(clues: &str, name: &str, zone: &str) -> Party {
 }
 
 /// Builds a complete form whose note texts repeat a phrase this many times.
-fn full(words: usize) -> Transfer {
+fn full(words: usize) -> TransferForm {
     let mut table: toml::Table = note::sample().parse().expect("the sample is TOML");
     for key in ["reason", "diagnosis", "illness", "studies", "prognosis"] {
         table.insert(key.into(), "evolución tórpida ".repeat(words).into());
@@ -44,12 +44,12 @@ fn full(words: usize) -> Transfer {
         basis: Some(basis),
         ..Default::default()
     };
-    Transfer {
+    TransferForm {
         referral,
         sender: Some(party("OCIMB000010", "Hospital Básico Comunitario", "America/Mexico_City")),
         receiver: Some(party("BCIMB000022", "Hospital General de Ensenada", "America/Tijuana")),
         booking: Some(booking),
-        printed: time,
+        printed_at: time,
         note: Some(Note::parse(&table.to_string()).expect("the note is valid")),
     }
 }
@@ -77,9 +77,9 @@ fn rectangle(shape: &Shape) -> [u32; 4] {
 
 #[test]
 fn nothing_overlaps_or_leaves_the_page() {
-    let empty = Transfer::default();
-    for sheet in [empty, full(1), full(20), full(110)] {
-        for page in pages(&sheet) {
+    let empty = TransferForm::default();
+    for form in [empty, full(1), full(20), full(110)] {
+        for page in pages(&form) {
             let texts: Vec<_> =
                 page.shapes().iter().filter(|s| matches!(s, Shape::Text { .. })).collect();
             let boxes: Vec<_> =
@@ -106,10 +106,10 @@ fn nothing_overlaps_or_leaves_the_page() {
 
 #[test]
 fn form_contains_all_given_data() {
-    let sheet = full(110);
-    let drawn = pages(&sheet);
-    assert!(drawn.len() >= 3, "a long note takes more pages: {}", drawn.len());
-    let said = texts(&drawn);
+    let form = full(110);
+    let rendered = pages(&form);
+    assert!(rendered.len() >= 3, "a long note takes more pages: {}", rendered.len());
+    let content = texts(&rendered);
     for text in [
         "naranja",
         "OCIMB000010",
@@ -125,24 +125,24 @@ fn form_contains_all_given_data() {
         "impresa 2026-11-22",
         "página 2 de",
     ] {
-        assert!(said.contains(text), "{text} is not on the form");
+        assert!(content.contains(text), "{text} is not on the form");
     }
-    assert_eq!(said.matches("tórpida").count(), 5 * 110);
+    assert_eq!(content.matches("tórpida").count(), 5 * 110);
     // The same instant, in each facility's local time.
-    assert!(said.contains("08:40:00 America/Mexico_City"), "{said}");
-    assert!(said.contains("06:40:00 America/Tijuana"), "{said}");
+    assert!(content.contains("08:40:00 America/Mexico_City"), "{content}");
+    assert!(content.contains("06:40:00 America/Tijuana"), "{content}");
 }
 
 #[test]
 fn missing_note_leaves_space_for_handwriting() {
-    let sheet = Transfer { note: None, ..full(1) };
-    let drawn = pages(&sheet);
-    let said = texts(&drawn);
-    assert!(said.contains("Motivo de envío (6.3.3.1)") && !said.contains("Negados."));
-    let boxes = drawn.iter().flat_map(Drawing::shapes).filter_map(|shape| match shape {
+    let form = TransferForm { note: None, ..full(1) };
+    let rendered = pages(&form);
+    let content = texts(&rendered);
+    assert!(content.contains("Motivo de envío (6.3.3.1)") && !content.contains("Negados."));
+    let boxes = rendered.iter().flat_map(Drawing::shapes).filter_map(|shape| match shape {
         Shape::Cut { width, height, .. } if *width > 180_000 => Some(*height),
         _ => None,
     });
     assert_eq!(boxes.filter(|height| *height > 15_000).count(), 8 + 3, "boxes for handwriting");
-    assert!(crate::drawing::pdf(&drawn).starts_with(b"%PDF"));
+    assert!(crate::drawing::pdf(&rendered).starts_with(b"%PDF"));
 }

@@ -5,67 +5,67 @@ pub(crate) mod people;
 pub(crate) mod referrals;
 
 use super::{CHUNK_BYTES_TARGET, Restoration, RestorationError, meta, write};
-use crate::fixture::Nation;
+use crate::fixture::SyntheticCountry;
 use ledger::Ledger;
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 
-pub(super) struct Written {
+pub(super) struct EncodedCheckpoint {
     pub meta: Vec<u8>,
     pub chunks: Vec<(String, Vec<u8>)>,
 }
 
-pub(super) fn written(ledger: &Ledger) -> Written {
+pub(super) fn written(ledger: &Ledger) -> EncodedCheckpoint {
     let mut chunks = Vec::new();
     let meta = write(ledger, |name, bytes| {
         chunks.push((name.to_owned(), bytes.to_vec()));
         Ok::<(), Infallible>(())
     });
-    Written { meta: meta.unwrap_or_else(|never| match never {}), chunks }
+    EncodedCheckpoint { meta: meta.unwrap_or_else(|never| match never {}), chunks }
 }
 
-pub(super) fn restored(written: &Written) -> Result<Ledger, RestorationError> {
+pub(super) fn restored(written: &EncodedCheckpoint) -> Result<Ledger, RestorationError> {
     let mut restoration = Restoration::begin(&written.meta)?;
     for (_, bytes) in &written.chunks {
-        restoration.take(bytes)?;
+        restoration.add_chunk(bytes)?;
     }
     restoration.finish()
 }
 
 /// Builds a ledger with bookings, some of them ended, over several entries and with every kind of
 /// request ID.
-fn nation() -> Nation {
-    let mut nation = Nation::new(40);
-    nation.book(6_000);
-    let first = nation.ledger.commitments_from(ledger::model::CommitmentId(0)).next();
+fn country() -> SyntheticCountry {
+    let mut country = SyntheticCountry::new(40);
+    country.book(6_000);
+    let first = country.ledger.commitments_from(ledger::model::CommitmentId(0)).next();
     let first = first.map_or(0, |(id, _)| id.0);
-    nation.cancel(first..first + 500);
-    nation.book(3_000);
-    nation
+    country.cancel(first..first + 500);
+    country.book(3_000);
+    country
 }
 
 #[test]
 fn restored_ledger_is_equal_and_behaves_identically() {
-    let mut nation = nation();
-    let written_once = written(&nation.ledger);
-    let mut back = restored(&written_once).expect("the checkpoint restores");
+    let mut country = country();
+    let written_once = written(&country.ledger);
+    let mut restored_ledger = restored(&written_once).expect("the checkpoint restores");
 
-    assert_eq!(meta(&written_once.meta), Ok(nation.ledger.meta()));
-    assert_eq!(back.meta(), nation.ledger.meta());
-    assert_eq!(back.recomputed_digest(), nation.ledger.digest());
-    assert_eq!(back.violation(), None);
-    assert_eq!(back.next_due(), nation.ledger.next_due());
-    let written_again = written(&back);
+    assert_eq!(meta(&written_once.meta), Ok(country.ledger.meta()));
+    assert_eq!(restored_ledger.meta(), country.ledger.meta());
+    assert_eq!(restored_ledger.recomputed_digest(), country.ledger.digest());
+    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
+    let written_again = written(&restored_ledger);
     assert_eq!(written_again.meta, written_once.meta);
     assert_eq!(written_again.chunks, written_once.chunks);
 
-    let commands: Vec<_> = (0..500).map(|_| nation.booking()).collect();
-    let moment = ledger::model::Moment::from_seconds(nation.seconds);
-    let (mut events, mut events_back) = (Vec::new(), Vec::new());
-    let applied = nation.ledger.apply(moment, &commands, &mut events);
-    assert_eq!(back.apply(moment, &commands, &mut events_back), applied);
-    assert_eq!(events_back, events);
-    assert_eq!(back.digest(), nation.ledger.digest());
+    let commands: Vec<_> = (0..500).map(|_| country.booking()).collect();
+    let moment = ledger::model::Moment::from_seconds(country.seconds);
+    let (mut events, mut restored_events) = (Vec::new(), Vec::new());
+    let applied = country.ledger.apply(moment, &commands, &mut events);
+    assert_eq!(restored_ledger.apply(moment, &commands, &mut restored_events), applied);
+    assert_eq!(restored_events, events);
+    assert_eq!(restored_ledger.digest(), country.ledger.digest());
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn empty_ledger_has_metadata_but_no_chunks() {
 
 #[test]
 fn every_table_is_written_with_unique_chunk_names() {
-    let chunks = written(&nation().ledger).chunks;
+    let chunks = written(&country().ledger).chunks;
     let tables: BTreeSet<&str> =
         chunks.iter().filter_map(|(name, _)| name.split('-').next()).collect();
     let expected = [
@@ -100,12 +100,12 @@ fn every_table_is_written_with_unique_chunk_names() {
 
 #[test]
 fn unchanged_regions_produce_identical_chunks() {
-    let mut nation = nation();
-    let before: BTreeSet<_> = written(&nation.ledger).chunks.into_iter().collect();
-    let newest = nation.ledger.meta().next_commitment;
-    nation.book(300);
-    nation.cancel([newest - 1]);
-    let after = written(&nation.ledger).chunks;
+    let mut country = country();
+    let before: BTreeSet<_> = written(&country.ledger).chunks.into_iter().collect();
+    let newest = country.ledger.meta().next_commitment;
+    country.book(300);
+    country.cancel([newest - 1]);
+    let after = written(&country.ledger).chunks;
 
     let changed: Vec<&str> = after
         .iter()
@@ -123,34 +123,43 @@ fn unchanged_regions_produce_identical_chunks() {
 
 #[test]
 fn writing_stops_at_the_first_error() {
-    let mut taken = 0;
-    let result = write(&nation().ledger, |_, _| {
-        taken += 1;
-        if taken == 3 { Err("full") } else { Ok(()) }
+    let mut calls = 0;
+    let result = write(&country().ledger, |_, _| {
+        calls += 1;
+        if calls == 3 { Err("full") } else { Ok(()) }
     });
-    assert_eq!((result, taken), (Err("full"), 3));
+    assert_eq!((result, calls), (Err("full"), 3));
 }
 
 #[test]
 fn inconsistent_checkpoint_is_rejected() {
     #[track_caller]
-    fn check(change: impl Fn(&mut Written), expected: &str) {
-        let mut changed = written(&nation().ledger);
+    fn check(change: impl Fn(&mut EncodedCheckpoint), expected: &str) {
+        let mut changed = written(&country().ledger);
         change(&mut changed);
         let error = restored(&changed).expect_err("the checkpoint is inconsistent").to_string();
         assert!(error.contains(expected), "{error}");
     }
-    let place = |written: &Written, table: &str| {
+    let chunk_index = |written: &EncodedCheckpoint, table: &str| {
         let found = written.chunks.iter().position(|(name, _)| name.starts_with(table));
         found.expect("every table has a chunk")
     };
     check(|written| written.meta.truncate(20), "cannot be read: checkpoint");
     check(|written| written.meta[1] = 99, "checkpoint.level 99 was written by a newer version");
-    check(|written| drop(written.chunks.remove(place(written, "commitments"))), "of ended comes");
-    check(|written| drop(written.chunks.remove(place(written, "uniques"))), "digest is");
-    check(|written| drop(written.chunks.remove(place(written, "institutions"))), "digest is");
-    check(|written| drop(written.chunks.remove(place(written, "services"))), "of agendas comes");
-    check(|written| drop(written.chunks.remove(place(written, "streams"))), "of stream receipts");
+    check(
+        |written| drop(written.chunks.remove(chunk_index(written, "commitments"))),
+        "of ended comes",
+    );
+    check(|written| drop(written.chunks.remove(chunk_index(written, "uniques"))), "digest is");
+    check(|written| drop(written.chunks.remove(chunk_index(written, "institutions"))), "digest is");
+    check(
+        |written| drop(written.chunks.remove(chunk_index(written, "services"))),
+        "of agendas comes",
+    );
+    check(
+        |written| drop(written.chunks.remove(chunk_index(written, "streams"))),
+        "of stream receipts",
+    );
     check(|written| written.chunks.reverse(), "comes twice or belongs to nothing");
     check(|written| written.chunks[0].1.truncate(20), "chunk.Institution");
     check(|written| written.chunks[0].1.push(0x5a), "chunk");

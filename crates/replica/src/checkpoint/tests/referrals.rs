@@ -2,18 +2,18 @@
 //! state: queues, worklists, open offers and timers.
 
 use super::{restored, written};
-use crate::fixture::Nation;
+use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    Added, AgeGroup, AgendaId, Author, BedArea, CloseReason, Decision, Excluded, FacilityId, Level,
-    Moment, Need, NeedKind, PersonId, Place, Position, Referral, ReferralId, RefusalReason,
-    Revision, Role, ServiceId, Sex, SlotId, Stage, Standing, Triage,
+    AgeGroup, AgendaId, Author, BedArea, CloseReason, Decision, DeclineReason, Excluded,
+    FacilityId, Level, Moment, Need, NeedKind, PersonId, PersonStatus, Place, Position, Referral,
+    ReferralId, Revision, Role, ServiceId, Sex, Since, SlotId, Stage, Triage,
 };
 use ledger::operations::{
-    AdvanceReferral, Advice, AnswerOffer, Arrive, CloseReferral, Discharge, Exit, MakeOffers,
-    OfferMode, OfferReply, Offering, Progress, RegisterPerson, RequestReferral, Return,
-    ReturnReferral,
+    AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason,
+    InitialOffering, MakeOffers, OfferMode, OfferReply, Offering, Progress, RegisterPerson,
+    RequestReferral, Return, ReturnReferral,
 };
-use ledger::{Act, Command, Outcome};
+use ledger::{Command, Operation, Outcome};
 use std::num::NonZeroU128;
 use std::sync::Arc;
 
@@ -56,34 +56,34 @@ fn request(number: u64) -> RequestReferral {
     };
     let triage = (number > 0).then_some(Triage::Yellow);
     let (origin, person) = (Some(ORIGIN), Some(person(number)));
-    let known_at = Added(number.is_multiple_of(2).then_some(ORIGIN));
-    let (suggested, advice) = (None, Advice::default());
-    RequestReferral { origin, person, need, triage, suggested, known_at, advice }
+    let known_at = Since(number.is_multiple_of(2).then_some(ORIGIN));
+    let (suggested, initial_offering) = (None, InitialOffering::default());
+    RequestReferral { origin, person, need, triage, suggested, known_at, initial_offering }
 }
 
 #[track_caller]
-fn done(nation: &mut Nation, act: Act) {
+fn apply_ok(country: &mut SyntheticCountry, operation: Operation) {
     let author = Some(Author { principal: 1, role: Role::Operator });
-    let command = Command { author, ..Command::natural(act) };
-    let applied = nation.apply(std::slice::from_ref(&command));
+    let command = Command { author, ..Command::unkeyed(operation) };
+    let applied = country.apply(std::slice::from_ref(&command));
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{command:?}: {applied:?}");
 }
 
-fn referral(nation: &Nation, number: u64) -> Referral {
-    nation.ledger.referral(ReferralId(number)).expect("the referral exists").clone()
+fn referral(country: &SyntheticCountry, number: u64) -> Referral {
+    country.ledger.referral(ReferralId(number)).expect("the referral exists").clone()
 }
 
-fn offer(nation: &mut Nation, number: u64, mode: OfferMode, services: &[u32]) {
+fn offer(country: &mut SyntheticCountry, number: u64, mode: OfferMode, services: &[u32]) {
     let decision = Arc::new(Decision {
         emergency: false,
         revision: Revision(7),
-        moment: Moment::from_seconds(nation.seconds),
+        moment: Moment::from_seconds(country.seconds),
         policy: None,
         rows: Vec::new(),
         excluded: vec![Excluded { reason: 2, count: 37 }],
-        within_seconds: Added(Some(3_600)),
+        radius_seconds: Since(Some(3_600)),
     });
-    let round = referral(nation, number).round;
+    let round = referral(country, number).round;
     let make = MakeOffers {
         referral: ReferralId(number),
         round,
@@ -97,110 +97,113 @@ fn offer(nation: &mut Nation, number: u64, mode: OfferMode, services: &[u32]) {
             decision,
         },
     };
-    done(nation, Act::MakeOffers(make));
+    apply_ok(country, Operation::MakeOffers(make));
 }
 
-fn answer(nation: &mut Nation, number: u64, answer: OfferReply) {
-    let (referral, offer) = (ReferralId(number), referral(nation, number).last_offer);
-    done(nation, Act::AnswerOffer(AnswerOffer { referral, offer, answer }));
+fn answer(country: &mut SyntheticCountry, number: u64, answer: OfferReply) {
+    let (referral, offer) = (ReferralId(number), referral(country, number).last_offer);
+    apply_ok(country, Operation::AnswerOffer(AnswerOffer { referral, offer, answer }));
 }
 
-fn advance(nation: &mut Nation, number: u64, progress: Progress) {
+fn advance(country: &mut SyntheticCountry, number: u64, progress: Progress) {
     let referral = ReferralId(number);
-    done(nation, Act::AdvanceReferral(AdvanceReferral { referral, progress }));
+    apply_ok(country, Operation::AdvanceReferral(AdvanceReferral { referral, progress }));
 }
 
 /// Advances a booked referral to its target stage.
-fn follow(nation: &mut Nation, number: u64) {
+fn advance_to_stage(country: &mut SyntheticCountry, number: u64) {
     let stage = STAGES[number as usize];
     let id = ReferralId(number);
-    let expected = Moment::from_seconds(nation.seconds + 3_600);
-    let commitment = referral(nation, number).commitment.expect("the referral has a booking");
+    let expected = Moment::from_seconds(country.seconds + 3_600);
+    let commitment = referral(country, number).commitment.expect("the referral has a booking");
     if stage >= Stage::TransportArranged {
-        advance(nation, number, Progress::TransportArranged { expected });
+        advance(country, number, Progress::TransportArranged { expected });
     }
     if stage >= Stage::Departed {
-        advance(nation, number, Progress::Departed { expected });
+        advance(country, number, Progress::Departed { expected });
     }
     if stage >= Stage::Arrived {
-        done(nation, Act::Arrive(Arrive { commitment }));
+        apply_ok(country, Operation::Arrive(Arrive { commitment }));
     }
     if stage >= Stage::Admitted {
-        advance(nation, number, Progress::Admitted);
+        advance(country, number, Progress::Admitted);
     }
     if stage >= Stage::ReturnOwed {
-        done(nation, Act::Discharge(Discharge { commitment }));
+        apply_ok(country, Operation::Discharge(Discharge { commitment }));
     }
     if stage >= Stage::Returned {
         let candidates = vec![Place::Slot(SlotId { agenda: AGENDA, index: 7 })];
-        let how = Return::Visit { candidates };
-        done(nation, Act::ReturnReferral(ReturnReferral { referral: id, how }));
+        let method = Return::Visit { candidates };
+        apply_ok(country, Operation::ReturnReferral(ReturnReferral { referral: id, method }));
     }
 }
 
 /// Builds a ledger with a referral at every stage, and enough searching ones to fill a chunk.
-fn nation() -> Nation {
-    let mut nation = Nation::new(4);
+fn country() -> SyntheticCountry {
+    let mut country = SyntheticCountry::new(4);
     for number in 0..STAGES.len() as u64 {
-        let (person, standing) = (person(number), Standing::Unidentified);
-        done(&mut nation, Act::RegisterPerson(RegisterPerson { person, standing, link: None }));
-        done(&mut nation, Act::RequestReferral(request(number)));
+        let (person, status) = (person(number), PersonStatus::Unidentified);
+        apply_ok(
+            &mut country,
+            Operation::RegisterPerson(RegisterPerson { person, status, link: None }),
+        );
+        apply_ok(&mut country, Operation::RequestReferral(request(number)));
     }
     for number in 3..10 {
-        offer(&mut nation, number, OfferMode::Held, &[0]);
-        answer(&mut nation, number, OfferReply::Accept);
-        follow(&mut nation, number);
+        offer(&mut country, number, OfferMode::Held, &[0]);
+        answer(&mut country, number, OfferReply::Accept);
+        advance_to_stage(&mut country, number);
     }
-    let (referral, exit) = (ReferralId(10), Exit::Withdrawn);
-    done(&mut nation, Act::CloseReferral(CloseReferral { referral, exit }));
-    offer(&mut nation, 11, OfferMode::Held, &[0]);
-    answer(&mut nation, 11, OfferReply::Refuse(RefusalReason::NoStaff));
-    offer(&mut nation, 12, OfferMode::Invited, &[0, 4]);
-    offer(&mut nation, 2, OfferMode::Held, &[0]);
+    let (referral, exit) = (ReferralId(10), EarlyCloseReason::Withdrawn);
+    apply_ok(&mut country, Operation::CloseReferral(CloseReferral { referral, exit }));
+    offer(&mut country, 11, OfferMode::Held, &[0]);
+    answer(&mut country, 11, OfferReply::Decline(DeclineReason::NoStaff));
+    offer(&mut country, 12, OfferMode::Invited, &[0, 4]);
+    offer(&mut country, 2, OfferMode::Held, &[0]);
     for _ in 0..600 {
-        let nobody = RequestReferral { person: None, ..request(1) };
-        done(&mut nation, Act::RequestReferral(nobody));
-        nation.seconds -= 1;
+        let anonymous = RequestReferral { person: None, ..request(1) };
+        apply_ok(&mut country, Operation::RequestReferral(anonymous));
+        country.seconds -= 1;
     }
-    nation
+    country
 }
 
 #[test]
 fn referrals_of_every_stage_are_restored() {
-    let mut nation = nation();
+    let mut country = country();
     for (number, stage) in (0..).zip(STAGES) {
-        assert_eq!(referral(&nation, number).stage, stage, "referral {number}");
+        assert_eq!(referral(&country, number).stage, stage, "referral {number}");
     }
-    assert_eq!(nation.ledger.violation(), None);
-    let first = written(&nation.ledger);
+    assert_eq!(country.ledger.violation(), None);
+    let first = written(&country.ledger);
     let chunks = first.chunks.iter().filter(|(name, _)| name.starts_with("referrals-"));
     assert_eq!(chunks.count(), 2);
-    let mut back = restored(&first).expect("the checkpoint restores");
-    assert_eq!(back.violation(), None);
-    assert_eq!(back.meta(), nation.ledger.meta());
-    assert_eq!(back.recomputed_digest(), nation.ledger.digest());
-    assert_eq!(back.next_due(), nation.ledger.next_due());
-    let first_of = |ledger: &ledger::Ledger| {
+    let mut restored_ledger = restored(&first).expect("the checkpoint restores");
+    assert_eq!(restored_ledger.violation(), None);
+    assert_eq!(restored_ledger.meta(), country.ledger.meta());
+    assert_eq!(restored_ledger.recomputed_digest(), country.ledger.digest());
+    assert_eq!(restored_ledger.next_due(), country.ledger.next_due());
+    let indexes_of = |ledger: &ledger::Ledger| {
         let queue: Vec<_> = ledger.queue_for(ServiceId(0), usize::MAX).map(|(id, _)| id).collect();
-        let asked: Vec<_> = ledger.offered_to(ServiceId(4)).map(|(id, _)| id).collect();
+        let offered: Vec<_> = ledger.offered_to(ServiceId(4)).map(|(id, _)| id).collect();
         let own: Vec<_> = ledger.referrals_of(person(7)).map(|(id, _)| id).collect();
-        (queue, asked, own)
+        (queue, offered, own)
     };
-    let (queue, asked, own) = first_of(&back);
-    assert_eq!((queue.len(), asked, own), (601, vec![ReferralId(12)], vec![ReferralId(7)]));
-    assert_eq!(first_of(&back), first_of(&nation.ledger));
-    assert_eq!(written(&back).chunks, first.chunks);
+    let (queue, offered, own) = indexes_of(&restored_ledger);
+    assert_eq!((queue.len(), offered, own), (601, vec![ReferralId(12)], vec![ReferralId(7)]));
+    assert_eq!(indexes_of(&restored_ledger), indexes_of(&country.ledger));
+    assert_eq!(written(&restored_ledger).chunks, first.chunks);
 
     // Timers fire identically in both ledgers: for offers, worklists, arrivals and closing.
-    let (mut events, mut events_back) = (Vec::new(), Vec::new());
+    let (mut events, mut restored_events) = (Vec::new(), Vec::new());
     for step in 1..=400 {
-        let moment = Moment::from_seconds(nation.seconds + step * 10_800);
-        let tick = [Command::natural(Act::Tick)];
-        nation.ledger.apply(moment, &tick, &mut events);
-        back.apply(moment, &tick, &mut events_back);
+        let moment = Moment::from_seconds(country.seconds + step * 10_800);
+        let tick = [Command::unkeyed(Operation::Tick)];
+        country.ledger.apply(moment, &tick, &mut events);
+        restored_ledger.apply(moment, &tick, &mut restored_events);
     }
     assert!(events.len() > 600, "{}", events.len());
-    assert_eq!(events_back, events);
-    assert_eq!(back.digest(), nation.ledger.digest());
-    assert_eq!(back.violation(), None);
+    assert_eq!(restored_events, events);
+    assert_eq!(restored_ledger.digest(), country.ledger.digest());
+    assert_eq!(restored_ledger.violation(), None);
 }

@@ -4,9 +4,9 @@ use std::vec::IntoIter;
 
 /// A source of random values, backed by bytes. It yields zeros once they run out, so shorter input
 /// gives smaller values.
-pub struct Draw(IntoIter<u8>);
+pub struct Generator(IntoIter<u8>);
 
-impl Draw {
+impl Generator {
     pub fn new(bytes: Vec<u8>) -> Self {
         Self(bytes.into_iter())
     }
@@ -37,8 +37,8 @@ impl Draw {
         &choices[self.below(choices.len())]
     }
 
-    /// Returns a number that `take` accepts: zero, a small one, a random one or the maximum.
-    pub fn number<T>(&mut self, take: impl Fn(u64) -> Option<T>) -> T {
+    /// Returns a number that `accept` accepts: zero, a small one, a random one or the maximum.
+    pub fn number<T>(&mut self, accept: impl Fn(u64) -> Option<T>) -> T {
         let number = match self.below(4) {
             0 => 0,
             1 => self.bytes::<1>()[0].into(),
@@ -46,21 +46,21 @@ impl Draw {
             _ => u64::MAX,
         };
         let sizes = [u64::MAX, u32::MAX.into(), u16::MAX.into(), u8::MAX.into(), 1];
-        let taken = sizes.into_iter().find_map(|size| take(number & size));
-        taken.or_else(|| take(1)).expect("a small number is accepted")
+        let accepted = sizes.into_iter().find_map(|size| accept(number & size));
+        accepted.or_else(|| accept(1)).expect("a small number is accepted")
     }
 
-    /// Returns 16 or 32 bytes, whichever `take` accepts.
-    pub fn raw<T>(&mut self, take: impl Fn(&[u8]) -> Option<T>) -> T {
+    /// Returns 16 or 32 bytes, whichever `accept` accepts.
+    pub fn raw<T>(&mut self, accept: impl Fn(&[u8]) -> Option<T>) -> T {
         let mut bytes = self.bytes::<32>();
         // Some of these types must not be zero.
         bytes[15] |= 1;
-        let taken = [16, 32].into_iter().find_map(|length| take(&bytes[..length]));
-        taken.expect("16 or 32 bytes are accepted")
+        let accepted = [16, 32].into_iter().find_map(|length| accept(&bytes[..length]));
+        accepted.expect("16 or 32 bytes are accepted")
     }
 
     /// Returns a text that `take` accepts: arbitrary characters, or a code.
-    pub fn text<T>(&mut self, take: impl Fn(&str) -> Option<T>) -> T {
+    pub fn text<T>(&mut self, accept: impl Fn(&str) -> Option<T>) -> T {
         let length = self.below(16);
         let any: String =
             (0..length).map(|_| *self.one_of(&['a', ' ', '7', 'ñ', '€', '𝄞'])).collect();
@@ -70,6 +70,6 @@ impl Draw {
         let digits = code[5..].iter().map(|byte| char::from(b'0' + byte % 10));
         let clues: String = letters[..5].iter().copied().chain(digits).collect();
         let forms: [&str; 5] = [&any, &lower, &lower[..1], &clues[..3], &clues];
-        forms.into_iter().find_map(take).expect("one of the forms is accepted")
+        forms.into_iter().find_map(accept).expect("one of the forms is accepted")
     }
 }

@@ -2,14 +2,14 @@
 //! re-encode identically. They are stored in snapshots. `INSTA_UPDATE=always` adds bytes for fields
 //! that are not covered yet, and never changes existing ones.
 
-use super::{Draw, Fields, Known, chunk, is_known, message_of, records};
+use super::{Generator, TestFields, TestValue, chunk, is_known, message_of, records};
 use crate::codec::message::Message;
 use crate::codec::record::{Record, decode_meta, encode_meta};
 use crate::codec::{
     DecodeError, decode_applied, decode_command, decode_entry, decode_events, encode_applied,
     encode_command, encode_entry, encode_events,
 };
-use ledger::{Applied, Command, Event, Meta, Refusal};
+use ledger::{Applied, Command, Event, Meta, Rejection};
 use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, Value};
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -37,9 +37,9 @@ fn message(messages: &[&'static str], name: &str) -> &'static str {
 const UNWRITTEN: [&str; 1] = ["Command.format"];
 
 /// Decodes bytes and encodes the result again.
-fn again(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
+fn reencode(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
     Ok(match message {
-        "Refusal" => fields(&Refusal::read_fields(bytes)?),
+        "Refusal" => fields(&Rejection::read_fields(bytes)?),
         "Answers" => encode_applied(&decode_applied(bytes)?).into(),
         "Command" => encode_command(&decode_command(bytes)?).into(),
         "Entry" => {
@@ -54,14 +54,14 @@ fn again(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
 }
 
 /// Encodes a random message of this type.
-fn any(message: &str, draw: &mut Draw) -> Vec<u8> {
+fn encode_random(message: &str, generator: &mut Generator) -> Vec<u8> {
     match message {
-        "Refusal" => fields(&Refusal::draw_fields(draw)),
-        "Answers" => encode_applied(&[Applied::draw(draw)]).into(),
-        "Command" => encode_command(&Command::draw(draw)).into(),
-        "Events" => encode_events(&[(); 2].map(|()| Event::draw_fields(draw))).into(),
-        "Chunk" => chunk(&[Record::draw_fields(draw)]),
-        "CheckpointMeta" => encode_meta(&Meta::draw(draw)),
+        "Refusal" => fields(&Rejection::draw_fields(generator)),
+        "Answers" => encode_applied(&[Applied::draw(generator)]).into(),
+        "Command" => encode_command(&Command::draw(generator)).into(),
+        "Events" => encode_events(&[(); 2].map(|()| Event::draw_fields(generator))).into(),
+        "Chunk" => chunk(&[Record::draw_fields(generator)]),
+        "CheckpointMeta" => encode_meta(&Meta::draw(generator)),
         _ => unreachable!("{message} has no goldens"),
     }
 }
@@ -74,7 +74,7 @@ fn fields(of: &impl Message) -> Vec<u8> {
 
 /// Returns the names and bytes in a snapshot. Each golden has three lines: its name, its bytes, and
 /// its fields as text.
-pub fn kept(snapshot: &str) -> Vec<(String, Vec<u8>)> {
+pub fn load_goldens(snapshot: &str) -> Vec<(String, Vec<u8>)> {
     let name = format!("src/codec/snapshots/replica__codec__codec_test__{snapshot}.snap");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     let text = std::fs::read_to_string(path).unwrap_or_default();
@@ -100,13 +100,13 @@ fn all_fields(message: &MessageDescriptor, into: &mut BTreeSet<String>) {
 }
 
 /// Collects the fields that are set in a value, recursively.
-fn present(value: &Value, into: &mut BTreeSet<String>) {
+fn collect_set_fields(value: &Value, into: &mut BTreeSet<String>) {
     match value {
         Value::Message(message) => message.fields().for_each(|(field, value)| {
             into.insert(name(field.full_name()));
-            present(value, into);
+            collect_set_fields(value, into);
         }),
-        Value::List(values) => values.iter().for_each(|value| present(value, into)),
+        Value::List(values) => values.iter().for_each(|value| collect_set_fields(value, into)),
         _ => {}
     }
 }
@@ -117,7 +117,7 @@ fn name(full: &str) -> String {
 
 /// Decodes bytes with the published schema, and asserts that it accounts for all of them.
 #[track_caller]
-pub fn published(name: &str, bytes: &[u8]) -> DynamicMessage {
+pub fn decode_with_schema(name: &str, bytes: &[u8]) -> DynamicMessage {
     let message = DynamicMessage::decode(message_of(name), bytes)
         .expect("the published schema decodes the codec's output");
     // Print the bytes, because the message's `Debug` output repeats its whole descriptor.
@@ -140,24 +140,25 @@ fn hexadecimal(bytes: &[u8]) -> String {
 
 /// Checks that every golden round-trips, and returns the expected snapshot contents: the existing
 /// goldens, plus new ones for uncovered fields.
-pub fn read_again() -> Vec<(&'static str, String)> {
+pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
     let mut seen = BTreeSet::from(UNWRITTEN.map(ToOwned::to_owned));
-    let mut goldens = SNAPSHOTS.map(|(snapshot, messages)| (snapshot, messages, kept(snapshot)));
-    for (_, messages, kept) in &goldens {
-        for (name, bytes) in kept {
+    let mut goldens =
+        SNAPSHOTS.map(|(snapshot, messages)| (snapshot, messages, load_goldens(snapshot)));
+    for (_, messages, entries) in &goldens {
+        for (name, bytes) in entries {
             let message = message(messages, name);
-            let again = again(message, bytes).map(|bytes| hexadecimal(&bytes));
-            assert_eq!(again, Ok(hexadecimal(bytes)), "{message} {name}");
-            present(&Value::Message(published(message, bytes)), &mut seen);
+            let reencoded = reencode(message, bytes).map(|bytes| hexadecimal(&bytes));
+            assert_eq!(reencoded, Ok(hexadecimal(bytes)), "{message} {name}");
+            collect_set_fields(&Value::Message(decode_with_schema(message, bytes)), &mut seen);
         }
     }
-    for (_, messages, kept) in &mut goldens {
-        messages.iter().for_each(|message| add_unseen(message, &mut seen, kept));
+    for (_, messages, entries) in &mut goldens {
+        messages.iter().for_each(|message| add_unseen(message, &mut seen, entries));
     }
-    let text = goldens.into_iter().map(|(snapshot, messages, kept)| {
-        let lines = kept.iter().map(|(name, bytes)| {
-            let spelled = published(message(messages, name), bytes).to_text_format();
-            format!("{name}\n  {}\n  {spelled}\n", hexadecimal(bytes))
+    let text = goldens.into_iter().map(|(snapshot, messages, entries)| {
+        let lines = entries.iter().map(|(name, bytes)| {
+            let text_format = decode_with_schema(message(messages, name), bytes).to_text_format();
+            format!("{name}\n  {}\n  {text_format}\n", hexadecimal(bytes))
         });
         (snapshot, lines.collect())
     });
@@ -165,19 +166,19 @@ pub fn read_again() -> Vec<(&'static str, String)> {
 }
 
 /// Adds goldens of a message type until all its fields are covered.
-fn add_unseen(message: &str, seen: &mut BTreeSet<String>, kept: &mut Vec<(String, Vec<u8>)>) {
+fn add_unseen(message: &str, seen: &mut BTreeSet<String>, entries: &mut Vec<(String, Vec<u8>)>) {
     let mut all = BTreeSet::new();
     all_fields(&message_of(message), &mut all);
     for number in 0..20_000 {
         if all.is_subset(seen) {
             return;
         }
-        let bytes = any(message, &mut Draw::nth(number));
-        let mut here = BTreeSet::new();
-        present(&Value::Message(published(message, &bytes)), &mut here);
-        if let Some(first) = here.difference(seen).next() {
-            kept.push((format!("{message} with {first}"), bytes));
-            seen.extend(here);
+        let bytes = encode_random(message, &mut Generator::nth(number));
+        let mut covered = BTreeSet::new();
+        collect_set_fields(&Value::Message(decode_with_schema(message, &bytes)), &mut covered);
+        if let Some(first) = covered.difference(seen).next() {
+            entries.push((format!("{message} with {first}"), bytes));
+            seen.extend(covered);
         }
     }
     let unseen: Vec<_> = all.difference(seen).collect();

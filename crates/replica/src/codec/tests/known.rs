@@ -3,59 +3,60 @@
 //! encoding.
 
 use super::mode::{added, maybe, one};
-use super::{Draw, Published, Types};
+use super::{Generator, MessageBuilder, Schema};
 use crate::codec::command::StreamPosition;
 use crate::codec::record::{FacilityService, Record};
 use crate::codec::referral::Levels;
 use crate::codec::value::Format;
-use ledger::limits::LEGS_MAX;
+use ledger::limits::ITEMS_MAX;
 use ledger::model::{
-    ByTriage, FeatureLevel, Joint, Place, Presence, RequestId, ServiceCode, ServiceId, SlotId,
+    ByTriage, CallerContext, FeatureLevel, GroupPosition, Place, RequestId, ServiceCode, ServiceId,
+    SlotId,
 };
-use ledger::operations::{Advice, Offering, Terms};
-use ledger::{Act, Applied, Command, Done, Event, Happening, Meta, Outcome, Refusal};
+use ledger::operations::{InitialOffering, Offering, Terms};
+use ledger::{Applied, Command, Done, Event, EventKind, Meta, Operation, Outcome, Rejection};
 use std::sync::Arc;
 
 /// Schema and random-value support for the type of a field.
-pub trait Known: Sized {
+pub trait TestValue: Sized {
     /// Adds the type to the schema and returns its name there.
-    fn publish(types: &mut Types) -> String;
+    fn publish(types: &mut Schema) -> String;
 
     /// Generates a random value.
-    fn draw(draw: &mut Draw) -> Self;
+    fn draw(draw: &mut Generator) -> Self;
 }
 
 /// Schema and random-value support for the fields of a message.
-pub trait Fields: Sized {
+pub trait TestFields: Sized {
     /// Adds the fields to the schema.
-    fn publish_fields(fields: &mut Published<'_>);
+    fn publish_fields(fields: &mut MessageBuilder<'_>);
 
     /// Generates a message with random fields.
-    fn draw_fields(draw: &mut Draw) -> Self;
+    fn draw_fields(draw: &mut Generator) -> Self;
 }
 
-/// Returns the protobuf type of an integer, based on the range that `take` accepts.
-pub fn number<T>(name: &str, take: impl Fn(u64) -> Option<T>) -> String {
+/// Returns the protobuf type of an integer, based on the range that `accept` accepts.
+pub fn number<T>(name: &str, accept: impl Fn(u64) -> Option<T>) -> String {
     let kind = match name {
         "bool" => "bool",
         "i32" => "sint32",
-        _ if take(1 << 32).is_some() => "uint64",
+        _ if accept(1 << 32).is_some() => "uint64",
         _ => "uint32",
     };
     kind.to_owned()
 }
 
-/// Implements `Known` from a schema type and a generator for each type.
+/// Implements `TestValue` from a schema type and a generator for each type.
 macro_rules! known {
     ($($(@$parameter:ident)? $type:ty: $kind:expr, $draw:expr;)*) => {$(
-        impl$(<$parameter: Known>)? Known for $type {
-            fn publish(types: &mut Types) -> String {
-                let kind: fn(&mut Types) -> String = $kind;
+        impl$(<$parameter: TestValue>)? TestValue for $type {
+            fn publish(types: &mut Schema) -> String {
+                let kind: fn(&mut Schema) -> String = $kind;
                 kind(types)
             }
 
-            fn draw(draw: &mut Draw) -> Self {
-                let any: fn(&mut Draw) -> Self = $draw;
+            fn draw(draw: &mut Generator) -> Self {
+                let any: fn(&mut Generator) -> Self = $draw;
                 any(draw)
             }
         }
@@ -68,60 +69,65 @@ known! {
         let known = |number: &u16| (1..=Self::NEWEST.0).contains(number);
         draw.number(|number| u16::try_from(number).ok().filter(known).map(Self))
     };
-    Joint: |_| "uint32".to_owned(), |draw| {
+    GroupPosition: |_| "uint32".to_owned(), |draw| {
         let [index, count] = draw.bytes();
         Self { index, count }
     };
     Place: |_| "uint64".to_owned(), |draw| match draw.below(2) {
-        0 => Self::Bed(Known::draw(draw)),
-        _ => Self::Slot(SlotId { agenda: Known::draw(draw), index: Known::draw(draw) }),
+        0 => Self::Bed(TestValue::draw(draw)),
+        _ => Self::Slot(SlotId { agenda: TestValue::draw(draw), index: TestValue::draw(draw) }),
     };
-    [u8; LEGS_MAX]: |_| "bytes".to_owned(), Draw::bytes;
+    [u8; ITEMS_MAX]: |_| "bytes".to_owned(), Generator::bytes;
     Terms: |_| "optional uint32".to_owned(), |draw| {
         maybe::draw(draw).map_or(Self::Book, |seconds| Self::Hold { seconds })
     };
-    Advice: <Offering as Known>::publish, |draw| Self(maybe::draw(draw));
+    InitialOffering: <Offering as TestValue>::publish, |draw| Self(maybe::draw(draw));
     @T Arc<T>: T::publish, |draw| Self::new(T::draw(draw));
 }
 
-impl Fields for ByTriage {
-    fn publish_fields(fields: &mut Published<'_>) {
+impl TestFields for ByTriage {
+    fn publish_fields(fields: &mut MessageBuilder<'_>) {
         Levels::publish_fields(fields);
     }
 
-    fn draw_fields(draw: &mut Draw) -> Self {
-        Self([(); 5].map(|()| Known::draw(draw)))
+    fn draw_fields(draw: &mut Generator) -> Self {
+        Self([(); 5].map(|()| TestValue::draw(draw)))
     }
 }
 
-impl Fields for (ServiceCode, ServiceId) {
-    fn publish_fields(fields: &mut Published<'_>) {
+impl TestFields for (ServiceCode, ServiceId) {
+    fn publish_fields(fields: &mut MessageBuilder<'_>) {
         FacilityService::publish_fields(fields);
     }
 
-    fn draw_fields(draw: &mut Draw) -> Self {
-        (Known::draw(draw), Known::draw(draw))
+    fn draw_fields(draw: &mut Generator) -> Self {
+        (TestValue::draw(draw), TestValue::draw(draw))
     }
 }
 
-impl Fields for Command {
-    fn publish_fields(fields: &mut Published<'_>) {
-        Act::publish_fields(fields);
-        fields.said(2, "format", "uint32", "The format that a reader must support. Omitted for 1.");
-        let natural = "neither is set for a command without an idempotency key.";
-        fields.said(
+impl TestFields for Command {
+    fn publish_fields(fields: &mut MessageBuilder<'_>) {
+        Operation::publish_fields(fields);
+        fields.field_with_comment(
+            2,
+            "format",
+            "uint32",
+            "The format that a reader must support. Omitted for 1.",
+        );
+        let without_key = "neither is set for a command without an idempotency key.";
+        fields.field_with_comment(
             3,
             "unique",
             "optional bytes",
-            &format!("A UUIDv7. Either this or `stream` identifies the request; {natural}"),
+            &format!("A UUIDv7. Either this or `stream` identifies the request; {without_key}"),
         );
         let stream = StreamPosition::publish(fields.types);
-        fields.said(4, "stream", &stream, "The command's position in a bulk stream.");
+        fields.field_with_comment(4, "stream", &stream, "The command's position in a bulk stream.");
         one::publish(fields, 6, "Command.not_after", |of: &Self| Some(&of.not_after));
         maybe::publish(fields, 7, "Command.author", |of: &Self| Some(&of.author));
         maybe::publish(fields, 8, "Command.policy", |of: &Self| Some(&of.policy));
-        let presence = format!("optional {}", Presence::publish(fields.types));
-        fields.said(
+        let presence = format!("optional {}", CallerContext::publish(fields.types));
+        fields.field_with_comment(
             9,
             "presence",
             &presence,
@@ -129,53 +135,55 @@ impl Fields for Command {
         );
     }
 
-    fn draw_fields(draw: &mut Draw) -> Self {
+    fn draw_fields(draw: &mut Generator) -> Self {
         let request = match draw.below(3) {
             0 => RequestId::Natural,
-            1 => RequestId::Unique(Known::draw(draw)),
-            _ => RequestId::Stream { stream: Known::draw(draw), sequence: Known::draw(draw) },
+            1 => RequestId::Unique(TestValue::draw(draw)),
+            _ => {
+                RequestId::Stream { stream: TestValue::draw(draw), sequence: TestValue::draw(draw) }
+            }
         };
         Self {
             request,
-            not_after: Known::draw(draw),
+            not_after: TestValue::draw(draw),
             author: maybe::draw(draw),
-            presence: Known::draw(draw),
+            caller: TestValue::draw(draw),
             policy: maybe::draw(draw),
-            act: Act::draw_fields(draw),
+            operation: Operation::draw_fields(draw),
         }
     }
 }
 
-impl Fields for Outcome {
-    fn publish_fields(fields: &mut Published<'_>) {
+impl TestFields for Outcome {
+    fn publish_fields(fields: &mut MessageBuilder<'_>) {
         Done::publish_fields(fields);
-        let refusal = Refusal::publish(fields.types);
-        fields.said(
+        let rejection = Rejection::publish(fields.types);
+        fields.field_with_comment(
             15,
             "refused",
-            &refusal,
+            &rejection,
             "The command was rejected and changed nothing. No other outcome is set.",
         );
     }
 
-    fn draw_fields(draw: &mut Draw) -> Self {
+    fn draw_fields(draw: &mut Generator) -> Self {
         match draw.below(2) {
             0 => Self::Done(Done::draw_fields(draw)),
-            _ => Self::Refused(Refusal::draw_fields(draw)),
+            _ => Self::Rejected(Rejection::draw_fields(draw)),
         }
     }
 }
 
-impl Fields for Event {
-    fn publish_fields(fields: &mut Published<'_>) {
-        Happening::publish_fields(fields);
-        fields.said(
+impl TestFields for Event {
+    fn publish_fields(fields: &mut MessageBuilder<'_>) {
+        EventKind::publish_fields(fields);
+        fields.field_with_comment(
             10,
             "revision",
             "uint64",
             "The event's revision, as an offset from the first event's.",
         );
-        fields.said(
+        fields.field_with_comment(
             11,
             "moment",
             "uint64",
@@ -184,31 +192,31 @@ impl Fields for Event {
         maybe::publish(fields, 12, "Event.facility", |of: &Self| Some(&of.facility));
         maybe::publish(fields, 13, "Event.author", |of: &Self| Some(&of.author));
         maybe::publish(fields, 14, "Event.policy", |of: &Self| Some(&of.policy));
-        added::publish(fields, 15, "Event.office", |of: &Self| Some(&of.office));
+        added::publish(fields, 15, "Event.office", |of: &Self| Some(&of.caller_facility));
     }
 
-    fn draw_fields(draw: &mut Draw) -> Self {
+    fn draw_fields(draw: &mut Generator) -> Self {
         Self {
-            revision: Known::draw(draw),
-            moment: Known::draw(draw),
+            revision: TestValue::draw(draw),
+            moment: TestValue::draw(draw),
             facility: maybe::draw(draw),
             author: maybe::draw(draw),
-            office: added::draw(draw),
+            caller_facility: added::draw(draw),
             policy: maybe::draw(draw),
-            happening: Happening::draw_fields(draw),
+            kind: EventKind::draw_fields(draw),
         }
     }
 }
 
 /// Builds the whole schema, starting from the top-level messages that are stored on disk or sent
 /// between nodes.
-pub fn publish(types: &mut Types) {
+pub fn publish(types: &mut Schema) {
     const FORMAT: &str = "The format version of this message: 1.";
     types.message("Entry", |fields| {
-        fields.said(1, "format", "uint32", FORMAT);
-        fields.said(2, "moment", "fixed64", "The timestamp assigned by the leader.");
+        fields.field_with_comment(1, "format", "uint32", FORMAT);
+        fields.field_with_comment(2, "moment", "fixed64", "The timestamp assigned by the leader.");
         let command = Command::publish(fields.types);
-        fields.said(
+        fields.field_with_comment(
             3,
             "commands",
             &format!("repeated {command}"),
@@ -216,19 +224,29 @@ pub fn publish(types: &mut Types) {
         );
     });
     types.message("Events", |fields| {
-        fields.said(1, "format", "uint32", FORMAT);
-        fields.said(2, "revision", "uint64", "The first event's revision.");
-        fields.said(3, "moment", "fixed64", "The first event's timestamp.");
+        fields.field_with_comment(1, "format", "uint32", FORMAT);
+        fields.field_with_comment(2, "revision", "uint64", "The first event's revision.");
+        fields.field_with_comment(3, "moment", "fixed64", "The first event's timestamp.");
         let event = fields.types.message("Event", Event::publish_fields);
-        fields.said(4, "events", &format!("repeated {event}"), "The events, in order.");
+        fields.field_with_comment(
+            4,
+            "events",
+            &format!("repeated {event}"),
+            "The events, in order.",
+        );
     });
     types.message("Answers", |fields| {
-        fields.said(1, "format", "uint32", FORMAT);
+        fields.field_with_comment(1, "format", "uint32", FORMAT);
         let applied = Applied::publish(fields.types);
-        fields.said(2, "applied", &format!("repeated {applied}"), "One result for each command.");
+        fields.field_with_comment(
+            2,
+            "applied",
+            &format!("repeated {applied}"),
+            "One result for each command.",
+        );
     });
     types.message("Chunk", |fields| {
-        fields.said(1, "format", "uint32", FORMAT);
+        fields.field_with_comment(1, "format", "uint32", FORMAT);
         Record::publish_fields(fields);
     });
     types.message("Meta", Meta::publish_fields);

@@ -8,9 +8,9 @@ pub(super) mod mode;
 mod published;
 mod released_digests;
 
-pub(super) use draw::Draw;
-pub(super) use known::{Fields, Known, number};
-pub(super) use published::{Published, Types};
+pub(super) use draw::Generator;
+pub(super) use known::{TestFields, TestValue, number};
+pub(super) use published::{MessageBuilder, Schema};
 
 use super::message::Choice;
 use super::record::{ChunkWriter, Record, decode_meta, encode_meta, read_chunk};
@@ -19,13 +19,13 @@ use super::{
     decode_events, encode_applied, encode_command, encode_entry, encode_events,
 };
 use bytes::Bytes;
-use goldens::published;
+use goldens::decode_with_schema;
 use ledger::model::{
-    Added, AgendaId, Author, ByTriage, FeatureLevel, Fingerprint, Joint, Moment, PersonId, Place,
-    Presence, RequestId, Role, ServiceId, SlotId,
+    AgendaId, Author, ByTriage, CallerContext, FeatureLevel, Fingerprint, GroupPosition, Moment,
+    PersonId, Place, RequestId, Role, ServiceId, Since, SlotId,
 };
-use ledger::operations::{Hold, Leg, Terms};
-use ledger::{Act, Applied, Command, Event, Meta};
+use ledger::operations::{Hold, HoldItem, Terms};
+use ledger::{Applied, Command, Event, Meta, Operation};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use prost_reflect::{DescriptorPool, MessageDescriptor, Value};
@@ -68,35 +68,38 @@ fn is_known(value: &Value) -> bool {
 }
 
 /// Returns the field and enum declarations of a schema, each prefixed with its enclosing scopes.
-fn numbers(text: &str) -> BTreeSet<String> {
-    let (mut around, mut numbers) = (Vec::new(), BTreeSet::new());
+fn declarations(text: &str) -> BTreeSet<String> {
+    let (mut scopes, mut declarations) = (Vec::new(), BTreeSet::new());
     for line in text.lines().map(str::trim).filter(|line| !line.starts_with("//")) {
         if line.ends_with('{') {
-            around.push(line);
+            scopes.push(line);
         } else if line == "}" {
-            around.pop();
-        } else if line.ends_with(';') && !around.is_empty() {
-            numbers.insert(format!("{} {line}", around.join(" ")));
+            scopes.pop();
+        } else if line.ends_with(';') && !scopes.is_empty() {
+            declarations.insert(format!("{} {line}", scopes.join(" ")));
         }
     }
-    numbers
+    declarations
 }
 
 /// After changing the tables, regenerate the schema with `CUPO_GENERATE=1 cargo test -p replica
 /// codec`. This fails if it would remove or change a published declaration.
 #[test]
 fn stored_proto_matches_the_codec_tables() {
-    let mut types = Types::new();
+    let mut types = Schema::new();
     known::publish(&mut types);
-    let (text, kept) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
-    let (now, before) = (numbers(&text), numbers(&kept));
-    let gone: Vec<_> = before.difference(&now).collect();
-    assert!(gone.is_empty(), "these declarations are used on disk and must not change: {gone:#?}");
+    let (text, on_disk) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
+    let (now, before) = (declarations(&text), declarations(&on_disk));
+    let removed: Vec<_> = before.difference(&now).collect();
+    assert!(
+        removed.is_empty(),
+        "these declarations are used on disk and must not change: {removed:#?}"
+    );
     if std::env::var_os("CUPO_GENERATE").is_some() {
         std::fs::write(stored(), text).expect("proto/ is writable");
     } else {
         assert!(
-            text == kept,
+            text == on_disk,
             "stored.proto is out of date: run CUPO_GENERATE=1 cargo test -p replica codec"
         );
     }
@@ -125,30 +128,30 @@ fn booking() -> Command {
         request: RequestId::Unique(0x0198_f00d_cafe_7abc_8123_4567_89ab_cdef),
         not_after: MOMENT,
         author: Some(Author { principal: 4_711, role: Role::Desk }),
-        presence: Presence::default(),
+        caller: CallerContext::default(),
         policy: None,
-        act: Act::Hold(Hold {
-            legs: vec![Leg { candidates: vec![Place::Bed(ServiceId(77))] }],
+        operation: Operation::Hold(Hold {
+            items: vec![HoldItem { candidates: vec![Place::Bed(ServiceId(77))] }],
             terms: Terms::Book,
             arrival_seconds: 0,
             person: NonZeroU128::new(0xfeed_0000_0000_0000_0000_0000_0000_beef).map(PersonId),
             overcapacity: None,
             triage: None,
-            asks: false,
-            another: Added(None),
+            request_consent: false,
+            allow_conflict: Since(None),
         }),
     }
 }
 
 #[test]
 fn golden_bytes_round_trip_unchanged() {
-    for (snapshot, text) in goldens::read_again() {
+    for (snapshot, text) in goldens::round_trip_goldens() {
         insta::assert_snapshot!(snapshot, text);
     }
 }
 
 /// Appends a field to an encoded message, as a newer version might.
-fn with(mut bytes: Vec<u8>, number: u32, content: &[u8]) -> Vec<u8> {
+fn with_field(mut bytes: Vec<u8>, number: u32, content: &[u8]) -> Vec<u8> {
     prost::encoding::bytes::encode(number, &Bytes::copy_from_slice(content), &mut bytes);
     bytes
 }
@@ -161,15 +164,15 @@ fn in_entry(command: Vec<u8>) -> Bytes {
 #[test]
 fn custom_encodings_have_expected_bytes() {
     #[track_caller]
-    fn check<V: super::value::Value + Debug + PartialEq>(word: V, expected: &[u8]) {
+    fn check<V: super::value::Value + Debug + PartialEq>(value: V, expected: &[u8]) {
         let mut bytes = Vec::new();
-        word.write(&mut bytes);
+        value.write(&mut bytes);
         assert_eq!(bytes, expected);
-        assert_eq!(V::read(&mut &*bytes), Ok(word));
+        assert_eq!(V::read(&mut &*bytes), Ok(value));
     }
     check(Place::Bed(ServiceId(77)), &[0xb4, 0x02]);
     check(Place::Slot(SlotId { agenda: AgendaId(900), index: 12 }), &[0xb1, 0x80, 0xc0, 0x70]);
-    check(Joint { index: 1, count: 2 }, &[0x81, 0x02]);
+    check(GroupPosition { index: 1, count: 2 }, &[0x81, 0x02]);
     check(Terms::Hold { seconds: 300 }, &[0xac, 0x02]);
     check(ByTriage([1, 2, 3, 4, 5]), &[10, 0x08, 1, 0x10, 2, 0x18, 3, 0x20, 4, 0x28, 5]);
     check(Fingerprint([1, 2, 3, 4, 5, 6, 7, 8]), &[8, 7, 6, 5, 4, 3, 2, 1]);
@@ -192,7 +195,7 @@ fn data_from_a_newer_version_is_reported() {
     let booking = encode_command(&booking()).to_vec();
 
     check(
-        decode_entry(&in_entry(with(vec![], 59, b""))),
+        decode_entry(&in_entry(with_field(vec![], 59, b""))),
         &format!("entry.commands.act 59 {newer}"),
     );
     let mut format = booking.clone();
@@ -205,15 +208,15 @@ fn data_from_a_newer_version_is_reported() {
     check(records(&[0x08, 9]), &format!("chunk.format 9 {newer}"));
     check(records(&[0x08, 1, 0xc2, 0x0c, 0]), &format!("chunk.table 200 {newer}"));
 
-    let level = with(vec![], 81, &[0x08, 0xff, 0x01]);
+    let level = with_field(vec![], 81, &[0x08, 0xff, 0x01]);
     check(decode_command(&level), &format!("command.act.RaiseLevel.to 255 {newer}"));
-    let place = with(vec![], 40, &with(vec![], 1, &with(vec![], 1, &[3])));
+    let place = with_field(vec![], 40, &with_field(vec![], 1, &with_field(vec![], 1, &[3])));
     check(decode_command(&place), &format!("command.act.Hold.legs.candidates 3 {newer}"));
-    let role = with(booking, 7, &[0x10, 6]);
+    let role = with_field(booking, 7, &[0x10, 6]);
     check(decode_command(&role), &format!("command.author.role 6 {newer}"));
-    let outcome = with(vec![0x08, 1], 2, &with(vec![], 2, &[0x92, 0x01, 0]));
+    let outcome = with_field(vec![0x08, 1], 2, &with_field(vec![], 2, &[0x92, 0x01, 0]));
     check(decode_applied(&outcome), &format!("answers.applied.outcome 18 {newer}"));
-    let event = with(vec![0x08, 1], 4, &[0x8a, 0x03, 0]);
+    let event = with_field(vec![0x08, 1], 4, &[0x8a, 0x03, 0]);
     check(decode_events(&event), &format!("events.events.happening 49 {newer}"));
 }
 
@@ -232,16 +235,16 @@ fn decode_errors_name_the_corrupt_field() {
     );
     check(&[0x08], "entry.format is truncated or has the wrong type; the data is corrupt");
     check(
-        &in_entry(with(vec![], 40, &[0x22, 2, 0, 0])),
+        &in_entry(with_field(vec![], 40, &[0x22, 2, 0, 0])),
         "entry.commands.act.Hold.person has a value out of range; the data is corrupt",
     );
     check(
-        &in_entry(with(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
+        &in_entry(with_field(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
         "entry.commands.unique is truncated or has the wrong type; the data is corrupt",
     );
     let both = encode_command(&booking()).to_vec();
     check(
-        &in_entry(with(both, 4, &with(vec![], 1, &[0; 16]))),
+        &in_entry(with_field(both, 4, &with_field(vec![], 1, &[0; 16]))),
         "entry.commands.request has a value out of range; the data is corrupt",
     );
     let many = [0x1a, 2, 0x0a, 0].repeat(ledger::limits::COMMANDS_PER_ENTRY_MAX + 1);
@@ -251,7 +254,7 @@ fn decode_errors_name_the_corrupt_field() {
 #[test]
 fn unknown_fields_are_skipped_but_kept_in_the_log() {
     let command = booking();
-    let newer = with(encode_command(&command).to_vec(), 300, b"later");
+    let newer = with_field(encode_command(&command).to_vec(), 300, b"later");
     let entry = in_entry(newer.clone());
     assert_eq!(decode_entry(&entry), Ok((MOMENT, vec![command])));
     assert!(entry.windows(newer.len()).any(|window| window == newer));
@@ -265,20 +268,21 @@ const FIRST_ACTS: [RangeInclusive<u32>; 9] =
 #[test]
 fn later_operations_declare_a_feature_level() {
     for nth in 0..4_000 {
-        let act = Act::draw_fields(&mut Draw::nth(nth));
+        let operation = Operation::draw_fields(&mut Generator::nth(nth));
         let mut out = Vec::new();
-        act.put(&mut out);
+        operation.put(&mut out);
         let (number, _) =
             prost::encoding::decode_key(&mut &*out).expect("the bytes start with a field key");
         let first = FIRST_ACTS.iter().any(|range| range.contains(&number));
-        let named = act.level() > FeatureLevel::FIRST || matches!(act, Act::RaiseLevel(_));
-        assert!(first || named, "{act:?}: see `Act::level`");
+        let named = operation.level() > FeatureLevel::FIRST
+            || matches!(operation, Operation::RaiseLevel(_));
+        assert!(first || named, "{operation:?}: see `Act::level`");
     }
 }
 
-/// Returns a proptest strategy for the values that `draw` generates.
-fn any_of<T: Debug>(draw: fn(&mut Draw) -> T) -> impl Strategy<Value = T> {
-    vec(any::<u8>(), 0..1_000).prop_map(move |bytes| draw(&mut Draw::new(bytes)))
+/// Returns a proptest strategy for the values that `generate` generates.
+fn any_of<T: Debug>(generate: fn(&mut Generator) -> T) -> impl Strategy<Value = T> {
+    vec(any::<u8>(), 0..1_000).prop_map(move |bytes| generate(&mut Generator::new(bytes)))
 }
 
 proptest! {
@@ -288,7 +292,7 @@ proptest! {
         commands in vec(any_of(Command::draw), 1..4),
     ) {
         let entry = encode_entry(moment, &commands);
-        published("Entry", &entry);
+        decode_with_schema("Entry", &entry);
         let parts: Vec<Bytes> = commands.iter().map(encode_command).collect();
         prop_assert_eq!(&assemble_entry(moment, &parts), &entry);
         prop_assert_eq!(decode_command(&parts[0]), Ok(commands[0].clone()));
@@ -298,14 +302,14 @@ proptest! {
     #[test]
     fn responses_round_trip_and_match_the_schema(applied in vec(any_of(Applied::draw), 0..4)) {
         let bytes = encode_applied(&applied);
-        published("Answers", &bytes);
+        decode_with_schema("Answers", &bytes);
         prop_assert_eq!(decode_applied(&bytes), Ok(applied));
     }
 
     #[test]
     fn events_round_trip_and_match_the_schema(events in vec(any_of(Event::draw_fields), 0..4)) {
         let bytes = encode_events(&events);
-        published("Events", &bytes);
+        decode_with_schema("Events", &bytes);
         prop_assert_eq!(decode_events(&bytes), Ok(events));
     }
 
@@ -315,10 +319,10 @@ proptest! {
         meta in any_of(Meta::draw),
     ) {
         let bytes = chunk(&[record.clone(), record.clone()]);
-        published("Chunk", &bytes);
+        decode_with_schema("Chunk", &bytes);
         prop_assert_eq!(records(&bytes), Ok(vec![record.clone(), record]));
         let bytes = encode_meta(&meta);
-        published("CheckpointMeta", &bytes);
+        decode_with_schema("CheckpointMeta", &bytes);
         prop_assert_eq!(decode_meta(&bytes), Ok(meta));
     }
 
@@ -368,10 +372,10 @@ proptest! {
 fn format_version_is_the_first_field() {
     assert_eq!(FORMAT, 1);
     for bytes in [
-        encode_entry(Moment::ZERO, &[Command::natural(Act::Tick)]).to_vec(),
+        encode_entry(Moment::ZERO, &[Command::unkeyed(Operation::Tick)]).to_vec(),
         encode_applied(&[]).to_vec(),
         encode_events(&[]).to_vec(),
-        encode_meta(&Meta::draw(&mut Draw::new(vec![]))),
+        encode_meta(&Meta::draw(&mut Generator::new(vec![]))),
         chunk(&[]),
     ] {
         assert_eq!(bytes[..2], [0x08, 1]);

@@ -1,16 +1,16 @@
 //! Schema and random-value support for each field mode in `field`.
 
-use super::{Draw, Fields, Known, Published};
+use super::{Generator, MessageBuilder, TestFields, TestValue};
 
 /// An accessor from a message to one of its fields. It is never called, and only lets the compiler
 /// infer the types.
 type Field<T, F> = fn(&T) -> Option<&F>;
 
 pub mod one {
-    use super::{Draw, Field, Known, Published};
+    use super::{Field, Generator, MessageBuilder, TestValue};
 
-    pub fn publish<T, V: Known>(
-        fields: &mut Published<'_>,
+    pub fn publish<T, V: TestValue>(
+        fields: &mut MessageBuilder<'_>,
         number: u32,
         path: &str,
         _: Field<T, V>,
@@ -19,16 +19,16 @@ pub mod one {
         fields.field(number, path, &kind);
     }
 
-    pub fn draw<V: Known>(draw: &mut Draw) -> V {
+    pub fn draw<V: TestValue>(draw: &mut Generator) -> V {
         V::draw(draw)
     }
 }
 
 pub mod maybe {
-    use super::{Draw, Field, Known, Published};
+    use super::{Field, Generator, MessageBuilder, TestValue};
 
-    pub fn publish<T, V: Known>(
-        fields: &mut Published<'_>,
+    pub fn publish<T, V: TestValue>(
+        fields: &mut MessageBuilder<'_>,
         number: u32,
         path: &str,
         _: Field<T, Option<V>>,
@@ -38,70 +38,75 @@ pub mod maybe {
         fields.field(number, path, &format!("{optional}{kind}"));
     }
 
-    pub fn draw<V: Known>(draw: &mut Draw) -> Option<V> {
+    pub fn draw<V: TestValue>(draw: &mut Generator) -> Option<V> {
         (draw.below(2) > 0).then(|| V::draw(draw))
     }
 }
 
 pub mod added {
-    use super::{Draw, Field, Known, Published, maybe};
-    use ledger::model::Added;
+    use super::{Field, Generator, MessageBuilder, TestValue, maybe};
+    use ledger::model::Since;
 
-    pub fn publish<T, V: Known>(
-        fields: &mut Published<'_>,
+    pub fn publish<T, V: TestValue>(
+        fields: &mut MessageBuilder<'_>,
         number: u32,
         path: &str,
-        _: Field<T, Added<V>>,
+        _: Field<T, Since<V>>,
     ) {
         maybe::publish(fields, number, path, |_: &T| None::<&Option<V>>);
     }
 
-    pub fn draw<V: Known>(draw: &mut Draw) -> Added<V> {
-        Added(maybe::draw(draw))
+    pub fn draw<V: TestValue>(draw: &mut Generator) -> Since<V> {
+        Since(maybe::draw(draw))
     }
 }
 
 pub mod many {
-    use super::{Draw, Field, Known, Published};
+    use super::{Field, Generator, MessageBuilder, TestValue};
     use crate::codec::field::Collection;
 
-    pub fn publish<T, C: Collection<Item: Known>>(
-        fields: &mut Published<'_>,
+    pub fn publish<T, C: Collection<Item: TestValue>>(
+        fields: &mut MessageBuilder<'_>,
         number: u32,
         path: &str,
         _: Field<T, C>,
     ) {
-        let kind = <C::Item as Known>::publish(fields.types);
+        let kind = <C::Item as TestValue>::publish(fields.types);
         fields.field(number, path, &format!("repeated {kind}"));
     }
 
-    pub fn draw<C: Collection<Item: Known>>(draw: &mut Draw) -> C {
-        let mut drawn = C::default();
-        (0..draw.below(4)).for_each(|_| drawn.add(Known::draw(draw)));
-        drawn
+    pub fn draw<C: Collection<Item: TestValue>>(draw: &mut Generator) -> C {
+        let mut values = C::default();
+        (0..draw.below(4)).for_each(|_| values.add(TestValue::draw(draw)));
+        values
     }
 }
 
 pub mod fixed {
-    use super::{Draw, Field, Published};
+    use super::{Field, Generator, MessageBuilder};
 
-    pub fn publish<T>(fields: &mut Published<'_>, number: u32, path: &str, _: Field<T, u64>) {
+    pub fn publish<T>(fields: &mut MessageBuilder<'_>, number: u32, path: &str, _: Field<T, u64>) {
         fields.field(number, path, "fixed64");
     }
 
-    pub fn draw(draw: &mut Draw) -> u64 {
+    pub fn draw(draw: &mut Generator) -> u64 {
         draw.number(Some)
     }
 }
 
 pub mod inline {
-    use super::{Draw, Field, Fields, Published};
+    use super::{Field, Generator, MessageBuilder, TestFields};
 
-    pub fn publish<T, F: Fields>(fields: &mut Published<'_>, _: u32, _: &str, _: Field<T, F>) {
+    pub fn publish<T, F: TestFields>(
+        fields: &mut MessageBuilder<'_>,
+        _: u32,
+        _: &str,
+        _: Field<T, F>,
+    ) {
         F::publish_fields(fields);
     }
 
-    pub fn draw<F: Fields>(draw: &mut Draw) -> F {
+    pub fn draw<F: TestFields>(draw: &mut Generator) -> F {
         F::draw_fields(draw)
     }
 }

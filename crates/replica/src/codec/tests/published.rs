@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use std::path::Path;
 
 /// The schema file's header, with the conventions that the types do not express.
-const HEAD: &str = "\
+const FILE_HEADER: &str = "\
 // What lies in the replicated log, in the journal and in checkpoints, and what nodes answer each
 // other: `Entry`, `Events`, `Chunk` and `CheckpointMeta`, `Answers`.
 //
@@ -57,34 +57,34 @@ const CHOICES: [(&str, &str); 5] = [
 const FIELDS: [(&str, &str); 1] = [("Meta.level", "format")];
 
 /// The schema being built: the text of each type, by name.
-pub struct Types {
+pub struct Schema {
     documentation: BTreeMap<String, String>,
     messages: BTreeMap<String, String>,
-    lists: BTreeMap<String, String>,
+    enums: BTreeMap<String, String>,
 }
 
 /// The fields and nested messages of the message being built.
-pub struct Published<'t> {
-    pub types: &'t mut Types,
+pub struct MessageBuilder<'t> {
+    pub types: &'t mut Schema,
     fields: String,
     inner: String,
 }
 
-impl Types {
+impl Schema {
     pub fn new() -> Self {
         let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let nothing = "An empty message. Only its presence matters.";
-        let mut documentation = BTreeMap::from([("Nothing".to_owned(), nothing.to_owned())]);
+        let empty_doc = "An empty message. Only its presence matters.";
+        let mut documentation = BTreeMap::from([("Nothing".to_owned(), empty_doc.to_owned())]);
         for folder in ["ledger/src", "replica/src/codec"] {
             read_documentation(&crates.join(folder), &mut documentation);
         }
-        Self { documentation, messages: BTreeMap::new(), lists: BTreeMap::new() }
+        Self { documentation, messages: BTreeMap::new(), enums: BTreeMap::new() }
     }
 
     /// Returns the text of the whole schema file.
     pub fn text(&self) -> String {
-        let types = self.messages.values().chain(self.lists.values());
-        types.fold(HEAD.to_owned(), |text, one| text + "\n" + one)
+        let types = self.messages.values().chain(self.enums.values());
+        types.fold(FILE_HEADER.to_owned(), |text, declaration| text + "\n" + declaration)
     }
 
     pub fn is_message(&self, kind: &str) -> bool {
@@ -92,8 +92,8 @@ impl Types {
     }
 
     /// Adds a message if it is not in the schema yet, and returns its name.
-    pub fn message(&mut self, of: &str, publish: impl FnOnce(&mut Published<'_>)) -> String {
-        let name = other_name(&NAMES, of).unwrap_or(of).to_owned();
+    pub fn message(&mut self, of: &str, publish: impl FnOnce(&mut MessageBuilder<'_>)) -> String {
+        let name = name_override(&NAMES, of).unwrap_or(of).to_owned();
         if !self.is_message(&name) {
             self.messages.insert(name.clone(), String::new());
             let body = self.body(publish);
@@ -105,8 +105,8 @@ impl Types {
 
     /// Adds an enum if it is not in the schema yet, and returns its name.
     pub fn list<T: Debug>(&mut self, of: &str, from: impl Fn(u8) -> Option<T>) -> String {
-        let name = other_name(&NAMES, of).unwrap_or(of).to_owned();
-        if !self.lists.contains_key(&name) {
+        let name = name_override(&NAMES, of).unwrap_or(of).to_owned();
+        if !self.enums.contains_key(&name) {
             let mut values = String::new();
             for number in 0..=u8::MAX {
                 let word = from(number).map(|word| format!("{word:?}"));
@@ -129,16 +129,16 @@ impl Types {
                 values += &format!("{comment}{value} = {number};\n");
             }
             let text = format!("{}enum {name} {{\n{}}}\n", self.comment(of), indented(&values));
-            self.lists.insert(name.clone(), text);
+            self.enums.insert(name.clone(), text);
         }
         name
     }
 
     /// Returns a message's body, in braces.
-    fn body(&mut self, publish: impl FnOnce(&mut Published<'_>)) -> String {
-        let mut body = Published { types: self, fields: String::new(), inner: String::new() };
+    fn body(&mut self, publish: impl FnOnce(&mut MessageBuilder<'_>)) -> String {
+        let mut body = MessageBuilder { types: self, fields: String::new(), inner: String::new() };
         publish(&mut body);
-        let Published { fields, inner, .. } = body;
+        let MessageBuilder { fields, inner, .. } = body;
         if fields.is_empty() {
             return "{}\n".to_owned();
         }
@@ -160,27 +160,27 @@ impl Types {
     }
 }
 
-impl Published<'_> {
+impl MessageBuilder<'_> {
     /// Adds a field, with the doc comment found at `path`.
     pub fn field(&mut self, number: u32, path: &str, kind: &str) {
         let own = path.rsplit('.').next().unwrap_or(path);
-        let name = snake(other_name(&FIELDS, path).unwrap_or(own));
+        let name = snake(name_override(&FIELDS, path).unwrap_or(own));
         self.fields += &format!("{}{kind} {name} = {number};\n", self.types.comment(path));
     }
 
     /// Adds a field that has no doc comment in the source, with an explicit comment.
-    pub fn said(&mut self, number: u32, name: &str, kind: &str, comment: &str) {
+    pub fn field_with_comment(&mut self, number: u32, name: &str, kind: &str, comment: &str) {
         self.fields += &format!("// {comment}\n{kind} {name} = {number};\n");
     }
 
     /// Adds a oneof. A checkpoint's records become repeated fields instead.
-    pub fn choice(&mut self, of: &str, publish: impl FnOnce(&mut Published<'_>)) {
+    pub fn choice(&mut self, of: &str, publish: impl FnOnce(&mut MessageBuilder<'_>)) {
         let mut choice =
-            Published { types: self.types, fields: String::new(), inner: String::new() };
+            MessageBuilder { types: self.types, fields: String::new(), inner: String::new() };
         publish(&mut choice);
-        let Published { fields, inner, .. } = choice;
+        let MessageBuilder { fields, inner, .. } = choice;
         let last = of.rfind(char::is_uppercase).map_or(of, |last| &of[last..]);
-        match other_name(&CHOICES, of).unwrap_or(last) {
+        match name_override(&CHOICES, of).unwrap_or(last) {
             "" => self.fields += &fields,
             name => {
                 let name = snake(name);
@@ -192,7 +192,12 @@ impl Published<'_> {
     }
 
     /// Adds a oneof variant that has fields of its own.
-    pub fn variant(&mut self, number: u32, path: &str, publish: impl FnOnce(&mut Published<'_>)) {
+    pub fn variant(
+        &mut self,
+        number: u32,
+        path: &str,
+        publish: impl FnOnce(&mut MessageBuilder<'_>),
+    ) {
         let body = self.types.body(publish);
         let (of, name) = path.split_once('.').unwrap_or(("", path));
         let is_record = of == "Record";
@@ -208,7 +213,7 @@ impl Published<'_> {
     }
 }
 
-fn other_name(names: &[(&str, &'static str)], of: &str) -> Option<&'static str> {
+fn name_override(names: &[(&str, &'static str)], of: &str) -> Option<&'static str> {
     names.iter().find(|(word, _)| *word == of).map(|(_, name)| *name)
 }
 
@@ -239,12 +244,12 @@ fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
             continue;
         }
         let source = std::fs::read_to_string(&path).expect("the source file is UTF-8");
-        let (mut around, mut said) = (Vec::<&str>::new(), Vec::new());
+        let (mut scopes, mut doc_lines) = (Vec::<&str>::new(), Vec::new());
         for line in source.lines() {
             let depth = (line.len() - line.trim_start().len()) / 4;
             let line = line.trim();
             if let Some(text) = line.strip_prefix("///") {
-                said.push(text.trim());
+                doc_lines.push(text.trim());
                 continue;
             }
             if line.starts_with("#[") || line.is_empty() {
@@ -262,16 +267,16 @@ fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
             } else {
                 item.split(|c: char| !c.is_alphanumeric() && c != '_').next()
             };
-            if (depth == 0) == is_type && depth <= around.len() {
-                around.truncate(depth);
-                around.push(name.unwrap_or_default());
-                let first = said.split(|line| line.is_empty()).next().unwrap_or_default();
+            if (depth == 0) == is_type && depth <= scopes.len() {
+                scopes.truncate(depth);
+                scopes.push(name.unwrap_or_default());
+                let first = doc_lines.split(|line| line.is_empty()).next().unwrap_or_default();
                 let text = first.join(" ").replace("[`", "`").replace("`]", "`");
-                into.entry(around.join(".")).or_insert(text);
+                into.entry(scopes.join(".")).or_insert(text);
             } else if depth == 0 {
-                around.clear();
+                scopes.clear();
             }
-            said.clear();
+            doc_lines.clear();
         }
     }
 }

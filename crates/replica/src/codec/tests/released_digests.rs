@@ -5,12 +5,12 @@
 //! reaches. `CUPO_RELEASE=1` adds the digests of new examples to `tests/released/digests.txt`, and
 //! never changes a listed one.
 
-use super::goldens::kept;
+use super::goldens::load_goldens;
 use super::records;
 use crate::codec::message::Message;
 use crate::codec::record::{Record, decode_meta};
 use crate::codec::{decode_applied, decode_command, decode_entry};
-use ledger::{Command, Digest, PersistentArray, Refusal};
+use ledger::{Command, Digest, PersistentArray, Rejection};
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -29,9 +29,9 @@ fn every_stored_type_keeps_its_digest() {
     let released = std::fs::read_to_string(&file).expect("digests.txt is readable");
     let mut current = BTreeSet::new();
     for snapshot in ["acts", "outcomes", "records", "refusals"] {
-        for (name, bytes) in kept(snapshot) {
+        for (name, bytes) in load_goldens(snapshot) {
             let digests = digests(snapshot, &name, &bytes).into_iter();
-            let Digest(sum) = digests.fold(Digest::default(), |sum, one| sum.plus(one.0));
+            let Digest(sum) = digests.fold(Digest::default(), |sum, item| sum.plus(item.0));
             current.insert(format!("{snapshot}: {name}: {sum:016x}"));
         }
     }
@@ -51,25 +51,27 @@ fn every_stored_type_keeps_its_digest() {
 /// Returns the digests of the values in one snapshot example.
 fn digests(snapshot: &str, name: &str, bytes: &[u8]) -> Vec<Digest> {
     // The ledger recognises a retried request by this pair.
-    let request = |command: Command| digest!((command.act, command.author));
+    let request = |command: Command| digest!((command.operation, command.author));
     match snapshot {
         "acts" if name == "entry" => {
             decode_entry(bytes).expect(name).1.into_iter().map(request).collect()
         }
         "acts" => vec![request(decode_command(bytes).expect(name))],
-        "outcomes" => {
-            decode_applied(bytes).expect(name).into_iter().map(|one| digest!(one.outcome)).collect()
-        }
-        "refusals" => vec![digest!(Refusal::read_fields(bytes).expect(name))],
+        "outcomes" => decode_applied(bytes)
+            .expect(name)
+            .into_iter()
+            .map(|item| digest!(item.outcome))
+            .collect(),
+        "refusals" => vec![digest!(Rejection::read_fields(bytes).expect(name))],
         _ if name == "meta" || name.starts_with("CheckpointMeta") => {
             let meta = decode_meta(bytes).expect(name);
             vec![digest!(meta.level), digest!(meta.journal), digest!(meta.restorations)]
         }
-        _ => records(bytes).expect(name).into_iter().map(of_record).collect(),
+        _ => records(bytes).expect(name).into_iter().map(record_digest).collect(),
     }
 }
 
-fn of_record(record: Record) -> Digest {
+fn record_digest(record: Record) -> Digest {
     match record {
         Record::Institution { code, institution } => digest!((code, institution)),
         Record::Facility { facility, .. } => digest!(facility),
@@ -80,7 +82,7 @@ fn of_record(record: Record) -> Digest {
         Record::Unique { unique, receipt } => digest!((unique, receipt)),
         Record::Stream { stream, first, used } => digest!((stream, first, used)),
         Record::StreamReceipts { receipts, .. } => {
-            digest!(receipts.into_iter().map(|one| one.receipt).collect::<Vec<_>>())
+            digest!(receipts.into_iter().map(|item| item.receipt).collect::<Vec<_>>())
         }
         Record::Person { person, .. } => digest!(person),
         Record::Feed { institution, feed } => digest!((institution, feed)),

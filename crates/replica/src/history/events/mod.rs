@@ -1,8 +1,8 @@
 //! Queries for events by subject: all events about a person, or all events of a referral.
 
 use super::error::HistoryError;
-use super::query::{HistoryToken, Range, read_events};
-use super::stump::Stump;
+use super::query::{HistoryToken, PageRange, read_events};
+use super::stump::PrunedPrefix;
 use super::{History, key};
 use ledger::Event;
 use ledger::model::{PersonId, ReferralId, Revision};
@@ -22,24 +22,24 @@ pub struct EventPage {
 
 impl History {
     /// Returns the indexed events about a person, newest first, including those of the merged IDs
-    /// in `also`. `limit` is clamped to the range from 1 to
+    /// in `merged_ids`. `limit` is clamped to the range from 1 to
     /// [`PAGE_ENTRIES_MAX`](super::PAGE_ENTRIES_MAX).
     ///
     /// # Errors
     /// Same as [`History::query`].
-    pub fn seen(
+    pub fn person_events(
         &self,
         person: PersonId,
-        also: &[PersonId],
+        merged_ids: &[PersonId],
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        let also: Vec<_> = also.iter().map(|one| key::seen_of(*one)).collect();
-        self.events(key::seen_of(person), None, &also, after, limit)
+        let merged_ids: Vec<_> = merged_ids.iter().map(|id| key::person_events(*id)).collect();
+        self.events(key::person_events(person), None, &merged_ids, after, limit)
     }
 
     /// Returns a referral's events, oldest first. This includes referrals that were closed long ago
-    /// and evicted from the ledger. `limit` works as in [`History::seen`].
+    /// and evicted from the ledger. `limit` works as in [`History::person_events`].
     ///
     /// # Errors
     /// Same as [`History::query`].
@@ -56,21 +56,21 @@ impl History {
         &self,
         prefix: Vec<u8>,
         from: Option<Vec<u8>>,
-        also: &[Vec<u8>],
+        merged_ids: &[Vec<u8>],
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
-        let range = Range::behind(index, prefix, from, after, limit)?;
+        let range = PageRange::starting_after(index, prefix, from, after, limit)?;
         let page = (|| {
-            let pairs = range.read(index, also)?;
+            let pairs = range.read(index, merged_ids)?;
             let next = range.next(pairs.len(), pairs.last().map(|(key, _)| key.as_slice()));
             let events = read_events(pairs, range.revision)?;
-            let first = Stump::read(index)?.first();
+            let first = PrunedPrefix::read(index)?.first();
             Ok(EventPage { events, next, revision: range.revision, first })
         })();
-        self.judge(page)
+        self.flag_if_unusable(page)
     }
 }
 

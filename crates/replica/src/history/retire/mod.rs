@@ -2,10 +2,10 @@
 //! retention period. A journal segment is deleted once the index has nothing left of it, and the
 //! tree's state at its end becomes the journal's note.
 
-use super::Follower;
+use super::JournalFollower;
 use super::error::HistoryError;
-use super::follower::{keys, placed};
-use super::stump::Stump;
+use super::follower::{keys, with_ordinals};
+use super::stump::PrunedPrefix;
 use super::tree::Tree;
 use crate::codec::decode_events;
 use ledger::model::{Moment, Revision};
@@ -19,12 +19,12 @@ pub struct Retention {
     pub from: Moment,
     /// Retain everything after this revision, regardless of age. It is the newest durable
     /// checkpoint's revision, because a restart rewrites the journal from there.
-    pub behind: Revision,
+    pub after_revision: Revision,
 }
 
 /// The result of one pruning step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Retired {
+pub enum PruneResult {
     /// Nothing is old enough, or the index has not reached the segment's end.
     Nothing,
     /// Part of the oldest segment was pruned: this many events and entries.
@@ -38,67 +38,67 @@ pub enum Retired {
     },
 }
 
-impl Follower {
+impl JournalFollower {
     /// Prunes part of the journal's oldest segment from the index, if the whole segment has
     /// expired.
     ///
     /// # Errors
     /// Fails if the journal cannot be read or an index operation fails. The next step retries.
-    pub fn retire(
+    pub fn prune(
         &mut self,
         journal: &JournalReader,
-        kept: &Retention,
-    ) -> Result<Retired, HistoryError> {
+        retention: &Retention,
+    ) -> Result<PruneResult, HistoryError> {
         let index = self.history.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         let mark = index.mark()?;
         let Some(segment) = journal.sealed().into_iter().next() else {
-            return Ok(Retired::Nothing);
+            return Ok(PruneResult::Nothing);
         };
-        if segment.last > kept.behind.0 || segment.last > mark.revision {
-            return Ok(Retired::Nothing);
+        if segment.last > retention.after_revision.0 || segment.last > mark.revision {
+            return Ok(PruneResult::Nothing);
         }
-        let mut stump = Stump::read(index)?;
-        if stump.mark.revision < segment.last {
+        let mut pruned = PrunedPrefix::read(index)?;
+        if pruned.mark.revision < segment.last {
             let tree = Tree::of(index)?.ok_or(HistoryError::NotReady)?;
             let newest = tree.leaf_of(Revision(segment.last))?;
-            if newest.is_none_or(|leaf| leaf.moment >= kept.from) {
-                return Ok(Retired::Nothing);
+            if newest.is_none_or(|leaf| leaf.moment >= retention.from) {
+                return Ok(PruneResult::Nothing);
             }
         }
         let (mut changes, mut count) = (Vec::new(), 0);
-        for batch in journal.read_from(stump.mark.revision + 1) {
-            if stump.mark.revision >= segment.last || count >= self.pace.events_per_step {
+        for batch in journal.read_from(pruned.mark.revision + 1) {
+            if pruned.mark.revision >= segment.last || count >= self.rate.events_per_step {
                 break;
             }
-            count += stump.bury(&batch?, &mut changes)?;
+            count += pruned.absorb(&batch?, &mut changes)?;
         }
         if count > 0 {
-            changes.push(stump.change());
+            changes.push(pruned.to_change());
             index.apply_batch(&changes, mark)?;
-            return Ok(Retired::Part(count));
+            return Ok(PruneResult::Part(count));
         }
-        if stump.mark.revision != segment.last {
-            return Ok(Retired::Nothing);
+        if pruned.mark.revision != segment.last {
+            return Ok(PruneResult::Nothing);
         }
         // Flush first, because the index can prune a segment only while the journal still has it.
         index.flush()?;
-        Ok(Retired::Segment { through: Revision(segment.last), note: stump.encode() })
+        Ok(PruneResult::Segment { through: Revision(segment.last), note: pruned.encode() })
     }
 }
 
-impl Stump {
+impl PrunedPrefix {
     /// Extends the pruned prefix by the next batch, and adds the removal of its rows to `changes`.
     /// Returns the amount of work: its events plus one.
-    fn bury(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
+    fn absorb(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
         let (first, revision) = (batch.first, self.mark.revision);
         if first != revision + 1 {
             return Err(HistoryError::JournalBegins { first, revision });
         }
         let events = decode_events(&batch.payload)
             .map_err(|source| HistoryError::Unreadable { revision: first, source })?;
-        for (event, place) in placed(&events) {
-            changes.extend(keys(event, place).map(|(key, _)| Change::Remove { key }));
+        for (event, ordinal) in with_ordinals(&events) {
+            changes.extend(keys(event, ordinal).map(|(key, _)| Change::Remove { key }));
         }
         let leaf = super::key::leaf(self.frontier.size());
         changes.push(Change::Remove { key: leaf });

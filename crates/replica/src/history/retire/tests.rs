@@ -3,32 +3,34 @@
 
 use crate::history::tests::{World, catch_up, open};
 use crate::history::tree::tests::expected;
-use crate::history::{Follower, HistoryError, IndexRoom, MemoryRoom, Retention, Retired};
+use crate::history::{
+    HistoryError, IndexStorage, JournalFollower, MemoryStorage, PruneResult, Retention,
+};
 use ledger::model::{Moment, Revision};
 use std::sync::Arc;
 use store::index::{Change, Index, IndexError, Mark, MemoryIndex, Pair};
 
 /// Storage whose index the test can inspect.
 #[derive(Clone, Default)]
-struct Glass(Arc<MemoryIndex>);
+struct InspectableIndex(Arc<MemoryIndex>);
 
-impl IndexRoom for Glass {
+impl IndexStorage for InspectableIndex {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         Ok(Box::new(self.clone()))
     }
 
-    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
+    fn recreate(&self) -> Result<Box<dyn Index>, IndexError> {
         panic!("the index must not be rebuilt")
     }
 }
 
-impl Index for Glass {
+impl Index for InspectableIndex {
     fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
         self.0.apply_batch(changes, mark)
     }
 
-    fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
-        self.0.value(key)
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
+        self.0.get(key)
     }
 
     fn range(&self, prefix: &[u8], after: Option<&[u8]>, n: u64) -> Result<Vec<Pair>, IndexError> {
@@ -44,31 +46,36 @@ impl Index for Glass {
     }
 }
 
-impl Glass {
+impl InspectableIndex {
     /// Returns every row.
     fn rows(&self) -> Vec<Pair> {
         let mut rows: Vec<Pair> = Vec::new();
         loop {
             let after = rows.last().map(|(key, _)| key.clone());
-            let some =
+            let page =
                 self.range(&[], after.as_deref(), 1_000).expect("the in-memory index cannot fail");
-            if some.is_empty() {
+            if page.is_empty() {
                 return rows;
             }
-            rows.extend(some);
+            rows.extend(page);
         }
     }
 }
 
-const EVERYTHING_OLD: Retention = Retention { from: Moment::MAX, behind: Revision(u64::MAX) };
+const EVERYTHING_OLD: Retention =
+    Retention { from: Moment::MAX, after_revision: Revision(u64::MAX) };
 
 /// Prunes the oldest segment from the index. Returns `None` if it is retained.
-fn retire(follower: &mut Follower, world: &World, kept: &Retention) -> Option<(u64, Vec<u8>)> {
+fn prune_oldest(
+    follower: &mut JournalFollower,
+    world: &World,
+    retention: &Retention,
+) -> Option<(u64, Vec<u8>)> {
     loop {
-        match follower.retire(&world.reader(), kept).expect("the journal is readable") {
-            Retired::Nothing => return None,
-            Retired::Part(count) => assert!(count > 0),
-            Retired::Segment { through, note } => return Some((through.0, note)),
+        match follower.prune(&world.reader(), retention).expect("the journal is readable") {
+            PruneResult::Nothing => return None,
+            PruneResult::Part(count) => assert!(count > 0),
+            PruneResult::Segment { through, note } => return Some((through.0, note)),
         }
     }
 }
@@ -79,50 +86,52 @@ fn pruned_index_equals_one_rebuilt_from_pruned_journal() {
     for _ in 0..20 {
         world.book(60);
     }
-    let glass = Glass::default();
-    let (history, mut follower) = open(glass.clone());
+    let index = InspectableIndex::default();
+    let (history, mut follower) = open(index.clone());
     catch_up(&mut follower, &world.reader());
     let all = expected(&world);
     let newest = *all.last().expect("there are batches");
     for _ in 0..2 {
         let last = world.reader().sealed()[0].last;
-        let (through, note) =
-            retire(&mut follower, &world, &EVERYTHING_OLD).expect("the oldest segment has expired");
+        let (through, note) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
+            .expect("the oldest segment has expired");
         assert_eq!(through, last);
         assert_eq!(
-            retire(&mut follower, &world, &EVERYTHING_OLD),
+            prune_oldest(&mut follower, &world, &EVERYTHING_OLD),
             Some((through, note.clone())),
             "the result repeats until the journal deletes the segment"
         );
-        world.lose(through, note);
+        world.prune(through, note);
         catch_up(&mut follower, &world.reader());
 
-        let fresh = Glass::default();
-        let (_history, mut anew) = open(fresh.clone());
-        catch_up(&mut anew, &world.reader());
-        assert!(glass.rows() == fresh.rows(), "both indexes have the same rows");
+        let fresh = InspectableIndex::default();
+        let (_history, mut fresh_follower) = open(fresh.clone());
+        catch_up(&mut fresh_follower, &world.reader());
+        assert!(index.rows() == fresh.rows(), "both indexes have the same rows");
         assert_eq!(
-            glass.mark().expect("the in-memory index cannot fail"),
+            index.mark().expect("the in-memory index cannot fail"),
             fresh.mark().expect("the in-memory index cannot fail")
         );
 
-        let removed = |found: Result<_, HistoryError>| {
+        let removed = |result: Result<_, HistoryError>| {
             let first = through + 1;
-            matches!(found, Err(HistoryError::Removed { first: told }) if told == first)
+            matches!(result, Err(HistoryError::Removed { first: reported }) if reported == first)
         };
         let proven = history.tree(|tree| {
             assert_eq!(tree.first().0, through + 1);
-            assert_eq!(tree.standing(0)?.map(|at| at.batches), Some(0));
+            assert_eq!(tree.head_at(0)?.map(|at| at.batches), Some(0));
             for at in &all {
                 if at.revision.0 < through {
-                    assert!(removed(tree.standing(at.batches).map(drop)));
+                    assert!(removed(tree.head_at(at.batches).map(drop)));
                     assert!(removed(tree.leaf_of(at.revision).map(drop)));
                     assert!(removed(tree.consistency(at.batches, newest.batches).map(drop)));
                     continue;
                 }
-                assert_eq!(tree.standing(at.batches)?.as_ref(), Some(at));
+                assert_eq!(tree.head_at(at.batches)?.as_ref(), Some(at));
                 let proof = tree.consistency(at.batches, newest.batches)?;
-                assert!(proof.expect("the earlier tree is a prefix").holds(&at.root, &newest.root));
+                assert!(
+                    proof.expect("the earlier tree is a prefix").verify(&at.root, &newest.root)
+                );
                 if at.revision.0 == through {
                     continue;
                 }
@@ -152,17 +161,20 @@ fn segments_are_not_pruned_before_they_expire() {
         ("a restart would need the segment", later, first.last - 1, false),
         ("the segment is no longer needed", later, first.last, true),
     ];
-    for (name, from, behind, leaves) in rows {
-        let (history, mut follower) = open(MemoryRoom);
-        let kept = Retention { from, behind: Revision(behind) };
-        let early = follower.retire(&world.reader(), &kept);
+    for (name, from, behind, is_pruned) in rows {
+        let (history, mut follower) = open(MemoryStorage);
+        let retention = Retention { from, after_revision: Revision(behind) };
+        let early = follower.prune(&world.reader(), &retention);
         assert!(matches!(early, Err(HistoryError::NotReady)), "{name}: the index is not open");
         follower.step(&world.reader()).expect("the journal is readable");
-        let behind_it = history.revision().expect("the index is open").0 < first.last;
-        assert!(behind_it, "one step indexes less than a segment");
-        assert_eq!(follower.retire(&world.reader(), &kept).expect("sound"), Retired::Nothing);
+        let is_behind = history.revision().expect("the index is open").0 < first.last;
+        assert!(is_behind, "one step indexes less than a segment");
+        assert_eq!(
+            follower.prune(&world.reader(), &retention).expect("sound"),
+            PruneResult::Nothing
+        );
         catch_up(&mut follower, &world.reader());
-        assert_eq!(retire(&mut follower, &world, &kept).is_some(), leaves, "{name}");
+        assert_eq!(prune_oldest(&mut follower, &world, &retention).is_some(), is_pruned, "{name}");
     }
 }
 
@@ -174,29 +186,29 @@ fn stale_or_empty_index_restarts_at_the_journal_start() {
     for _ in 0..20 {
         world.book(60);
     }
-    let (history, mut follower) = open(MemoryRoom);
-    let (aged, mut ignorant) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
+    let (stale_history, mut stale_follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
-    catch_up(&mut ignorant, &world.reader());
+    catch_up(&mut stale_follower, &world.reader());
     let newest = |history: &crate::history::History| {
-        history.tree(|tree| tree.standing(tree.size())).expect("the index is readable")
+        history.tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
-    let (through, note) =
-        retire(&mut follower, &world, &EVERYTHING_OLD).expect("the oldest segment has expired");
-    world.lose(through, note);
-    for (history, follower) in [(&history, &mut follower), (&aged, &mut ignorant)] {
+    let (through, note) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
+        .expect("the oldest segment has expired");
+    world.prune(through, note);
+    for (history, follower) in [(&history, &mut follower), (&stale_history, &mut stale_follower)] {
         catch_up(follower, &world.reader());
         assert_eq!(newest(history), before);
         let first = history.tree(|tree| Ok(tree.first().0)).expect("the index is readable");
         assert_eq!(first, through + 1);
     }
-    let (through, _) =
-        retire(&mut follower, &world, &EVERYTHING_OLD).expect("the oldest segment has expired");
-    world.lose(through, Vec::new());
+    let (through, _) = prune_oldest(&mut follower, &world, &EVERYTHING_OLD)
+        .expect("the oldest segment has expired");
+    world.prune(through, Vec::new());
     catch_up(&mut follower, &world.reader());
     assert_eq!(newest(&history), before);
     follower.rebuild(&world.reader()).expect("the in-memory index cannot fail");
-    let found = follower.step(&world.reader());
-    assert!(matches!(found, Err(HistoryError::JournalBegins { .. })), "{found:?}");
+    let result = follower.step(&world.reader());
+    assert!(matches!(result, Err(HistoryError::JournalBegins { .. })), "{result:?}");
 }

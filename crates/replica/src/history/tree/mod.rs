@@ -3,7 +3,7 @@
 //! memory. The tree is rebuilt from the journal along with the index.
 
 use super::error::HistoryError;
-use super::stump::Stump;
+use super::stump::PrunedPrefix;
 use super::{History, key};
 use audit::{Consistency, Frontier, Hash, Inclusion, Nodes};
 use ledger::model::{Moment, Revision};
@@ -31,7 +31,7 @@ pub struct Leaf {
 
 /// The journal's state after a batch, which is what a node signs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct TreeHead {
     /// The last revision.
     pub revision: Revision,
     /// The number of batches so far.
@@ -62,7 +62,9 @@ impl Leaf {
     fn decode(number: u64, value: &[u8]) -> Option<Self> {
         let (fixed, completed) = value.split_first_chunk::<{ Self::FIXED_BYTES }>()?;
         let (numbers, head) = fixed.split_at(32);
-        let at = |place: usize| Some(u64::from_be_bytes(*numbers.get(8 * place..)?.first_chunk()?));
+        let at = |position: usize| {
+            Some(u64::from_be_bytes(*numbers.get(8 * position..)?.first_chunk()?))
+        };
         let completed = hashes(completed)?;
         (completed.len() == number.trailing_ones() as usize + 1).then_some(())?;
         Some(Self {
@@ -83,13 +85,13 @@ fn hashes(bytes: &[u8]) -> Option<Vec<Hash>> {
 }
 
 /// The tree's current state, which the follower extends during a step.
-pub(super) struct Trunk {
+pub(super) struct TreeState {
     frontier: Frontier,
     events: u64,
     moment: Moment,
 }
 
-impl Trunk {
+impl TreeState {
     /// Reads the tree's state from an index. Returns `None` if it has none, as in indexes written
     /// by earlier versions.
     pub fn read(index: &dyn Index, mark: Mark) -> Result<Option<Self>, IndexError> {
@@ -97,24 +99,25 @@ impl Trunk {
             let (frontier, events, moment) = (Frontier::default(), 0, Moment::ZERO);
             return Ok(Some(Self { frontier, events, moment }));
         }
-        Ok(index.value(&key::tree())?.and_then(|value| Self::decode(&value)))
+        Ok(index.get(&key::tree())?.and_then(|value| Self::decode(&value)))
     }
 
     fn decode(value: &[u8]) -> Option<Self> {
         let (numbers, peaks) = value.split_first_chunk::<24>()?;
-        let at = |place: usize| Some(u64::from_be_bytes(*numbers[8 * place..].first_chunk()?));
+        let at =
+            |position: usize| Some(u64::from_be_bytes(*numbers[8 * position..].first_chunk()?));
         let frontier = Frontier::new(at(0)?, hashes(peaks)?)?;
         Some(Self { frontier, events: at(1)?, moment: Moment::from_micros(at(2)?) })
     }
 
     /// Returns the state of a tree that consists of only its pruned prefix.
-    pub fn on(stump: &Stump) -> Self {
-        let Stump { frontier, events, moment, .. } = stump.clone();
+    pub fn from_pruned_prefix(pruned: &PrunedPrefix) -> Self {
+        let PrunedPrefix { frontier, events, moment, .. } = pruned.clone();
         Self { frontier, events, moment }
     }
 
     /// Returns the index change that stores this state.
-    pub fn change(&self) -> Change {
+    pub fn to_change(&self) -> Change {
         let numbers = [self.frontier.size(), self.events, self.moment.micros()];
         let mut value: Vec<u8> = numbers.iter().flat_map(|number| number.to_be_bytes()).collect();
         self.frontier.peaks().iter().for_each(|peak| value.extend(peak));
@@ -122,7 +125,7 @@ impl Trunk {
     }
 
     /// Adds a batch, and returns the index change that stores its leaf.
-    pub fn grow(&mut self, batch: &Batch, events: u64, moment: Option<Moment>) -> Change {
+    pub fn append(&mut self, batch: &Batch, events: u64, moment: Option<Moment>) -> Change {
         self.events += events;
         self.moment = moment.unwrap_or(self.moment);
         let number = self.frontier.size();
@@ -146,7 +149,7 @@ impl Trunk {
 pub struct Tree<'a> {
     index: &'a dyn Index,
     size: u64,
-    stump: Stump,
+    pruned: PrunedPrefix,
 }
 
 impl History {
@@ -162,22 +165,22 @@ impl History {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         let tree = Tree::of(index).and_then(|tree| tree.ok_or(HistoryError::NotReady));
-        self.judge(tree.and_then(|tree| read(&tree)))
+        self.flag_if_unusable(tree.and_then(|tree| read(&tree)))
     }
 }
 
 impl<'a> Tree<'a> {
     /// Returns the tree of an index, if it has one.
     pub(super) fn of(index: &'a dyn Index) -> Result<Option<Self>, HistoryError> {
-        let trunk = Trunk::read(index, index.mark()?)?;
-        let stump = Stump::read(index)?;
-        Ok(trunk.map(|trunk| Self { index, size: trunk.frontier.size(), stump }))
+        let state = TreeState::read(index, index.mark()?)?;
+        let pruned = PrunedPrefix::read(index)?;
+        Ok(state.map(|state| Self { index, size: state.frontier.size(), pruned }))
     }
 
     /// Returns the first retained revision. Earlier ones were pruned from the journal.
     #[must_use]
     pub const fn first(&self) -> Revision {
-        self.stump.first()
+        self.pruned.first()
     }
 
     fn removed(&self) -> HistoryError {
@@ -198,11 +201,11 @@ impl<'a> Tree<'a> {
         if number >= self.size {
             return Ok(None);
         }
-        if number < self.stump.frontier.size() {
+        if number < self.pruned.frontier.size() {
             return Err(self.removed());
         }
-        let value = self.index.value(&key::leaf(number))?;
-        if value.is_none() && number < Stump::read(self.index)?.frontier.size() {
+        let value = self.index.get(&key::leaf(number))?;
+        if value.is_none() && number < PrunedPrefix::read(self.index)?.frontier.size() {
             // The leaf was pruned after this read started.
             return Err(self.removed());
         }
@@ -219,7 +222,7 @@ impl<'a> Tree<'a> {
         if revision > Revision::ZERO && revision < self.first() {
             return Err(self.removed());
         }
-        let (mut low, mut high) = (self.stump.frontier.size(), self.size);
+        let (mut low, mut high) = (self.pruned.frontier.size(), self.size);
         while low < high {
             let middle = low + (high - low) / 2;
             match self.leaf(middle)? {
@@ -234,23 +237,23 @@ impl<'a> Tree<'a> {
     ///
     /// # Errors
     /// Fails if it was pruned, or the index cannot be read.
-    pub fn standing(&self, batches: u64) -> Result<Option<Standing>, HistoryError> {
+    pub fn head_at(&self, batches: u64) -> Result<Option<TreeHead>, HistoryError> {
         let root = match self.frontier(batches)? {
             Some(frontier) => frontier.root(),
             None => return Ok(None),
         };
-        let foot = if batches == 0 { &Stump::genesis() } else { &self.stump };
-        if batches == foot.frontier.size() {
-            return Ok(Some(Standing {
-                revision: Revision(foot.mark.revision),
+        let base = if batches == 0 { &PrunedPrefix::genesis() } else { &self.pruned };
+        if batches == base.frontier.size() {
+            return Ok(Some(TreeHead {
+                revision: Revision(base.mark.revision),
                 batches,
-                events: foot.events,
-                moment: foot.moment,
-                chain: foot.mark.head,
+                events: base.events,
+                moment: base.moment,
+                chain: base.mark.head,
                 root,
             }));
         }
-        Ok(self.leaf(batches - 1)?.map(|leaf| Standing {
+        Ok(self.leaf(batches - 1)?.map(|leaf| TreeHead {
             revision: leaf.last,
             batches,
             events: leaf.events,
@@ -269,7 +272,7 @@ impl<'a> Tree<'a> {
         if batches > self.size {
             return Ok(None);
         }
-        if batches > 0 && batches < self.stump.frontier.size() {
+        if batches > 0 && batches < self.pruned.frontier.size() {
             return Err(self.removed());
         }
         let (mut peaks, mut begin) = (Vec::new(), 0);
@@ -296,7 +299,7 @@ impl<'a> Tree<'a> {
     /// Fails if it was pruned, or the index cannot be read.
     pub fn consistency(&self, from: u64, to: u64) -> Result<Option<Consistency>, HistoryError> {
         // A few pruned sizes could still be proven, but rejecting all of them is more predictable.
-        if from > 0 && from < self.stump.frontier.size() {
+        if from > 0 && from < self.pruned.frontier.size() {
             return Err(self.removed());
         }
         if to > self.size { Ok(None) } else { Consistency::prove(self, from, to) }
@@ -309,8 +312,8 @@ impl Nodes for Tree<'_> {
     /// A subtree's root is stored with the leaf that completed it.
     fn node(&self, level: u32, index: u64) -> Result<Hash, HistoryError> {
         let number = ((index + 1) << level) - 1;
-        if number < self.stump.frontier.size() {
-            return self.stump.node(level, index).ok_or_else(|| self.removed());
+        if number < self.pruned.frontier.size() {
+            return self.pruned.node(level, index).ok_or_else(|| self.removed());
         }
         let leaf = self.leaf(number)?;
         let hash = leaf.and_then(|leaf| leaf.completed.get(level as usize).copied());

@@ -1,21 +1,21 @@
 //! Tests that the tree matches the journal, whether built incrementally or rebuilt.
 
 use crate::history::tests::{World, catch_up, open};
-use crate::history::{MemoryRoom, Standing};
+use crate::history::{MemoryStorage, TreeHead};
 use audit::Frontier;
 use ledger::model::Revision;
 
 /// Returns the expected tree head after each batch, computed from the journal alone.
-pub(crate) fn expected(world: &World) -> Vec<Standing> {
+pub(crate) fn expected(world: &World) -> Vec<TreeHead> {
     let mut tree = Frontier::default();
     let mut events = world.events.iter().peekable();
     let (mut count, mut moment) = (0, ledger::model::Moment::ZERO);
-    let mut standing = |batch: store::journal::Batch| {
+    let mut head_after = |batch: store::journal::Batch| {
         while let Some(event) = events.next_if(|event| event.revision.0 <= batch.last) {
             (count, moment) = (count + 1, event.moment);
         }
         tree.push(audit::leaf(batch.first, batch.last, &batch.head), |_| {});
-        Standing {
+        TreeHead {
             revision: Revision(batch.last),
             batches: tree.size(),
             events: count,
@@ -24,13 +24,13 @@ pub(crate) fn expected(world: &World) -> Vec<Standing> {
             root: tree.root(),
         }
     };
-    world.reader().read_from(1).map(|batch| standing(batch.expect("whole"))).collect()
+    world.reader().read_from(1).map(|batch| head_after(batch.expect("whole"))).collect()
 }
 
 #[test]
 fn every_batch_has_a_leaf_with_valid_proofs() {
     let mut world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     // Add more batches in separate steps, so that the tree's state is reloaded from the index.
     for _ in 0..7 {
@@ -41,10 +41,10 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
     let size = expected.len() as u64;
     let proven = history.tree(|tree| {
         assert_eq!(tree.size(), size);
-        assert_eq!(tree.standing(0)?.map(|at| at.batches), Some(0));
-        assert_eq!(tree.standing(size + 1)?, None);
+        assert_eq!(tree.head_at(0)?.map(|at| at.batches), Some(0));
+        assert_eq!(tree.head_at(size + 1)?, None);
         for at in &expected {
-            assert_eq!(tree.standing(at.batches)?.as_ref(), Some(at));
+            assert_eq!(tree.head_at(at.batches)?.as_ref(), Some(at));
             let leaf = tree.leaf_of(at.revision)?.expect("the tree covers the revision");
             assert_eq!((leaf.number, leaf.last), (at.batches - 1, at.revision));
             assert_eq!(tree.leaf_of(leaf.first)?.as_ref(), Some(&leaf));
@@ -53,9 +53,9 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
             let proof = tree.inclusion(leaf.number, size)?.expect("the leaf is in the tree");
             assert_eq!(proof.root(&own), Some(last.root));
             let proof = tree.consistency(at.batches, size)?.expect("the earlier tree is a prefix");
-            assert!(proof.holds(&at.root, &last.root));
+            assert!(proof.verify(&at.root, &last.root));
         }
-        assert_eq!(tree.leaf_of(world.nation.ledger.revision().next())?, None);
+        assert_eq!(tree.leaf_of(world.country.ledger.revision().next())?, None);
         Ok(())
     });
     proven.expect("the index is readable");
@@ -64,10 +64,10 @@ fn every_batch_has_a_leaf_with_valid_proofs() {
 #[test]
 fn rebuilt_index_has_the_same_tree() {
     let world = World::busy();
-    let (history, mut follower) = open(MemoryRoom);
+    let (history, mut follower) = open(MemoryStorage);
     catch_up(&mut follower, &world.reader());
     let newest = |history: &crate::history::History| {
-        history.tree(|tree| tree.standing(tree.size())).expect("the index is readable")
+        history.tree(|tree| tree.head_at(tree.size())).expect("the index is readable")
     };
     let before = newest(&history);
     follower.rebuild(&world.reader()).expect("the in-memory index cannot fail");

@@ -2,13 +2,13 @@
 //! it had acknowledged, and might vote for a leader that lacks it. Its peers remember this across
 //! its restarts, for as long as they keep running.
 
-use crate::raft::words::{store_bytes, store_number};
+use crate::raft::words::{decode_store_id, encode_store_id};
 use bytes::Bytes;
 use prost::Message;
 
 /// A node's progress and start time.
 #[derive(Clone, PartialEq, Message)]
-pub(crate) struct LifeWord {
+pub(crate) struct ProcessRunMessage {
     /// The node's store ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub store: Bytes,
@@ -24,12 +24,12 @@ pub(crate) struct LifeWord {
     /// Whether the node already takes part in consensus, in which case it may have acknowledged new
     /// entries.
     #[prost(bool, tag = "5")]
-    pub introduced: bool,
+    pub startup_checked: bool,
 }
 
 /// A node's process run, as its peers remember it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Life {
+pub(crate) struct ProcessRun {
     /// The node's store ID.
     pub store: u128,
     /// The node's clock at startup.
@@ -37,32 +37,32 @@ pub(crate) struct Life {
     /// The last entry that the node is known to hold.
     pub held: u64,
     /// The last entry that it is known to have held in earlier runs with the same store.
-    pub before: u64,
+    pub held_before: u64,
     /// The start time of the previous run, whose late messages are ignored.
-    pub earlier: u64,
+    pub previous_started: u64,
 }
 
-impl Life {
+impl ProcessRun {
     /// Returns the message that describes this run.
-    pub fn word(&self, applied: u64, term: u64, introduced: bool) -> LifeWord {
-        let (store, started) = (store_bytes(self.store), self.started);
-        LifeWord { store, started, applied, term, introduced }
+    pub fn to_message(&self, applied: u64, term: u64, startup_checked: bool) -> ProcessRunMessage {
+        let (store, started) = (encode_store_id(self.store), self.started);
+        ProcessRunMessage { store, started, applied, term, startup_checked }
     }
 
     /// Returns the state after receiving a node's message. `acknowledged` is the last entry that
     /// the node acknowledged to this one, if this one is still its leader.
-    pub fn next(self, word: &LifeWord, acknowledged: u64) -> Self {
-        let LifeWord { started, applied, .. } = *word;
-        let store = store_number(&word.store);
+    pub fn updated(self, message: &ProcessRunMessage, acknowledged: u64) -> Self {
+        let ProcessRunMessage { started, applied, .. } = *message;
+        let store = decode_store_id(&message.store);
         if store != self.store {
-            Self { store, started, held: applied, before: 0, earlier: 0 }
+            Self { store, started, held: applied, held_before: 0, previous_started: 0 }
         } else if started == self.started {
             Self { held: self.held.max(applied), ..self }
-        } else if started == self.earlier {
+        } else if started == self.previous_started {
             self
         } else {
-            let before = self.before.max(self.held).max(acknowledged);
-            Self { store, started, held: applied, before, earlier: self.started }
+            let held_before = self.held_before.max(self.held).max(acknowledged);
+            Self { store, started, held: applied, held_before, previous_started: self.started }
         }
     }
 }
@@ -73,25 +73,25 @@ mod tests {
 
     #[test]
     fn held_entries_are_remembered_while_store_is_the_same() {
-        let life = |store, started, held, before| {
-            let earlier = if before > 5 { 1 } else { 0 };
-            Life { store, started, held, before, earlier }
+        let run = |store, started, held, held_before| {
+            let previous_started = if held_before > 5 { 1 } else { 0 };
+            ProcessRun { store, started, held, held_before, previous_started }
         };
         let rows = [
             // The same run continues.
-            (life(7, 1, 20, 5), (7, 1, 30), 99, life(7, 1, 30, 5)),
+            (run(7, 1, 20, 5), (7, 1, 30), 99, run(7, 1, 30, 5)),
             // It restarts with fewer entries than it had applied or acknowledged.
-            (life(7, 1, 20, 5), (7, 2, 10), 0, life(7, 2, 10, 20)),
-            (life(7, 1, 20, 5), (7, 2, 10), 25, life(7, 2, 10, 25)),
+            (run(7, 1, 20, 5), (7, 2, 10), 0, run(7, 2, 10, 20)),
+            (run(7, 1, 20, 5), (7, 2, 10), 25, run(7, 2, 10, 25)),
             // Its store was replaced.
-            (life(7, 1, 20, 5), (8, 2, 0), 25, life(8, 2, 0, 0)),
-            (Life::default(), (7, 1, 30), 0, life(7, 1, 30, 0)),
+            (run(7, 1, 20, 5), (8, 2, 0), 25, run(8, 2, 0, 0)),
+            (ProcessRun::default(), (7, 1, 30), 0, run(7, 1, 30, 0)),
             // A message from the previous run arrives late.
-            (life(7, 2, 10, 20), (7, 1, 19), 0, life(7, 2, 10, 20)),
+            (run(7, 2, 10, 20), (7, 1, 19), 0, run(7, 2, 10, 20)),
         ];
-        for (former, (store, started, applied), acknowledged, expected) in rows {
-            let word = life(store, started, 0, 0).word(applied, 0, false);
-            assert_eq!(former.next(&word, acknowledged), expected);
+        for (previous, (store, started, applied), acknowledged, expected) in rows {
+            let message = run(store, started, 0, 0).to_message(applied, 0, false);
+            assert_eq!(previous.updated(&message, acknowledged), expected);
         }
     }
 }

@@ -8,8 +8,8 @@ use crate::limits::APPEND_BYTES_PER_SECOND_MIN;
 use crate::member::Member;
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
-use crate::raft::config::{Entry, LogId, Types, Vote};
-use crate::raft::words::{AppendWord, AppendedWord};
+use crate::raft::config::{Entry, LogId, RaftTypes, Vote};
+use crate::raft::words::{AppendMessage, AppendResponseMessage};
 use crate::runtime::Instant;
 use crate::runtime::parts::{PeerCall, Unreachable};
 use ledger::model::Moment;
@@ -21,60 +21,60 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 
 /// How long a commit notification waits for entries to piggyback on: about the time of one group.
-const FOLLOW_UP: Duration = Duration::from_millis(5);
+const COMMIT_NOTIFY_DELAY: Duration = Duration::from_millis(5);
 
 /// The stream of entries and heartbeats to one peer.
-pub(crate) struct Appends {
+pub(crate) struct AppendStream {
     peers: Peers,
     clocks: Arc<Clocks>,
     heartbeat: Duration,
     to: Member,
     /// The leader's vote, from openraft's last request.
     vote: Option<Vote>,
-    under_way: Option<UnderWay>,
+    in_flight: Option<InFlight>,
     /// The last entry that the peer is known to have, and when it last confirmed that.
     matched: Option<(LogId, Instant)>,
     /// The highest entry that the peer has ever acknowledged.
     acknowledged: Option<LogId>,
     /// The highest commit index sent to the peer.
-    told: Option<LogId>,
+    commit_sent: Option<LogId>,
     /// The send times of the last two requests with entries.
-    left: [Option<Instant>; 2],
+    sent_at: [Option<Instant>; 2],
     /// The number of appends sent. A pending commit notification is redundant once another append
     /// is sent.
     count: Arc<AtomicU64>,
 }
 
 /// A request that the peer has not responded to yet.
-pub(crate) struct UnderWay {
+pub(crate) struct InFlight {
     /// The request's previous log ID.
     previous: Option<LogId>,
     /// The peer's last entry if the request succeeds.
     last: Option<LogId>,
     /// Whether openraft has requested it yet. False if it was sent early.
-    asked: bool,
-    answer: oneshot::Receiver<Answered>,
+    requested: bool,
+    response: oneshot::Receiver<TimedResponse>,
 }
 
 /// A peer's response and its arrival time.
-type Answered = Result<(AppendedWord, Instant), Unreachable>;
+type TimedResponse = Result<(AppendResponseMessage, Instant), Unreachable>;
 
-impl Appends {
+impl AppendStream {
     /// Creates an idle stream to a peer.
     pub fn new(peers: Peers, clocks: Arc<Clocks>, heartbeat: Duration, to: Member) -> Self {
-        let (vote, under_way, matched, acknowledged, told) = (None, None, None, None, None);
-        let (left, count) = ([None; 2], Arc::default());
+        let (vote, in_flight, matched, acknowledged, commit_sent) = (None, None, None, None, None);
+        let (sent_at, count) = ([None; 2], Arc::default());
         Self {
             peers,
             clocks,
             heartbeat,
             to,
             vote,
-            under_way,
+            in_flight,
             matched,
             acknowledged,
-            told,
-            left,
+            commit_sent,
+            sent_at,
             count,
         }
     }
@@ -87,7 +87,7 @@ impl Appends {
             return;
         };
         let of_this_term = first.log_id.leader_id.term == vote.leader_id().term;
-        if of_this_term && first.log_id.index == last.index + 1 && self.under_way.is_none() {
+        if of_this_term && first.log_id.index == last.index + 1 && self.in_flight.is_none() {
             let (prev_log_id, entries) = (Some(last), entries.to_vec());
             let request =
                 AppendEntriesRequest { vote, prev_log_id, leader_commit: committed, entries };
@@ -104,156 +104,163 @@ impl Appends {
     /// Fails if there is no valid response in time.
     pub async fn send(
         &mut self,
-        request: AppendEntriesRequest<Types>,
+        request: AppendEntriesRequest<RaftTypes>,
     ) -> Result<AppendEntriesResponse<u64>, Unreachable> {
         self.vote = Some(request.vote);
-        let is_word = request.entries.is_empty();
-        if is_word && self.more_is_coming(request.prev_log_id) {
-            self.follow_up(request);
+        let is_empty = request.entries.is_empty();
+        if is_empty && self.expects_more_entries(request.prev_log_id) {
+            self.notify_commit_later(request);
             return Ok(AppendEntriesResponse::Success);
         }
-        if let Some(under_way) = &mut self.under_way {
-            let asked_the_same = under_way.previous == request.prev_log_id;
-            if std::mem::replace(&mut under_way.asked, true) {
-                self.say_leading(request.vote);
+        if let Some(in_flight) = &mut self.in_flight {
+            let same_previous = in_flight.previous == request.prev_log_id;
+            if std::mem::replace(&mut in_flight.requested, true) {
+                self.send_heartbeat(request.vote);
             }
-            match self.answer().await {
+            match self.wait_for_response().await {
                 // The conflict concerns the earlier request's previous entry, not this one's.
-                Ok(AppendEntriesResponse::Conflict) if !asked_the_same => {}
+                Ok(AppendEntriesResponse::Conflict) if !same_previous => {}
                 Ok(AppendEntriesResponse::Success) | Err(_) => {}
                 Ok(other) => return Ok(other),
             }
         }
-        if let Some(had) = self.had_of(&request) {
-            if request.leader_commit > self.told {
-                self.follow_up(AppendEntriesRequest { entries: Vec::new(), ..request });
+        if let Some(cached) = self.cached_response(&request) {
+            if request.leader_commit > self.commit_sent {
+                self.notify_commit_later(AppendEntriesRequest { entries: Vec::new(), ..request });
             }
-            return Ok(had);
+            return Ok(cached);
         }
         self.begin(request, true);
-        self.answer().await
+        self.wait_for_response().await
     }
 
-    fn begin(&mut self, request: AppendEntriesRequest<Types>, asked: bool) {
+    fn begin(&mut self, request: AppendEntriesRequest<RaftTypes>, requested: bool) {
         if !request.entries.is_empty() {
-            self.left = [Some(Instant::now()), self.left[0]];
+            self.sent_at = [Some(Instant::now()), self.sent_at[0]];
         }
-        self.told = self.told.max(request.leader_commit);
-        let (previous, last) = (request.prev_log_id, end(&request));
-        let answer = self.call(request);
-        self.under_way = Some(UnderWay { previous, last, asked, answer });
+        self.commit_sent = self.commit_sent.max(request.leader_commit);
+        let (previous, last) = (request.prev_log_id, last_log_id(&request));
+        let response = self.call(request);
+        self.in_flight = Some(InFlight { previous, last, requested, response });
     }
 
     /// Waits for the request in flight. It stays in flight if this future is dropped.
-    async fn answer(&mut self) -> Result<AppendEntriesResponse<u64>, Unreachable> {
+    async fn wait_for_response(&mut self) -> Result<AppendEntriesResponse<u64>, Unreachable> {
         let unknown = |reason: &str| Unreachable::Unknown { reason: reason.to_owned() };
-        let under_way =
-            self.under_way.as_mut().ok_or_else(|| unknown("no request is in flight"))?;
-        let answer = (&mut under_way.answer).await;
-        let (previous, last) = (under_way.previous, under_way.last);
+        let in_flight =
+            self.in_flight.as_mut().ok_or_else(|| unknown("no request is in flight"))?;
+        let response = (&mut in_flight.response).await;
+        let (previous, last) = (in_flight.previous, in_flight.last);
         let before = self.matched.take().map(|(before, _)| before);
-        self.under_way = None;
-        let answered = answer.map_err(|_| unknown("the append task was dropped"))?;
-        let (word, at) = answered?;
-        let answer = word.response();
-        let answer = answer.ok_or_else(|| unknown("the peer's response is invalid"))?;
-        if answer == AppendEntriesResponse::Success {
+        self.in_flight = None;
+        let timed = response.map_err(|_| unknown("the append task was dropped"))?;
+        let (message, at) = timed?;
+        let response = message.response();
+        let response = response.ok_or_else(|| unknown("the peer's response is invalid"))?;
+        if response == AppendEntriesResponse::Success {
             self.matched = last.max(before).map(|last| (last, at));
             self.acknowledged = self.acknowledged.max(last);
         }
         // A conflict would make openraft stop this leader. The peer detects its rollback through
         // gossip and stops instead.
-        if answer == AppendEntriesResponse::Conflict && previous <= self.acknowledged {
+        if response == AppendEntriesResponse::Conflict && previous <= self.acknowledged {
             return Err(unknown(
                 "the peer lacks entries that it had acknowledged: its disk was rolled back",
             ));
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Returns the response for entries that the peer already has in whole or in part, or `None` if
     /// it has none of them.
-    fn had_of(&self, request: &AppendEntriesRequest<Types>) -> Option<AppendEntriesResponse<u64>> {
+    fn cached_response(
+        &self,
+        request: &AppendEntriesRequest<RaftTypes>,
+    ) -> Option<AppendEntriesResponse<u64>> {
         let (last, _) = self.matched?;
         if request.entries.is_empty() || Some(last) <= request.prev_log_id {
             return None;
         }
-        let whole = Some(last) >= end(request);
+        let whole = Some(last) >= last_log_id(request);
         let part = AppendEntriesResponse::PartialSuccess(Some(last));
         Some(if whole { AppendEntriesResponse::Success } else { part })
     }
 
     /// Returns whether more entries are imminent or already sent, and the peer has just confirmed
     /// everything up to `previous`.
-    fn more_is_coming(&self, previous: Option<LogId>) -> bool {
-        let has = |(last, at): (LogId, Instant)| {
+    fn expects_more_entries(&self, previous: Option<LogId>) -> bool {
+        let is_confirmed = |(last, at): (LogId, Instant)| {
             previous <= Some(last) && at.elapsed() < self.heartbeat / 2
         };
-        let more = match &self.under_way {
-            Some(under_way) => !under_way.asked,
-            None => self.left[1].is_some_and(|at| at.elapsed() < 2 * FOLLOW_UP),
+        let more = match &self.in_flight {
+            Some(in_flight) => !in_flight.requested,
+            None => self.sent_at[1].is_some_and(|at| at.elapsed() < 2 * COMMIT_NOTIFY_DELAY),
         };
-        more && self.matched.is_some_and(has)
+        more && self.matched.is_some_and(is_confirmed)
     }
 
     /// Delays a commit notification, which openraft sends as a separate append. If more entries
     /// follow, they carry the commit index, saving one call per group. Otherwise it is sent after
     /// the delay.
-    fn follow_up(&self, request: AppendEntriesRequest<Types>) {
-        let told = self.tell(AppendWord::from(request));
-        let (count, then) = (self.count.clone(), self.count.load(Ordering::Relaxed));
+    fn notify_commit_later(&self, request: AppendEntriesRequest<RaftTypes>) {
+        let notification = self.notify(AppendMessage::from(request));
+        let (count, count_before) = (self.count.clone(), self.count.load(Ordering::Relaxed));
         self.peers.tasks.spawn("append", async move {
-            tokio::time::sleep(FOLLOW_UP).await;
-            if count.load(Ordering::Relaxed) == then {
-                told.await;
+            tokio::time::sleep(COMMIT_NOTIFY_DELAY).await;
+            if count.load(Ordering::Relaxed) == count_before {
+                notification.await;
             }
         });
     }
 
-    fn call(&self, request: AppendEntriesRequest<Types>) -> oneshot::Receiver<Answered> {
+    fn call(&self, request: AppendEntriesRequest<RaftTypes>) -> oneshot::Receiver<TimedResponse> {
         self.count.fetch_add(1, Ordering::Relaxed);
-        let within = self.heartbeat + time_for(&request);
-        let (peers, to, word) = (self.peers.clone(), self.to.clone(), AppendWord::from(request));
-        let (teller, answer) = oneshot::channel();
+        let timeout = self.heartbeat + transfer_time(&request);
+        let (peers, to, message) =
+            (self.peers.clone(), self.to.clone(), AppendMessage::from(request));
+        let (sender, response) = oneshot::channel();
         let clocks = self.clocks.clone();
         self.peers.tasks.spawn("append", async move {
-            let answer: Result<AppendedWord, _> =
-                peers.call(&to, PeerCall::Append, &word, within).await;
+            let response: Result<AppendResponseMessage, _> =
+                peers.call(&to, PeerCall::Append, &message, timeout).await;
             // Record the clock sample now, because openraft may ask for the result much later.
-            let answer = answer.inspect(|word| {
-                clocks.heard(to.id, Moment::from_micros(word.clock));
+            let response = response.inspect(|message| {
+                clocks.samples(to.id, Moment::from_micros(message.clock));
             });
             // The receiver is gone if this node is no longer the leader.
-            drop(teller.send(answer.map(|word| (word, Instant::now()))));
+            drop(sender.send(response.map(|message| (message, Instant::now()))));
         });
-        answer
+        response
     }
 
     /// Sends a heartbeat, because a voter that is busy with a large append would otherwise start an
     /// election.
-    fn say_leading(&self, vote: Vote) {
-        let word = AppendWord { vote: Some(vote.into()), ..AppendWord::default() };
-        self.peers.tasks.spawn("append", self.tell(word));
+    fn send_heartbeat(&self, vote: Vote) {
+        let message = AppendMessage { vote: Some(vote.into()), ..AppendMessage::default() };
+        self.peers.tasks.spawn("append", self.notify(message));
     }
 
     /// Sends a message and ignores the response.
-    fn tell(&self, word: AppendWord) -> impl Future<Output = ()> + Send + use<> {
-        let (peers, to, within) = (self.peers.clone(), self.to.clone(), self.heartbeat);
+    fn notify(&self, message: AppendMessage) -> impl Future<Output = ()> + Send + use<> {
+        let (peers, to, timeout) = (self.peers.clone(), self.to.clone(), self.heartbeat);
         async move {
-            let heard: Result<AppendedWord, _> =
-                peers.call(&to, PeerCall::Append, &word, within).await;
-            tracing::trace!(heard = heard.is_ok(), "raft: sent a heartbeat or commit notification");
+            let result: Result<AppendResponseMessage, _> =
+                peers.call(&to, PeerCall::Append, &message, timeout).await;
+            tracing::trace!(
+                heard = result.is_ok(),
+                "raft: sent a heartbeat or commit notification"
+            );
         }
     }
 }
 
 /// Returns the peer's last entry once it has accepted this request.
-fn end(request: &AppendEntriesRequest<Types>) -> Option<LogId> {
+fn last_log_id(request: &AppendEntriesRequest<RaftTypes>) -> Option<LogId> {
     request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id)
 }
 
 /// Returns the extra time allowed for the size of the entries, on top of one heartbeat interval.
-fn time_for(request: &AppendEntriesRequest<Types>) -> Duration {
+fn transfer_time(request: &AppendEntriesRequest<RaftTypes>) -> Duration {
     let bytes = request.entries.iter().map(|entry| match &entry.payload {
         EntryPayload::Normal(proposal) => proposal.entry.len() as u64,
         _ => 0,

@@ -1,7 +1,7 @@
 //! Tests that a slow peer never receives the same entries twice.
 
 use super::*;
-use crate::member::{NodeId, Pact};
+use crate::member::{ClusterIdentity, NodeId};
 use crate::raft::config::{Entry, Proposal};
 use crate::runtime::clock::SystemClock;
 use crate::runtime::parts::Network;
@@ -15,14 +15,14 @@ const HEARTBEAT: Duration = Duration::from_millis(100);
 
 /// A slow peer that records each append's previous index and entries.
 #[derive(Default)]
-struct Slow {
-    takes: Mutex<Vec<Duration>>,
+struct SlowPeer {
+    delays: Mutex<Vec<Duration>>,
     conflicts: bool,
-    came: Mutex<Vec<(u64, Vec<u64>)>>,
+    received: Mutex<Vec<(u64, Vec<u64>)>>,
 }
 
 #[async_trait]
-impl Network for Slow {
+impl Network for SlowPeer {
     async fn call(
         &self,
         _: &Member,
@@ -30,133 +30,141 @@ impl Network for Slow {
         body: Bytes,
         _: Instant,
     ) -> Result<Bytes, Unreachable> {
-        let pact = Pact { cluster: 1, fingerprint: [0; 32] };
-        let (_, message) =
-            crate::peers::wrapping::unwrap(&pact, body).expect("the peer header is valid");
-        let word = AppendWord::decode(message).expect("the message is an append");
-        let request = word.request().expect("the append has all required fields");
+        let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
+        let (_, message) = crate::peers::wrapping::split_header(&cluster_identity, body)
+            .expect("the peer header is valid");
+        let append = AppendMessage::decode(message).expect("the message is an append");
+        let request = append.request().expect("the append has all required fields");
         let Some(previous) = request.prev_log_id else {
             // A bare heartbeat gets an immediate response.
-            return Ok(AppendedWord::new(&AppendEntriesResponse::Success, 1)
+            return Ok(AppendResponseMessage::new(&AppendEntriesResponse::Success, 1)
                 .encode_to_vec()
                 .into());
         };
         let indices = request.entries.iter().map(|entry| entry.log_id.index).collect();
-        self.came.lock().unwrap().push((previous.index, indices));
-        let takes = self.takes.lock().unwrap().pop().unwrap_or_default();
-        tokio::time::sleep(takes).await;
-        let answer = match self.conflicts {
+        self.received.lock().unwrap().push((previous.index, indices));
+        let delays = self.delays.lock().unwrap().pop().unwrap_or_default();
+        tokio::time::sleep(delays).await;
+        let response = match self.conflicts {
             true => AppendEntriesResponse::Conflict,
             false => AppendEntriesResponse::Success,
         };
-        Ok(AppendedWord::new(&answer, 1).encode_to_vec().into())
+        Ok(AppendResponseMessage::new(&response, 1).encode_to_vec().into())
     }
 }
 
-fn place(index: u64) -> LogId {
+fn log_id(index: u64) -> LogId {
     LogId::new(CommittedLeaderId::new(1, 1), index)
 }
 
-fn request(indices: std::ops::RangeInclusive<u64>) -> AppendEntriesRequest<Types> {
+fn request(indices: std::ops::RangeInclusive<u64>) -> AppendEntriesRequest<RaftTypes> {
     let entry = Bytes::from(vec![7; 200 << 10]);
     let payload = |_| EntryPayload::Normal(Proposal { entry: entry.clone(), ticket: 0, term: 0 });
     AppendEntriesRequest {
         vote: Vote::new_committed(1, 1),
-        prev_log_id: Some(place(indices.start() - 1)),
+        prev_log_id: Some(log_id(indices.start() - 1)),
         leader_commit: None,
-        entries: indices.map(|i| Entry { log_id: place(i), payload: payload(i) }).collect(),
+        entries: indices.map(|i| Entry { log_id: log_id(i), payload: payload(i) }).collect(),
     }
 }
 
-fn appends(peer: &Arc<Slow>) -> Appends {
-    let pact = Pact { cluster: 1, fingerprint: [0; 32] };
+fn appends(peer: &Arc<SlowPeer>) -> AppendStream {
+    let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
     let clocks = Arc::new(Clocks::new(NodeId(1), Arc::new(SystemClock::default())));
     let to = Member { id: NodeId(2), address: String::new() };
     let (tasks, _) = crate::runtime::background::supervisor::Supervisor::fake();
-    Appends::new(Peers::new(peer.clone(), pact, NodeId(1), tasks), clocks, HEARTBEAT, to)
+    AppendStream::new(
+        Peers::new(peer.clone(), cluster_identity, NodeId(1), tasks),
+        clocks,
+        HEARTBEAT,
+        to,
+    )
 }
 
 #[tokio::test(start_paused = true)]
 async fn timed_out_append_is_not_resent() {
-    let peer = Arc::new(Slow::default());
-    peer.takes.lock().unwrap().push(Duration::from_millis(250));
+    let peer = Arc::new(SlowPeer::default());
+    peer.delays.lock().unwrap().push(Duration::from_millis(250));
     let mut appends = appends(&peer);
     for _ in 0..2 {
-        let given_up = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
-        assert!(given_up.is_err());
+        let timed_out = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
+        assert!(timed_out.is_err());
     }
     // There are more entries by now. The response reports which ones arrived, and openraft sends
     // the rest itself.
-    let part = AppendEntriesResponse::PartialSuccess(Some(place(7)));
+    let part = AppendEntriesResponse::PartialSuccess(Some(log_id(7)));
     for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
-        let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;
-        assert_eq!(answer.expect("the response arrives in time"), Ok(expected));
+        let response = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;
+        assert_eq!(response.expect("the response arrives in time"), Ok(expected));
     }
-    assert_eq!(*peer.came.lock().unwrap(), [(4, vec![5, 6, 7]), (7, vec![8, 9])]);
+    assert_eq!(*peer.received.lock().unwrap(), [(4, vec![5, 6, 7]), (7, vec![8, 9])]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn late_conflict_is_reported() {
-    let takes = Mutex::new(vec![Duration::from_millis(150)]);
-    let peer = Arc::new(Slow { takes, conflicts: true, came: Mutex::default() });
+    let delays = Mutex::new(vec![Duration::from_millis(150)]);
+    let peer = Arc::new(SlowPeer { delays, conflicts: true, received: Mutex::default() });
     let mut appends = appends(&peer);
-    let given_up = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
-    assert!(given_up.is_err());
-    let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=8))).await;
-    assert_eq!(answer.expect("the response arrives in time"), Ok(AppendEntriesResponse::Conflict));
-    assert_eq!(peer.came.lock().unwrap().len(), 1);
+    let timed_out = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
+    assert!(timed_out.is_err());
+    let response = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=8))).await;
+    assert_eq!(
+        response.expect("the response arrives in time"),
+        Ok(AppendEntriesResponse::Conflict)
+    );
+    assert_eq!(peer.received.lock().unwrap().len(), 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn lost_append_is_resent_in_full() {
-    let peer = Arc::new(Slow::default());
-    peer.takes.lock().unwrap().push(Duration::from_secs(60));
+    let peer = Arc::new(SlowPeer::default());
+    peer.delays.lock().unwrap().push(Duration::from_secs(60));
     let mut appends = appends(&peer);
-    let mut answered = None;
+    let mut result = None;
     for _ in 0..10 {
         let waited = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=6))).await;
-        if let Ok(Ok(answer)) = waited {
-            answered = Some(answer);
+        if let Ok(Ok(response)) = waited {
+            result = Some(response);
             break;
         }
     }
-    assert_eq!(answered, Some(AppendEntriesResponse::Success));
-    assert_eq!(*peer.came.lock().unwrap(), [(4, vec![5, 6]), (4, vec![5, 6])]);
+    assert_eq!(result, Some(AppendEntriesResponse::Success));
+    assert_eq!(*peer.received.lock().unwrap(), [(4, vec![5, 6]), (4, vec![5, 6])]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn commit_index_is_piggybacked_or_sent_after_a_delay() {
-    let peer = Arc::new(Slow::default());
+    let peer = Arc::new(SlowPeer::default());
     let mut appends = appends(&peer);
     let committed = |index| AppendEntriesRequest {
-        leader_commit: Some(place(index)),
+        leader_commit: Some(log_id(index)),
         entries: Vec::new(),
-        prev_log_id: Some(place(index)),
+        prev_log_id: Some(log_id(index)),
         ..request(1..=1)
     };
     // After a first group, which may be the only one, the commit index is sent immediately.
     appends.send(request(1..=1)).await.expect("the peer responds");
     appends.send(committed(1)).await.expect("the peer responds");
-    assert_eq!(peer.came.lock().unwrap().len(), 2);
+    assert_eq!(peer.received.lock().unwrap().len(), 2);
     for index in 2..=4 {
         appends.send(request(index..=index)).await.expect("the peer responds");
         appends.send(committed(index)).await.expect("the peer responds");
-        tokio::time::sleep(FOLLOW_UP / 2).await;
+        tokio::time::sleep(COMMIT_NOTIFY_DELAY / 2).await;
     }
-    let came = || peer.came.lock().unwrap().len();
-    assert_eq!(came(), 5, "the next entries carry the commit index");
-    tokio::time::sleep(2 * FOLLOW_UP).await;
-    assert_eq!(came(), 6, "the last commit index is sent on its own");
+    let received = || peer.received.lock().unwrap().len();
+    assert_eq!(received(), 5, "the next entries carry the commit index");
+    tokio::time::sleep(2 * COMMIT_NOTIFY_DELAY).await;
+    assert_eq!(received(), 6, "the last commit index is sent on its own");
 }
 
 #[tokio::test(start_paused = true)]
 async fn early_append_is_not_resent() {
-    let peer = Arc::new(Slow::default());
+    let peer = Arc::new(SlowPeer::default());
     let mut appends = appends(&peer);
-    let came = || peer.came.lock().unwrap().clone();
+    let received = || peer.received.lock().unwrap().clone();
     appends.send_early(&request(1..=1).entries, None);
     assert_eq!(appends.send(request(1..=1)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(came(), [(0, vec![1])], "nothing is sent early while the peer's log is unknown");
+    assert_eq!(received(), [(0, vec![1])], "nothing is sent early while the peer's log is unknown");
 
     appends.send_early(&request(3..=3).entries, None);
     appends.send_early(&request(2..=2).entries, None);
@@ -164,22 +172,22 @@ async fn early_append_is_not_resent() {
     let committed = AppendEntriesRequest { entries: Vec::new(), ..request(2..=2) };
     appends.send(committed).await.expect("the commit notification is deferred");
     assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(came(), [(0, vec![1]), (1, vec![2])], "only the next entry is sent early");
+    assert_eq!(received(), [(0, vec![1]), (1, vec![2])], "only the next entry is sent early");
 
     let mut of_another_term = request(3..=3).entries;
     of_another_term[0].log_id = LogId::new(CommittedLeaderId::new(2, 1), 3);
     appends.send_early(&of_another_term, None);
     assert_eq!(appends.send(request(3..=3)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(came().len(), 3);
+    assert_eq!(received().len(), 3);
 }
 
 #[tokio::test(start_paused = true)]
 async fn lost_early_append_is_resent_on_request() {
-    let peer = Arc::new(Slow::default());
+    let peer = Arc::new(SlowPeer::default());
     let mut appends = appends(&peer);
     appends.send(request(1..=1)).await.expect("the peer responds");
-    peer.takes.lock().unwrap().push(Duration::from_secs(60));
+    peer.delays.lock().unwrap().push(Duration::from_secs(60));
     appends.send_early(&request(2..=2).entries, None);
     assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
-    assert_eq!(*peer.came.lock().unwrap(), [(0, vec![1]), (1, vec![2]), (1, vec![2])]);
+    assert_eq!(*peer.received.lock().unwrap(), [(0, vec![1]), (1, vec![2]), (1, vec![2])]);
 }

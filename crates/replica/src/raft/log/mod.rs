@@ -8,11 +8,13 @@
 use crate::codec::{self, DecodeError};
 use crate::error::StartError;
 use crate::limits::APPEND_BYTES_MAX;
-use crate::raft::config::{Entry, LogId, RaftStorageError, Types, Vote, read_error, write_error};
+use crate::raft::config::{
+    Entry, LogId, RaftStorageError, RaftTypes, Vote, read_error, write_error,
+};
 use crate::raft::early_send::EarlySend;
-use crate::raft::waiting::Waiting;
-use crate::raft::words::{EntryWord, LogIdWord, VoteWord};
-use crate::raft::writer::{Done, Order};
+use crate::raft::waiting::PendingProposals;
+use crate::raft::words::{EntryMessage, LogIdMessage, VoteMessage};
+use crate::raft::writer::{Done, Request};
 use bytes::Bytes;
 use ledger::model::FeatureLevel;
 use openraft::storage::{LogFlushed, RaftLogReader, RaftLogStorage};
@@ -28,9 +30,9 @@ use tokio::sync::{mpsc, oneshot, watch};
 pub(crate) struct LogStore {
     node: u64,
     reader: LogReader,
-    orders: mpsc::Sender<Order>,
-    waiting: Arc<Waiting>,
-    early: Arc<EarlySend>,
+    requests: mpsc::Sender<Request>,
+    pending: Arc<PendingProposals>,
+    early_send: Arc<EarlySend>,
     /// The last entry that a durable checkpoint covers, or 0 if there is none.
     covered: watch::Receiver<u64>,
     /// The commit position that has not been written yet. It is written with the next entries,
@@ -50,25 +52,28 @@ impl LogStore {
     pub fn new(
         node: u64,
         reader: LogReader,
-        orders: mpsc::Sender<Order>,
-        waiting: Arc<Waiting>,
-        early: Arc<EarlySend>,
+        requests: mpsc::Sender<Request>,
+        pending: Arc<PendingProposals>,
+        early_send: Arc<EarlySend>,
         covered: watch::Receiver<u64>,
     ) -> Self {
-        Self { node, reader, orders, waiting, early, covered, committed: None }
+        Self { node, reader, requests, pending, early_send, covered, committed: None }
     }
 
-    async fn order(&self, order: impl FnOnce(Done) -> Order) -> Result<(), RaftStorageError> {
-        let (done, answer) = oneshot::channel();
-        self.send(order(done)).await?;
-        match answer.await {
+    async fn call_writer(
+        &self,
+        request: impl FnOnce(Done) -> Request,
+    ) -> Result<(), RaftStorageError> {
+        let (done, response) = oneshot::channel();
+        self.send(request(done)).await?;
+        match response.await {
             Ok(result) => result.map_err(write_error),
             Err(_) => Err(write_error("the log writer has stopped")),
         }
     }
 
-    async fn send(&self, order: Order) -> Result<(), RaftStorageError> {
-        self.orders.send(order).await.map_err(|_| write_error("the log writer has stopped"))
+    async fn send(&self, request: Request) -> Result<(), RaftStorageError> {
+        self.requests.send(request).await.map_err(|_| write_error("the log writer has stopped"))
     }
 }
 
@@ -91,7 +96,7 @@ impl EntryReader {
     }
 }
 
-/// Checks that a node that supports level `known` can apply the entries after `covered`. Corrupt
+/// Checks that a node that supports level `supported` can apply the entries after `covered`. Corrupt
 /// entries are reported later, when they are applied.
 ///
 /// # Errors
@@ -99,7 +104,7 @@ impl EntryReader {
 pub(crate) fn check_tail(
     reader: &LogReader,
     covered: u64,
-    known: FeatureLevel,
+    supported: FeatureLevel,
 ) -> Result<(), StartError> {
     let mut next = reader.state().first.unwrap_or(0).max(covered + 1);
     loop {
@@ -107,19 +112,19 @@ pub(crate) fn check_tail(
         let Some(last) = entries.last() else { return Ok(()) };
         next = last.index + 1;
         for stored in entries {
-            let place = || format!("entry {} of the log", stored.index);
+            let location = || format!("entry {} of the log", stored.index);
             let Ok(Entry { payload: EntryPayload::Normal(proposal), .. }) =
                 decode(stored.index, stored.payload.clone())
             else {
                 continue;
             };
             let reason = match codec::decode_entry(&proposal.entry) {
-                Ok((_, commands)) => crate::raft::level_check::check(&commands, known).err(),
+                Ok((_, commands)) => crate::raft::level_check::check(&commands, supported).err(),
                 Err(error @ DecodeError::Newer { .. }) => Some(error.to_string()),
                 Err(_) => None,
             };
             if let Some(reason) = reason {
-                return Err(StartError::Newer { place: place(), reason });
+                return Err(StartError::Newer { place: location(), reason });
             }
         }
     }
@@ -127,12 +132,12 @@ pub(crate) fn check_tail(
 
 /// Encodes an entry for the log.
 fn encode(entry: &Entry) -> Payload {
-    Payload::from(EntryWord::from(entry).encode_to_vec())
+    Payload::from(EntryMessage::from(entry).encode_to_vec())
 }
 
 fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
-    let word = EntryWord::decode(Bytes::from_owner(payload));
-    let entry = word.map_err(|error| error.to_string())?.entry();
+    let message = EntryMessage::decode(Bytes::from_owner(payload));
+    let entry = message.map_err(|error| error.to_string())?.entry();
     match entry {
         Some(entry) if entry.log_id.index == index => Ok(entry),
         _ => Err(format!("entry {index} of the log has a missing or different index")),
@@ -141,15 +146,15 @@ fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
 
 /// Encodes a log ID as a purge or committed mark.
 fn mark(log_id: &LogId) -> Payload {
-    Payload::from(LogIdWord::from(*log_id).encode_to_vec())
+    Payload::from(LogIdMessage::from(*log_id).encode_to_vec())
 }
 
 /// Decodes the log ID in a mark.
 pub(crate) fn read_mark(bytes: &[u8]) -> Result<LogId, String> {
-    LogIdWord::decode(bytes).map(Into::into).map_err(|error| error.to_string())
+    LogIdMessage::decode(bytes).map(Into::into).map_err(|error| error.to_string())
 }
 
-impl RaftLogReader<Types> for EntryReader {
+impl RaftLogReader<RaftTypes> for EntryReader {
     async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + Send>(
         &mut self,
         range: R,
@@ -178,7 +183,7 @@ impl RaftLogReader<Types> for EntryReader {
     }
 }
 
-impl RaftLogReader<Types> for LogStore {
+impl RaftLogReader<RaftTypes> for LogStore {
     async fn try_get_log_entries<R: RangeBounds<u64> + Clone + Debug + Send>(
         &mut self,
         range: R,
@@ -187,10 +192,10 @@ impl RaftLogReader<Types> for LogStore {
     }
 }
 
-impl RaftLogStorage<Types> for LogStore {
+impl RaftLogStorage<RaftTypes> for LogStore {
     type LogReader = EntryReader;
 
-    async fn get_log_state(&mut self) -> Result<LogState<Types>, RaftStorageError> {
+    async fn get_log_state(&mut self) -> Result<LogState<RaftTypes>, RaftStorageError> {
         let state = self.reader.state();
         let purged = state.purge.map(|(_, mark)| read_mark(&mark)).transpose();
         let purged = purged.map_err(read_error)?;
@@ -210,20 +215,20 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), RaftStorageError> {
-        let bytes = Payload::from(VoteWord::from(*vote).encode_to_vec());
-        self.order(|done| Order::Vote(bytes, done)).await
+        let bytes = Payload::from(VoteMessage::from(*vote).encode_to_vec());
+        self.call_writer(|done| Request::Vote(bytes, done)).await
     }
 
     async fn read_vote(&mut self) -> Result<Option<Vote>, RaftStorageError> {
         let Some(bytes) = self.reader.state().vote else {
             return Ok(None);
         };
-        let mut word = VoteWord::decode(&bytes[..]).map_err(read_error)?;
+        let mut message = VoteMessage::decode(&bytes[..]).map_err(read_error)?;
         // Guard G1. openraft reads the vote once, at startup.
-        if word.node == self.node {
-            word.committed = false;
+        if message.node == self.node {
+            message.committed = false;
         }
-        Ok(Some(word.into()))
+        Ok(Some(message.into()))
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), RaftStorageError> {
@@ -238,7 +243,7 @@ impl RaftLogStorage<Types> for LogStore {
     async fn append<I>(
         &mut self,
         entries: I,
-        flushed: LogFlushed<Types>,
+        flushed: LogFlushed<RaftTypes>,
     ) -> Result<(), RaftStorageError>
     where
         I: IntoIterator<Item = Entry> + Send,
@@ -260,22 +265,22 @@ impl RaftLogStorage<Types> for LogStore {
             if ticket != 0 && term != entry.log_id.leader_id.term {
                 return Err(write_error("a group was timestamped in an earlier term"));
             }
-            self.waiting.placed(ticket, &entry.log_id);
+            self.pending.set_position(ticket, &entry.log_id);
             proposed_here &= ticket != 0;
         }
         let payloads = entries.iter().map(encode).collect();
         let committed = self.committed.take();
         let mark = committed.as_ref().map(mark);
-        self.send(Order::Append { first, entries: payloads, committed: mark, flushed }).await?;
+        self.send(Request::Append { first, entries: payloads, committed: mark, flushed }).await?;
         if proposed_here {
-            self.early.send(&entries, committed);
+            self.early_send.send(&entries, committed);
         }
         Ok(())
     }
 
     async fn truncate(&mut self, since: LogId) -> Result<(), RaftStorageError> {
-        self.order(|done| Order::Truncate(since.index, done)).await?;
-        self.waiting.truncated(since.index);
+        self.call_writer(|done| Request::Truncate(since.index, done)).await?;
+        self.pending.on_truncate(since.index);
         Ok(())
     }
 
@@ -285,7 +290,7 @@ impl RaftLogStorage<Types> for LogStore {
         covers
             .map_err(|_| write_error("the checkpoint that covers the purge was never completed"))?;
         let bytes = mark(&upto);
-        self.order(|done| Order::Purge(upto.index, bytes, done)).await
+        self.call_writer(|done| Request::Purge(upto.index, bytes, done)).await
     }
 }
 

@@ -2,9 +2,9 @@
 
 use crate::raft::config::{Entry, LogId, Proposal, Vote};
 use crate::raft::log::LogStore;
-use crate::raft::waiting::Waiting;
-use crate::raft::writer::{Order, Writer};
-use crate::runtime::background::{Announcements, Worker, desk};
+use crate::raft::waiting::PendingProposals;
+use crate::raft::writer::{LogWriter, Request};
+use crate::runtime::background::{Completions, Worker, worker_job};
 use bytes::Bytes;
 use openraft::storage::{RaftLogReader, RaftLogStorage, RaftLogStorageExt};
 use openraft::{CommittedLeaderId, EntryPayload};
@@ -16,39 +16,39 @@ use tokio::sync::{mpsc, oneshot, watch};
 
 const NODE: u64 = 2;
 
-struct Bench {
+struct Fixture {
     store: LogStore,
     covered: watch::Sender<u64>,
-    orders: mpsc::Sender<Order>,
+    requests: mpsc::Sender<Request>,
 }
 
 /// Opens the log on `disk`, and runs its writer as a task.
-fn open(disk: &MemoryDisk) -> Bench {
+fn open(disk: &MemoryDisk) -> Fixture {
     let options = LogOptions { segment_bytes: 4 << 10, ..LogOptions::default() };
     let log = Log::open(Arc::new(disk.clone()), "log", &options).unwrap();
     let reader = log.reader();
-    let (orders, mut job) = desk(Writer::new(log, Arc::new(|_| {})), 64);
+    let (requests, mut job) = worker_job(LogWriter::new(log, Arc::new(|_| {})), 64);
     tokio::spawn(async move {
         use crate::runtime::background::Job;
         while job.ready().await {
-            job.work().announce();
+            job.work().run();
         }
     });
     let covered = watch::Sender::new(0);
-    let waiting = Arc::new(Waiting::new().0);
+    let waiting = Arc::new(PendingProposals::new().0);
     let store =
-        LogStore::new(NODE, reader, orders.clone(), waiting, Arc::default(), covered.subscribe());
-    Bench { store, covered, orders }
+        LogStore::new(NODE, reader, requests.clone(), waiting, Arc::default(), covered.subscribe());
+    Fixture { store, covered, requests }
 }
 
-fn place(index: u64) -> LogId {
+fn log_id(index: u64) -> LogId {
     LogId::new(CommittedLeaderId::new(1, 1), index)
 }
 
 fn entries(indices: std::ops::RangeInclusive<u64>) -> Vec<Entry> {
     let payload =
         |_| EntryPayload::Normal(Proposal { entry: Bytes::from(vec![7; 300]), ticket: 0, term: 0 });
-    indices.map(|index| Entry { log_id: place(index), payload: payload(index) }).collect()
+    indices.map(|index| Entry { log_id: log_id(index), payload: payload(index) }).collect()
 }
 
 #[tokio::test]
@@ -70,89 +70,90 @@ async fn g1_own_vote_is_uncommitted_after_restart() {
 #[tokio::test]
 async fn entry_timestamped_in_an_earlier_term_is_rejected() {
     let disk = MemoryDisk::new(1);
-    let mut bench = open(&disk);
-    for (term, taken) in [(1, true), (0, false)] {
+    let mut fixture = open(&disk);
+    for (term, accepted) in [(1, true), (0, false)] {
         let proposal = Proposal { entry: Bytes::from_static(b"x"), ticket: 7, term };
-        let entry = Entry { log_id: place(1), payload: EntryPayload::Normal(proposal) };
-        assert_eq!(bench.store.blocking_append([entry]).await.is_ok(), taken, "term {term}");
-        assert_eq!(bench.store.get_log_state().await.unwrap().last_log_id, Some(place(1)));
+        let entry = Entry { log_id: log_id(1), payload: EntryPayload::Normal(proposal) };
+        assert_eq!(fixture.store.blocking_append([entry]).await.is_ok(), accepted, "term {term}");
+        assert_eq!(fixture.store.get_log_state().await.unwrap().last_log_id, Some(log_id(1)));
     }
 }
 
 #[tokio::test]
 async fn g1_committed_mark_is_synced_with_the_next_entries() {
     let disk = MemoryDisk::new(1);
-    let mut bench = open(&disk);
-    bench.store.blocking_append(entries(1..=3)).await.unwrap();
-    bench.store.save_committed(Some(place(2))).await.unwrap();
-    bench.store.blocking_append(entries(4..=4)).await.unwrap();
+    let mut fixture = open(&disk);
+    fixture.store.blocking_append(entries(1..=3)).await.unwrap();
+    fixture.store.save_committed(Some(log_id(2))).await.unwrap();
+    fixture.store.blocking_append(entries(4..=4)).await.unwrap();
     disk.power_cut();
-    assert_eq!(open(&disk).store.read_committed().await.unwrap(), Some(place(2)));
+    assert_eq!(open(&disk).store.read_committed().await.unwrap(), Some(log_id(2)));
 }
 
 #[tokio::test(start_paused = true)]
 async fn g2_purge_waits_for_a_checkpoint_and_is_durable() {
     let disk = MemoryDisk::new(1);
-    let mut bench = open(&disk);
-    bench.store.blocking_append(entries(1..=40)).await.unwrap();
-    bench.covered.send_replace(19);
-    let early = tokio::time::timeout(Duration::from_secs(60), bench.store.purge(place(20))).await;
+    let mut fixture = open(&disk);
+    fixture.store.blocking_append(entries(1..=40)).await.unwrap();
+    fixture.covered.send_replace(19);
+    let early =
+        tokio::time::timeout(Duration::from_secs(60), fixture.store.purge(log_id(20))).await;
     assert!(early.is_err(), "entry 20 was purged although the checkpoint covers only 19");
-    assert_eq!(bench.store.try_get_log_entries(1..2).await.unwrap().len(), 1);
-    bench.covered.send_replace(20);
-    bench.store.purge(place(20)).await.unwrap();
+    assert_eq!(fixture.store.try_get_log_entries(1..2).await.unwrap().len(), 1);
+    fixture.covered.send_replace(20);
+    fixture.store.purge(log_id(20)).await.unwrap();
     disk.power_cut();
     let state = open(&disk).store.get_log_state().await.unwrap();
-    assert_eq!((state.last_purged_log_id, state.last_log_id), (Some(place(20)), Some(place(40))));
+    assert_eq!((state.last_purged_log_id, state.last_log_id), (Some(log_id(20)), Some(log_id(40))));
 }
 
 #[tokio::test]
 async fn g3_range_with_purged_start_reads_as_empty() {
     let disk = MemoryDisk::new(1);
-    let mut bench = open(&disk);
-    bench.store.blocking_append(entries(1..=40)).await.unwrap();
-    let mut reader = bench.store.get_log_reader().await;
-    bench.covered.send_replace(40);
-    bench.store.purge(place(20)).await.unwrap();
+    let mut fixture = open(&disk);
+    fixture.store.blocking_append(entries(1..=40)).await.unwrap();
+    let mut reader = fixture.store.get_log_reader().await;
+    fixture.covered.send_replace(40);
+    fixture.store.purge(log_id(20)).await.unwrap();
     // (start index, end index, expected number of entries)
     let rows = [(5, 30, 0), (20, 30, 0), (21, 30, 9), (41, 50, 0), (39, 50, 2), (7, 7, 0)];
     for (start, end, expected) in rows {
-        let found = reader.limited_get_log_entries(start, end).await.unwrap();
-        assert_eq!(found.len(), expected, "{start}..{end}");
-        assert!(found.first().is_none_or(|first| first.log_id.index == start));
+        let read = reader.limited_get_log_entries(start, end).await.unwrap();
+        assert_eq!(read.len(), expected, "{start}..{end}");
+        assert!(read.first().is_none_or(|first| first.log_id.index == start));
     }
 }
 
 #[tokio::test]
 async fn entries_and_truncations_survive_a_restart() {
     let disk = MemoryDisk::new(1);
-    let mut bench = open(&disk);
-    bench.store.blocking_append(entries(1..=9)).await.unwrap();
-    bench.store.truncate(place(6)).await.unwrap();
+    let mut fixture = open(&disk);
+    fixture.store.blocking_append(entries(1..=9)).await.unwrap();
+    fixture.store.truncate(log_id(6)).await.unwrap();
     let (done, synced) = oneshot::channel();
-    bench.orders.send(Order::Finish(done)).await.unwrap();
+    fixture.requests.send(Request::Finish(done)).await.unwrap();
     synced.await.unwrap().unwrap();
     disk.power_cut();
     let mut store = open(&disk).store;
     assert_eq!(store.try_get_log_entries(1..6).await.unwrap(), entries(1..=5));
-    assert_eq!(store.get_log_state().await.unwrap().last_log_id, Some(place(5)));
+    assert_eq!(store.get_log_state().await.unwrap().last_log_id, Some(log_id(5)));
 }
 
 #[tokio::test]
 async fn failed_sync_rejects_all_later_requests() {
     let disk = MemoryDisk::new(1);
     let log = Log::open(Arc::new(disk.clone()), "log", &LogOptions::default()).unwrap();
-    let told = Arc::new(std::sync::Mutex::new(0));
-    let count = told.clone();
-    let mut writer = Writer::new(log, Arc::new(move |_| *count.lock().unwrap() += 1));
+    let fatal_calls = Arc::new(std::sync::Mutex::new(0));
+    let count = fatal_calls.clone();
+    let mut writer = LogWriter::new(log, Arc::new(move |_| *count.lock().unwrap() += 1));
     disk.fail_sync_after(0);
     for _ in 0..2 {
-        let (done, answer) = oneshot::channel();
-        let mut announcements = Announcements::default();
+        let (done, response) = oneshot::channel();
+        let mut completions = Completions::default();
         let vote = store::log::Payload::from(&b"vote"[..]);
-        writer.work(vec![Order::Vote(vote, done)], &mut announcements);
-        announcements.announce();
-        assert!(answer.await.unwrap().is_err());
+        writer.work(vec![Request::Vote(vote, done)], &mut completions);
+        completions.run();
+        assert!(response.await.unwrap().is_err());
     }
-    assert_eq!(*told.lock().unwrap(), 1);
+    assert_eq!(*fatal_calls.lock().unwrap(), 1);
 }

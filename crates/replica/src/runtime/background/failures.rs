@@ -142,8 +142,9 @@ impl TaskFailures {
     pub(crate) fn local(&self) -> Vec<TaskFailure> {
         let lists = self.lists();
         let all = lists.local.values();
-        let shown = all.filter(|(at, one)| one.stalled || at.elapsed() < TASK_FAILURE_SHOWN);
-        shown.map(|(_, failure)| failure.clone()).collect()
+        let visible =
+            all.filter(|(at, failure)| failure.stalled || at.elapsed() < TASK_FAILURE_SHOWN);
+        visible.map(|(_, failure)| failure.clone()).collect()
     }
 
     /// Replaces a peer's list with the one from its latest gossip message.

@@ -28,32 +28,32 @@ pub trait Job: Send {
     fn ready(&mut self) -> BoxFuture<'_, bool>;
 
     /// Processes all queued requests, and returns the callbacks to run afterwards.
-    fn work(&mut self) -> Announcements;
+    fn work(&mut self) -> Completions;
 
     /// Returns whether the job should run at low CPU priority, because no caller waits for it.
-    fn is_patient(&self) -> bool;
+    fn is_low_priority(&self) -> bool;
 }
 
 /// Callbacks that notify waiting callers, run in order once the work is complete.
 #[derive(Default)]
-pub struct Announcements(Vec<Box<dyn FnOnce() + Send>>);
+pub struct Completions(Vec<Box<dyn FnOnce() + Send>>);
 
-impl Announcements {
+impl Completions {
     /// Appends a callback.
-    pub fn push(&mut self, announcement: impl FnOnce() + Send + 'static) {
-        self.0.push(Box::new(announcement));
+    pub fn push(&mut self, callback: impl FnOnce() + Send + 'static) {
+        self.0.push(Box::new(callback));
     }
 
     /// Runs all callbacks.
-    pub fn announce(self) {
-        for announcement in self.0 {
-            announcement();
+    pub fn run(self) {
+        for callback in self.0 {
+            callback();
         }
     }
 }
 
 /// Lowers the current thread's scheduling priority, if the OS allows it.
-fn give_way() {
+fn lower_priority() {
     // On other systems, `nice` would affect the whole process.
     #[cfg(target_os = "linux")]
     if let Err(error) = rustix::process::nice(10) {
@@ -68,11 +68,11 @@ pub struct Threads;
 impl Background for Threads {
     fn start(&self, name: &'static str, mut job: Box<dyn Job>) {
         let run = move || {
-            if job.is_patient() {
-                give_way();
+            if job.is_low_priority() {
+                lower_priority();
             }
             while job.wait() {
-                job.work().announce();
+                job.work().run();
             }
         };
         let started = thread::Builder::new().name(name.to_owned()).spawn(run);
@@ -88,7 +88,7 @@ impl Background for Tasks {
     fn start(&self, _name: &'static str, mut job: Box<dyn Job>) {
         crate::runtime::spawn(async move {
             while job.ready().await {
-                job.work().announce();
+                job.work().run();
             }
         });
     }
@@ -97,53 +97,53 @@ impl Background for Tasks {
 /// A worker that processes requests of one type.
 pub(crate) trait Worker: Send + 'static {
     /// The request type.
-    type Order: Send + 'static;
+    type Request: Send + 'static;
 
     /// Whether the worker runs at low priority, because no caller waits for it.
-    const PATIENT: bool = false;
+    const LOW_PRIORITY: bool = false;
 
     /// Processes a batch of requests in order.
-    fn work(&mut self, orders: Vec<Self::Order>, announcements: &mut Announcements);
+    fn work(&mut self, requests: Vec<Self::Request>, completions: &mut Completions);
 }
 
 /// Creates a job for `worker`, and the sender for its queue of up to `capacity` requests.
-pub(crate) fn desk<W: Worker>(
+pub(crate) fn worker_job<W: Worker>(
     worker: W,
     capacity: usize,
-) -> (mpsc::Sender<W::Order>, Box<Desk<W>>) {
+) -> (mpsc::Sender<W::Request>, Box<WorkerJob<W>>) {
     let (sender, receiver) = mpsc::channel(capacity);
-    (sender, Box::new(Desk { worker, receiver, waiting: Vec::new() }))
+    (sender, Box::new(WorkerJob { worker, receiver, pending: Vec::new() }))
 }
 
-pub(crate) struct Desk<W: Worker> {
+pub(crate) struct WorkerJob<W: Worker> {
     worker: W,
-    receiver: mpsc::Receiver<W::Order>,
-    waiting: Vec<W::Order>,
+    receiver: mpsc::Receiver<W::Request>,
+    pending: Vec<W::Request>,
 }
 
-impl<W: Worker> Job for Desk<W> {
+impl<W: Worker> Job for WorkerJob<W> {
     fn wait(&mut self) -> bool {
-        self.waiting.extend(self.receiver.blocking_recv());
-        !self.waiting.is_empty()
+        self.pending.extend(self.receiver.blocking_recv());
+        !self.pending.is_empty()
     }
 
     fn ready(&mut self) -> BoxFuture<'_, bool> {
         Box::pin(async {
-            self.waiting.extend(self.receiver.recv().await);
-            !self.waiting.is_empty()
+            self.pending.extend(self.receiver.recv().await);
+            !self.pending.is_empty()
         })
     }
 
-    fn work(&mut self) -> Announcements {
-        while let Ok(order) = self.receiver.try_recv() {
-            self.waiting.push(order);
+    fn work(&mut self) -> Completions {
+        while let Ok(request) = self.receiver.try_recv() {
+            self.pending.push(request);
         }
-        let mut announcements = Announcements::default();
-        self.worker.work(std::mem::take(&mut self.waiting), &mut announcements);
-        announcements
+        let mut completions = Completions::default();
+        self.worker.work(std::mem::take(&mut self.pending), &mut completions);
+        completions
     }
 
-    fn is_patient(&self) -> bool {
-        W::PATIENT
+    fn is_low_priority(&self) -> bool {
+        W::LOW_PRIORITY
     }
 }

@@ -6,7 +6,7 @@
 
 use crate::runtime;
 use crate::runtime::background::failures::TaskFailures;
-use crate::runtime::background::{Announcements, Background, Job};
+use crate::runtime::background::{Background, Completions, Job};
 use crate::runtime::fatal::Fatal;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -102,20 +102,20 @@ impl Job for SupervisedJob {
         if self.stopped { Box::pin(async { false }) } else { self.job.ready() }
     }
 
-    fn work(&mut self) -> Announcements {
-        let mut guarded = Announcements::default();
+    fn work(&mut self) -> Completions {
+        let mut guarded = Completions::default();
         match self.guard.run(|| self.job.work()) {
-            Some(announcements) => {
+            Some(completions) => {
                 let guard = self.guard.clone();
-                guarded.push(move || guard.run(|| announcements.announce()).unwrap_or_default());
+                guarded.push(move || guard.run(|| completions.run()).unwrap_or_default());
             }
             None => self.stopped = self.guard.on_panic == OnPanic::StopNode,
         }
         guarded
     }
 
-    fn is_patient(&self) -> bool {
-        self.job.is_patient()
+    fn is_low_priority(&self) -> bool {
+        self.job.is_low_priority()
     }
 }
 
@@ -123,7 +123,7 @@ impl Job for SupervisedJob {
 mod tests {
     use super::*;
     use crate::member::NodeId;
-    use crate::runtime::background::{Threads, Worker, desk};
+    use crate::runtime::background::{Threads, Worker, worker_job};
     use crate::runtime::clock::SystemClock;
     use tokio::sync::{mpsc, oneshot};
 
@@ -142,19 +142,19 @@ mod tests {
     type Division = (u32, oneshot::Sender<u32>);
 
     impl Worker for Divider {
-        type Order = Division;
+        type Request = Division;
 
-        fn work(&mut self, orders: Vec<Division>, announcements: &mut Announcements) {
-            for (divisor, reply) in orders {
+        fn work(&mut self, requests: Vec<Division>, completions: &mut Completions) {
+            for (divisor, reply) in requests {
                 let quotient = 12 / divisor;
-                announcements.push(move || reply.send(quotient).unwrap());
+                completions.push(move || reply.send(quotient).unwrap());
             }
         }
     }
 
-    async fn divide(orders: &mpsc::Sender<Division>, divisor: u32) -> Option<u32> {
+    async fn divide(requests: &mpsc::Sender<Division>, divisor: u32) -> Option<u32> {
         let (reply, quotient) = oneshot::channel();
-        orders.send((divisor, reply)).await.ok()?;
+        requests.send((divisor, reply)).await.ok()?;
         quotient.await.ok()
     }
 
@@ -169,23 +169,24 @@ mod tests {
     #[tokio::test]
     async fn essential_job_panic_stops_the_job_and_the_node() {
         let (supervisor, mut fatal) = Supervisor::fake();
-        let (orders, job) = desk(Divider, 1);
+        let (requests, job) = worker_job(Divider, 1);
         supervisor.start(&Threads, "log", job, OnPanic::StopNode);
-        assert_eq!(divide(&orders, 0).await, None);
+        assert_eq!(divide(&requests, 0).await, None);
         assert_eq!(fatal.recv().await, Some(Fatal::panic_in("log")));
-        orders.closed().await;
+        requests.closed().await;
     }
 
     #[tokio::test]
     async fn optional_job_panic_skips_only_its_batch() {
         let (supervisor, mut fatal) = Supervisor::fake();
-        let (orders, job) = desk(Divider, 1);
+        let (requests, job) = worker_job(Divider, 1);
         supervisor.start(&Threads, "history", job, OnPanic::SkipBatch);
-        assert_eq!(divide(&orders, 0).await, None);
-        assert_eq!(divide(&orders, 4).await, Some(3));
+        assert_eq!(divide(&requests, 0).await, None);
+        assert_eq!(divide(&requests, 4).await, Some(3));
         assert!(fatal.try_recv().is_err());
         let failures = supervisor.failures().recent();
-        let listed: Vec<_> = failures.iter().map(|one| (one.task.as_str(), one.count)).collect();
+        let listed: Vec<_> =
+            failures.iter().map(|failure| (failure.task.as_str(), failure.count)).collect();
         assert_eq!(listed, [("history", 1)]);
     }
 }

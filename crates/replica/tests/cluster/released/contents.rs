@@ -1,8 +1,8 @@
 //! What the level 8 data set must contain, so that its digest depends on every type of record.
 
 use ledger::model::{
-    AgendaId, CalendarOwner, CommitmentId, FacilityId, FacilityStatus, OrderId, Place, ReferralId,
-    ServiceId, ServiceKind, Stage, Standing, Status,
+    AgendaId, CalendarOwner, CommitmentId, FacilityId, FacilityStatus, OrderId, PersonStatus,
+    Place, ReferralId, ServiceId, ServiceKind, Stage, Status,
 };
 use ledger::{Ledger, Outcome};
 use std::collections::BTreeSet;
@@ -61,8 +61,8 @@ fn tables(ledger: &Ledger) -> Vec<&'static str> {
 
 fn catalogue(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    let facilities = || ledger.facilities_from(FacilityId(0)).map(|(_, one)| one);
-    let services = || ledger.services_from(ServiceId(0)).map(|(_, one)| one);
+    let facilities = || ledger.facilities_from(FacilityId(0)).map(|(_, record)| record);
+    let services = || ledger.services_from(ServiceId(0)).map(|(_, record)| record);
     require!(missing, institution in ledger.institutions() => institution.1.holidays.0.is_some());
     require!(missing, facility in facilities() =>
         facility.status == FacilityStatus::Merged,
@@ -77,11 +77,11 @@ fn catalogue(ledger: &Ledger) -> Vec<&'static str> {
         matches!(service.profile.kind, ServiceKind::Teleconsultation(_)),
         service.intake.reserved > 0,
         service.attendance.0.is_some(),
-        service.waiters().iter().any(|waiter| waiter.hold.is_some()),
-        service.waiters().iter().any(|waiter| waiter.hold.is_none()),
+        service.waiting_entries().iter().any(|entry| entry.hold.is_some()),
+        service.waiting_entries().iter().any(|entry| entry.hold.is_none()),
     );
     require!(missing, ward in services().filter_map(|service| service.ward.as_ref()) =>
-        ward.statement.is_some(),
+        ward.report.is_some(),
         ward.claim.is_some(),
     );
     missing
@@ -89,7 +89,7 @@ fn catalogue(ledger: &Ledger) -> Vec<&'static str> {
 
 fn schedules(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    let services = || ledger.services_from(ServiceId(0)).map(|(_, one)| one);
+    let services = || ledger.services_from(ServiceId(0)).map(|(_, record)| record);
     let timetables = || services().filter_map(|service| service.timetable.0.as_deref());
     require!(missing, schedule in timetables().map(|timetable| &timetable.schedule) =>
         schedule.shifts.iter().any(|shift| shift.quotas.0.is_some()),
@@ -99,11 +99,11 @@ fn schedules(ledger: &Ledger) -> Vec<&'static str> {
         schedule.overbooking.0.is_some(),
         schedule.contact.0.is_some(),
     );
-    require!(missing, agenda in ledger.agendas_from(AgendaId(0)).map(|(_, one)| one) =>
+    require!(missing, agenda in ledger.agendas_from(AgendaId(0)).map(|(_, record)| record) =>
         !agenda.blocked.is_empty(),
         agenda.dropped.0.is_some(),
         agenda.sessions.0.is_some(),
-        agenda.weeks_over.0.is_some(),
+        agenda.evicted_weeks.0.is_some(),
     );
     require!(missing, owner in ledger.calendars().map(|(owner, _)| owner) =>
         matches!(owner, CalendarOwner::AtService { .. }),
@@ -114,7 +114,7 @@ fn schedules(ledger: &Ledger) -> Vec<&'static str> {
 
 fn commitments(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, one)| one);
+    let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
     require!(missing, commitment in commitments() =>
         matches!(commitment.place, Place::Bed(_)),
         matches!(commitment.place, Place::Slot(_)),
@@ -122,53 +122,53 @@ fn commitments(ledger: &Ledger) -> Vec<&'static str> {
         commitment.status == Status::Booked,
         commitment.status == Status::Arrived,
         matches!(commitment.status, Status::Ended(_)),
-        commitment.joint.count > 1,
+        commitment.group.count > 1,
         commitment.overdue,
     );
-    require!(missing, rare in commitments().filter_map(|one| one.rare.as_deref()) =>
-        rare.basis.is_some(),
-        rare.overcapacity.is_some(),
-        rare.dispute.is_some(),
-        rare.transferred_from.is_some(),
-        rare.referral.is_some(),
-        rare.arrived.0.is_some(),
-        rare.settled.0.is_some(),
-        rare.attending.0.is_some(),
-        rare.modality.0.is_some(),
+    require!(missing, extras in commitments().filter_map(|record| record.extras.as_deref()) =>
+        extras.basis.is_some(),
+        extras.overcapacity.is_some(),
+        extras.dispute.is_some(),
+        extras.transferred_from.is_some(),
+        extras.referral.is_some(),
+        extras.arrived.0.is_some(),
+        extras.referrals_closed_at.0.is_some(),
+        extras.attendance_confirmed_at.0.is_some(),
+        extras.modality.0.is_some(),
     );
-    require!(missing, outcome in ledger.unique_from(0).map(|(_, receipt)| &receipt.outcome) =>
+    require!(missing, outcome in ledger.unique_requests_from(0).map(|(_, receipt)| &receipt.outcome) =>
         matches!(outcome, Outcome::Done(_)),
-        matches!(outcome, Outcome::Refused(_)),
+        matches!(outcome, Outcome::Rejected(_)),
     );
     missing
 }
 
 fn people(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    let people = || ledger.people_from(0).map(|(_, one)| one);
+    let people = || ledger.people_from(0).map(|(_, record)| record);
     require!(missing, person in people() =>
-        person.standing == Standing::Registered,
-        person.standing == Standing::Erased,
+        person.status == PersonStatus::Registered,
+        person.status == PersonStatus::Erased,
         person.link.is_some(),
         person.affiliation.is_some(),
         person.credential.is_some(),
     );
-    require!(missing, rare in people().filter_map(|one| one.rare.as_deref()) =>
-        rare.merged_into.is_some(),
-        !rare.merged_from.is_empty(),
-        rare.died.0.is_some(),
-        rare.representatives.0.is_some(),
+    require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
+        extras.merged_into.is_some(),
+        !extras.merged_from.is_empty(),
+        extras.died.0.is_some(),
+        extras.representatives.0.is_some(),
     );
-    require!(missing, order in ledger.orders_from(OrderId(0)).map(|(_, one)| one) =>
-        order.countersigned.is_some(),
-        order.countersigned.is_none(),
+    require!(missing, order in ledger.orders_from(OrderId(0)).map(|(_, record)| record) =>
+        order.countersigned_by.is_some(),
+        order.countersigned_by.is_none(),
     );
     missing
 }
 
 fn referrals(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    require!(missing, referral in ledger.referrals_from(ReferralId(0)).map(|(_, one)| one) =>
+    require!(missing, referral in ledger.referrals_from(ReferralId(0)).map(|(_, record)| record) =>
         referral.stage == Stage::Requested,
         referral.stage == Stage::ReturnOwed,
         matches!(referral.stage, Stage::Closed(_)),

@@ -7,10 +7,10 @@ mod contents;
 use bytes::Bytes;
 use ledger::model::{FeatureLevel, Moment, Revision};
 use ledger::{Digest, Ledger};
-use replica::history::{DirectoryRoom, IndexRoom, MemoryRoom};
+use replica::history::{DirectoryStorage, IndexStorage, MemoryStorage};
 use replica::{
-    Clock, Consistency, Instant, Member, Network, NodeId, Pact, Parts, PeerCall, Replica, Settings,
-    Threads, Unreachable,
+    Clock, ClusterIdentity, Consistency, Dependencies, Instant, Member, Network, NodeId, PeerCall,
+    Replica, Settings, Threads, Unreachable,
 };
 use std::collections::BTreeMap;
 use std::fs;
@@ -26,9 +26,9 @@ use tempfile::TempDir;
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A frozen clock, so that nothing expires.
-struct Stopped(std::time::Instant, Moment);
+struct FrozenClock(std::time::Instant, Moment);
 
-impl Clock for Stopped {
+impl Clock for FrozenClock {
     fn now(&self) -> Moment {
         self.1
     }
@@ -39,10 +39,10 @@ impl Clock for Stopped {
 }
 
 /// The network of a single-node data set, which has no peers.
-struct Nobody;
+struct NoPeers;
 
 #[async_trait::async_trait]
-impl Network for Nobody {
+impl Network for NoPeers {
     async fn call(
         &self,
         _: &Member,
@@ -91,43 +91,47 @@ async fn replay(set: &Path) -> Arc<Ledger> {
     let end = fs::read_to_string(set.join("end")).unwrap();
     let end: BTreeMap<&str, &str> = end.lines().filter_map(|l| l.split_once(' ')).collect();
     let data = set.join("data/node-1");
-    let check = async |index: Box<dyn IndexRoom>| {
+    let check = async |index: Box<dyn IndexStorage>| {
         let replica = open(&data, index, end["moment"].parse().unwrap()).await;
         let revision = Revision(end["revision"].parse().unwrap());
         // The end of the log is known to be committed once the node is leader.
-        let until = Instant::now() + READY_TIMEOUT;
-        let ledger = replica.read(Consistency::AtLeast(revision), until).await.unwrap();
+        let deadline = Instant::now() + READY_TIMEOUT;
+        let ledger = replica.read(Consistency::AtLeast(revision), deadline).await.unwrap();
         let status = replica.status();
         assert_eq!(status.revision, revision);
         assert_eq!(format!("{:016x}", status.digest.0), end["digest"]);
         assert_eq!(ledger.recomputed_digest(), status.digest);
-        assert!(status.log.covered > 0, "the data set has a checkpoint");
-        assert!(status.log.applied > status.log.covered, "the log continues after the checkpoint");
+        assert!(status.log.checkpointed > 0, "the data set has a checkpoint");
+        assert!(
+            status.log.applied > status.log.checkpointed,
+            "the log continues after the checkpoint"
+        );
         assert_eq!(root(&replica, revision).await, end["root"]);
-        let found = replica.look_through();
-        assert!(found.is_sound() && found.checkpoint_bytes > 0, "{found:?}");
+        let report = replica.check_integrity();
+        assert!(report.is_intact() && report.checkpoint_bytes > 0, "{report:?}");
         replica.stop().await;
         // Stopping has made everything durable.
-        assert_eq!(replica.look_through().journal_revision, revision);
+        assert_eq!(replica.check_integrity().journal_revision, revision);
         ledger
     };
     // Once with the stored index, and once with an index rebuilt from the journal.
-    check(Box::new(DirectoryRoom { path: data.join("index") })).await;
-    check(Box::new(MemoryRoom)).await
+    check(Box::new(DirectoryStorage { path: data.join("index") })).await;
+    check(Box::new(MemoryStorage)).await
 }
 
 /// Starts a replica on a data directory, with its clock frozen at `micros`.
-async fn open(data: &Path, index: Box<dyn IndexRoom>, micros: u64) -> Replica {
+async fn open(data: &Path, index: Box<dyn IndexStorage>, micros: u64) -> Replica {
     let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(data).unwrap());
     let identity =
         read_identity(disk.as_ref(), "node").unwrap().expect("the directory has an identity");
-    let pact = Pact { cluster: identity.cluster, fingerprint: identity.fingerprint };
-    let settings = Settings::new(NodeId(identity.node), pact, 1, identity.incarnation);
-    let parts = Parts {
+    let cluster_identity =
+        ClusterIdentity { cluster: identity.cluster, fingerprint: identity.fingerprint };
+    let settings = Settings::new(NodeId(identity.node), cluster_identity, 1, identity.incarnation);
+    let parts = Dependencies {
         disk,
         index,
-        network: Arc::new(Nobody),
-        clock: Arc::new(Stopped(std::time::Instant::now(), Moment::from_micros(micros))),
+        network: Arc::new(NoPeers),
+        clock: Arc::new(FrozenClock(std::time::Instant::now(), Moment::from_micros(micros))),
         background: Arc::new(Threads),
         fatal: Arc::new(|reason| panic!("{reason}")),
     };
@@ -136,11 +140,11 @@ async fn open(data: &Path, index: Box<dyn IndexRoom>, micros: u64) -> Replica {
 
 /// Returns the root of the journal's Merkle tree once the index has reached `revision`.
 async fn root(replica: &Replica, revision: Revision) -> String {
-    let until = Instant::now() + READY_TIMEOUT;
-    while replica.status().history < Some(revision) {
-        assert!(Instant::now() < until, "{:?}", replica.status());
+    let deadline = Instant::now() + READY_TIMEOUT;
+    while replica.status().indexed_revision < Some(revision) {
+        assert!(Instant::now() < deadline, "{:?}", replica.status());
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    let standing = replica.tree(|tree| tree.standing(tree.size())).unwrap().unwrap();
-    standing.root.iter().map(|byte| format!("{byte:02x}")).collect()
+    let head = replica.tree(|tree| tree.head_at(tree.size())).unwrap().unwrap();
+    head.root.iter().map(|byte| format!("{byte:02x}")).collect()
 }

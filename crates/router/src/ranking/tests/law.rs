@@ -3,106 +3,111 @@
 
 use super::services;
 use super::world::{KILOMETRE_E6, MINUTE, START, WARD, World, bed, bed_need, need};
-use crate::{Atlas, Exclusion, Query, Remedies, remedies};
-use ledger::Seeker;
+use crate::{Exclusion, Query, Remedies, ServiceIndex, remedies};
+use ledger::Requester;
 use ledger::model::{
     AgeGroup, BasisKind, BedType, Day, InstitutionCode, Moment, NeedKind, PersonId, Place,
     Position, Routing, ServiceKind, Specialty, Triage,
 };
 use ledger::operations::ConfirmCapacity;
-use ledger::{Act, Ledger};
+use ledger::{Ledger, Operation};
 
-fn of(person: PersonId) -> Query {
-    Query { seeker: Seeker { person: Some(person), ..Seeker::default() }, ..bed_need() }
+fn bed_query_for(person: PersonId) -> Query {
+    Query { requester: Requester { person: Some(person), ..Requester::default() }, ..bed_need() }
 }
 
 /// Returns a query for a visit by `person`, at least `from` seconds after the start.
-fn visit(person: PersonId, from: u64) -> Query {
+fn visit_query(person: PersonId, from: u64) -> Query {
     let (earliest, latest) = (START.plus_seconds(from), Moment::MAX);
     let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
-    Query { seeker: of(person).seeker, ..Query::of(need(kind), 4) }
+    Query { requester: bed_query_for(person).requester, ..Query::new(need(kind), 4) }
 }
 
-fn remedies_of(world: &World, query: &Query) -> Remedies {
-    let atlas = Atlas::draw(&world.ledger);
+fn relaxations_for(world: &World, query: &Query) -> Remedies {
+    let atlas = ServiceIndex::build(&world.ledger);
     remedies(&atlas, &world.ledger, query, world.now, &world.rank(query))
 }
 
 #[test]
 fn other_institution_needs_consent_and_is_suggested() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let person = world.person();
     let own = world.beds(40, 1);
     let other = world.facility(1, ServiceKind::Bed(WARD), "SSA");
-    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: other, beds: 10 }));
+    world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: other, beds: 10 }));
     world.report(other, 3);
 
-    let ranking = world.rank(&of(person));
+    let ranking = world.rank(&bed_query_for(person));
     assert_eq!(services(&ranking), [own]);
     assert_eq!(ranking.excluded.count(Exclusion::NeedsPermission), 1);
-    let permitted =
-        remedies_of(&world, &of(person)).permitted.expect("the other institution's ward is nearer");
+    let permitted = relaxations_for(&world, &bed_query_for(person))
+        .with_consent
+        .expect("the other institution's ward is nearer");
     assert_eq!((permitted.service, permitted.facts.crossing), (other, true));
 
     world.consent(person, 86_400);
-    let ranking = world.rank(&of(person));
+    let ranking = world.rank(&bed_query_for(person));
     assert_eq!(services(&ranking), [other, own]);
     assert_eq!(ranking.candidates[0].basis, Some(BasisKind::Consent));
-    assert_eq!(ranking.candidates[0].cost.crossing, Routing::usual().crossing_seconds);
-    assert_eq!(remedies_of(&world, &of(person)), Remedies::default());
+    assert_eq!(ranking.candidates[0].cost.crossing, Routing::standard().crossing_seconds);
+    assert_eq!(relaxations_for(&world, &bed_query_for(person)), Remedies::default());
 }
 
 #[test]
 fn empty_result_suggests_beds_with_fewer_features() {
     let mut world = World::new();
     let ward = world.beds(1, 1);
-    let told = |world: &World, [isolation, ventilator]: [bool; 2]| {
-        let query = Query::of(need(bed(AgeGroup::Any, isolation, ventilator)), 4);
-        let found = remedies_of(world, &query);
-        let less = [found.without_isolation, found.without_ventilator];
-        (found.nowhere, less.map(|place| place.map(|place| place.service)))
+    let suggestions = |world: &World, [isolation, ventilator]: [bool; 2]| {
+        let query = Query::new(need(bed(AgeGroup::Any, isolation, ventilator)), 4);
+        let found = relaxations_for(world, &query);
+        let relaxed = [found.without_isolation, found.without_ventilator];
+        (found.not_offered_anywhere, relaxed.map(|place| place.map(|place| place.service)))
     };
-    assert_eq!(told(&world, [true, false]), (true, [Some(ward), None]));
-    assert_eq!(told(&world, [false, true]), (true, [None, Some(ward)]));
-    assert_eq!(told(&world, [true, true]), (true, [None, None]));
-    assert_eq!(told(&world, [false, false]), (false, [None, None]));
+    assert_eq!(suggestions(&world, [true, false]), (true, [Some(ward), None]));
+    assert_eq!(suggestions(&world, [false, true]), (true, [None, Some(ward)]));
+    assert_eq!(suggestions(&world, [true, true]), (true, [None, None]));
+    assert_eq!(suggestions(&world, [false, false]), (false, [None, None]));
     // An isolation ward exists, but it is full.
     let isolated = ServiceKind::Bed(BedType { isolation: true, ..WARD });
     let isolated = world.facility(1, isolated, "IMB");
-    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
+    world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
     world.report(isolated, 0);
-    assert_eq!(told(&world, [true, false]), (false, [Some(ward), None]));
+    assert_eq!(suggestions(&world, [true, false]), (false, [Some(ward), None]));
 }
 
 #[test]
 fn emergency_gets_nearest_regardless_of_institution_or_load() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let person = world.person();
     let other = world.facility(1, ServiceKind::Bed(WARD), "SSA");
-    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: other, beds: 1_000 }));
+    world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: other, beds: 1_000 }));
     world.report(other, 1);
     let own = world.beds(2, 10);
-    let by = |triage| {
-        let seeker = Seeker { person: Some(person), triage: Some(triage), asks: false };
-        Query { seeker, ..bed_need() }
+    let query_with = |triage| {
+        let requester =
+            Requester { person: Some(person), triage: Some(triage), request_consent: false };
+        Query { requester, ..bed_need() }
     };
-    assert_eq!(services(&world.rank(&by(Triage::Orange))), [other, own]);
-    assert_eq!(world.rank(&by(Triage::Red)).candidates[0].basis, Some(BasisKind::Emergency));
-    assert_eq!(services(&world.rank(&by(Triage::Yellow))), [own]);
+    assert_eq!(services(&world.rank(&query_with(Triage::Orange))), [other, own]);
+    assert_eq!(
+        world.rank(&query_with(Triage::Red)).candidates[0].basis,
+        Some(BasisKind::Emergency)
+    );
+    assert_eq!(services(&world.rank(&query_with(Triage::Yellow))), [own]);
 }
 
 #[test]
 fn consent_that_expires_before_the_visit_does_not_count() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let person = world.person();
     world.consent(person, 90 * MINUTE);
     let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "SSA");
     world.agenda(service, 3);
-    assert_eq!(services(&world.rank(&visit(person, 0))), [service]);
-    let late = world.rank(&visit(person, 61 * MINUTE));
+    assert_eq!(services(&world.rank(&visit_query(person, 0))), [service]);
+    let late = world.rank(&visit_query(person, 61 * MINUTE));
     assert_eq!(services(&late), []);
     assert_eq!(late.excluded.count(Exclusion::NotPermitted), 1);
 }
@@ -110,11 +115,11 @@ fn consent_that_expires_before_the_visit_does_not_count() {
 #[test]
 fn visit_after_coverage_ends_needs_consent() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let person = world.person();
     let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
     world.agenda(service, 72);
-    let (soon, late) = (visit(person, 0), visit(person, 48 * 60 * MINUTE));
+    let (soon, late) = (visit_query(person, 0), visit_query(person, 48 * 60 * MINUTE));
     assert_eq!(services(&world.rank(&late)), [service]);
     let imb = InstitutionCode::parse("IMB").expect("valid institution code");
     world.insure(person, imb, Day(Day::of(START).0 + 1));
@@ -127,12 +132,12 @@ fn visit_after_coverage_ends_needs_consent() {
 #[test]
 fn consent_must_last_until_the_patient_arrives() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let person = world.person();
     world.consent(person, 300 * MINUTE);
     let near = world.beds_of("SSA", 10, 1);
     let far = world.beds_of("SSA", 900, 1);
-    let found = world.rank(&of(person));
+    let found = world.rank(&bed_query_for(person));
     assert_eq!(services(&found), [near], "{far:?} is more than five hours away");
     assert_eq!(found.excluded.count(Exclusion::NotPermitted), 1);
 }
@@ -142,17 +147,18 @@ fn relaxations_suggest_farther_and_later_places() {
     let mut world = World::new();
     let far = world.beds(30, 1);
     let near = Query { radius_metres: 10_000, ..bed_need() };
-    let remedies = remedies_of(&world, &near);
-    assert_eq!(remedies.farther.map(|found| found.service), Some(far));
-    let metres = remedies.farther.and_then(|found| found.distance_metres);
+    let relaxations = relaxations_for(&world, &near);
+    assert_eq!(relaxations.farther.map(|found| found.service), Some(far));
+    let metres = relaxations.farther.and_then(|found| found.distance_metres);
     assert!(metres.is_some_and(|metres| metres.abs_diff(30_000) <= 1), "{metres:?}");
 
     let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
     world.agenda(service, 3);
     let latest = START.plus_seconds(30 * MINUTE);
     let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest: START, latest };
-    let later =
-        remedies_of(&world, &Query::of(need(kind), 4)).later.expect("a slot starts in an hour");
+    let later = relaxations_for(&world, &Query::new(need(kind), 4))
+        .later
+        .expect("a slot starts in an hour");
     assert_eq!(later.facts.wait_seconds, 3_600);
     assert!(matches!(later.place, Place::Slot(slot) if slot.index == 0));
 }

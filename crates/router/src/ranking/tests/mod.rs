@@ -8,7 +8,7 @@ mod weights;
 pub(crate) mod world;
 
 use crate::{Candidate, Exclusion, Query, Ranking};
-use ledger::Act;
+use ledger::Operation;
 use ledger::model::{
     AgeGroup, BedType, InstitutionCode, Level, Need, NeedKind, Place, ServiceId, ServiceKind,
     Specialty,
@@ -23,16 +23,16 @@ fn services(ranking: &Ranking) -> Vec<ServiceId> {
 #[test]
 fn nearest_ranks_first_and_stale_report_adds_cost() {
     let mut world = World::new();
-    let aged = world.beds(1, 2);
+    let stale = world.beds(1, 2);
     world.now = START.plus_seconds(31 * MINUTE);
     let (far, near) = (world.beds(3, 2), world.beds(2, 1));
     let ranking = world.rank(&bed_need());
-    assert_eq!(services(&ranking), [near, far, aged]);
+    assert_eq!(services(&ranking), [near, far, stale]);
     let metres: Vec<_> = ranking.candidates.iter().map(|c| c.distance_metres).collect();
     assert_eq!(metres, [Some(2_000), Some(3_000), Some(1_000)]);
-    let free: Vec<_> = ranking.candidates.iter().map(|c| (c.free, c.aged)).collect();
+    let free: Vec<_> = ranking.candidates.iter().map(|c| (c.free, c.stale)).collect();
     assert_eq!(free, [(1, false), (2, false), (2, true)]);
-    assert_eq!(ranking.candidates[0].heard, Some(world.now));
+    assert_eq!(ranking.candidates[0].last_report, Some(world.now));
 }
 
 #[test]
@@ -40,11 +40,11 @@ fn isolation_beds_rank_last_unless_needed() {
     let mut world = World::new();
     let isolation = ServiceKind::Bed(BedType { isolation: true, ..WARD });
     let isolated = world.facility(1, isolation, "IMB");
-    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
+    world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
     world.report(isolated, 10);
     let ward = world.beds(1, 1);
     assert_eq!(services(&world.rank(&bed_need())), [ward, isolated]);
-    let needed = Query::of(need(bed(AgeGroup::Any, true, false)), 10);
+    let needed = Query::new(need(bed(AgeGroup::Any, true, false)), 10);
     assert_eq!(services(&world.rank(&needed)), [isolated]);
 }
 
@@ -75,17 +75,17 @@ fn exclusions_are_counted_by_reason() {
         assert_eq!(ranking.excluded.iter().collect::<Vec<_>>(), [(expected, 1)]);
     }
     let beds = bed_need();
-    let of =
+    let institution_code =
         |institution: &str| InstitutionCode::parse(institution).expect("valid institution code");
-    let only = Query { institutions: vec![of("SSA")], ..bed_need() };
-    let with = |age, isolation, ventilator| Query::of(need(bed(age, isolation, ventilator)), 10);
-    let one = |world: &mut World| {
+    let only = Query { institutions: vec![institution_code("SSA")], ..bed_need() };
+    let with = |age, isolation, ventilator| Query::new(need(bed(age, isolation, ventilator)), 10);
+    let one_free_bed = |world: &mut World| {
         world.beds(1, 1);
     };
-    check(one, &only, Exclusion::OtherInstitution);
-    check(one, &with(AgeGroup::Paediatric, false, false), Exclusion::OtherType);
-    check(one, &with(AgeGroup::Adult, true, false), Exclusion::OtherType);
-    check(one, &with(AgeGroup::Adult, false, true), Exclusion::OtherType);
+    check(one_free_bed, &only, Exclusion::OtherInstitution);
+    check(one_free_bed, &with(AgeGroup::Paediatric, false, false), Exclusion::OtherType);
+    check(one_free_bed, &with(AgeGroup::Adult, true, false), Exclusion::OtherType);
+    check(one_free_bed, &with(AgeGroup::Adult, false, true), Exclusion::OtherType);
     let full = |world: &mut World| {
         let service = world.beds(1, 1);
         world.book(Place::Bed(service));
@@ -102,13 +102,13 @@ fn exclusions_are_counted_by_reason() {
     check(unconfirmed, &beds, Exclusion::Unconfirmed);
     let unreported = |world: &mut World| {
         let service = world.facility(1, ServiceKind::Bed(WARD), "IMB");
-        world.done(Act::ConfirmCapacity(ConfirmCapacity { service, beds: 1 }));
+        world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: 1 }));
     };
     check(unreported, &beds, Exclusion::NeverReported);
     let closed = |world: &mut World| {
         let service = world.beds(1, 1);
         let facility = world.ledger.service(service).expect("the service is registered").facility;
-        world.done(Act::CloseFacility(CloseFacility { facility }));
+        world.apply_ok(Operation::CloseFacility(CloseFacility { facility }));
     };
     check(closed, &beds, Exclusion::Closed);
     let no_slots = |world: &mut World| {
@@ -116,8 +116,12 @@ fn exclusions_are_counted_by_reason() {
     };
     check(no_slots, &slot_need(0, 86_400), Exclusion::NoSlots);
     let third = Need { level: Level::Third, ..beds.need };
-    check(one, &Query { need: third, ..bed_need() }, Exclusion::LowerLevel);
-    check(one, &Query { passed: vec![ServiceId(0)], ..bed_need() }, Exclusion::Passed);
+    check(one_free_bed, &Query { need: third, ..bed_need() }, Exclusion::LowerLevel);
+    check(
+        one_free_bed,
+        &Query { skipped_services: vec![ServiceId(0)], ..bed_need() },
+        Exclusion::Passed,
+    );
 }
 
 fn slot_need(from_seconds: u64, to_seconds: u64) -> Query {
@@ -127,7 +131,7 @@ fn slot_need(from_seconds: u64, to_seconds: u64) -> Query {
         earliest: START.plus_seconds(from_seconds),
         latest: START.plus_seconds(to_seconds),
     };
-    Query::of(need(kind), 10)
+    Query::new(need(kind), 10)
 }
 
 #[test]
@@ -162,6 +166,6 @@ fn teleconsultation_ignores_travel_time_limit() {
     world.agenda(service, 1);
     let (earliest, latest) = (START, START.plus_seconds(86_400));
     let kind = NeedKind::Slot { specialty: Specialty(8), remote: true, earliest, latest };
-    let query = Query { way_seconds: 600, ..Query::of(need(kind), 1) };
+    let query = Query { max_travel_seconds: 600, ..Query::new(need(kind), 1) };
     assert_eq!(services(&world.rank(&query)), [service]);
 }

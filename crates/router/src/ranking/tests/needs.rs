@@ -2,9 +2,9 @@
 //! country.
 
 use super::country::{Country, DAYS};
-use super::oracle::everything;
-use crate::{Atlas, MeasuredWays, Query, rank};
-use ledger::Seeker;
+use super::oracle::exhaustive_scan;
+use crate::{MeasuredTravelTimes, Query, ServiceIndex, rank};
+use ledger::Requester;
 use ledger::model::{BedType, FacilityId, Level, Need, NeedKind, Position, Sex, Specialty, Triage};
 use std::sync::Arc;
 
@@ -16,98 +16,99 @@ const NEEDS: u32 = 10_000;
 
 impl Country {
     fn query(&mut self) -> Query {
-        let kind = if self.chance.percent(60) { self.bed() } else { self.slot() };
+        let kind = if self.rng.percent(60) { self.bed() } else { self.slot() };
         let levels = [Level::NotApplicable, Level::NotApplicable, Level::Second, Level::Third];
         let need = Need {
             kind,
             near: self.near(),
-            level: *self.chance.pick(&levels),
-            sex: *self.chance.pick(&[Sex::Any, Sex::Female, Sex::Male]),
+            level: *self.rng.pick(&levels),
+            sex: *self.rng.pick(&[Sex::Any, Sex::Female, Sex::Male]),
         };
-        let mut query = Query::of(need, self.chance.between(1, 8) as usize);
-        query.seeker = self.seeker();
-        if self.chance.percent(20) {
-            query.radius_metres = self.chance.between(1_000, 500_000);
+        let mut query = Query::new(need, self.rng.between(1, 8) as usize);
+        query.requester = self.requester();
+        if self.rng.percent(20) {
+            query.radius_metres = self.rng.between(1_000, 500_000);
         }
-        if self.chance.percent(20) {
-            query.way_seconds = self.chance.between(600, 20_000);
+        if self.rng.percent(20) {
+            query.max_travel_seconds = self.rng.between(600, 20_000);
         }
-        if self.chance.percent(15) {
-            query.institutions = self.some_institutions();
+        if self.rng.percent(15) {
+            query.institutions = self.random_institutions();
         }
-        if self.chance.percent(20) {
-            query.known_at = Some(FacilityId(self.chance.below(FACILITIES)));
+        if self.rng.percent(20) {
+            query.known_at = Some(FacilityId(self.rng.below(FACILITIES)));
         }
         query
     }
 
     fn bed(&mut self) -> NeedKind {
-        let BedType { area, age, isolation, ventilator, .. } = self.bed_type();
+        let BedType { area, age, isolation, ventilator, .. } = self.random_bed_type();
         NeedKind::Bed { area, age, isolation, ventilator }
     }
 
     fn slot(&mut self) -> NeedKind {
         // General practice, family medicine and dentistry are everywhere; the other specialties are
         // only in hospitals.
-        let specialty = Specialty(*self.chance.pick(&[1, 2, 36, 3, 4, 5, 6, 7, 8, 17, 25, 42]));
+        let specialty = Specialty(*self.rng.pick(&[1, 2, 36, 3, 4, 5, 6, 7, 8, 17, 25, 42]));
         let hours = u32::from(DAYS) * 24;
-        let earliest = self.world.now.plus_seconds(u64::from(self.chance.below(hours)) * 3_600);
-        let latest = earliest.plus_seconds(u64::from(self.chance.between(1, hours)) * 3_600);
-        NeedKind::Slot { specialty, remote: self.chance.percent(25), earliest, latest }
+        let earliest = self.world.now.plus_seconds(u64::from(self.rng.below(hours)) * 3_600);
+        let latest = earliest.plus_seconds(u64::from(self.rng.between(1, hours)) * 3_600);
+        NeedKind::Slot { specialty, remote: self.rng.percent(25), earliest, latest }
     }
 
     /// Returns a facility's position, a random point in Mexico's bounding box, or `None`.
     fn near(&mut self) -> Option<Position> {
-        match self.chance.below(20) {
+        match self.rng.below(20) {
             0 => None,
-            1..14 => Some(*self.chance.pick(&self.facilities)),
+            1..14 => Some(*self.rng.pick(&self.facilities)),
             _ => Some(Position {
-                latitude_e6: 23_500_000 + self.chance.around(9_000_000),
-                longitude_e6: -102_000_000 + self.chance.around(15_000_000),
+                latitude_e6: 23_500_000 + self.rng.around(9_000_000),
+                longitude_e6: -102_000_000 + self.rng.around(15_000_000),
             }),
         }
     }
 
-    fn seeker(&mut self) -> Seeker {
+    fn requester(&mut self) -> Requester {
         use Triage::{Blue, Green, Orange, Red, Yellow};
-        let person = self.chance.percent(70).then(|| *self.chance.pick(&self.people));
-        let level = *self.chance.pick(&[Red, Orange, Yellow, Green, Blue]);
-        let triage = self.chance.percent(60).then_some(level);
-        Seeker { person, triage, asks: false }
+        let person = self.rng.percent(70).then(|| *self.rng.pick(&self.people));
+        let level = *self.rng.pick(&[Red, Orange, Yellow, Green, Blue]);
+        let triage = self.rng.percent(60).then_some(level);
+        Requester { person, triage, request_consent: false }
     }
 
     /// Returns measured travel times between municipalities, some shorter and some longer than the
     /// estimate.
-    fn ways(&mut self) -> MeasuredWays {
+    fn travel_times(&mut self) -> MeasuredTravelTimes {
         let facilities = self.world.ledger.facilities_from(FacilityId(0));
-        let towns: Vec<u16> = facilities.map(|(_, known)| known.profile.municipality).collect();
-        let way = |_| {
-            let between = (*self.chance.pick(&towns), *self.chance.pick(&towns));
-            (between, self.chance.below(40_000))
+        let towns: Vec<u16> =
+            facilities.map(|(_, facility)| facility.profile.municipality).collect();
+        let travel_time = |_| {
+            let between = (*self.rng.pick(&towns), *self.rng.pick(&towns));
+            (between, self.rng.below(40_000))
         };
-        (0..5_000).map(way).collect()
+        (0..5_000).map(travel_time).collect()
     }
 }
 
 #[test]
 fn ranking_matches_exhaustive_scan_in_synthetic_country() {
     let mut country = Country::new(FACILITIES);
-    let ways = Arc::new(country.ways());
-    let reckoned = Atlas::draw(&country.world.ledger);
-    let measured = Atlas::draw(&country.world.ledger).with_measured(ways);
+    let travel_times = Arc::new(country.travel_times());
+    let estimated = ServiceIndex::build(&country.world.ledger);
+    let measured = ServiceIndex::build(&country.world.ledger).with_measured(travel_times);
     let mut met = 0;
     for number in 0..NEEDS {
         let mut query = country.query();
-        let atlas = if number % 2 == 0 { &reckoned } else { &measured };
+        let atlas = if number % 2 == 0 { &estimated } else { &measured };
         let world = &country.world;
         let search = |query: &Query| rank(atlas, &world.ledger, query, world.now).candidates;
         if number % 5 == 0 {
             // Treat every candidate as having declined.
-            query.passed = search(&query).iter().map(|found| found.service).collect();
-            query.passed.sort_unstable();
+            query.skipped_services = search(&query).iter().map(|found| found.service).collect();
+            query.skipped_services.sort_unstable();
         }
         let found = search(&query);
-        assert_eq!(found, everything(world, atlas, &query), "need {number}: {query:?}");
+        assert_eq!(found, exhaustive_scan(world, atlas, &query), "need {number}: {query:?}");
         met += u32::from(!found.is_empty());
     }
     assert!(met > NEEDS / 2, "only {met} needs had candidates: too few to test the order");

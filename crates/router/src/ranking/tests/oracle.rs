@@ -2,12 +2,12 @@
 
 use super::world::{START, World, bed_need};
 use crate::geo::sphere;
-use crate::geo::way::Roads;
+use crate::geo::way::TravelEstimator;
 use crate::limits::FREE_COUNTED_MAX;
-use crate::ranking::judge::Judge;
-use crate::ranking::query::level_fits;
-use crate::{Atlas, Candidate, MeasuredWays, Query, rank};
-use ledger::Act;
+use crate::ranking::judge::Evaluator;
+use crate::ranking::query::is_level_sufficient;
+use crate::{Candidate, MeasuredTravelTimes, Query, ServiceIndex, rank};
+use ledger::Operation;
 use ledger::model::{NeedKind, Position, Routing, ServiceId};
 use ledger::operations::PutFacility;
 use proptest::prelude::*;
@@ -15,26 +15,26 @@ use std::sync::Arc;
 
 /// Evaluates and sorts every service in the catalogue. Relies neither on the spatial index nor on
 /// the ledger's availability summaries.
-pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate> {
-    let usual = Routing::usual();
+pub fn exhaustive_scan(world: &World, atlas: &ServiceIndex, query: &Query) -> Vec<Candidate> {
+    let usual = Routing::standard();
     let routing = world.ledger.policy().map_or(&usual, |(_, policy)| &policy.routing);
     let (need, near) = (&query.need, query.need.near);
-    let roads = Roads::new(routing, atlas.ways_from(near), near, world.now);
-    let mut judge = Judge::new(&world.ledger, query, world.now, routing, roads);
+    let roads = TravelEstimator::new(routing, atlas.travel_times_from(near), near, world.now);
+    let mut evaluator = Evaluator::new(&world.ledger, query, world.now, routing, roads);
     let here = near.map(sphere::point);
     let services = (0..u32::try_from(world.ledger.service_count())
         .expect("the service count fits in u32"))
-        .filter_map(|number| atlas.spot(ServiceId(number)));
-    let suitable = services.filter(|spot| need.suits_kind(spot.kind));
+        .filter_map(|number| atlas.service(ServiceId(number)));
+    let suitable = services.filter(|entry| need.suits_kind(entry.kind));
     let mut found: Vec<Candidate> = suitable
-        .filter_map(|spot| {
-            let metres = here.map(|here| spot.metres_from(&here));
-            let asked = &query.institutions;
-            let fits = (asked.is_empty() || asked.contains(&spot.institution))
-                && level_fits(need, spot.level)
-                && !query.passed.contains(&spot.service)
+        .filter_map(|entry| {
+            let metres = here.map(|here| entry.metres_from(&here));
+            let institutions = &query.institutions;
+            let fits = (institutions.is_empty() || institutions.contains(&entry.institution))
+                && is_level_sufficient(need, entry.level)
+                && !query.skipped_services.contains(&entry.service)
                 && (query.radius_metres == 0 || metres <= Some(query.radius_metres));
-            fits.then(|| judge.judge(spot, metres).ok()).flatten()
+            fits.then(|| evaluator.evaluate(entry, metres).ok()).flatten()
         })
         .collect();
     found.sort_by_key(|found| (found.cost.total(), found.service));
@@ -47,9 +47,9 @@ pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate>
 
 /// Returns the free places at a candidate's service: the ward's beds, or the places of all slots in
 /// the window.
-fn free(world: &World, need: NeedKind, found: &Candidate) -> u32 {
-    let NeedKind::Slot { earliest, latest, .. } = need else { return found.free };
-    let service = world.ledger.service(found.service).expect("the candidate's service exists");
+fn free(world: &World, need: NeedKind, candidate: &Candidate) -> u32 {
+    let NeedKind::Slot { earliest, latest, .. } = need else { return candidate.free };
+    let service = world.ledger.service(candidate.service).expect("the candidate's service exists");
     let agendas = service.agendas.iter().filter_map(|id| world.ledger.agenda(*id));
     let free = agendas.flat_map(|agenda| {
         let slots = 0..u16::try_from(agenda.shape.slots()).expect("the slot count fits in u16");
@@ -72,7 +72,7 @@ proptest! {
         places in proptest::collection::vec(
             (-17_000_i32..17_000, -8_000_i32..8_000, 0_u32..11, 0_u64..150), 1..60),
         full in 0_u32..11,
-        ways in proptest::collection::vec((0_u16..5, 0_u16..5, 0_u32..60_000), 0..12),
+        travel_times in proptest::collection::vec((0_u16..5, 0_u16..5, 0_u32..60_000), 0..12),
         needs in proptest::collection::vec(
             (-17_000_i32..17_000, -8_000_i32..8_000, 0_usize..12, 0_u32..3_000_000), 40),
     ) {
@@ -84,22 +84,22 @@ proptest! {
             world.now = world.now.max(START.plus_seconds(at * 60));
             let service = world.beds(0, 0);
             let facility = world.ledger.service(service).expect("registered").facility;
-            let known = world.ledger.facility(facility).expect("registered");
-            let (mut profile, clues) = (known.profile.clone(), known.clues);
+            let registered = world.ledger.facility(facility).expect("registered");
+            let (mut profile, clues) = (registered.profile.clone(), registered.clues);
             profile.position = Position {
                 latitude_e6: latitude * 10_000,
                 longitude_e6: longitude * 10_000,
             };
             profile.municipality = 20_001 + u16::try_from(service.0 % 5).expect("below five");
             let (aliases, services) = (Vec::new(), Vec::new());
-            world.done(Act::PutFacility(PutFacility { clues, aliases, profile, services }));
+            world.apply_ok(Operation::PutFacility(PutFacility { clues, aliases, profile, services }));
             world.now = world.now.plus_seconds(1);
             world.report(service, available.saturating_sub(full));
         }
         world.now = START.plus_seconds(151 * 60);
         let between = |(from, to, seconds)| ((20_001 + from, 20_001 + to), seconds);
-        let ways: MeasuredWays = ways.into_iter().map(between).collect();
-        let atlas = Atlas::draw(&world.ledger).with_measured(Arc::new(ways));
+        let travel_times: MeasuredTravelTimes = travel_times.into_iter().map(between).collect();
+        let atlas = ServiceIndex::build(&world.ledger).with_measured(Arc::new(travel_times));
         for (longitude, latitude, limit, radius) in needs {
             let mut query = Query { limit, ..bed_need() };
             query.need.near = Some(Position {
@@ -108,7 +108,7 @@ proptest! {
             });
             query.radius_metres = if radius < 1_000_000 { 0 } else { radius };
             let found = rank(&atlas, &world.ledger, &query, world.now);
-            prop_assert_eq!(found.candidates, everything(&world, &atlas, &query));
+            prop_assert_eq!(found.candidates, exhaustive_scan(&world, &atlas, &query));
         }
     }
 }

@@ -3,14 +3,14 @@
 use super::services;
 use super::world::{World, bed_need};
 use crate::Query;
-use ledger::Act;
+use ledger::Operation;
 use ledger::model::{CommitmentId, Place, Routing, ServiceId};
 use ledger::operations::Arrive;
 
 /// Sets up two wards, the first slightly nearer, and checks that a weight reverses their order.
 fn check(
     prepare: impl FnOnce(&mut World, ServiceId),
-    weigh: impl FnOnce(&mut Routing),
+    set_weight: impl FnOnce(&mut Routing),
     query: &Query,
 ) {
     let order = |routing: Routing, prepare: &mut dyn FnMut(&mut World, ServiceId)| {
@@ -27,14 +27,14 @@ fn check(
             "far first"
         }
     };
-    let nothing = Routing {
+    let zero_weights = Routing {
         load_seconds: 0,
         age_permille: 0,
-        refusal_seconds: 0,
+        decline_seconds: 0,
         divergence_seconds: 0,
         crossing_seconds: 0,
         newcomer_seconds: 0,
-        ..Routing::usual()
+        ..Routing::standard()
     };
     let mut prepare = Some(prepare);
     let mut once = |world: &mut World, near: ServiceId| {
@@ -42,9 +42,9 @@ fn check(
             prepare(world, near);
         }
     };
-    let mut weights = nothing.clone();
-    weigh(&mut weights);
-    assert_eq!(order(nothing, &mut |_, _| {}), "near first");
+    let mut weights = zero_weights.clone();
+    set_weight(&mut weights);
+    assert_eq!(order(zero_weights, &mut |_, _| {}), "near first");
     assert_eq!(order(weights, &mut once), "far first");
 }
 
@@ -72,7 +72,7 @@ fn divergence_weight_penalises_inconsistent_reports() {
     check(
         |world, near| {
             world.book(Place::Bed(near));
-            world.done(Act::Arrive(Arrive { commitment: CommitmentId(0) }));
+            world.apply_ok(Operation::Arrive(Arrive { commitment: CommitmentId(0) }));
             world.now = world.now.plus_seconds(1);
             world.report(near, 6);
         },

@@ -1,18 +1,19 @@
 //! A small test fixture: facilities on a line going east from the origin.
 
-use crate::{Atlas, Query, Ranking, rank};
+use crate::{Query, Ranking, ServiceIndex, rank};
 use ledger::model::{
-    Added, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel, Coverage,
-    Day, Deed, Deeds, Disposal, Institution, InstitutionCode, JournalDays, Level, Link, Moment,
-    Need, NeedKind, Overcapacity, PersonId, Place, Policy, PolicyVersion, Position, Purposes,
-    Reach, ReferralTimes, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, Sex, Standing,
-    Text, Triage,
+    Action, Actions, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel,
+    Coverage, Day, Disposition, Institution, InstitutionCode, JournalDays, Level, Link, Moment,
+    Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy, PolicyVersion, Position,
+    Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope, SearchRadius, ServiceId,
+    ServiceKind, Sex, Since, Text, Triage,
 };
 use ledger::operations::{
-    AffiliationLine, ConfirmCapacity, FeedAffiliations, GrantConsent, Hold, Leg, PublishAgenda,
-    PutFacility, PutInstitution, PutPolicy, PutService, RegisterPerson, Report, Terms,
+    AffiliationLine, ConfirmCapacity, FeedAffiliations, GrantConsent, Hold, HoldItem,
+    PublishAgenda, PutFacility, PutInstitution, PutPolicy, PutService, RegisterPerson, Report,
+    Terms,
 };
-use ledger::{Act, Command, Ledger, Outcome};
+use ledger::{Command, Ledger, Operation, Outcome};
 use std::num::{NonZeroU8, NonZeroU128};
 
 pub const START: Moment = Moment::from_seconds(1_767_225_600);
@@ -39,14 +40,14 @@ impl World {
         for code in ["IMB", "SSA"] {
             let code = InstitutionCode::parse(code).expect("valid institution code");
             let institution = Institution::named(Text::new("institution").expect("short"));
-            world.done(Act::PutInstitution(PutInstitution { code, institution }));
+            world.apply_ok(Operation::PutInstitution(PutInstitution { code, institution }));
         }
         world
     }
 
-    pub fn done(&mut self, act: Act) {
+    pub fn apply_ok(&mut self, operation: Operation) {
         let author = Some(Author { principal: 1, role: Role::Operator });
-        let command = Command { author, ..Command::natural(act) };
+        let command = Command { author, ..Command::unkeyed(operation) };
         let outcome = self.ledger.apply(self.now, &[command], &mut Vec::new());
         assert!(matches!(outcome[0].outcome, Outcome::Done(_)), "{outcome:?}");
     }
@@ -57,7 +58,7 @@ impl World {
         let code = format!("OC{institution}{number:05}0");
         let mut put = PutFacility::example(&code, vec![PutService::new("one", kind)]);
         put.profile.position = Position { latitude_e6: 0, longitude_e6: kilometres * KILOMETRE_E6 };
-        self.done(Act::PutFacility(put));
+        self.apply_ok(Operation::PutFacility(put));
         ServiceId(
             u32::try_from(self.ledger.service_count() - 1).expect("the service count fits in u32"),
         )
@@ -69,19 +70,19 @@ impl World {
 
     pub fn beds_of(&mut self, institution: &str, kilometres: i32, available: u32) -> ServiceId {
         let service = self.facility(kilometres, ServiceKind::Bed(WARD), institution);
-        self.done(Act::ConfirmCapacity(ConfirmCapacity { service, beds: 10 }));
+        self.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service, beds: 10 }));
         self.report(service, available);
         service
     }
 
     pub fn report(&mut self, service: ServiceId, available: u32) {
-        self.count(service, 10, available);
+        self.report_beds(service, 10, available);
     }
 
     /// Submits a ward report with `beds` beds, of which `available` are available.
-    pub fn count(&mut self, service: ServiceId, beds: u32, available: u32) {
+    pub fn report_beds(&mut self, service: ServiceId, beds: u32, available: u32) {
         let beds = BedCount { free: beds, open: beds, ..BedCount::default() };
-        self.done(Act::Report(Report {
+        self.apply_ok(Operation::Report(Report {
             service,
             sequence: self.now.micros(),
             incarnation: 1,
@@ -89,14 +90,14 @@ impl World {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: Added(None),
+            counted: Since(None),
         }));
     }
 
     /// Publishes hourly slots that start an hour from now.
     pub fn agenda(&mut self, service: ServiceId, slots: u16) {
         let start = self.now.plus_seconds(60 * MINUTE);
-        self.done(Act::PublishAgenda(PublishAgenda {
+        self.apply_ok(Operation::PublishAgenda(PublishAgenda {
             service,
             shape: AgendaShape {
                 start,
@@ -111,48 +112,49 @@ impl World {
     }
 
     pub fn book(&mut self, place: Place) {
-        self.done(Act::Hold(Hold {
-            legs: vec![Leg { candidates: vec![place] }],
+        self.apply_ok(Operation::Hold(Hold {
+            items: vec![HoldItem { candidates: vec![place] }],
             terms: Terms::Book,
             arrival_seconds: 0,
             person: None,
             triage: None,
-            asks: false,
-            another: Added(None),
+            request_consent: false,
+            allow_conflict: Since(None),
             overcapacity: None,
         }));
     }
 
     pub fn rank(&self, query: &Query) -> Ranking {
-        rank(&Atlas::draw(&self.ledger), &self.ledger, query, self.now)
+        rank(&ServiceIndex::build(&self.ledger), &self.ledger, query, self.now)
     }
 
     /// Installs a policy under which consent permits every action, an emergency permits a bed, and
     /// a place may be held while consent is requested.
     pub fn policy(&mut self, routing: Routing) {
-        self.put_policy(None, routing, ReferralTimes::usual());
+        self.put_policy(None, routing, ReferralTimes::standard());
     }
 
     /// Installs the same policy with the default weights and the given search radius for referrals.
-    pub fn reaching(&mut self, reach: Reach) {
-        let times = ReferralTimes { reach: Added(Some(reach)), ..ReferralTimes::usual() };
-        self.put_policy(None, Routing::usual(), times);
+    pub fn policy_with_reach(&mut self, reach: SearchRadius) {
+        let times =
+            ReferralTimes { search_radius: Since(Some(reach)), ..ReferralTimes::standard() };
+        self.put_policy(None, Routing::standard(), times);
     }
 
     /// Installs the same policy with an overcapacity rule: an emergency is sent to a full ward if
     /// no bed is free within this travel time.
-    pub fn crowding(&mut self, way_seconds: u32) {
+    pub fn policy_with_overcapacity(&mut self, extra_travel_seconds: u32) {
         let reason = Text::new("full").expect("short");
-        let overcapacity = Added(Some(Overcapacity { way_seconds, beds: 2, reason }));
-        let times = ReferralTimes { overcapacity, ..ReferralTimes::usual() };
+        let overcapacity = Since(Some(Overcapacity { extra_travel_seconds, beds: 2, reason }));
+        let times = ReferralTimes { overcapacity, ..ReferralTimes::standard() };
         let current = self.ledger.policy().map(|(version, _)| version);
-        self.put_policy(current, Routing::usual(), times);
+        self.put_policy(current, Routing::standard(), times);
     }
 
     /// Replaces the current policy with one that has these weights.
     pub fn replace_policy(&mut self, routing: Routing) {
         let current = self.ledger.policy().map(|(version, _)| version);
-        self.put_policy(current, routing, ReferralTimes::usual());
+        self.put_policy(current, routing, ReferralTimes::standard());
     }
 
     fn put_policy(
@@ -161,9 +163,9 @@ impl World {
         routing: Routing,
         referral: ReferralTimes,
     ) {
-        let rule = |basis, deeds| Rule {
+        let rule = |basis, actions| Rule {
             basis,
-            deeds,
+            actions,
             purposes: Purposes::ALL,
             from: Moment::ZERO,
             until: Moment::MAX,
@@ -171,28 +173,28 @@ impl World {
         let policy = Policy {
             source: Text::new("decree").expect("short"),
             rules: vec![
-                rule(BasisKind::Consent, Deeds::ALL),
-                rule(BasisKind::Emergency, Deeds(7)),
-                rule(BasisKind::ConsentRequest, Deeds(Deed::Hold as u8)),
+                rule(BasisKind::Consent, Actions::ALL),
+                rule(BasisKind::Emergency, Actions(7)),
+                rule(BasisKind::ConsentRequest, Actions(Action::Hold as u8)),
             ],
             unaffiliated: None,
             person_required: Moment::MAX,
             emergency: Triage::Orange,
             answer_seconds: 900,
             decide_seconds: 86_400,
-            undecided: Disposal::Release,
+            default_disposition: Disposition::Release,
             justify_seconds: 86_400,
             order_roles: Roles(16),
             credential_days: 3_652,
             cohorts: Vec::new(),
             journal_days: JournalDays(0),
-            overdue_seconds: Added(None),
-            evidence: Added(None),
-            feeders: Added(None),
+            overdue_seconds: Since(None),
+            evidence: Since(None),
+            feeders: Since(None),
             routing,
             referral: referral.into(),
         };
-        self.done(Act::PutPolicy(PutPolicy { replaces, policy }));
+        self.apply_ok(Operation::PutPolicy(PutPolicy { replaces, policy }));
     }
 
     /// Registers a person insured by IMB.
@@ -204,8 +206,9 @@ impl World {
     pub fn insured(&mut self, number: NonZeroU8, institution: InstitutionCode) -> PersonId {
         let person = PersonId(NonZeroU128::from(number));
         let link = Link { version: NonZeroU8::MIN, token: [number.get(); 16] };
-        let register = RegisterPerson { person, standing: Standing::Registered, link: Some(link) };
-        self.done(Act::RegisterPerson(register));
+        let register =
+            RegisterPerson { person, status: PersonStatus::Registered, link: Some(link) };
+        self.apply_ok(Operation::RegisterPerson(register));
         self.insure(person, institution, Day::MAX);
         person
     }
@@ -214,10 +217,10 @@ impl World {
     pub fn insure(&mut self, person: PersonId, institution: InstitutionCode, until: Day) {
         let (coverage, from) = (Coverage::Active, Day(7_000));
         let line = AffiliationLine { person, link: None, coverage, from, until };
-        let fed = self.ledger.feeds().find(|(code, _)| *code == institution);
-        let sequence = fed.map_or(1, |(_, feed)| feed.sequence + 1);
+        let existing_feed = self.ledger.feeds().find(|(code, _)| *code == institution);
+        let sequence = existing_feed.map_or(1, |(_, feed)| feed.sequence + 1);
         let feed = FeedAffiliations { institution, sequence, lines: vec![line] };
-        self.done(Act::FeedAffiliations(feed));
+        self.apply_ok(Operation::FeedAffiliations(feed));
     }
 
     /// Grants consent for all purposes and institutions, for `seconds`.
@@ -226,20 +229,25 @@ impl World {
     }
 
     /// Grants consent for all purposes at the given institutions, for `seconds`.
-    pub fn consent_to(&mut self, those: Vec<InstitutionCode>, person: PersonId, seconds: u64) {
+    pub fn consent_to(
+        &mut self,
+        institutions: Vec<InstitutionCode>,
+        person: PersonId,
+        seconds: u64,
+    ) {
         let scope = Scope {
             purposes: Purposes::ALL,
-            institutions: those,
+            institutions: institutions,
             from: Moment::ZERO,
             until: self.now.plus_seconds(seconds),
         };
         let (channel, witness) = (Channel::Counter, Some(1));
-        self.done(Act::GrantConsent(GrantConsent {
+        self.apply_ok(Operation::GrantConsent(GrantConsent {
             person,
             scope,
             channel,
             witness,
-            evidence: Added(None),
+            evidence: Since(None),
         }));
     }
 }
@@ -253,5 +261,5 @@ pub fn need(kind: NeedKind) -> Need {
 }
 
 pub fn bed_need() -> Query {
-    Query::of(need(bed(AgeGroup::Any, false, false)), 10)
+    Query::new(need(bed(AgeGroup::Any, false, false)), 10)
 }

@@ -1,6 +1,6 @@
 //! Chooses a full ward for an emergency when no free bed is near enough.
 
-use crate::geo::atlas::Atlas;
+use crate::geo::atlas::ServiceIndex;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};
@@ -9,55 +9,66 @@ use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{FacilityId, Moment, Overcapacity, Text};
 
 /// The policy's overcapacity rule, applied to one referral.
-pub(crate) struct Crowding<'a> {
+pub(crate) struct OvercapacityRule<'a> {
     pub policy: &'a Overcapacity,
     /// The referring facility. It is excluded, because it would not refer the patient if it had a
     /// place.
     pub origin: Option<FacilityId>,
 }
 
-impl Crowding<'_> {
+impl OvercapacityRule<'_> {
     /// Restricts a ranking to the places that the patient may be sent to. If the nearest free bed
     /// is farther than a full ward by more than the policy allows, replaces the candidates with
     /// full wards and returns the overcapacity reason.
-    pub fn settle(
+    pub fn apply(
         &self,
-        atlas: &Atlas,
+        atlas: &ServiceIndex,
         view: &View,
         query: &Query,
         now: Moment,
         ranking: &mut Ranking,
     ) -> Option<Text<REASON_BYTES_MAX>> {
-        let free = ranking.candidates.first().map(way);
+        let nearest_free = ranking.candidates.first().map(travel_seconds);
         let mut reason = None;
-        if free.is_none_or(|free| free > self.policy.way_seconds) {
-            let any = rank(atlas, view, &Query { full: true, ..query.clone() }, now);
-            let full = any.candidates.into_iter().take_while(|found| found.free == 0);
-            let full = full.filter(|found| Some(found.facility) != self.origin);
+        if nearest_free.is_none_or(|nearest_free| nearest_free > self.policy.extra_travel_seconds) {
+            let including_full =
+                rank(atlas, view, &Query { include_full: true, ..query.clone() }, now);
+            let full =
+                including_full.candidates.into_iter().take_while(|candidate| candidate.free == 0);
+            let full = full.filter(|candidate| Some(candidate.facility) != self.origin);
             let full: Vec<Candidate> = full.collect();
-            let too_far = |nearest: u32| free.is_none_or(|free| free > self.reach(nearest));
-            if full.first().map(way).is_some_and(too_far) {
+            let too_far = |nearest: u32| {
+                nearest_free
+                    .is_none_or(|nearest_free| nearest_free > self.max_travel_seconds(nearest))
+            };
+            if full.first().map(travel_seconds).is_some_and(too_far) {
                 reason = Some(self.policy.reason.clone());
-                *ranking = Ranking { also: Vec::new(), candidates: full, excluded: any.excluded };
-            } else if free.is_none() {
-                ranking.excluded = any.excluded;
+                *ranking = Ranking {
+                    extra_visits: Vec::new(),
+                    candidates: full,
+                    excluded: including_full.excluded,
+                };
+            } else if nearest_free.is_none() {
+                ranking.excluded = including_full.excluded;
             }
         }
         // If the nearest place is taken in the meantime, plan again instead of sending the patient
         // to a fallback hours away.
-        if let Some(nearest) = ranking.candidates.first().map(way) {
-            ranking.candidates.retain(|found| way(found) <= self.reach(nearest));
+        if let Some(nearest) = ranking.candidates.first().map(travel_seconds) {
+            ranking
+                .candidates
+                .retain(|candidate| travel_seconds(candidate) <= self.max_travel_seconds(nearest));
         }
         reason
     }
 
-    const fn reach(&self, nearest: u32) -> u32 {
-        nearest.saturating_add(self.policy.way_seconds)
+    const fn max_travel_seconds(&self, nearest: u32) -> u32 {
+        nearest.saturating_add(self.policy.extra_travel_seconds)
     }
 }
 
-const fn way(found: &Candidate) -> u32 {
-    found.facts.way_seconds
+const fn travel_seconds(candidate: &Candidate) -> u32 {
+    candidate.facts.travel_seconds
 }
 
 #[cfg(test)]

@@ -2,26 +2,26 @@
 
 use crate::ranking::tests::world::{World, bed, need};
 use ledger::model::{
-    Added, AgeGroup, FacilityId, ReferralId, Role, Routing, ServiceId, Stage, Triage,
+    AgeGroup, FacilityId, ReferralId, Role, Routing, ServiceId, Since, Stage, Triage,
 };
-use ledger::operations::{Advice, Cancel, RequestReferral};
-use ledger::{Act, Outcome};
+use ledger::operations::{Cancel, InitialOffering, RequestReferral};
+use ledger::{Operation, Outcome};
 
 impl World {
     /// Refers an emergency patient from `origin`. Returns the chosen ward and whether it is full.
-    fn danger(&mut self, origin: Option<FacilityId>) -> Option<(ServiceId, bool)> {
+    fn refer_emergency(&mut self, origin: Option<FacilityId>) -> Option<(ServiceId, bool)> {
         let id = ReferralId(self.ledger.referral_count());
-        let asked = RequestReferral {
+        let request = RequestReferral {
             origin,
             person: None,
             need: need(bed(AgeGroup::Any, false, false)),
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         };
-        self.by(Role::Desk, Act::RequestReferral(asked));
-        let full = self.proceed(id).overcapacity.is_some();
+        self.apply_as(Role::Desk, Operation::RequestReferral(request));
+        let full = self.plan_and_apply(id).overcapacity.is_some();
         let referral = self.ledger.referral(id).expect("open");
         referral.offers.first().map(|offer| (offer.service, full))
     }
@@ -34,18 +34,18 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
     #[track_caller]
     fn check(triage: Triage, way_seconds: u32, free_at: i32, expected: (usize, bool)) {
         let mut world = World::new();
-        world.crowding(way_seconds);
+        world.policy_with_overcapacity(way_seconds);
         world.beds(2, 0);
         let free = if free_at > 0 { Some(world.beds(free_at, 1)) } else { None };
         world.beds(400, 0);
         let id = world.refer(triage);
-        let offering = world.proceed(id);
-        let beyond = offering.overcapacity.is_some();
-        assert_eq!((offering.candidates.len(), beyond), expected);
+        let offering = world.plan_and_apply(id);
+        let over_capacity = offering.overcapacity.is_some();
+        assert_eq!((offering.candidates.len(), over_capacity), expected);
         let referral = world.ledger.referral(id).expect("open");
         assert_eq!(referral.stage == Stage::Accepted, expected.0 > 0);
         let first = referral.offers.first().map(|offer| offer.service);
-        assert_eq!(first.is_some() && first == free, !beyond && expected.0 > 0);
+        assert_eq!(first.is_some() && first == free, !over_capacity && expected.0 > 0);
         assert_eq!(world.ledger.violation(), None);
     }
     // 15 km take half an hour; 100 km take hours.
@@ -62,63 +62,69 @@ fn emergency_is_placed_in_nearest_suitable_ward() {
 #[test]
 fn overcapacity_patients_are_spread_across_wards() {
     let mut world = World::new();
-    world.crowding(3_600);
+    world.policy_with_overcapacity(3_600);
     let wards = [1, 2, 3].map(|kilometres| world.beds(kilometres, 0));
     let mut sent = Vec::new();
     for _ in 0..6 {
         let id = world.refer(Triage::Red);
-        world.proceed(id);
-        sent.extend(world.ledger.referral(id).expect("open").offers.iter().map(|one| one.service));
+        world.plan_and_apply(id);
+        sent.extend(
+            world.ledger.referral(id).expect("open").offers.iter().map(|offer| offer.service),
+        );
     }
     let [first, second, third] = wards;
     assert_eq!(sent, [first, first, second, second, third, third]);
     let last = world.refer(Triage::Red);
-    assert_eq!(world.proceed(last).candidates, [], "every ward is at its overcapacity limit");
+    assert_eq!(
+        world.plan_and_apply(last).candidates,
+        [],
+        "every ward is at its overcapacity limit"
+    );
     assert_eq!(world.stage(last), Stage::Searching);
 }
 
 #[test]
 fn referring_facility_is_excluded_from_overcapacity() {
     let mut world = World::new();
-    world.crowding(3_600);
+    world.policy_with_overcapacity(3_600);
     let (own, other) = (world.beds(0, 0), world.beds(20, 0));
     let origin = world.ledger.service(own).expect("the service exists").facility;
-    assert_eq!(world.danger(Some(origin)), Some((other, true)));
+    assert_eq!(world.refer_emergency(Some(origin)), Some((other, true)));
 }
 
 #[test]
 fn slightly_farther_free_bed_is_preferred_to_full_ward() {
     let mut world = World::new();
-    world.crowding(3_600);
+    world.policy_with_overcapacity(3_600);
     let (full, free) = (world.beds(150, 0), world.beds(151, 1));
-    assert_eq!(world.danger(None), Some((free, false)));
-    assert_eq!(world.danger(None), Some((full, true)));
+    assert_eq!(world.refer_emergency(None), Some((free, false)));
+    assert_eq!(world.refer_emergency(None), Some((full, true)));
 }
 
 #[test]
 fn distant_bed_is_not_a_fallback_for_a_near_one() {
     let mut world = World::new();
-    world.crowding(3_600);
+    world.policy_with_overcapacity(3_600);
     let (near, far) = (world.beds(2, 1), world.beds(400, 5));
     let full = world.beds(3, 0);
     let id = world.refer(Triage::Red);
-    let found = world.plan(id).expect("a bed is available");
-    assert_eq!(found.candidates.len(), 1, "{far:?} is hours away");
-    assert_eq!(world.danger(None), Some((near, false)));
-    assert_eq!(world.danger(None), Some((near, true)), "at least as near as {full:?}");
+    let offering = world.plan(id).expect("a bed is available");
+    assert_eq!(offering.candidates.len(), 1, "{far:?} is hours away");
+    assert_eq!(world.refer_emergency(None), Some((near, false)));
+    assert_eq!(world.refer_emergency(None), Some((near, true)), "at least as near as {full:?}");
 }
 
 #[test]
 fn only_ward_is_offered_again_after_it_cancels() {
     let mut world = World::new();
-    world.crowding(3_600);
+    world.policy_with_overcapacity(3_600);
     let full = world.beds(3, 0);
     let id = world.refer(Triage::Red);
     for _ in 0..2 {
-        world.proceed(id);
-        let booking = world.ledger.referral(id).and_then(|known| known.commitment);
+        world.plan_and_apply(id);
+        let booking = world.ledger.referral(id).and_then(|referral| referral.commitment);
         let commitment = booking.expect("the patient has a booking");
-        let cancelled = world.by(Role::Facility, Act::Cancel(Cancel { commitment }));
+        let cancelled = world.apply_as(Role::Facility, Operation::Cancel(Cancel { commitment }));
         assert!(matches!(cancelled, Outcome::Done(_)), "{cancelled:?}");
         assert_eq!(world.stage(id), Stage::Searching);
         world.now = world.now.plus_seconds(60);
@@ -129,11 +135,11 @@ fn only_ward_is_offered_again_after_it_cancels() {
 #[test]
 fn new_overcapacity_policy_applies_to_waiting_referrals() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     world.beds(3, 0);
     let id = world.refer(Triage::Red);
-    assert_eq!(world.proceed(id).candidates, []);
+    assert_eq!(world.plan_and_apply(id).candidates, []);
     assert_eq!(world.plan(id), None, "nothing has changed");
-    world.crowding(3_600);
-    assert_eq!(world.proceed(id).candidates.len(), 1);
+    world.policy_with_overcapacity(3_600);
+    assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
 }

@@ -1,13 +1,15 @@
 //! Plans the offers for a searching referral: which facilities get one, and in which mode.
 
-use crate::geo::atlas::Atlas;
-use crate::ranking::cost::{Cost, Facts};
-use crate::referrals::nearer::only_nearer;
-use crate::referrals::rivals::is_waited_for;
+use crate::geo::atlas::ServiceIndex;
+use crate::ranking::cost::{Cost, CostInputs};
+use crate::referrals::nearer::retain_nearer;
+use crate::referrals::rivals::has_competing_referral;
 use crate::referrals::search::search;
 use ledger::View;
-use ledger::model::{Author, Decision, Moment, PolicyVersion, ReferralId, Routing, Row};
-use ledger::operations::{Advice, MakeOffers, RequestReferral};
+use ledger::model::{
+    Author, Decision, Moment, PolicyVersion, RankedCandidate, ReferralId, Routing,
+};
+use ledger::operations::{InitialOffering, MakeOffers, RequestReferral};
 
 /// Returns the offers to make for a referral, or `None` if it is not searching or nothing has
 /// changed.
@@ -18,14 +20,14 @@ use ledger::operations::{Advice, MakeOffers, RequestReferral};
 /// search radius depends on the policy and the elapsed time. An empty result is recorded too, and
 /// is recorded again after a delay or when the search widens.
 #[must_use]
-pub fn plan(atlas: &Atlas, view: &View, id: ReferralId, now: Moment) -> Option<MakeOffers> {
+pub fn plan(atlas: &ServiceIndex, view: &View, id: ReferralId, now: Moment) -> Option<MakeOffers> {
     let referral = view.referral(id)?;
     // The ledger would reject the offers until the patient's other referral ends.
     if view.held_elsewhere(id).is_some() {
         return None;
     }
-    let found = search(atlas, view, referral, now)?;
-    let offering = only_nearer(atlas, view, id, referral, found, now)?;
+    let unfiltered = search(atlas, view, referral, now)?;
+    let offering = retain_nearer(atlas, view, id, referral, unfiltered, now)?;
     Some(MakeOffers { referral: id, round: referral.round, offering })
 }
 
@@ -34,19 +36,19 @@ pub fn plan(atlas: &Atlas, view: &View, id: ReferralId, now: Moment) -> Option<M
 /// longer.
 #[must_use]
 pub fn advise(
-    atlas: &Atlas,
+    atlas: &ServiceIndex,
     view: &View,
-    asked: &RequestReferral,
+    request: &RequestReferral,
     author: Author,
     now: Moment,
-) -> Advice {
-    let referral = asked.referral(author, now);
-    let found = search(atlas, view, &referral, now);
+) -> InitialOffering {
+    let referral = request.referral(author, now);
+    let result = search(atlas, view, &referral, now);
     let id = ReferralId(view.meta().next_referral);
-    let found = found.and_then(|found| only_nearer(atlas, view, id, &referral, found, now));
-    Advice(found.filter(|offering| {
+    let result = result.and_then(|result| retain_nearer(atlas, view, id, &referral, result, now));
+    InitialOffering(result.filter(|offering| {
         let first = offering.decision.rows.first();
-        first.is_none_or(|row| !is_waited_for(atlas, view, &referral, row.service, now))
+        first.is_none_or(|row| !has_competing_referral(atlas, view, &referral, row.service, now))
     }))
 }
 
@@ -54,11 +56,11 @@ pub fn advise(
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recomputed {
     /// The recorded row.
-    pub row: Row,
+    pub row: RankedCandidate,
     /// The components of the recomputed cost.
     pub cost: Cost,
     /// Whether the recomputed total equals the recorded cost.
-    pub holds: bool,
+    pub matches: bool,
 }
 
 /// Recomputes the costs of a decision from its recorded facts, with the weights of its policy
@@ -66,12 +68,12 @@ pub struct Recomputed {
 #[must_use]
 pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<Recomputed>> {
     let routing = match decision.policy {
-        None => Routing::usual(),
+        None => Routing::standard(),
         Some(version) => weights(view, version)?.clone(),
     };
     let rows = decision.rows.iter().map(|row| {
         let cost = Cost::of(&facts(row), &routing, decision.emergency);
-        Recomputed { row: *row, cost, holds: cost.total() == row.cost }
+        Recomputed { row: *row, cost, matches: cost.total() == row.cost }
     });
     let rows: Vec<Recomputed> = rows.collect();
     Some(rows)
@@ -84,21 +86,21 @@ pub fn is_ordered(decision: &Decision) -> bool {
 }
 
 fn weights(view: &View, version: PolicyVersion) -> Option<&Routing> {
-    let found = view.policies().find(|(number, _)| *number == version);
-    found.map(|(_, policy)| &policy.routing)
+    let entry = view.policies().find(|(number, _)| *number == version);
+    entry.map(|(_, policy)| &policy.routing)
 }
 
-const fn facts(row: &Row) -> Facts {
-    Facts {
+const fn facts(row: &RankedCandidate) -> CostInputs {
+    CostInputs {
         metres: row.metres,
-        way_seconds: row.way_seconds,
+        travel_seconds: row.travel_seconds,
         wait_seconds: row.wait_seconds,
         load_permille: row.load_permille,
-        heard_seconds: row.heard_seconds,
-        broken: row.broken,
+        report_age_seconds: row.report_age_seconds,
+        unreliability: row.unreliability,
         divergence: row.divergence,
         crossing: row.crossing,
-        newcomer: !row.known,
+        newcomer: !row.patient_known,
     }
 }
 

@@ -1,34 +1,34 @@
 //! Tests the planner's offers and how the ledger applies them.
 
 use crate::ranking::tests::world::{WARD, World, bed, need};
-use crate::{Atlas, Exclusion, advise, is_ordered, nearer, plan, recompute};
+use crate::{Exclusion, ServiceIndex, advise, is_ordered, nearer, plan, recompute};
 use ledger::model::{
-    Added, AgeGroup, Author, Channel, ConsentRequestId, FacilityId, Feature, PersonId, Place,
-    ReferralId, ReferralTimes, RefusalReason, Role, Routing, ServiceKind, Stage, Triage,
+    AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature, PersonId,
+    Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, Since, Stage, Triage,
 };
 use ledger::operations::{
-    Advice, Answer, AnswerConsentRequest, AnswerOffer, ConfirmCapacity, MakeOffers, OfferMode,
-    OfferReply, Offering, RaiseLevel, RequestReferral, TriageReferral,
+    AnswerConsentRequest, AnswerOffer, ConfirmCapacity, ConsentAnswer, InitialOffering, MakeOffers,
+    OfferMode, OfferReply, Offering, RaiseLevel, RequestReferral, TriageReferral,
 };
-use ledger::{Act, Command, Outcome};
+use ledger::{Command, Operation, Outcome};
 use std::sync::Arc;
 
 /// Returns an operation that sets a referral's triage level.
-fn level(referral: ReferralId, triage: Triage) -> TriageReferral {
-    let (triage, advice) = (Some(triage), Advice::default());
-    TriageReferral { referral, triage, suggested: None, advice }
+fn set_triage(referral: ReferralId, triage: Triage) -> TriageReferral {
+    let (triage, initial_offering) = (Some(triage), InitialOffering::default());
+    TriageReferral { referral, triage, suggested: None, initial_offering }
 }
 
 impl World {
     pub(crate) fn refer(&mut self, triage: Triage) -> ReferralId {
-        self.refer_known(triage, None)
+        self.refer_known_at(triage, None)
     }
 
-    fn refer_known(&mut self, triage: Triage, known_at: Option<FacilityId>) -> ReferralId {
-        self.refer_somebody(triage, known_at, None)
+    fn refer_known_at(&mut self, triage: Triage, known_at: Option<FacilityId>) -> ReferralId {
+        self.refer_person(triage, known_at, None)
     }
 
-    fn refer_somebody(
+    fn refer_person(
         &mut self,
         triage: Triage,
         known_at: Option<FacilityId>,
@@ -36,39 +36,39 @@ impl World {
     ) -> ReferralId {
         let need = need(bed(AgeGroup::Any, false, false));
         let number = self.ledger.referral_count();
-        self.by(
+        self.apply_as(
             Role::Desk,
-            Act::RequestReferral(RequestReferral {
+            Operation::RequestReferral(RequestReferral {
                 origin: None,
                 person,
                 need,
                 triage: Some(triage),
                 suggested: None,
-                known_at: Added(known_at),
-                advice: Advice::default(),
+                known_at: Since(known_at),
+                initial_offering: InitialOffering::default(),
             }),
         );
         ReferralId(number)
     }
 
-    pub(crate) fn by(&mut self, role: Role, act: Act) -> Outcome {
+    pub(crate) fn apply_as(&mut self, role: Role, act: Operation) -> Outcome {
         let author = Some(Author { principal: 1, role });
-        let command = Command { author, ..Command::natural(act) };
+        let command = Command { author, ..Command::unkeyed(act) };
         let mut outcome = self.ledger.apply(self.now, &[command], &mut Vec::new());
         outcome.remove(0).outcome
     }
 
     pub(crate) fn plan(&self, id: ReferralId) -> Option<Offering> {
-        let planned = plan(&Atlas::draw(&self.ledger), &self.ledger, id, self.now);
-        planned.map(|made| made.offering)
+        let planned = plan(&ServiceIndex::build(&self.ledger), &self.ledger, id, self.now);
+        planned.map(|offers| offers.offering)
     }
 
     /// Plans the offers, applies them to the ledger and returns them.
-    pub(crate) fn proceed(&mut self, id: ReferralId) -> Offering {
+    pub(crate) fn plan_and_apply(&mut self, id: ReferralId) -> Offering {
         let offering = self.plan(id).expect("the planner proposes offers");
         let round = self.ledger.referral(id).expect("the referral exists").round;
-        let made = MakeOffers { referral: id, round, offering: offering.clone() };
-        let command = Command::natural(Act::MakeOffers(made));
+        let offers = MakeOffers { referral: id, round, offering: offering.clone() };
+        let command = Command::unkeyed(Operation::MakeOffers(offers));
         let applied = self.ledger.apply(self.now, &[command], &mut Vec::new());
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{:?}", applied[0]);
         offering
@@ -91,13 +91,13 @@ fn offer_mode_depends_on_triage_level() {
     fn check_under(policy: bool, triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
         let mut world = World::new();
         if policy {
-            world.policy(Routing::usual());
+            world.policy(Routing::standard());
         }
         for kilometres in 1..=5 {
             world.beds(kilometres, 2);
         }
         let id = world.refer(triage);
-        let planned = world.proceed(id);
+        let planned = world.plan_and_apply(id);
         assert_eq!((planned.mode, planned.candidates.len()), (mode, places));
         assert_eq!(world.stage(id), stage);
         assert_eq!(world.plan(id), None, "nothing has changed");
@@ -114,15 +114,15 @@ fn offer_mode_depends_on_triage_level() {
 #[test]
 fn bed_with_higher_priority_invitation_is_not_offered() {
     let mut world = World::new();
-    world.done(Act::RaiseLevel(RaiseLevel { to: Feature::PlaceProtection.level() }));
+    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: Feature::PlaceProtection.level() }));
     world.beds(1, 1);
     let (before, after) = (world.refer(Triage::Yellow), world.refer(Triage::Green));
-    world.proceed(before);
-    let nothing = world.plan(after).expect("an empty result is recorded");
-    assert!(nothing.candidates.is_empty());
-    assert_eq!(nothing.decision.excluded[0].reason, Exclusion::Full as u16);
+    world.plan_and_apply(before);
+    let empty_result = world.plan(after).expect("an empty result is recorded");
+    assert!(empty_result.candidates.is_empty());
+    assert_eq!(empty_result.decision.excluded[0].reason, Exclusion::Full as u16);
     let farther = world.beds(2, 1);
-    assert_eq!(world.proceed(after).candidates, [Place::Bed(farther)]);
+    assert_eq!(world.plan_and_apply(after).candidates, [Place::Bed(farther)]);
 }
 
 #[test]
@@ -134,17 +134,18 @@ fn advice_equals_the_plan_made_right_afterwards() {
             world.beds(kilometres, 2);
         }
         let author = Author { principal: 1, role: Role::Desk };
-        let asked = RequestReferral {
+        let request = RequestReferral {
             origin: None,
             person: None,
             need: need(bed(AgeGroup::Any, false, false)),
             triage,
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         };
-        let advice = advise(&Atlas::draw(&world.ledger), &world.ledger, &asked, author, world.now);
-        world.by(Role::Desk, Act::RequestReferral(asked));
+        let advice =
+            advise(&ServiceIndex::build(&world.ledger), &world.ledger, &request, author, world.now);
+        world.apply_as(Role::Desk, Operation::RequestReferral(request));
         let mut planned = world.plan(ReferralId(0));
         if let (Some(advised), Some(planned)) = (&advice.0, &mut planned) {
             // It is the same decision, made on a newer view.
@@ -162,30 +163,33 @@ fn advice_equals_the_plan_made_right_afterwards() {
 #[test]
 fn declined_offer_moves_to_next_ward_then_retries_all() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let (near, far) = (world.beds(1, 1), world.beds(2, 1));
     let id = world.refer(Triage::Green);
     for service in [near, far] {
-        world.proceed(id);
+        world.plan_and_apply(id);
         let open = world.ledger.referral(id).expect("open").open_offers().next().copied();
         let offer = open.expect("one offer is open");
         assert_eq!(offer.service, service);
-        let answer = OfferReply::Refuse(RefusalReason::NoStaff);
+        let answer = OfferReply::Decline(DeclineReason::NoStaff);
         let answer = AnswerOffer { referral: id, offer: offer.number, answer };
-        assert!(matches!(world.by(Role::Facility, Act::AnswerOffer(answer)), Outcome::Done(_)));
+        assert!(matches!(
+            world.apply_as(Role::Facility, Operation::AnswerOffer(answer)),
+            Outcome::Done(_)
+        ));
         assert_eq!(world.stage(id), Stage::Searching);
     }
     // Both wards have declined. The empty result is proposed once, with its reason, and not on
     // every tick.
-    let nothing = world.proceed(id);
-    assert_eq!(nothing.candidates, []);
-    assert_eq!(nothing.decision.excluded.len(), 1);
-    assert_eq!(nothing.decision.excluded[0].reason, Exclusion::Passed as u16);
+    let empty_result = world.plan_and_apply(id);
+    assert_eq!(empty_result.candidates, []);
+    assert_eq!(empty_result.decision.excluded.len(), 1);
+    assert_eq!(empty_result.decision.excluded[0].reason, Exclusion::Passed as u16);
     world.now = world.now.plus_seconds(60);
     assert_eq!(world.plan(id), None);
     // After the answer timeout, they get another offer.
     world.now = world.now.plus_seconds(1_800);
-    let again = world.proceed(id);
+    let again = world.plan_and_apply(id);
     assert!(again.widened);
     assert_eq!(world.stage(id), Stage::Offered);
 }
@@ -195,16 +199,16 @@ fn declined_offer_moves_to_next_ward_then_retries_all() {
 #[test]
 fn institution_is_skipped_after_consent_is_not_given() {
     #[track_caller]
-    fn check(answer: Option<Answer>) {
+    fn check(answer: Option<ConsentAnswer>) {
         let mut world = World::new();
-        world.policy(Routing::usual());
+        world.policy(Routing::standard());
         let others = [1, 2].map(|kilometres| world.beds_of("SSA", kilometres, 5));
         let own = world.beds(300, 5);
         let person = Some(world.person());
-        let id = world.refer_somebody(Triage::Green, None, person);
-        world.proceed(id);
-        let asked = world.ledger.referral(id).expect("open").open_offers().next().copied();
-        assert_eq!(asked.map(|offer| offer.service), Some(others[0]));
+        let id = world.refer_person(Triage::Green, None, person);
+        world.plan_and_apply(id);
+        let request = world.ledger.referral(id).expect("open").open_offers().next().copied();
+        assert_eq!(request.map(|offer| offer.service), Some(others[0]));
         let request = ConsentRequestId(0);
         match answer {
             Some(answer) => {
@@ -214,22 +218,22 @@ fn institution_is_skipped_after_consent_is_not_given() {
                     answer,
                     channel,
                     witness,
-                    evidence: Added(None),
+                    evidence: Since(None),
                 };
-                world.by(Role::Citizen, Act::AnswerConsentRequest(no));
+                world.apply_as(Role::Citizen, Operation::AnswerConsentRequest(no));
             }
             None => {
                 world.now = world.now.plus_seconds(1_800);
-                world.by(Role::Operator, Act::Tick);
+                world.apply_as(Role::Operator, Operation::Tick);
                 for service in [others[0], others[1], own] {
                     world.report(service, 5);
                 }
             }
         }
         assert_eq!(world.stage(id), Stage::Searching);
-        assert_eq!(world.proceed(id).candidates, [Place::Bed(own)]);
+        assert_eq!(world.plan_and_apply(id).candidates, [Place::Bed(own)]);
     }
-    check(Some(Answer::No));
+    check(Some(ConsentAnswer::No));
     check(None);
 }
 
@@ -238,18 +242,21 @@ fn declining_ward_is_offered_again_after_a_delay() {
     #[track_caller]
     fn check(triage: Triage) {
         let mut world = World::new();
-        world.policy(Routing::usual());
+        world.policy(Routing::standard());
         let service = world.beds(1, 1);
         let id = world.refer(triage);
-        world.proceed(id);
-        let answer = OfferReply::Refuse(RefusalReason::NoStaff);
+        world.plan_and_apply(id);
+        let answer = OfferReply::Decline(DeclineReason::NoStaff);
         let answer = AnswerOffer { referral: id, offer: 1, answer };
-        assert!(matches!(world.by(Role::Facility, Act::AnswerOffer(answer)), Outcome::Done(_)));
+        assert!(matches!(
+            world.apply_as(Role::Facility, Operation::AnswerOffer(answer)),
+            Outcome::Done(_)
+        ));
         // The worker plans every minute, for slightly longer than the answer timeout.
-        let usual = ReferralTimes::usual().answer.of(triage);
+        let usual = ReferralTimes::standard().answer.of(triage);
         for minute in 0..=usual / 60 {
             if world.plan(id).is_some() {
-                world.proceed(id);
+                world.plan_and_apply(id);
             }
             if world.stage(id) == Stage::Offered {
                 assert!(minute > 0, "the offer was repeated immediately");
@@ -270,10 +277,11 @@ fn duplicate_offers_from_a_worker_are_rejected() {
     let mut world = World::new();
     world.beds(1, 2);
     let id = world.refer(Triage::Green);
-    let offering = world.proceed(id);
-    let again = Command::natural(Act::MakeOffers(MakeOffers { referral: id, round: 0, offering }));
+    let offering = world.plan_and_apply(id);
+    let again =
+        Command::unkeyed(Operation::MakeOffers(MakeOffers { referral: id, round: 0, offering }));
     let applied = world.ledger.apply(world.now, &[again], &mut Vec::new());
-    assert!(matches!(applied[0].outcome, Outcome::Refused(_)));
+    assert!(matches!(applied[0].outcome, Outcome::Rejected(_)));
     assert_eq!(world.ledger.referral(id).expect("open").offers.len(), 1);
 }
 
@@ -284,12 +292,12 @@ fn arrival_deadline_covers_travel_time_to_distant_bed() {
         let mut world = World::new();
         world.beds(kilometres, 2);
         let id = world.refer(Triage::Red);
-        let planned = world.proceed(id);
-        let way = planned.decision.rows[0].way_seconds;
-        assert_eq!(planned.arrival_seconds, expected(way), "{way} s");
+        let planned = world.plan_and_apply(id);
+        let travel_seconds = planned.decision.rows[0].travel_seconds;
+        assert_eq!(planned.arrival_seconds, expected(travel_seconds), "{travel_seconds} s");
     }
     check(10, |_| 0);
-    check(900, |way| way + 7_200);
+    check(900, |travel_seconds| travel_seconds + 7_200);
 }
 
 #[test]
@@ -297,17 +305,17 @@ fn known_facility_is_preferred_except_in_an_emergency() {
     #[track_caller]
     fn check(triage: Triage, first: usize) {
         let mut world = World::new();
-        world.policy(Routing::usual());
+        world.policy(Routing::standard());
         // One more kilometre costs less than the five-minute penalty for a facility that does not
         // know the patient.
         let wards = [world.beds(1, 1), world.beds(2, 1)];
         let known_at = world.ledger.service(wards[1]).expect("a ward").facility;
-        let id = world.refer_known(triage, Some(known_at));
-        let decision = world.proceed(id).decision;
+        let id = world.refer_known_at(triage, Some(known_at));
+        let decision = world.plan_and_apply(id).decision;
         assert_eq!(decision.rows[0].service, wards[first], "{triage:?}");
         for row in &decision.rows {
             assert_eq!(
-                row.known,
+                row.patient_known,
                 row.service == wards[1],
                 "the decision records where the patient is known"
             );
@@ -322,45 +330,45 @@ fn referral_without_triage_gets_no_offers() {
     let mut world = World::new();
     world.beds(1, 2);
     let need = need(bed(AgeGroup::Any, false, false));
-    world.by(
+    world.apply_as(
         Role::Desk,
-        Act::RequestReferral(RequestReferral {
+        Operation::RequestReferral(RequestReferral {
             origin: None,
             person: None,
             need,
             triage: None,
             suggested: None,
-            known_at: Added(None),
-            advice: Advice::default(),
+            known_at: Since(None),
+            initial_offering: InitialOffering::default(),
         }),
     );
     assert_eq!(world.plan(ReferralId(0)), None);
-    world.by(Role::Desk, Act::TriageReferral(level(ReferralId(0), Triage::Blue)));
+    world.apply_as(Role::Desk, Operation::TriageReferral(set_triage(ReferralId(0), Triage::Blue)));
     assert!(world.plan(ReferralId(0)).is_some());
 }
 
 #[test]
 fn recompute_matches_costs_and_detects_tampering() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let far = world.facility(30, ServiceKind::Bed(WARD), "SSA");
-    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: far, beds: 20 }));
+    world.apply_ok(Operation::ConfirmCapacity(ConfirmCapacity { service: far, beds: 20 }));
     world.report(far, 10);
     world.beds(1, 1);
     let id = world.refer(Triage::Green);
-    let planned = world.proceed(id);
+    let planned = world.plan_and_apply(id);
     // A new policy version does not affect decisions made under an older one.
-    let other = Routing { load_seconds: 1, ..Routing::usual() };
+    let other = Routing { load_seconds: 1, ..Routing::standard() };
     world.replace_policy(other);
     let decision = (*planned.decision).clone();
     let rows = recompute(&world.ledger, &decision).expect("its policy is known");
     assert_eq!(rows.len(), 2);
-    assert!(rows.iter().all(|row| row.holds) && is_ordered(&decision));
+    assert!(rows.iter().all(|row| row.matches) && is_ordered(&decision));
     let mut forged = decision.clone();
     forged.rows[0].metres = 0;
-    forged.rows[0].way_seconds = 0;
+    forged.rows[0].travel_seconds = 0;
     let rows = recompute(&world.ledger, &forged).expect("its policy is known");
-    assert_eq!(rows.iter().map(|row| row.holds).collect::<Vec<_>>(), [false, true]);
+    assert_eq!(rows.iter().map(|row| row.matches).collect::<Vec<_>>(), [false, true]);
     let mut swapped = decision;
     swapped.rows.swap(0, 1);
     assert!(!is_ordered(&swapped));
@@ -369,15 +377,15 @@ fn recompute_matches_costs_and_detects_tampering() {
 #[test]
 fn waiting_referral_is_placed_when_a_bed_becomes_free() {
     let mut world = World::new();
-    world.policy(Routing::usual());
+    world.policy(Routing::standard());
     let service = world.beds(1, 0);
     let id = world.refer(Triage::Green);
-    let nothing = world.proceed(id);
-    assert_eq!((nothing.candidates.len(), nothing.decision.rows.len()), (0, 0));
+    let empty_result = world.plan_and_apply(id);
+    assert_eq!((empty_result.candidates.len(), empty_result.decision.rows.len()), (0, 0));
     assert_eq!(world.plan(id), None);
     world.now = world.now.plus_seconds(5);
     world.report(service, 1);
-    assert_eq!(world.proceed(id).candidates.len(), 1);
+    assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
     assert_eq!(world.ledger.queue_position(id), None, "it is no longer in the queue");
 }
 
@@ -386,20 +394,24 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
     // The arguments are the distance of the held bed, the distances of beds that are now free, the
     // new triage level, and how many of those beds qualify.
     #[track_caller]
-    fn check(kept: i32, free: &[i32], triage: Triage, found: usize) {
+    fn check(held_km: i32, free: &[i32], triage: Triage, expected: usize) {
         let mut world = World::new();
-        world.policy(Routing::usual());
-        world.beds(kept, 1);
+        world.policy(Routing::standard());
+        world.beds(held_km, 1);
         let id = world.refer(Triage::Green);
-        world.proceed(id);
+        world.plan_and_apply(id);
         let others: Vec<_> = free.iter().map(|at| Place::Bed(world.beds(*at, 1))).collect();
         let author = Author { principal: 1, role: Role::Desk };
-        let asked = level(id, triage);
-        let atlas = Atlas::draw(&world.ledger);
-        let advice = nearer(&atlas, &world.ledger, &asked, author, world.now);
-        let advised = advice.0.as_ref().map_or(&[][..], |offering| &offering.candidates[..]);
-        assert_eq!(advised, &others[..found]);
-        world.by(Role::Desk, Act::TriageReferral(TriageReferral { advice, ..asked }));
+        let request = set_triage(id, triage);
+        let atlas = ServiceIndex::build(&world.ledger);
+        let initial_offering = nearer(&atlas, &world.ledger, &request, author, world.now);
+        let advised =
+            initial_offering.0.as_ref().map_or(&[][..], |offering| &offering.candidates[..]);
+        assert_eq!(advised, &others[..expected]);
+        world.apply_as(
+            Role::Desk,
+            Operation::TriageReferral(TriageReferral { initial_offering, ..request }),
+        );
         let referral = world.ledger.referral(id).expect("open");
         assert_eq!(referral.stage == Stage::Accepted, triage == Triage::Red);
         assert_eq!(world.ledger.violation(), None);
@@ -414,18 +426,18 @@ fn emergency_is_moved_to_bed_nearer_than_the_held_one() {
 #[test]
 fn second_emergency_referral_is_not_sent_farther() {
     #[track_caller]
-    fn check(booked: i32, free: i32, found: bool) {
+    fn check(booked: i32, free: i32, expected: bool) {
         let mut world = World::new();
-        world.policy(Routing::usual());
+        world.policy(Routing::standard());
         let person = Some(world.person());
         world.beds(booked, 1);
-        let first = world.refer_somebody(Triage::Green, None, person);
-        world.proceed(first);
+        let first = world.refer_person(Triage::Green, None, person);
+        world.plan_and_apply(first);
         let accept = AnswerOffer { referral: first, offer: 1, answer: OfferReply::Accept };
-        world.by(Role::Facility, Act::AnswerOffer(accept));
+        world.apply_as(Role::Facility, Operation::AnswerOffer(accept));
         world.beds(free, 1);
-        let again = world.refer_somebody(Triage::Red, None, person);
-        assert_eq!(world.plan(again).is_some(), found);
+        let again = world.refer_person(Triage::Red, None, person);
+        assert_eq!(world.plan(again).is_some(), expected);
     }
     check(40, 5, true);
     check(5, 40, false);

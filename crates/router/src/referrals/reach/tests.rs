@@ -2,8 +2,8 @@
 
 use crate::Exclusion;
 use crate::ranking::tests::world::World;
-use ledger::Act;
-use ledger::model::{ByTriage, Reach, ReferralId, RefusalReason, Role, Stage, Triage};
+use ledger::Operation;
+use ledger::model::{ByTriage, DeclineReason, ReferralId, Role, SearchRadius, Stage, Triage};
 use ledger::operations::{AnswerOffer, OfferReply};
 
 const HOUR: u32 = 3_600;
@@ -11,24 +11,27 @@ const QUARTER: u64 = 900;
 
 /// One hour of travel at every triage level. The radius doubles every 15 minutes, or immediately
 /// for blue.
-const REACH: Reach =
-    Reach { way: ByTriage([HOUR; 5]), stay: ByTriage([900, 900, 900, 900, 0]), growth: 2 };
+const REACH: SearchRadius = SearchRadius {
+    radius: ByTriage([HOUR; 5]),
+    widen_after: ByTriage([900, 900, 900, 900, 0]),
+    growth: 2,
+};
 
 /// Sets up a full ward 20 km away and a ward with a free bed `kilometres` away. On mountain roads
 /// at night, 300 km take seven and a half hours, and 60 km less than two.
-fn world(reach: Reach, kilometres: i32) -> World {
+fn world(reach: SearchRadius, kilometres: i32) -> World {
     let mut world = World::new();
-    world.reaching(reach);
+    world.policy_with_reach(reach);
     world.beds(20, 0);
     world.beds(kilometres, 1);
     world
 }
 
 /// Returns the search radius of the latest decision, in hours.
-fn hours(world: &World, id: ReferralId) -> Option<u32> {
+fn radius_hours(world: &World, id: ReferralId) -> Option<u32> {
     let referral = world.ledger.referral(id).expect("the referral exists");
     let decision = referral.decision.as_ref().expect("a decision is recorded");
-    decision.within_seconds.0.map(|seconds| seconds / HOUR)
+    decision.radius_seconds.0.map(|seconds| seconds / HOUR)
 }
 
 #[test]
@@ -36,23 +39,29 @@ fn non_urgent_search_starts_near_and_widens_over_time() {
     let mut world = world(REACH, 300);
     let id = world.refer(Triage::Green);
     for within in [1, 2, 4] {
-        let nothing = world.proceed(id);
-        assert_eq!((nothing.candidates.len(), hours(&world, id)), (0, Some(within)));
+        let empty_result = world.plan_and_apply(id);
+        assert_eq!((empty_result.candidates.len(), radius_hours(&world, id)), (0, Some(within)));
         let far = Exclusion::TooFar as u16;
-        assert!(nothing.decision.excluded.iter().any(|left| left.reason == far && left.count == 1));
+        assert!(
+            empty_result
+                .decision
+                .excluded
+                .iter()
+                .any(|excluded| excluded.reason == far && excluded.count == 1)
+        );
         assert_eq!(world.plan(id), None, "nothing has changed");
         world.now = world.now.plus_seconds(QUARTER);
     }
-    assert_eq!(world.proceed(id).candidates.len(), 1);
-    assert_eq!((hours(&world, id), world.stage(id)), (Some(8), Stage::Offered));
+    assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
+    assert_eq!((radius_hours(&world, id), world.stage(id)), (Some(8), Stage::Offered));
 }
 
 #[test]
 fn level_without_a_wait_widens_immediately() {
     let mut world = world(REACH, 300);
     let id = world.refer(Triage::Blue);
-    assert_eq!(world.proceed(id).candidates.len(), 1);
-    assert_eq!(hours(&world, id), Some(8), "the radius is no wider than necessary");
+    assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
+    assert_eq!(radius_hours(&world, id), Some(8), "the radius is no wider than necessary");
 }
 
 #[test]
@@ -60,8 +69,8 @@ fn emergency_search_ignores_the_radius() {
     for triage in [Triage::Red, Triage::Orange] {
         let mut world = world(REACH, 300);
         let id = world.refer(triage);
-        assert_eq!(world.proceed(id).candidates.len(), 1);
-        assert_eq!((hours(&world, id), world.stage(id)), (None, Stage::Accepted));
+        assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
+        assert_eq!((radius_hours(&world, id), world.stage(id)), (None, Stage::Accepted));
     }
 }
 
@@ -70,35 +79,38 @@ fn search_widens_immediately_when_all_nearby_decline() {
     let mut world = world(REACH, 60);
     let near = world.beds(10, 1);
     let id = world.refer(Triage::Green);
-    assert_eq!(world.proceed(id).decision.rows[0].service, near);
-    assert_eq!(hours(&world, id), Some(1));
-    let answer = OfferReply::Refuse(RefusalReason::NoStaff);
-    world.by(Role::Facility, Act::AnswerOffer(AnswerOffer { referral: id, offer: 1, answer }));
-    assert_eq!(world.proceed(id).candidates.len(), 1);
-    assert_eq!((hours(&world, id), world.stage(id)), (Some(2), Stage::Offered));
+    assert_eq!(world.plan_and_apply(id).decision.rows[0].service, near);
+    assert_eq!(radius_hours(&world, id), Some(1));
+    let answer = OfferReply::Decline(DeclineReason::NoStaff);
+    world.apply_as(
+        Role::Facility,
+        Operation::AnswerOffer(AnswerOffer { referral: id, offer: 1, answer }),
+    );
+    assert_eq!(world.plan_and_apply(id).candidates.len(), 1);
+    assert_eq!((radius_hours(&world, id), world.stage(id)), (Some(2), Stage::Offered));
 }
 
 #[test]
 fn overdue_referral_is_searched_nationwide() {
-    let stay = ByTriage([90 * 86_400; 5]);
-    let mut world = world(Reach { stay, ..REACH }, 300);
+    let widen_after = ByTriage([90 * 86_400; 5]);
+    let mut world = world(SearchRadius { widen_after, ..REACH }, 300);
     let id = world.refer(Triage::Green);
-    assert_eq!(world.proceed(id).candidates, []);
+    assert_eq!(world.plan_and_apply(id).candidates, []);
     // The maximum wait for a green patient is two hours.
     world.now = world.now.plus_seconds(7_201);
     let far = world.beds(300, 1);
-    assert_eq!(world.proceed(id).decision.rows[0].service, far);
-    assert_eq!((hours(&world, id), world.stage(id)), (None, Stage::Offered));
+    assert_eq!(world.plan_and_apply(id).decision.rows[0].service, far);
+    assert_eq!((radius_hours(&world, id), world.stage(id)), (None, Stage::Offered));
 }
 
 #[test]
 fn no_free_bed_anywhere_is_recorded_as_nationwide_result() {
     let mut world = World::new();
-    world.reaching(REACH);
+    world.policy_with_reach(REACH);
     world.beds(20, 0);
     let id = world.refer(Triage::Green);
-    assert_eq!(world.proceed(id).candidates, []);
-    assert_eq!(hours(&world, id), None);
+    assert_eq!(world.plan_and_apply(id).candidates, []);
+    assert_eq!(radius_hours(&world, id), None);
     // A distant bed becomes free. It is outside the current radius, and the empty result is already
     // recorded.
     world.beds(300, 1);

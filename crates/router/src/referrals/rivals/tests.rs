@@ -1,13 +1,15 @@
 //! Tests that a new referral does not overtake waiting ones.
 
 use crate::ranking::tests::world::{World, bed, need};
-use crate::{Atlas, advise};
-use ledger::Act;
-use ledger::model::{Added, AgeGroup, Author, ByTriage, Need, Position, Reach, Role, Sex, Triage};
-use ledger::operations::{Advice, RequestReferral};
+use crate::{ServiceIndex, advise};
+use ledger::Operation;
+use ledger::model::{
+    AgeGroup, Author, ByTriage, Need, Position, Role, SearchRadius, Sex, Since, Triage,
+};
+use ledger::operations::{InitialOffering, RequestReferral};
 
 /// Returns a referral request from `kilometres` east of the origin.
-fn asked(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
+fn request(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
     let near = Some(Position { latitude_e6: 0, longitude_e6: kilometres * 8_993 });
     let need = Need { near, sex, ..need(bed(AgeGroup::Any, false, false)) };
     RequestReferral {
@@ -16,8 +18,8 @@ fn asked(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
         need,
         triage: Some(triage),
         suggested: None,
-        known_at: Added(None),
-        advice: Advice::default(),
+        known_at: Since(None),
+        initial_offering: InitialOffering::default(),
     }
 }
 
@@ -27,30 +29,35 @@ fn asked(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
 fn check(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();
     let levels = |seconds| ByTriage([seconds; 5]);
-    world.reaching(Reach { way: levels(3_600), stay: levels(3_600), growth: 2 });
-    for one in waiting {
-        world.by(Role::Desk, Act::RequestReferral(one.clone()));
+    world.policy_with_reach(SearchRadius {
+        radius: levels(3_600),
+        widen_after: levels(3_600),
+        growth: 2,
+    });
+    for queued in waiting {
+        world.apply_as(Role::Desk, Operation::RequestReferral(queued.clone()));
     }
     world.beds(1, 1);
     let author = Author { principal: 1, role: Role::Desk };
-    let asked = asked(Triage::Green, 0, Sex::Any);
-    let advice = advise(&Atlas::draw(&world.ledger), &world.ledger, &asked, author, world.now);
+    let request = request(Triage::Green, 0, Sex::Any);
+    let advice =
+        advise(&ServiceIndex::build(&world.ledger), &world.ledger, &request, author, world.now);
     assert_eq!(advice.0.is_some(), expected);
 }
 
 #[test]
 fn earlier_referral_for_the_same_place_has_priority() {
     check(&[], true);
-    check(&[asked(Triage::Green, 0, Sex::Any)], false);
-    check(&[asked(Triage::Red, 0, Sex::Any)], false);
+    check(&[request(Triage::Green, 0, Sex::Any)], false);
+    check(&[request(Triage::Red, 0, Sex::Any)], false);
 }
 
 #[test]
 fn lower_priority_or_distant_referral_does_not_compete() {
-    check(&[asked(Triage::Blue, 0, Sex::Any)], true);
+    check(&[request(Triage::Blue, 0, Sex::Any)], true);
     // The bed is outside this non-urgent referral's current radius.
-    check(&[asked(Triage::Green, 900, Sex::Any)], true);
+    check(&[request(Triage::Green, 900, Sex::Any)], true);
     // Many referrals may wait elsewhere, but only a few hundred are checked.
-    check(&vec![asked(Triage::Green, 900, Sex::Any); 200], true);
-    check(&vec![asked(Triage::Green, 900, Sex::Any); 300], false);
+    check(&vec![request(Triage::Green, 900, Sex::Any); 200], true);
+    check(&vec![request(Triage::Green, 900, Sex::Any); 300], false);
 }

@@ -11,44 +11,44 @@ pub(super) struct Inode {
     durable: Vec<u8>,
     changes: Vec<Change>,
     /// The number of changes, oldest first, that belong to an in-flight sync.
-    under_way: usize,
+    in_flight: usize,
 }
 
 #[derive(Debug, Clone)]
 enum Change {
-    Write { offset: usize, bytes: Vec<u8>, doomed: bool },
-    Truncate { size: usize, doomed: bool },
+    Write { offset: usize, bytes: Vec<u8>, lost: bool },
+    Truncate { size: usize, lost: bool },
 }
 
 impl Inode {
     pub(super) fn write_at(&mut self, offset: usize, bytes: &[u8]) {
         overlay(&mut self.current, offset, bytes);
-        self.changes.push(Change::Write { offset, bytes: bytes.to_vec(), doomed: false });
+        self.changes.push(Change::Write { offset, bytes: bytes.to_vec(), lost: false });
     }
 
     pub(super) fn truncate(&mut self, size: usize) {
         self.current.resize(size, 0);
-        self.changes.push(Change::Truncate { size, doomed: false });
+        self.changes.push(Change::Truncate { size, lost: false });
     }
 
-    /// Starts syncing all pending changes. They become durable in [`Inode::settle`].
+    /// Starts syncing all pending changes. They become durable in [`Inode::complete_sync`].
     pub(super) fn begin_sync(&mut self) {
-        self.under_way = self.changes.len();
+        self.in_flight = self.changes.len();
     }
 
     /// Returns whether a sync is in flight.
     pub(super) fn is_syncing(&self) -> bool {
-        self.under_way > 0
+        self.in_flight > 0
     }
 
     /// Makes the in-flight changes durable, except those lost to a failed sync.
-    pub(super) fn settle(&mut self) {
-        for change in self.changes.drain(..std::mem::take(&mut self.under_way)) {
+    pub(super) fn complete_sync(&mut self) {
+        for change in self.changes.drain(..std::mem::take(&mut self.in_flight)) {
             match change {
-                Change::Write { offset, bytes, doomed: false } => {
+                Change::Write { offset, bytes, lost: false } => {
                     overlay(&mut self.durable, offset, &bytes);
                 }
-                Change::Truncate { size, doomed: false } => self.durable.resize(size, 0),
+                Change::Truncate { size, lost: false } => self.durable.resize(size, 0),
                 Change::Write { .. } | Change::Truncate { .. } => {}
             }
         }
@@ -56,27 +56,27 @@ impl Inode {
 
     /// Simulates a failed sync. The OS marks the pages clean, so no later sync writes them,
     /// although reads still return them.
-    pub(super) fn doom(&mut self) {
+    pub(super) fn fail_sync(&mut self) {
         for change in &mut self.changes {
             match change {
-                Change::Write { doomed, .. } | Change::Truncate { doomed, .. } => *doomed = true,
+                Change::Write { lost, .. } | Change::Truncate { lost, .. } => *lost = true,
             }
         }
     }
 
     /// Simulates a power cut. All synced data survives. Of each later change, a random subset of
     /// blocks survives, and the others are missing, zeroed or garbled.
-    pub(super) fn power_cut(&mut self, random: &mut Random) {
-        self.under_way = 0;
+    pub(super) fn power_cut(&mut self, rng: &mut Random) {
+        self.in_flight = 0;
         // The new length may have become durable before the data.
-        let keeps_length = random.chance(50) && !self.changes.is_empty();
-        let piece = if random.chance(50) { 512 } else { 4096 };
-        let kept_percent = [0, 20, 50, 80, 100][random.below(5) as usize];
-        let garbled_percent = if random.chance(25) { 20 } else { 0 };
+        let keeps_length = rng.percent_chance(50) && !self.changes.is_empty();
+        let block_size = if rng.percent_chance(50) { 512 } else { 4096 };
+        let survival_percent = [0, 20, 50, 80, 100][rng.below(5) as usize];
+        let garbled_percent = if rng.percent_chance(25) { 20 } else { 0 };
         for change in std::mem::take(&mut self.changes) {
             match change {
                 Change::Truncate { size, .. } => {
-                    if random.chance(kept_percent) {
+                    if rng.percent_chance(survival_percent) {
                         self.durable.resize(size, 0);
                     }
                 }
@@ -84,12 +84,12 @@ impl Inode {
                     // Blocks are aligned to the disk, not to the start of the write.
                     let mut start = 0;
                     while start < bytes.len() {
-                        let end = (piece - (offset + start) % piece + start).min(bytes.len());
-                        if random.chance(kept_percent) {
+                        let end =
+                            (block_size - (offset + start) % block_size + start).min(bytes.len());
+                        if rng.percent_chance(survival_percent) {
                             overlay(&mut self.durable, offset + start, &bytes[start..end]);
-                        } else if random.chance(garbled_percent) {
-                            let noise: Vec<u8> =
-                                (start..end).map(|_| random.next() as u8).collect();
+                        } else if rng.percent_chance(garbled_percent) {
+                            let noise: Vec<u8> = (start..end).map(|_| rng.next() as u8).collect();
                             overlay(&mut self.durable, offset + start, &noise);
                         }
                         start = end;

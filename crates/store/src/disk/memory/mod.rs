@@ -10,7 +10,7 @@ use crate::error::StoreError;
 use crate::random::Random;
 use file::MemoryFile;
 use inode::Inode;
-use names::{Names, parent};
+use names::{DirectoryEntries, parent};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -32,25 +32,25 @@ pub type OperationHook = Arc<dyn Fn(Operation, &str) + Send + Sync>;
 /// A deterministic in-memory disk. Clones share the same disk, like processes on one machine.
 #[derive(Clone)]
 pub struct MemoryDisk {
-    shared: Arc<Mutex<World>>,
+    shared: Arc<Mutex<DiskState>>,
 }
 
 #[derive(Clone)]
-struct World {
+struct DiskState {
     inodes: BTreeMap<u64, Inode>,
     inode_next: u64,
-    names: Names,
+    names: DirectoryEntries,
     directories: BTreeSet<String>,
     /// The number of restarts. Handles opened before the latest restart are invalid.
     generation: u64,
-    random: Random,
+    rng: Random,
     faults: Faults,
-    refusals: Refusals,
+    fault_counters: FaultCounters,
 }
 
 /// Counts of the operations that failed because of injected faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Refusals {
+pub struct FaultCounters {
     /// Syncs that failed.
     pub syncs: u64,
     /// Writes that failed because the disk was full.
@@ -63,9 +63,9 @@ pub struct Refusals {
 struct Faults {
     capacity_bytes: Option<u64>,
     read_only: bool,
-    syncs_lie: bool,
-    /// Whether a sync stays in flight after it returns, until [`MemoryDisk::settle`].
-    syncs_linger: bool,
+    fake_syncs: bool,
+    /// Whether a sync stays in flight after it returns, until [`MemoryDisk::complete_syncs`].
+    defer_syncs: bool,
     /// The number of syncs that succeed before one fails.
     sync_fails_after: Option<u64>,
     hook: Option<OperationHook>,
@@ -74,122 +74,122 @@ struct Faults {
 impl MemoryDisk {
     /// Creates an empty disk whose random choices derive from `seed`.
     pub fn new(seed: u64) -> Self {
-        let world = World {
+        let state = DiskState {
             inodes: BTreeMap::new(),
             inode_next: 1,
-            names: Names::default(),
+            names: DirectoryEntries::default(),
             directories: BTreeSet::from([String::new()]),
             generation: 0,
-            random: Random::new(seed),
+            rng: Random::new(seed),
             faults: Faults::default(),
-            refusals: Refusals::default(),
+            fault_counters: FaultCounters::default(),
         };
-        Self { shared: Arc::new(Mutex::new(world)) }
+        Self { shared: Arc::new(Mutex::new(state)) }
     }
 
     /// Returns an independent copy with the same content and faults, whose random choices derive
     /// from `seed`.
     pub fn fork(&self, seed: u64) -> Self {
-        let mut world = self.world().clone();
-        world.random = Random::new(seed);
-        Self { shared: Arc::new(Mutex::new(world)) }
+        let mut state = self.state().clone();
+        state.rng = Random::new(seed);
+        Self { shared: Arc::new(Mutex::new(state)) }
     }
 
     /// Simulates a power cut. Synced data survives, along with a random subset of the rest. All
     /// open handles become invalid.
     pub fn power_cut(&self) {
-        let mut world = self.world();
-        let World { inodes, names, random, generation, .. } = &mut *world;
-        names.power_cut(random);
+        let mut state = self.state();
+        let DiskState { inodes, names, rng, generation, .. } = &mut *state;
+        names.power_cut(rng);
         for inode in inodes.values_mut() {
-            inode.power_cut(random);
+            inode.power_cut(rng);
         }
         *generation += 1;
-        world.forget_unreachable();
+        state.drop_unreachable_inodes();
     }
 
     /// Simulates a process restart without a reboot. No written data is lost, but all open handles
     /// become invalid.
     pub fn process_restart(&self) {
-        self.world().generation += 1;
+        self.state().generation += 1;
     }
 
     /// Limits the total size of all files. A write past the limit writes what fits and then fails.
     pub fn set_capacity(&self, bytes: Option<u64>) {
-        self.world().faults.capacity_bytes = bytes;
+        self.state().faults.capacity_bytes = bytes;
     }
 
     /// Makes every change fail while set.
     pub fn set_read_only(&self, read_only: bool) {
-        self.world().faults.read_only = read_only;
+        self.state().faults.read_only = read_only;
     }
 
     /// Makes one sync fail after `successes` more have succeeded. The data of that sync never
     /// becomes durable, even if a later sync succeeds.
     pub fn fail_sync_after(&self, successes: u64) {
-        self.world().faults.sync_fails_after = Some(successes);
+        self.state().faults.sync_fails_after = Some(successes);
     }
 
     /// Makes syncs report success without doing anything, as a negative control for power-cut
     /// tests.
-    pub fn set_syncs_lie(&self, lie: bool) {
-        self.world().faults.syncs_lie = lie;
+    pub fn set_fake_syncs(&self, fake: bool) {
+        self.state().faults.fake_syncs = fake;
     }
 
-    /// Keeps the last sync in flight after it returns, until [`MemoryDisk::settle`], so that a
+    /// Keeps the last sync in flight after it returns, until [`MemoryDisk::complete_syncs`], so that a
     /// power cut can still interrupt it. This is for simulators in which code runs in zero time and
     /// the duration of its syncs elapses afterwards, before the result is reported.
-    pub fn set_syncs_linger(&self, linger: bool) {
-        self.world().faults.syncs_linger = linger;
+    pub fn set_defer_syncs(&self, defer: bool) {
+        self.state().faults.defer_syncs = defer;
     }
 
     /// Completes all in-flight syncs.
-    pub fn settle(&self) {
-        self.world().settle();
+    pub fn complete_syncs(&self) {
+        self.state().complete_syncs();
     }
 
     /// Returns whether a sync is in flight.
     pub fn is_syncing(&self) -> bool {
-        self.world().inodes.values().any(Inode::is_syncing)
+        self.state().inodes.values().any(Inode::is_syncing)
     }
 
     /// Calls `hook` before each write and sync, for a simulator to account for their time.
     pub fn set_hook(&self, hook: Option<OperationHook>) {
-        self.world().faults.hook = hook;
+        self.state().faults.hook = hook;
     }
 
     /// Simulates bit rot: flips the bits of `mask` in the byte at `offset` of `file`.
     pub fn corrupt(&self, file: &str, offset: u64, mask: u8) -> Result<(), StoreError> {
         let offset = usize::try_from(offset).unwrap_or(usize::MAX);
-        self.world().inode(file)?.corrupt(offset, mask);
+        self.state().inode(file)?.corrupt(offset, mask);
         Ok(())
     }
 
     /// Returns how many operations have failed so far, which shows whether an injected fault was
     /// hit.
-    pub fn refusals(&self) -> Refusals {
-        self.world().refusals
+    pub fn fault_counters(&self) -> FaultCounters {
+        self.state().fault_counters
     }
 
     /// Returns the total size of all files, in bytes.
     pub fn used_bytes(&self) -> u64 {
-        self.world().used_bytes()
+        self.state().used_bytes()
     }
 
-    fn world(&self) -> MutexGuard<'_, World> {
+    fn state(&self) -> MutexGuard<'_, DiskState> {
         self.shared.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn tell(&self, operation: Operation, file: &str) {
+    fn call_hook(&self, operation: Operation, file: &str) {
         // The hook runs outside the lock, so that it can access the disk.
-        let hook = self.world().faults.hook.clone();
+        let hook = self.state().faults.hook.clone();
         if let Some(hook) = hook {
             hook(operation, file);
         }
     }
 }
 
-impl World {
+impl DiskState {
     fn inode(&mut self, file: &str) -> Result<&mut Inode, StoreError> {
         let missing = || StoreError::Missing { file: file.to_owned() };
         let number = self.names.find(file).ok_or_else(missing)?;
@@ -202,7 +202,7 @@ impl World {
 
     fn check_writable(&mut self, file: &str) -> Result<(), StoreError> {
         if self.faults.read_only {
-            self.refusals.read_only += 1;
+            self.fault_counters.read_only += 1;
             return Err(StoreError::ReadOnly { file: file.to_owned() });
         }
         Ok(())
@@ -213,16 +213,16 @@ impl World {
             return false;
         };
         self.faults.sync_fails_after = left.checked_sub(1);
-        self.refusals.syncs += u64::from(left == 0);
+        self.fault_counters.syncs += u64::from(left == 0);
         left == 0
     }
 
     /// Completes in-flight syncs, because a caller that continues after a sync relies on it.
-    fn settle(&mut self) {
-        self.inodes.values_mut().for_each(Inode::settle);
+    fn complete_syncs(&mut self) {
+        self.inodes.values_mut().for_each(Inode::complete_sync);
     }
 
-    fn forget_unreachable(&mut self) {
+    fn drop_unreachable_inodes(&mut self) {
         let names = &self.names;
         self.inodes.retain(|number, _| names.refers_to(*number));
     }
@@ -230,54 +230,54 @@ impl World {
 
 impl Disk for MemoryDisk {
     fn create_directory(&self, directory: &str) -> Result<(), StoreError> {
-        let mut world = self.world();
-        if world.directories.contains(directory) {
+        let mut state = self.state();
+        if state.directories.contains(directory) {
             return Ok(());
         }
-        world.check_writable(directory)?;
+        state.check_writable(directory)?;
         let mut path = directory;
         while !path.is_empty() {
-            world.directories.insert(path.to_owned());
+            state.directories.insert(path.to_owned());
             path = parent(path);
         }
         Ok(())
     }
 
     fn list(&self, directory: &str) -> Result<Vec<String>, StoreError> {
-        let world = self.world();
-        if !world.directories.contains(directory) {
+        let state = self.state();
+        if !state.directories.contains(directory) {
             return Err(StoreError::Missing { file: directory.to_owned() });
         }
-        Ok(world.names.list(directory))
+        Ok(state.names.list(directory))
     }
 
     fn create(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
-        let mut world = self.world();
-        world.check_writable(file)?;
-        if !world.directories.contains(parent(file)) {
+        let mut state = self.state();
+        state.check_writable(file)?;
+        if !state.directories.contains(parent(file)) {
             return Err(StoreError::Missing { file: parent(file).to_owned() });
         }
-        let inode = world.inode_next;
-        world.inode_next += 1;
-        world.inodes.insert(inode, Inode::default());
-        world.names.link(file, inode);
-        let generation = world.generation;
-        drop(world);
+        let inode = state.inode_next;
+        state.inode_next += 1;
+        state.inodes.insert(inode, Inode::default());
+        state.names.link(file, inode);
+        let generation = state.generation;
+        drop(state);
         Ok(Box::new(MemoryFile { disk: self.clone(), file: file.to_owned(), inode, generation }))
     }
 
     fn open(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError> {
-        let mut world = self.world();
-        world.inode(file)?;
-        let inode = world.names.find(file).expect("the file was just looked up");
-        let generation = world.generation;
-        drop(world);
+        let mut state = self.state();
+        state.inode(file)?;
+        let inode = state.names.find(file).expect("the file was just looked up");
+        let generation = state.generation;
+        drop(state);
         Ok(Box::new(MemoryFile { disk: self.clone(), file: file.to_owned(), inode, generation }))
     }
 
     fn read_at(&self, file: &str, offset: u64, buffer: &mut [u8]) -> Result<usize, StoreError> {
-        let mut world = self.world();
-        let content = &world.inode(file)?.current;
+        let mut state = self.state();
+        let content = &state.inode(file)?.current;
         let start = usize::try_from(offset).unwrap_or(usize::MAX).min(content.len());
         let count = buffer.len().min(content.len() - start);
         buffer[..count].copy_from_slice(&content[start..start + count]);
@@ -285,45 +285,45 @@ impl Disk for MemoryDisk {
     }
 
     fn size(&self, file: &str) -> Result<u64, StoreError> {
-        Ok(self.world().inode(file)?.current.len() as u64)
+        Ok(self.state().inode(file)?.current.len() as u64)
     }
 
     fn rename(&self, from: &str, to: &str) -> Result<(), StoreError> {
-        let mut world = self.world();
-        world.check_writable(from)?;
-        world.settle();
+        let mut state = self.state();
+        state.check_writable(from)?;
+        state.complete_syncs();
         let missing = || StoreError::Missing { file: from.to_owned() };
-        let inode = world.names.find(from).ok_or_else(missing)?;
-        world.names.rename(from, to, inode);
+        let inode = state.names.find(from).ok_or_else(missing)?;
+        state.names.rename(from, to, inode);
         Ok(())
     }
 
     fn remove(&self, file: &str) -> Result<(), StoreError> {
-        let mut world = self.world();
-        world.check_writable(file)?;
-        world.settle();
-        world.inode(file)?;
-        world.names.unlink(file);
+        let mut state = self.state();
+        state.check_writable(file)?;
+        state.complete_syncs();
+        state.inode(file)?;
+        state.names.unlink(file);
         Ok(())
     }
 
     fn sync_directory(&self, directory: &str) -> Result<(), StoreError> {
-        self.tell(Operation::SyncDirectory, directory);
-        let mut world = self.world();
-        if world.sync_fails() {
+        self.call_hook(Operation::SyncDirectory, directory);
+        let mut state = self.state();
+        if state.sync_fails() {
             return Err(StoreError::SyncFailed { file: directory.to_owned() });
         }
-        world.settle();
-        if !world.faults.syncs_lie {
-            world.names.sync(directory);
-            world.forget_unreachable();
+        state.complete_syncs();
+        if !state.faults.fake_syncs {
+            state.names.sync(directory);
+            state.drop_unreachable_inodes();
         }
         Ok(())
     }
 
     fn free_bytes(&self) -> Result<u64, StoreError> {
-        let world = self.world();
-        let capacity = world.faults.capacity_bytes.unwrap_or(u64::MAX);
-        Ok(capacity.saturating_sub(world.used_bytes()))
+        let state = self.state();
+        let capacity = state.faults.capacity_bytes.unwrap_or(u64::MAX);
+        Ok(capacity.saturating_sub(state.used_bytes()))
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// The current entries, the entries as of each directory's last sync, and the changes since.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Names {
+pub(super) struct DirectoryEntries {
     current: BTreeMap<String, u64>,
     durable: BTreeMap<String, u64>,
     changes: Vec<Change>,
@@ -44,7 +44,7 @@ impl Change {
     }
 }
 
-impl Names {
+impl DirectoryEntries {
     pub(super) fn find(&self, name: &str) -> Option<u64> {
         self.current.get(name).copied()
     }
@@ -85,10 +85,10 @@ impl Names {
     }
 
     /// Simulates a power cut. Each unsynced change survives or is lost independently.
-    pub(super) fn power_cut(&mut self, random: &mut Random) {
-        let kept_percent = [0, 50, 100][random.below(3) as usize];
+    pub(super) fn power_cut(&mut self, rng: &mut Random) {
+        let survival_percent = [0, 50, 100][rng.below(3) as usize];
         for change in std::mem::take(&mut self.changes) {
-            if random.chance(kept_percent) {
+            if rng.percent_chance(survival_percent) {
                 change.apply(&mut self.durable);
             }
         }
@@ -103,7 +103,7 @@ impl Names {
             }
             Change::Unlink { .. } => false,
         };
-        self.current.values().chain(self.durable.values()).any(|found| *found == inode)
+        self.current.values().chain(self.durable.values()).any(|entry| *entry == inode)
             || self.changes.iter().any(pending)
     }
 }

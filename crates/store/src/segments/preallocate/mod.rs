@@ -6,20 +6,20 @@
 
 use super::Segments;
 use crate::error::StoreError;
-use crate::limits::ZEROS_SYNCS_MIN;
+use crate::limits::PREALLOCATE_SYNCS_MIN;
 
 impl Segments {
     /// Writes more zeros once the records have used up the previous ones. The next sync makes them
     /// durable. If they do not fit, the remaining disk space is left for records.
-    pub(super) fn lay_zeros(&mut self) -> Result<(), StoreError> {
-        let (active, step) = (&mut self.active, self.stream.zeros_bytes);
+    pub(super) fn preallocate(&mut self) -> Result<(), StoreError> {
+        let (active, step) = (&mut self.active, self.stream.preallocate_bytes);
         let end = (active.written + step).min(self.stream.segment_bytes);
-        let is_due = active.written >= active.zeros_due && active.written < end;
-        let is_worth_it = (active.written - active.synced) * ZEROS_SYNCS_MIN <= step;
+        let is_due = active.written >= active.preallocated_to && active.written < end;
+        let is_worth_it = (active.written - active.synced) * PREALLOCATE_SYNCS_MIN <= step;
         if !is_due || !is_worth_it {
             return Ok(());
         }
-        active.zeros_due = end;
+        active.preallocated_to = end;
         let length =
             usize::try_from(end - active.written).expect("the preallocation size fits in usize");
         if active.file.write_at(active.written, &vec![0; length]).is_err() {
@@ -29,12 +29,12 @@ impl Segments {
     }
 
     /// Durably truncates the preallocated zeros, because a sealed segment holds only records.
-    pub(super) fn cut_zeros(&mut self) -> Result<(), StoreError> {
-        if self.active.zeros_due > self.active.written {
+    pub(super) fn trim_preallocation(&mut self) -> Result<(), StoreError> {
+        if self.active.preallocated_to > self.active.written {
             self.active.file.truncate(self.active.written)?;
             let synced = self.active.file.sync();
-            self.noting_failure(synced)?;
-            self.active.zeros_due = self.active.written;
+            self.record_sync_failure(synced)?;
+            self.active.preallocated_to = self.active.written;
         }
         Ok(())
     }

@@ -14,9 +14,15 @@ const RECORD: u64 = RECORD_HEADER_BYTES as u64 + 20;
 
 fn open(disk: Arc<dyn Disk>) -> Result<(Segments, Vec<Vec<u8>>), StoreError> {
     let directory = "log".to_owned();
-    let (segment_bytes, zeros_bytes) = (1_500, 400);
-    let stream =
-        Stream { name: "log", directory, segment_bytes, hashed: false, zeros_bytes, beside: "" };
+    let (segment_bytes, preallocate_bytes) = (1_500, 400);
+    let stream = Stream {
+        name: "log",
+        directory,
+        segment_bytes,
+        hashed: false,
+        preallocate_bytes,
+        extra_file: "",
+    };
     let mut seen = Vec::new();
     let mut visit = |_, _, payload: &[u8]| {
         seen.push(payload.to_vec());
@@ -115,21 +121,21 @@ fn torn_tail_and_corruption_are_distinguished() {
         ("a torn payload", Some(third + 3 * RECORD - 1), Some(4), RECORD),
         ("a durable record that others follow", Some(third + 20), None, 3 * RECORD),
     ];
-    for (name, turned, expected, cut) in rows {
+    for (name, corrupt_at, expected, cut) in rows {
         let (disk, segments) = filled(5);
         let size = disk.size(FILE).expect("the path exists");
         assert!(size > segments.written(), "zeros follow");
-        if let Some(offset) = turned {
+        if let Some(offset) = corrupt_at {
             disk.corrupt(FILE, offset, 0x10).expect("the path exists");
         }
         let end = segments.written() - cut;
         assert_eq!(bytes_before_zeros(&disk, FILE, end).expect("the path exists"), cut, "{name}");
-        let found = match open(Arc::new(disk)) {
+        let recovered = match open(Arc::new(disk)) {
             Ok((_, seen)) => Some(seen.len()),
-            Err(StoreError::Damaged { .. }) => None,
+            Err(StoreError::Corrupt { .. }) => None,
             Err(error) => panic!("{name}: {error}"),
         };
-        assert_eq!(found, expected, "{name}");
+        assert_eq!(recovered, expected, "{name}");
     }
 }
 
@@ -148,7 +154,7 @@ proptest! {
         let (mut written, mut confirmed) = (0_u8, vec![(disk.steps(), 0)]);
         for group in groups {
             // Some segments are sealed early, with preallocated zeros left.
-            if segments.is_due() || group == 4 {
+            if segments.should_roll() || group == 4 {
                 segments.roll(0, [0; 64], &[]).expect("the write succeeds");
             }
             for _ in 0..group {
@@ -159,10 +165,10 @@ proptest! {
             confirmed.push((disk.steps(), written));
         }
         let cut = (disk.steps() as f64 * cut) as usize;
-        let promised = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
+        let synced = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
         let image = disk.image(cut, seed).expect("the recording replays");
         let (_, seen) = open(Arc::new(image)).expect("a power cut causes no corruption");
-        prop_assert!(seen.len() >= usize::from(promised), "{} of {promised}", seen.len());
+        prop_assert!(seen.len() >= usize::from(synced), "{} of {synced}", seen.len());
         for (number, payload) in (1_u8..).zip(&seen) {
             prop_assert_eq!(payload, &vec![number; 20]);
         }

@@ -11,40 +11,41 @@ use triage::{Consciousness, Findings, Measure, Pregnancy, Sign};
 ///
 /// # Errors
 /// Fails if a number is out of range or an enum value is undefined.
-pub fn read(given: &v1::Findings) -> Result<Findings, FieldError> {
-    if given.signs.len() > SIGNS_MAX {
-        let problem = Problem::Count { given: given.signs.len(), max: SIGNS_MAX };
+pub fn read(input: &v1::Findings) -> Result<Findings, FieldError> {
+    if input.signs.len() > SIGNS_MAX {
+        let problem = Problem::Count { actual: input.signs.len(), max: SIGNS_MAX };
         return Err(FieldError::new("signs", problem));
     }
-    let signs = given.signs.iter().map(|sign| {
-        let known = u8::try_from(*sign).ok().and_then(Sign::from_number);
-        known.ok_or_else(|| FieldError::new("signs", Problem::Choice { given: *sign }))
+    let signs = input.signs.iter().map(|sign| {
+        let parsed = u8::try_from(*sign).ok().and_then(Sign::from_number);
+        parsed
+            .ok_or_else(|| FieldError::new("signs", Problem::UndefinedEnumValue { actual: *sign }))
     });
     Ok(Findings {
-        age_months: number("age_months", Measure::AgeMonths, given.age_months)?,
+        age_months: number("age_months", Measure::AgeMonths, input.age_months)?,
         respiratory_rate: number(
             "respiratory_rate",
             Measure::RespiratoryRate,
-            given.respiratory_rate,
+            input.respiratory_rate,
         )?,
         oxygen_saturation: number(
             "oxygen_saturation",
             Measure::OxygenSaturation,
-            given.oxygen_saturation,
+            input.oxygen_saturation,
         )?,
-        supplemental_oxygen: given.supplemental_oxygen,
-        hypercapnia: given.hypercapnia,
-        systolic: number("systolic", Measure::Systolic, given.systolic)?,
-        diastolic: number("diastolic", Measure::Diastolic, given.diastolic)?,
-        heart_rate: number("heart_rate", Measure::HeartRate, given.heart_rate)?,
-        consciousness: consciousness(given.consciousness)?,
+        supplemental_oxygen: input.supplemental_oxygen,
+        hypercapnia: input.hypercapnia,
+        systolic: number("systolic", Measure::Systolic, input.systolic)?,
+        diastolic: number("diastolic", Measure::Diastolic, input.diastolic)?,
+        heart_rate: number("heart_rate", Measure::HeartRate, input.heart_rate)?,
+        consciousness: consciousness(input.consciousness)?,
         temperature_tenths: number(
             "temperature_tenths",
             Measure::TemperatureTenths,
-            given.temperature_tenths,
+            input.temperature_tenths,
         )?,
-        pain: number("pain", Measure::Pain, given.pain)?,
-        pregnancy: pregnancy(given.pregnancy)?,
+        pain: number("pain", Measure::Pain, input.pain)?,
+        pregnancy: pregnancy(input.pregnancy)?,
         signs: signs.collect::<Result<_, _>>()?,
     })
 }
@@ -53,32 +54,32 @@ pub fn read(given: &v1::Findings) -> Result<Findings, FieldError> {
 ///
 /// # Errors
 /// Fails if the findings are invalid.
-pub fn suggest(given: Option<&v1::Findings>) -> Result<Option<Suggestion>, FieldError> {
-    let read = given.map(read).transpose().map_err(|error| error.within("findings"))?;
-    Ok(read.and_then(|found| triage::suggest(&found)))
+pub fn suggest(input: Option<&v1::Findings>) -> Result<Option<Suggestion>, FieldError> {
+    let read = input.map(read).transpose().map_err(|error| error.within("findings"))?;
+    Ok(read.and_then(|findings| triage::suggest(&findings)))
 }
 
 /// Converts a suggestion to a message, with the rule texts if it was made with the current rule
 /// set.
 #[must_use]
-pub fn explained(given: Suggestion) -> v1::Suggestion {
+pub fn explained_message(input: Suggestion) -> v1::Suggestion {
     let rule = |(number, rule): (u32, &triage::Rule)| v1::TriageRule {
         number,
         triage: rule.level as i32,
-        spanish: rule.words.texts().es.into(),
-        english: rule.words.texts().en.into(),
+        spanish: rule.description.texts().es.into(),
+        english: rule.description.texts().en.into(),
         source: rule.source.citation().into(),
         reference: rule.is_reference,
     };
-    v1::Suggestion { reasons: triage::reasons(given).map(rule).collect(), ..brief(given) }
+    v1::Suggestion { reasons: triage::reasons(input).map(rule).collect(), ..brief_message(input) }
 }
 
 /// Converts a suggestion to a message with rule numbers only.
-pub(crate) fn brief(given: Suggestion) -> v1::Suggestion {
+pub(crate) fn brief_message(input: Suggestion) -> v1::Suggestion {
     v1::Suggestion {
-        triage: given.triage as i32,
-        rules_version: given.rules,
-        rules: (0..u64::BITS).filter(|rule| given.reasons >> rule & 1 == 1).collect(),
+        triage: input.triage as i32,
+        rules_version: input.rules,
+        rules: (0..u64::BITS).filter(|rule| input.reasons >> rule & 1 == 1).collect(),
         reasons: Vec::new(),
     }
 }
@@ -89,35 +90,37 @@ pub const fn rules_version() -> u32 {
     triage::VERSION
 }
 
-fn number(field: &str, measure: Measure, given: Option<u32>) -> Result<Option<i16>, FieldError> {
+fn number(field: &str, measure: Measure, input: Option<u32>) -> Result<Option<i16>, FieldError> {
     let (min, max) = bounds(measure);
-    let read = |given: u32| {
-        let inside = i16::try_from(given).ok().filter(|value| (min..=max).contains(value));
-        let (given, min, max) = (given.into(), min.into(), max.into());
-        inside.ok_or_else(|| FieldError::new(field, Problem::Range { given, min, max }))
+    let read = |input: u32| {
+        let in_range = i16::try_from(input).ok().filter(|value| (min..=max).contains(value));
+        let (actual, min, max) = (input.into(), min.into(), max.into());
+        in_range.ok_or_else(|| FieldError::new(field, Problem::Range { actual, min, max }))
     };
-    given.map(read).transpose()
+    input.map(read).transpose()
 }
 
-fn consciousness(given: i32) -> Result<Option<Consciousness>, FieldError> {
-    Ok(Some(match v1::Consciousness::try_from(given) {
+fn consciousness(actual: i32) -> Result<Option<Consciousness>, FieldError> {
+    Ok(Some(match v1::Consciousness::try_from(actual) {
         Ok(v1::Consciousness::Unspecified) => return Ok(None),
         Ok(v1::Consciousness::Alert) => Consciousness::Alert,
         Ok(v1::Consciousness::Confused) => Consciousness::Confused,
         Ok(v1::Consciousness::Voice) => Consciousness::Voice,
         Ok(v1::Consciousness::Pain) => Consciousness::Pain,
         Ok(v1::Consciousness::Unresponsive) => Consciousness::Unresponsive,
-        Err(_) => return Err(FieldError::new("consciousness", Problem::Choice { given })),
+        Err(_) => {
+            return Err(FieldError::new("consciousness", Problem::UndefinedEnumValue { actual }));
+        }
     }))
 }
 
-fn pregnancy(given: i32) -> Result<Option<Pregnancy>, FieldError> {
-    Ok(Some(match v1::Pregnancy::try_from(given) {
+fn pregnancy(actual: i32) -> Result<Option<Pregnancy>, FieldError> {
+    Ok(Some(match v1::Pregnancy::try_from(actual) {
         Ok(v1::Pregnancy::Unspecified) => return Ok(None),
         Ok(v1::Pregnancy::No) => Pregnancy::No,
         Ok(v1::Pregnancy::Pregnant) => Pregnancy::Pregnant,
         Ok(v1::Pregnancy::Postpartum) => Pregnancy::Postpartum,
-        Err(_) => return Err(FieldError::new("pregnancy", Problem::Choice { given })),
+        Err(_) => return Err(FieldError::new("pregnancy", Problem::UndefinedEnumValue { actual })),
     }))
 }
 

@@ -4,8 +4,8 @@ pub(crate) mod entra;
 pub(crate) mod provider;
 
 use super::*;
-use crate::testing::{ISSUER, Signer, clerk, encoded, header};
-use crate::{Certified, Issuer, Login, principal};
+use crate::testing::{ISSUER, Signer, base64url, clerk_claims, header};
+use crate::{Subject, TokenClaims, TrustedIssuer, principal};
 use jsonwebtoken::get_current_timestamp as now;
 use ledger::model::{Author, Clues, InstitutionCode, PersonId, Role};
 use ring::hmac;
@@ -30,38 +30,38 @@ sistemas = "operator"
 
 /// Creates an authenticator from this `callers` text, with `KEYS` replaced by a file that holds
 /// these keys.
-fn logins(text: &str, keys: &[Value]) -> (Logins, TempDir) {
+fn authenticator(text: &str, keys: &[Value]) -> (Authenticator, TempDir) {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let published = folder.path().join("keys.json");
     std::fs::write(&published, json!({ "keys": keys }).to_string()).expect("write the key file");
     let file = folder.path().join("callers.toml");
     let text = text.replace("KEYS", &published.display().to_string());
     std::fs::write(&file, text).expect("write the callers file");
-    (Logins::open(&file, "three").expect("valid files"), folder)
+    (Authenticator::open(&file, "three").expect("valid files"), folder)
 }
 
 fn certificate(thumbprint: [u8; 32]) -> Certificate {
-    let certified = Certified::Node { cluster: "three".into(), node: 1 };
-    Certificate { certified, thumbprint, until: u64::MAX }
+    let subject = Subject::Node { cluster: "three".into(), node: 1 };
+    Certificate { subject, thumbprint, expires_at: u64::MAX }
 }
 
 #[tokio::test]
 async fn valid_token_yields_its_caller() {
     let rsa = Signer::rsa();
-    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
-    let claims = clerk();
-    let caller = logins.check(&rsa.token(&header("RS256", "1"), &claims), None).await;
+    let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
+    let claims = clerk_claims();
+    let caller = authenticator.check(&rsa.token(&header("RS256", "1"), &claims), None).await;
     let expected = Caller {
         author: Author { principal: principal(ISSUER, "f3b1c2d4"), role: Role::Desk },
         facility: Clues::parse("OCIMB000011").ok(),
         institution: InstitutionCode::parse("IMS"),
         person: None,
         verified: true,
-        issued: claims["iat"].as_u64().expect("a number"),
-        until: claims["exp"].as_u64().expect("a number"),
+        issued_at: claims["iat"].as_u64().expect("a number"),
+        expires_at: claims["exp"].as_u64().expect("a number"),
     };
     assert_eq!(caller, Ok(expected));
-    assert!(logins.trust_loopback());
+    assert!(authenticator.trust_loopback());
 }
 
 #[tokio::test]
@@ -73,30 +73,38 @@ async fn every_supported_algorithm_is_verified() {
         ("ES384", Signer::p384()),
         ("EdDSA", Signer::ed25519(1)),
     ] {
-        let (logins, _folder) = logins(STAFF, &[signer.published("1")]);
-        let token = signer.token(&header(algorithm, "1"), &clerk());
-        assert!(logins.check(&token, None).await.is_ok(), "{algorithm}");
-        let nameless = signer.token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk());
-        assert!(logins.check(&nameless, None).await.is_ok(), "{algorithm} without a key id");
+        let (authenticator, _folder) = authenticator(STAFF, &[signer.public_jwk("1")]);
+        let token = signer.token(&header(algorithm, "1"), &clerk_claims());
+        assert!(authenticator.check(&token, None).await.is_ok(), "{algorithm}");
+        let without_key_id =
+            signer.token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk_claims());
+        assert!(
+            authenticator.check(&without_key_id, None).await.is_ok(),
+            "{algorithm} without a key id"
+        );
         // Change a middle character: the last one's low bits may be padding.
         let (head, tail) = token.split_at(token.len() - 20);
         let changed = if tail.starts_with('A') { "B" } else { "A" };
         let forged = format!("{head}{changed}{}", &tail[1..]);
-        assert_eq!(logins.check(&forged, None).await, Err(Unproven::Forged), "{algorithm}");
+        assert_eq!(
+            authenticator.check(&forged, None).await,
+            Err(AuthError::BadSignature),
+            "{algorithm}"
+        );
     }
 }
 
 /// Each case changes one part of a valid token.
 #[tokio::test]
 async fn invalid_token_is_rejected_with_its_reason() {
-    use Unproven::*;
+    use AuthError::*;
     let (rsa, foreign) = (Signer::rsa(), Signer::ed25519(2));
-    let keys = [rsa.published("1"), Signer::ed25519(1).published("2")];
-    let (logins, _folder) = logins(STAFF, &keys);
-    let good = header("RS256", "1");
+    let keys = [rsa.public_jwk("1"), Signer::ed25519(1).public_jwk("2")];
+    let (authenticator, _folder) = authenticator(STAFF, &keys);
+    let valid = header("RS256", "1");
     let (hour, day) = (3_600, 24 * 3_600);
     let claim = |changes: Value| {
-        let mut claims = clerk();
+        let mut claims = clerk_claims();
         let all = claims.as_object_mut().expect("claims are an object");
         for (name, value) in changes.as_object().expect("changes are an object") {
             match value {
@@ -108,10 +116,10 @@ async fn invalid_token_is_rejected_with_its_reason() {
     };
     for (reason, changes) in [
         (Expired, json!({ "iat": now() - hour, "exp": now() - 61 })),
-        (Early, json!({ "nbf": now() + 90 })),
-        (Early, json!({ "iat": now() + 90 })),
-        (OtherAudience, json!({ "aud": "four" })),
-        (OtherAudience, json!({ "aud": null })),
+        (NotYetValid, json!({ "nbf": now() + 90 })),
+        (NotYetValid, json!({ "iat": now() + 90 })),
+        (WrongAudience, json!({ "aud": "four" })),
+        (WrongAudience, json!({ "aud": null })),
         (UnknownIssuer, json!({ "iss": "https://login.example/realms/staff/" })),
         (Malformed, json!({ "iss": [ISSUER] })),
         (Malformed, json!({ "exp": null })),
@@ -124,55 +132,59 @@ async fn invalid_token_is_rejected_with_its_reason() {
         (BadClaim, json!({ "clues": "OC" })),
         (BadClaim, json!({ "clues": ["OCIMB000011", "OCIMB000023"] })),
         (BadClaim, json!({ "person": "0" })),
-        (OtherCertificate, json!({ "cnf": { "x5t#S256": encoded([7; 32]) } })),
-        (OtherKind, json!({ "cnf": { "kid": "1" } })),
-        (OtherKey, json!({ "cnf": { "jkt": encoded([7; 32]) } })),
+        (CertificateMismatch, json!({ "cnf": { "x5t#S256": base64url([7; 32]) } })),
+        (WrongTokenType, json!({ "cnf": { "kid": "1" } })),
+        (KeyMismatch, json!({ "cnf": { "jkt": base64url([7; 32]) } })),
     ] {
-        let token = rsa.token(&good, &claim(changes.clone()));
-        assert_eq!(logins.check(&token, None).await, Err(reason), "{changes}");
+        let token = rsa.token(&valid, &claim(changes.clone()));
+        assert_eq!(authenticator.check(&token, None).await, Err(reason), "{changes}");
     }
     for (reason, signer, header) in [
-        (Forged, &foreign, header("EdDSA", "2")),
+        (BadSignature, &foreign, header("EdDSA", "2")),
         (UnknownKey, &foreign, header("EdDSA", "3")),
         (UnknownKey, &rsa, header("RS256", "2")),
         (Algorithm, &rsa, header("none", "1")),
         (Algorithm, &rsa, header("RS512", "1")),
-        (OtherKind, &rsa, json!({ "typ": "JWT", "alg": "RS256", "kid": "1" })),
-        (OtherKind, &rsa, json!({ "alg": "RS256", "kid": "1" })),
-        (OtherKind, &rsa, json!({ "typ": "at+jwt", "alg": "RS256", "kid": "1", "crit": ["b64"] })),
+        (WrongTokenType, &rsa, json!({ "typ": "JWT", "alg": "RS256", "kid": "1" })),
+        (WrongTokenType, &rsa, json!({ "alg": "RS256", "kid": "1" })),
+        (
+            WrongTokenType,
+            &rsa,
+            json!({ "typ": "at+jwt", "alg": "RS256", "kid": "1", "crit": ["b64"] }),
+        ),
     ] {
-        let token = signer.token(&header, &clerk());
-        assert_eq!(logins.check(&token, None).await, Err(reason), "{header}");
+        let token = signer.token(&header, &clerk_claims());
+        assert_eq!(authenticator.check(&token, None).await, Err(reason), "{header}");
     }
-    let token = rsa.token(&good, &clerk());
+    let token = rsa.token(&valid, &clerk_claims());
     let unsigned =
         format!("{}.", token.rsplit_once('.').expect("the token has a signature part").0);
     for (reason, token) in
-        [(Forged, &*unsigned), (Malformed, ""), (Malformed, "a.b"), (Malformed, "a.b.c")]
+        [(BadSignature, &*unsigned), (Malformed, ""), (Malformed, "a.b"), (Malformed, "a.b.c")]
     {
-        assert_eq!(logins.check(token, None).await, Err(reason), "{token}");
+        assert_eq!(authenticator.check(token, None).await, Err(reason), "{token}");
     }
 }
 
 #[tokio::test]
 async fn hmac_token_keyed_with_the_public_key_is_rejected() {
     let rsa = Signer::rsa();
-    let published = rsa.published("1");
-    let (logins, _folder) = logins(STAFF, std::slice::from_ref(&published));
-    let head = encoded(header("HS256", "1").to_string());
-    let message = format!("{head}.{}", encoded(clerk().to_string()));
+    let published = rsa.public_jwk("1");
+    let (authenticator, _folder) = authenticator(STAFF, std::slice::from_ref(&published));
+    let head = base64url(header("HS256", "1").to_string());
+    let message = format!("{head}.{}", base64url(clerk_claims().to_string()));
     let key = hmac::Key::new(hmac::HMAC_SHA256, published["n"].as_str().expect("text").as_bytes());
-    let token = format!("{message}.{}", encoded(hmac::sign(&key, message.as_bytes())));
-    assert_eq!(logins.check(&token, None).await, Err(Unproven::Algorithm));
+    let token = format!("{message}.{}", base64url(hmac::sign(&key, message.as_bytes())));
+    assert_eq!(authenticator.check(&token, None).await, Err(AuthError::Algorithm));
 }
 
 #[tokio::test]
 async fn untyped_access_token_is_recognized_by_its_claims() {
     let rsa = Signer::rsa();
     let untyped = STAFF.replace("institution", "untyped = true\ninstitution");
-    let (logins, _folder) = logins(&untyped, &[rsa.published("1")]);
+    let (authenticator, _folder) = authenticator(&untyped, &[rsa.public_jwk("1")]);
     let kind = json!({ "typ": "JWT", "alg": "RS256", "kid": "1" });
-    for (said, holds) in [
+    for (fields, is_accepted) in [
         (json!({ "scope": "book" }), true),
         (json!({ "scp": ["book"] }), true),
         (json!({ "typ": "Bearer" }), true),
@@ -182,69 +194,69 @@ async fn untyped_access_token_is_recognized_by_its_claims() {
         (json!({ "scope": "book", "at_hash": "1" }), false),
         (json!({}), false),
     ] {
-        let mut claims = clerk();
+        let mut claims = clerk_claims();
         let all = claims.as_object_mut().expect("claims are an object");
-        all.extend(said.as_object().expect("an object").clone());
-        let checked = logins.check(&rsa.token(&kind, &claims), None).await;
-        let expected = if holds { Ok(()) } else { Err(Unproven::OtherKind) };
-        assert_eq!(checked.map(drop), expected, "{said}");
+        all.extend(fields.as_object().expect("an object").clone());
+        let checked = authenticator.check(&rsa.token(&kind, &claims), None).await;
+        let expected = if is_accepted { Ok(()) } else { Err(AuthError::WrongTokenType) };
+        assert_eq!(checked.map(drop), expected, "{fields}");
     }
     let logout = json!({ "typ": "logout+jwt", "alg": "RS256", "kid": "1" });
-    let checked = logins.check(&rsa.token(&logout, &clerk()), None).await;
-    assert_eq!(checked, Err(Unproven::OtherKind));
+    let checked = authenticator.check(&rsa.token(&logout, &clerk_claims()), None).await;
+    assert_eq!(checked, Err(AuthError::WrongTokenType));
 }
 
 #[tokio::test]
 async fn certificate_bound_token_always_needs_its_certificate() {
     let rsa = Signer::rsa();
-    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
-    let mut claims = clerk();
-    claims["cnf"] = json!({ "x5t#S256": encoded([7; 32]) });
+    let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
+    let mut claims = clerk_claims();
+    claims["cnf"] = json!({ "x5t#S256": base64url([7; 32]) });
     let token = rsa.token(&header("RS256", "1"), &claims);
-    for (presented, holds) in [(Some([7; 32]), true), (None, false), (Some([8; 32]), false)] {
+    for (presented, is_accepted) in [(Some([7; 32]), true), (None, false), (Some([8; 32]), false)] {
         let certificate = presented.map(certificate);
-        let checked = logins.check(&token, certificate.as_ref()).await.map(drop);
-        let expected = if holds { Ok(()) } else { Err(Unproven::OtherCertificate) };
+        let checked = authenticator.check(&token, certificate.as_ref()).await.map(drop);
+        let expected = if is_accepted { Ok(()) } else { Err(AuthError::CertificateMismatch) };
         assert_eq!(checked, expected, "{presented:?}");
     }
 }
 
 #[tokio::test]
 async fn built_in_tokens_round_trip_and_survive_key_rotation() {
-    let issuer = Issuer::generate("three").expect("generate an issuer");
-    let own = "[[issuer]]\nissuer = 'cupo://three'\nkeys = 'KEYS'\n";
-    let published: Value = serde_json::from_str(&issuer.published()).expect("valid JSON");
+    let issuer = TrustedIssuer::generate("three").expect("generate an issuer");
+    let config = "[[issuer]]\nissuer = 'cupo://three'\nkeys = 'KEYS'\n";
+    let published: Value = serde_json::from_str(&issuer.public_keys()).expect("valid JSON");
     let keys = published["keys"].as_array().expect("a list").clone();
-    let (logins, folder) = logins(own, &keys);
-    let login = Login {
+    let (authenticator, folder) = authenticator(config, &keys);
+    let claims = TokenClaims {
         author: Author { principal: 17, role: Role::Desk },
         facility: Clues::parse("OCIMB000011").ok(),
         institution: InstitutionCode::parse("IMB"),
         person: NonZeroU128::new(5).map(PersonId),
         verified: true,
-        lasts: Duration::from_secs(3_600),
+        lifetime: Duration::from_secs(3_600),
         bound_to: Some(Binding::Certificate([7; 32])),
     };
-    let token = issuer.issue(&login).expect("issue a token");
+    let token = issuer.issue(&claims).expect("issue a token");
     let caller =
-        logins.check(&token, Some(&certificate([7; 32]))).await.expect("the token is valid");
-    assert_eq!(caller.author, login.author);
-    assert_eq!(caller.facility, login.facility);
-    assert_eq!(caller.institution, login.institution);
-    assert_eq!(caller.person, login.person);
-    assert_eq!(caller.until, caller.issued + 3_600);
+        authenticator.check(&token, Some(&certificate([7; 32]))).await.expect("the token is valid");
+    assert_eq!(caller.author, claims.author);
+    assert_eq!(caller.facility, claims.facility);
+    assert_eq!(caller.institution, claims.institution);
+    assert_eq!(caller.person, claims.person);
+    assert_eq!(caller.expires_at, caller.issued_at + 3_600);
 
-    let issuer = Issuer::parse(&issuer.to_text())
-        .and_then(Issuer::rotated)
+    let issuer = TrustedIssuer::parse(&issuer.to_text())
+        .and_then(TrustedIssuer::rotated)
         .expect("reload and rotate the issuer");
-    let newer = issuer.issue(&Login { bound_to: None, ..login }).expect("issue a token");
-    assert_eq!(logins.check(&newer, None).await, Err(Unproven::UnknownKey));
-    std::fs::write(folder.path().join("keys.json"), issuer.published())
+    let newer = issuer.issue(&TokenClaims { bound_to: None, ..claims }).expect("issue a token");
+    assert_eq!(authenticator.check(&newer, None).await, Err(AuthError::UnknownKey));
+    std::fs::write(folder.path().join("keys.json"), issuer.public_keys())
         .expect("write the key file");
     tokio::time::sleep(FILE_INTERVAL / 5).await;
-    assert!(logins.check(&newer, None).await.is_ok(), "an unknown key triggers a reload");
+    assert!(authenticator.check(&newer, None).await.is_ok(), "an unknown key triggers a reload");
     assert!(
-        logins.check(&token, Some(&certificate([7; 32]))).await.is_ok(),
+        authenticator.check(&token, Some(&certificate([7; 32]))).await.is_ok(),
         "the older key is still accepted"
     );
 }
@@ -253,7 +265,7 @@ async fn built_in_tokens_round_trip_and_survive_key_rotation() {
 fn invalid_callers_file_error_names_the_problem() {
     let folder = tempfile::tempdir().expect("create a temporary directory");
     let file = folder.path().join("callers.toml");
-    for (text, told) in [
+    for (text, expected) in [
         ("audiense = 'three'", "audiense"),
         ("[[issuer]]\nissuer = 'cupo://three'", "keys"),
         ("[[issuer]]\nissuer = 'a'\nkeys = 'absent.json'", "absent.json"),
@@ -262,29 +274,32 @@ fn invalid_callers_file_error_names_the_problem() {
         ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\nroles = { a = 'king' }", "desk, facility"),
     ] {
         std::fs::write(&file, text).expect("write the callers file");
-        let refused = Logins::open(&file, "three").expect_err(text).en;
-        assert!(refused.contains(told), "{text}: {refused}");
+        let error = Authenticator::open(&file, "three").expect_err(text).en;
+        assert!(error.contains(expected), "{text}: {error}");
     }
 }
 
 #[tokio::test]
 async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
-    use Unproven::{BadProof, OtherKey, OtherRequest, Replayed, StaleProof};
+    use AuthError::{BadProof, KeyMismatch, Replayed, RequestMismatch, StaleProof};
     let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
-    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
-    let Some(Binding::Key(key)) = crate::binding(app.published("").to_string().as_bytes()) else {
+    let (authenticator, _folder) = authenticator(STAFF, &[rsa.public_jwk("1")]);
+    let Some(Binding::Key(key)) = crate::binding(app.public_jwk("").to_string().as_bytes()) else {
         panic!("the JWK yields a key binding")
     };
-    let mut claims = clerk();
-    claims["cnf"] = json!({ "jkt": encoded(key) });
+    let mut claims = clerk_claims();
+    claims["cnf"] = json!({ "jkt": base64url(key) });
     let token = rsa.token(&header("RS256", "1"), &claims);
-    let target =
-        Target { method: http::Method::GET, host: "cupo.example".into(), path: "/a:b".into() };
+    let target = RequestTarget {
+        method: http::Method::GET,
+        host: "cupo.example".into(),
+        path: "/a:b".into(),
+    };
     // Header and claims share no field names, so one object serves as both.
-    let good = json!({
-        "typ": "dpop+jwt", "alg": "ES256", "jwk": app.published(""), "jti": "1", "iat": now(),
+    let valid = json!({
+        "typ": "dpop+jwt", "alg": "ES256", "jwk": app.public_jwk(""), "jti": "1", "iat": now(),
         "htm": "GET", "htu": "https://Cupo.example:443/a%3Ab",
-        "ath": encoded(Sha256::digest(&token)),
+        "ath": base64url(Sha256::digest(&token)),
     });
     for (signer, name, value, expected) in [
         (&app, "jti", json!("1"), Ok(())),
@@ -296,17 +311,18 @@ async fn key_bound_token_needs_a_fresh_dpop_proof_per_request() {
         (&app, "alg", json!("HS256"), Err(BadProof)),
         (&app, "jwk", json!({ "kty": "none" }), Err(BadProof)),
         (&other, "jti", json!("3"), Err(BadProof)),
-        (&other, "jwk", other.published(""), Err(OtherKey)),
-        (&app, "htm", json!("POST"), Err(OtherRequest)),
-        (&app, "htu", json!("https://other.example/a:b"), Err(OtherRequest)),
-        (&app, "htu", json!("https://cupo.example/a"), Err(OtherRequest)),
-        (&app, "ath", json!(encoded([7; 32])), Err(OtherRequest)),
+        (&other, "jwk", other.public_jwk(""), Err(KeyMismatch)),
+        (&app, "htm", json!("POST"), Err(RequestMismatch)),
+        (&app, "htu", json!("https://other.example/a:b"), Err(RequestMismatch)),
+        (&app, "htu", json!("https://cupo.example/a"), Err(RequestMismatch)),
+        (&app, "ath", json!(base64url([7; 32])), Err(RequestMismatch)),
         (&app, "iat", json!(now() - 120), Err(StaleProof)),
         (&app, "iat", json!(now() + 120), Err(StaleProof)),
     ] {
-        let mut said = good.clone();
-        said[name] = value;
-        let checked = logins.check_possession(&token, &signer.token(&said, &said), &target).await;
-        assert_eq!(checked.map(drop), expected, "{name}: {}", said[name]);
+        let mut fields = valid.clone();
+        fields[name] = value;
+        let checked =
+            authenticator.check_dpop(&token, &signer.token(&fields, &fields), &target).await;
+        assert_eq!(checked.map(drop), expected, "{name}: {}", fields[name]);
     }
 }
