@@ -1,7 +1,7 @@
 //! Imports the facility catalogue into a running cluster, books against it, and checks it after a
 //! restart.
 
-use crate::support::nation::{BEDS, WARD, publish, report};
+use crate::support::country::{BEDS, WARD, publish, report};
 use crate::support::observer::{check_history, live_commitments};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, desk};
 use std::collections::BTreeMap;

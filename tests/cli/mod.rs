@@ -5,6 +5,6 @@ mod catalogue;
 mod commands;
 mod people;
 mod referral;
-mod refusals;
 mod reminders;
+mod startup_errors;
 mod tables;

@@ -2,7 +2,7 @@
 //! affiliation feeds, requesting, granting and revoking consent for a cross-institution booking,
 //! releasing an envelope, and verifying a card.
 
-use crate::support::nation::put_institution;
+use crate::support::country::put_institution;
 use crate::support::{Cluster, SyntheticCountry};
 use identity::FacilityKey;
 use serde_json::Value;

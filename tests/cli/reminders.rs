@@ -2,8 +2,8 @@
 //! fails at first. After any sequence of changes, the last message and the calendar entry match the
 //! booking.
 
+use crate::support::country::random_person;
 use crate::support::desk::items;
-use crate::support::nation::random_person;
 use crate::support::{Cluster, Desk, SyntheticCountry};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;

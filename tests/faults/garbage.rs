@@ -1,11 +1,11 @@
 //! Sends malformed input to the client port and the peer port.
 
 use crate::support::client::with_deadline;
+use crate::support::country::random_person;
 use crate::support::desk::{book_request, items};
-use crate::support::greeting::{self, PREFACE, SETTINGS};
-use crate::support::nation::random_person;
+use crate::support::http2::{self, PREFACE, SETTINGS};
 use crate::support::observer::{Outcome, check_history};
-use crate::support::story::seed;
+use crate::support::scenario::seed;
 use crate::support::{Cluster, Desk, SyntheticCountry};
 use bytes::Bytes;
 use h2::client::SendRequest;
@@ -216,7 +216,7 @@ async fn send_request(
     body: Bytes,
 ) -> Option<String> {
     let mut sender = sender.ready().await.ok()?;
-    let request = greeting::grpc_request(address, path);
+    let request = http2::grpc_request(address, path);
     let (response, mut request_body) = sender.send_request(request, false).ok()?;
     // The server may reject the request before the whole body is sent.
     drop(request_body.send_data(body, true));

@@ -1,8 +1,8 @@
 //! A hung node: its connections stay open, but it never responds.
 
 use crate::support::client::with_deadline;
+use crate::support::country::random_person;
 use crate::support::desk::{book_request, items};
-use crate::support::nation::random_person;
 use crate::support::observer::Outcome;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
 use bytes::Bytes;

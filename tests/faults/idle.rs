@@ -1,11 +1,11 @@
 //! Tests with thousands of idle connections, and with a node that runs out of file descriptors.
 
 use crate::support::client::with_deadline;
+use crate::support::country::random_person;
 use crate::support::desk::{book_request, items};
-use crate::support::greeting::{PREFACE, SETTINGS};
-use crate::support::nation::random_person;
+use crate::support::http2::{PREFACE, SETTINGS};
 use crate::support::observer::Outcome;
-use crate::support::story::env_number;
+use crate::support::scenario::env_number;
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use std::time::{Duration, Instant};

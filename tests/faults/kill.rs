@@ -1,6 +1,6 @@
 //! Kills servers at random times under load.
 
-use crate::support::story::{env_number, seed};
+use crate::support::scenario::{env_number, seed};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, final_check};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};

@@ -2,7 +2,7 @@
 //! and connection resets.
 
 use crate::support::proxy::Links;
-use crate::support::story::random_node_pair;
+use crate::support::scenario::random_node_pair;
 use crate::support::{Cluster, Scenario};
 use rand::Rng;
 use rand::rngs::StdRng;

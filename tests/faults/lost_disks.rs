@@ -1,9 +1,9 @@
 //! The worst day: nodes are lost with their disks, and `cluster/docs/backup.md` is followed word by word.
 
 use crate::support::Client;
-use crate::support::nation::{self, SyntheticCountry};
-use crate::support::page::{Section, Terminal};
+use crate::support::country::{self, SyntheticCountry};
 use crate::support::program::CommandOutput;
+use crate::support::terminal::{Section, Terminal};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
@@ -96,9 +96,9 @@ impl Scenario {
         let rejected = self.terminal.run(&book);
         assert_eq!(rejected.stderr_field("reason"), Some("NEVER_REPORTED"), "{}", rejected.err);
         let hospital = &self.country.facilities[1];
-        let old = nation::send_report(&client, hospital, 2, 1).await;
+        let old = country::send_report(&client, hospital, 2, 1).await;
         assert_eq!(old, Some(ErrorReason::OtherIncarnation));
-        assert_eq!(nation::send_report(&client, hospital, 3, 2).await, None);
+        assert_eq!(country::send_report(&client, hospital, 3, 2).await, None);
         let booked = self.terminal.run(&book).json();
         let row = booked.get(0).unwrap_or(&booked);
         for number in ["id", "fencing", "revision"] {

@@ -1,6 +1,5 @@
 //! Crashes, partitions, full disks and misbehaving clients, against real processes.
 
-mod deaf;
 mod full_disk;
 mod garbage;
 mod hung;
@@ -10,3 +9,4 @@ mod links;
 mod lost_disks;
 pub mod network;
 mod quorum;
+mod slow_consumer;

@@ -1,8 +1,8 @@
 //! Tests that no write is acknowledged without a quorum, and that the cluster recovers on its own.
 
 use crate::support::client::with_deadline;
+use crate::support::country::random_person;
 use crate::support::desk::{book_request, items};
-use crate::support::nation::random_person;
 use crate::support::observer::{Outcome, check_history};
 use crate::support::{Client, Cluster, Desk, SyntheticCountry, reason_of};
 use std::time::{Duration, Instant};

@@ -1,6 +1,6 @@
 //! Replaces a lost node with a new one, which gets all its state from the other members.
 
-use crate::support::nation::put_institution;
+use crate::support::country::put_institution;
 use crate::support::observer::check_history;
 use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, desk};
 use std::fs;

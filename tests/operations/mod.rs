@@ -1,6 +1,6 @@
 //! Operator procedures: bootstrap, membership changes and upgrades.
 
-mod founding;
+mod bootstrap;
 mod members;
 mod rolling;
 mod services;

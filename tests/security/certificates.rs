@@ -3,11 +3,11 @@
 
 use crate::faults::network::{namespaced_cluster, run_in_namespaces};
 use crate::support::client::with_deadline;
+use crate::support::country::random_person;
 use crate::support::desk::{book_request, items};
-use crate::support::nation::random_person;
 use crate::support::node::Node;
-use crate::support::page::{Section, Terminal};
 use crate::support::program::{cupo, root, run};
+use crate::support::terminal::{Section, Terminal};
 use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, final_check, reason_of};
 use auth::ClientTls;
 use std::fs;

@@ -1,7 +1,7 @@
 //! Load generator: simulated booking desks that record the outcome of each request.
 
 use super::client::{Client, reason_of, request_id};
-use super::nation::{SyntheticCountry, random_person};
+use super::country::{SyntheticCountry, random_person};
 use super::observer::{History, Outcome};
 use bytes::Bytes;
 use rand::rngs::StdRng;

@@ -5,21 +5,21 @@
 
 pub mod client;
 pub mod cluster;
+pub mod country;
 pub mod desk;
-pub mod greeting;
-pub mod nation;
+pub mod http2;
 pub mod node;
 pub mod observer;
-pub mod page;
+pub mod outcome_check;
 pub mod program;
 pub mod proxy;
+pub mod scenario;
 pub mod secrets;
-pub mod story;
-pub mod verdict;
+pub mod terminal;
 
 pub use client::{Client, reason_of};
 pub use cluster::Cluster;
+pub use country::SyntheticCountry;
 pub use desk::{Desk, Load};
-pub use nation::SyntheticCountry;
-pub use story::Scenario;
-pub use verdict::final_check;
+pub use outcome_check::final_check;
+pub use scenario::Scenario;

@@ -1,7 +1,7 @@
 //! Records the outcomes that clients observed, and checks them against a node's final state.
 
 use super::client::{Client, with_deadline};
-use super::nation::SyntheticCountry;
+use super::country::SyntheticCountry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};

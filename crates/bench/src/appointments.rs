@@ -4,8 +4,8 @@
 use super::bulk::{self, BulkOptions};
 use super::command::{SEED, TestBed, print_line};
 use super::echo::person;
-use super::measure::Measurement;
-use super::turns::interleave;
+use super::interleave::interleave;
+use super::measurement::Measurement;
 use super::unary::book_request;
 use crate::arguments::BenchAppointments;
 use demo::people::DESK;
@@ -68,7 +68,7 @@ impl TestBed {
             (self.leader().await?, SyntheticCountry { seed: SEED, facilities: args.facilities });
         let clinics = country.establishments();
         let requests =
-            clinics.flat_map(|clinic| demo::hours::requests(&clinic, loaded_at, args.days));
+            clinics.flat_map(|clinic| demo::schedules::requests(&clinic, loaded_at, args.days));
         let calls = stream::iter(requests.enumerate()).map(async |(index, request)| {
             let sent_at = Instant::now();
             (

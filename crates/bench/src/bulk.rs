@@ -1,7 +1,7 @@
 //! Bulk benchmark: many bookings per message.
 
 use super::echo::person;
-use super::measure::Measurement;
+use super::measurement::Measurement;
 use super::pool::Pool;
 use client::is_retryable;
 use demo::Connections;

@@ -1,6 +1,6 @@
 //! Periodically reports the servers' disk usage, by subdirectory.
 
-use demo::founding::status;
+use demo::bootstrap::status;
 use serde_json::{Map, Value, json};
 use std::convert::Infallible;
 use std::fs;

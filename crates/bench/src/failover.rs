@@ -2,13 +2,13 @@
 //! booking was lost or duplicated.
 
 use super::echo;
-use super::measure::Measurement;
+use super::measurement::Measurement;
 use super::pool::Pool;
 use super::unary::book_request;
 use client::{is_final, reason_of};
+use demo::bootstrap::{LoadedCountry, status, wait_for_server};
 use demo::check::{Capacities, Violation, find_violations, read_commitments};
-use demo::founding::{LoadedCountry, status, wait_for_server};
-use demo::notebook::{History, Outcome};
+use demo::history::{History, Outcome};
 use demo::{Connections, DemoError, Servers};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -2,7 +2,7 @@
 //! authentication, and over TLS with a token on each call.
 
 use super::command::{TestBed, print_line};
-use super::turns::interleave;
+use super::interleave::interleave;
 use super::unary::{self, CallOptions};
 use crate::arguments::BenchUnary;
 use demo::{Connections, DemoError, Layout};

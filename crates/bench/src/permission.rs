@@ -2,9 +2,9 @@
 //! same places with and without a policy.
 
 use super::command::{TestBed, print_line};
-use super::measure::Measurement;
+use super::interleave::interleave;
+use super::measurement::Measurement;
 use super::people::{self, INSTITUTION, by_curp};
-use super::turns::interleave;
 use super::unary::{self, CallOptions};
 use crate::arguments::BenchPeople;
 use bytes::Bytes;

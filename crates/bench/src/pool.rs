@@ -1,6 +1,6 @@
 //! A pool of places to book. Each appears as many times as its capacity.
 
-use demo::founding::{PublishedAgenda, slot_number};
+use demo::bootstrap::{PublishedAgenda, slot_number};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Place numbers, interleaved across all agendas to resemble nationwide demand.

@@ -2,8 +2,8 @@
 //! and makes an offer.
 
 use super::command::{TestBed, print_line};
-use super::measure::Measurement;
-use super::turns::interleave;
+use super::interleave::interleave;
+use super::measurement::Measurement;
 use super::unary::{self, CallOptions};
 use crate::arguments::BenchUnary;
 use crate::limits::TIMEOUT;

@@ -1,10 +1,10 @@
 //! Report benchmark: many ward reports per message.
 
 use super::bulk::BulkOptions;
-use super::measure::Measurement;
+use super::measurement::Measurement;
 use client::is_retryable;
 use demo::Connections;
-use demo::founding::{Ward, report_message};
+use demo::bootstrap::{Ward, report_message};
 use futures::StreamExt;
 use std::collections::VecDeque;
 use std::time::Instant;

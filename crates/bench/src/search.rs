@@ -1,7 +1,7 @@
 //! Search benchmark: one search for the nearest suitable places per call.
 
 use super::command::{TestBed, print_line};
-use super::measure::Measurement;
+use super::measurement::Measurement;
 use super::refer::positions;
 use super::unary::CallOptions;
 use crate::arguments::BenchUnary;

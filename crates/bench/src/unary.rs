@@ -2,7 +2,7 @@
 
 use super::echo::person;
 use super::json;
-use super::measure::Measurement;
+use super::measurement::Measurement;
 use super::people::pick;
 use super::pool::Pool;
 use crate::limits::TIMEOUT;

@@ -1,7 +1,7 @@
 //! Verification benchmark: a clinic's desk verifies one patient of its own institution per call, by
 //! CURP.
 
-use super::measure::Measurement;
+use super::measurement::Measurement;
 use super::people::{INSTITUTION, by_curp, pick};
 use super::unary::CallOptions;
 use crate::limits::TIMEOUT;

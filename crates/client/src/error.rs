@@ -1,6 +1,6 @@
 //! Client errors and their user-facing explanations.
 
-use super::purpose::CallKind;
+use super::call_kind::CallKind;
 use super::reason::reason_of;
 use super::status::{describe, timed_out_text};
 use auth::{FileError, FileProblem, TlsError};

@@ -4,19 +4,19 @@
 //! Start at [`Session`]; [`records`] converts responses to table rows.
 
 mod call;
+mod call_kind;
 pub mod catalogue;
 mod endpoints;
 mod error;
 pub mod limits;
 pub mod proof;
-mod purpose;
 mod reason;
 mod session;
 mod status;
 
+pub use call_kind::CallKind;
 pub use endpoints::{DEFAULT_ENDPOINTS, is_subset};
 pub use error::ClientError;
-pub use purpose::CallKind;
 pub use reason::{is_final, is_retryable, reason_of};
 pub use session::{Attempt, Session};
 

@@ -1,8 +1,8 @@
 //! One command's session with the cluster.
 
+use super::call_kind::CallKind;
 use super::endpoints::{endpoints, uses_tls};
 use super::error::{ClientError, UnresponsiveServer};
-use super::purpose::CallKind;
 use super::reason::reason_of;
 use super::status;
 use crate::limits;

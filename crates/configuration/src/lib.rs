@@ -6,7 +6,7 @@
 
 mod cluster;
 mod error;
-mod explained;
+mod explain;
 pub mod limits;
 mod node;
 mod origin;

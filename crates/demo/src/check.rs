@@ -1,8 +1,8 @@
 //! Checks each node's final state against the outcomes that clients observed.
 
+use super::bootstrap::{LoadedCountry, slot_number};
 use super::connections::Connections;
-use super::founding::{LoadedCountry, slot_number};
-use super::notebook::{Outcome, Person};
+use super::history::{Outcome, Person};
 use i18n::Texts;
 use i18n::t;
 use std::collections::{BTreeMap, BTreeSet};

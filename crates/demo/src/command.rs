@@ -1,14 +1,14 @@
 //! Runs `cupo demo`.
 
+use super::bootstrap::{LoadedCountry, bootstrap_cluster, load_country, session, status};
 use super::check::{Capacities, Violation, find_violations, read_commitments};
 use super::connections::Connections;
+use super::counters::Counters;
 use super::desk::Desks;
 use super::error::DemoError;
-use super::figures::Counters;
-use super::founding::{LoadedCountry, bootstrap_cluster, load_country, session, status};
+use super::history::{History, Outcome};
 use super::layout::Layout;
 use super::logins::Logins;
-use super::notebook::{History, Outcome};
 use super::people::{install_immediate_policy, register_citizen, register_with_consent};
 use super::screen::{Dashboard, Screen};
 use super::servers::{ServerEvent, Servers};
@@ -145,7 +145,12 @@ impl DemoRun<'_> {
             let (connections, counters) = (self.connections.clone(), Arc::clone(&counters));
             tasks.spawn(hospital.run(connections, server_index, counters, stop.clone()));
         }
-        tasks.spawn(super::hours::publish(Arc::clone(&desk_session), country, now, stop.clone()));
+        tasks.spawn(super::schedules::publish(
+            Arc::clone(&desk_session),
+            country,
+            now,
+            stop.clone(),
+        ));
         let (rate, seed) = (self.demo.rate, self.demo.seed);
         let desks = Desks::new(desk_session, Arc::clone(&counters), Arc::clone(&history), rate);
         let booking_stop = stop.clone();

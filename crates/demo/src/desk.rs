@@ -2,8 +2,8 @@
 //!
 //! Retries reuse the request ID, so a response lost in a crash never leads to a second booking.
 
-use super::figures::Counters;
-use super::notebook::{History, Outcome, Person};
+use super::counters::Counters;
+use super::history::{History, Outcome, Person};
 use super::people::{DESK, register_with_consent};
 use bytes::Bytes;
 use client::{ClientError, Session, call, is_final};

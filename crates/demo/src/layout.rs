@@ -1,8 +1,8 @@
 //! The demo's directory layout: copies of the `cluster/three` files, with other ports if the
 //! default ones are taken.
 
-use super::claim::DemoLock;
 use super::error::DemoError;
+use super::lock::DemoLock;
 use std::fs;
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};

@@ -7,20 +7,20 @@
 //! [`check`] record and verify what clients observed.
 
 mod arguments;
+pub mod bootstrap;
 pub mod check;
-mod claim;
 mod command;
 mod connections;
+mod counters;
 pub mod desk;
 mod error;
 pub mod feed;
-mod figures;
-pub mod founding;
-pub mod hours;
+pub mod history;
 mod layout;
+mod lock;
 mod logins;
-pub mod notebook;
 pub mod people;
+pub mod schedules;
 mod screen;
 mod servers;
 mod wards;

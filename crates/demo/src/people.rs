@@ -3,7 +3,7 @@
 
 use super::connections::Connections;
 use super::desk::with_retry;
-use super::notebook::Person;
+use super::history::Person;
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, Session, call, reason_of};

@@ -1,6 +1,6 @@
 //! The demo's status screen, redrawn in place. Prints plain lines if stdout is not a terminal.
 
-use super::figures::Snapshot;
+use super::counters::Snapshot;
 use super::servers::{ProcessState, ServerEvent};
 use i18n::t;
 use i18n::{Language, Texts};

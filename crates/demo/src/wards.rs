@@ -1,9 +1,9 @@
 //! Simulated hospitals with an open capacity stream. Their wards receive commitments, admit
 //! patients, clean beds and send reports.
 
+use super::bootstrap::{Ward, report_message};
 use super::connections::Connections;
-use super::figures::Counters;
-use super::founding::{Ward, report_message};
+use super::counters::Counters;
 use client::is_retryable;
 use futures::StreamExt;
 use std::collections::BTreeMap;

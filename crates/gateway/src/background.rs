@@ -1,7 +1,7 @@
 //! Starts the background tasks of a node's gateway.
 
 use crate::limits::READINESS_INTERVAL;
-use crate::reads;
+use crate::read_audit;
 use crate::state::GatewayState;
 use replica::Instant;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use workers::{Executor, restart_on_panic};
 /// Starts the audit logging of reads and the leader's workers. Dropping the set aborts them.
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
-    tasks.spawn(supervised(gateway, reads::TASK, journal_reads));
+    tasks.spawn(supervised(gateway, read_audit::TASK, journal_reads));
     if gateway.settings.dispatch {
         tasks.spawn(workers::run(workers::Node {
             replica: gateway.replica.clone(),

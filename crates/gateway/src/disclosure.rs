@@ -4,7 +4,7 @@
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
-use crate::ownership::relation::Resource;
+use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use ledger::model::{
     Author, FacilityId, Feature, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision,

@@ -4,6 +4,7 @@ use crate::admission::{Admission, AdmissionLayer};
 use crate::background;
 use crate::changes::Changes;
 use crate::connections::connections;
+use crate::integrity_scan::IntegrityScan;
 use crate::json::ProtocolRouter;
 use crate::limits::{
     BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX, CLUSTER_BYTES_MAX,
@@ -11,8 +12,7 @@ use crate::limits::{
     PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX, READINESS_INTERVAL,
     REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
-use crate::reads::ReadAudit;
-use crate::scan::IntegrityScan;
+use crate::read_audit::ReadAudit;
 use crate::services::{
     Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, People, Policies, Referrals,
 };
@@ -115,7 +115,7 @@ impl Gateway {
     /// # Errors
     /// If the reflection descriptors cannot be read, or a method has no access rule.
     pub fn routes(&self) -> Result<(Routes, HealthReporter), ServeError> {
-        if let Some(method) = crate::admission::rights::method_without_rule() {
+        if let Some(method) = crate::admission::roles::method_without_rule() {
             return Err(ServeError::MissingAccessRule { method });
         }
         let gateway = || Arc::clone(&self.gateway);

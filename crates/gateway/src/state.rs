@@ -2,10 +2,10 @@
 
 use crate::admission::{Admission, AdmissionDelay, CallContext, CallerIdentity, Quotas};
 use crate::errors::ApiError;
-use crate::ownership::relation::Resource;
-use crate::ownership::touched;
-use crate::reads::ReadAudit;
-use crate::scan::IntegrityScan;
+use crate::integrity_scan::IntegrityScan;
+use crate::ownership::check::Resource;
+use crate::ownership::resources;
+use crate::read_audit::ReadAudit;
 use crate::settings::Settings;
 use ledger::model::{
     CallerContext, Clues, CommitmentId, Feature, Moment, RequestId, Revision, Since,
@@ -188,7 +188,7 @@ impl GatewayState {
         match result.outcome {
             Outcome::Done(done) => Ok(AppliedChange { done, revision: result.revision }),
             Outcome::Rejected(rejection) => {
-                let zone = |view: &View| touched::zone(view, &build(view).ok()?);
+                let zone = |view: &View| resources::zone(view, &build(view).ok()?);
                 Err(ApiError::rejected_at(rejection, || self.replica.look_up(zone)))
             }
         }
@@ -289,7 +289,7 @@ impl GatewayState {
 /// Returns the ownership error of a command, if any. An already applied request gets its cached
 /// response, even if its resource no longer exists.
 fn ownership_error(caller: &CallerIdentity, view: &View, command: &Command) -> Option<ApiError> {
-    match touched::of_operation(view, &command.operation) {
+    match resources::of_operation(view, &command.operation) {
         Ok(target) => target.iter().find_map(|target| caller.authorize(view, target).err()),
         Err(_) if view.cached_outcome(&command.request).is_some() => None,
         Err(rejection) => Some(rejection.into()),

@@ -18,12 +18,12 @@ mod curp;
 mod day;
 mod envelope;
 mod error;
-mod fresh;
 mod identifier;
 mod key_id;
 mod key_text;
 pub mod limits;
 mod nss;
+mod random_bytes;
 mod temporary;
 mod token;
 
@@ -42,9 +42,9 @@ pub use error::{
     OpenError, PublishedKeysError, SealError, SigningKeyError, Spanish, TemporaryError,
     VerifyError,
 };
-pub use fresh::RandomBytes;
 pub use identifier::Identifier;
 pub use key_id::KeyId;
 pub use nss::Nss;
+pub use random_bytes::RandomBytes;
 pub use temporary::{Temporary, TemporaryKind};
 pub use token::{Keys, Token};

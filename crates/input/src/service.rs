@@ -1,6 +1,6 @@
 //! Service names as people write them, matched to a facility's service codes.
 
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::table::Warnings;
 use crate::values;
 use i18n::t;

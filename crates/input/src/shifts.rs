@@ -1,7 +1,7 @@
 //! Parses a clinic's shifts from a command, a form, or a table with one shift per row.
 
 use crate::counts::service;
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values::date::{DateOrder, is_no_end, readings};

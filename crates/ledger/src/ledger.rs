@@ -12,7 +12,7 @@ use crate::model::{
 use crate::operations::command::{Command, Operation};
 use crate::operations::{Hold, Terms};
 use crate::outcome::Outcome;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{
     ApplyContext, CachedOutcome, Journal, Meta, RestoreError, Restorer, Seen, State, Stream,
 };

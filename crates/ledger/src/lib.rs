@@ -18,12 +18,12 @@ extern crate ledger_derive;
 #[cfg(test)]
 extern crate std;
 
-mod bound;
 mod collections;
 mod digest;
 mod events;
 mod invariants;
 mod ledger;
+mod limit_kind;
 pub mod limits;
 pub mod model;
 pub mod operations;
@@ -31,11 +31,10 @@ mod outcome;
 mod prefetch;
 mod queries;
 mod recovery;
-mod refusal;
+mod rejection;
 mod state;
 
 pub use crate::ledger::{Applied, Ledger, View};
-pub use bound::Limit;
 pub use collections::derived::Derived;
 pub use collections::persistent_array::PersistentArray;
 pub use collections::persistent_map::PersistentMap;
@@ -45,10 +44,11 @@ pub use events::referral::ReferralEvent;
 pub use events::schedule::ScheduleEvent;
 pub use events::{Crossing, Event, EventKind};
 pub use invariants::Violation;
+pub use limit_kind::Limit;
 pub use operations::command::{Command, Operation};
 pub use outcome::{Done, Granted, Outcome};
 pub use queries::people::{CoveringInstitution, HoldTarget, Requester};
-pub use refusal::{Denial, Rejection};
+pub use rejection::{Denial, Rejection};
 pub use state::{CachedOutcome, Feed, Journal, Meta, RestoreError, Restorer, Stream};
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use crate::model::{
     AgendaId, CommitmentId, ConsentId, FacilityId, OrderId, PersonId, PolicyVersion, ReferralId,
     Revision, Stage,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 
 /// The outcome of a command: success, or a rejection that changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]

@@ -4,7 +4,7 @@ use crate::ledger::Ledger;
 use crate::model::{FacilityId, PersonId, Place, ServiceId};
 use crate::operations::command::{Command, Operation};
 use crate::state::State;
-use crate::state::consent::papers::BasisRecord;
+use crate::state::consent::basis_index::BasisRecord;
 use core::hint::black_box;
 
 impl Ledger {

@@ -1,7 +1,7 @@
 //! Validates the files and providers that a configuration names, without starting a node.
 
 use super::error::StartError;
-use super::{key, keys, node, site, ways};
+use super::{keys, node, signing_key, travel_times, web_ui};
 use auth::{PublicCertificate, Tls};
 use configuration::Configuration;
 
@@ -12,9 +12,9 @@ use configuration::Configuration;
 /// The first problem found.
 pub fn check(config: &Configuration) -> Result<(), StartError> {
     keys::read(&config.node.identity_keys)?;
-    ways::read(&config.node.measured_ways)?;
+    travel_times::read(&config.node.measured_ways)?;
     if !config.node.signing_key.as_os_str().is_empty() {
-        key::open(&config.node.data, &config.node.signing_key)?;
+        signing_key::open(&config.node.data, &config.node.signing_key)?;
     }
     if let Some(authenticator) = keys::authenticator(config)? {
         authenticator.check_issuers().map_err(|problem| keys::callers_error(config, problem))?;
@@ -24,10 +24,10 @@ pub fn check(config: &Configuration) -> Result<(), StartError> {
         let address = member.map_or(config.node.listen, |member| member.address).ip();
         Tls::check(&files, &node, Some(address).filter(|address| !address.is_unspecified()))?;
     }
-    if let Some((certificate, key)) = site::public_files(config) {
+    if let Some((certificate, key)) = web_ui::public_files(config) {
         PublicCertificate::check(certificate, key)?;
     }
-    site::settings(config).map(drop)
+    web_ui::settings(config).map(drop)
 }
 
 /// Contacts the token issuers and the sign-in providers of the web UI.
@@ -40,5 +40,5 @@ pub fn check_providers(config: &Configuration) -> Result<(), StartError> {
             .check_remote_keys()
             .map_err(|problem| keys::callers_error(config, problem))?;
     }
-    Ok(site::settings(config)?.check_providers(&config.node.pages)?)
+    Ok(web_ui::settings(config)?.check_providers(&config.node.pages)?)
 }

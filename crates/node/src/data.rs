@@ -1,7 +1,7 @@
 //! A node's data directory: its identity, its exclusive lock and the stores in it.
 
 use super::error::StartError;
-use super::key;
+use super::signing_key;
 use audit::Signer;
 use configuration::Configuration;
 use replica::history::{DirectoryStorage, IndexStorage};
@@ -44,7 +44,7 @@ impl DataDirectory {
         let identity = identity(config);
         let Identity { incarnation: store_id, .. } =
             claim_identity(disk.as_ref(), IDENTITY_DIR, &identity)?;
-        let signer = key::open(directory, &config.node.signing_key)?;
+        let signer = signing_key::open(directory, &config.node.signing_key)?;
         let index = Box::new(DirectoryStorage { path: directory.join(INDEX_DIR) });
         Ok(Self { disk, index, store_id, signer, lock })
     }

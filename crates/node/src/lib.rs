@@ -5,9 +5,7 @@
 mod check;
 mod data;
 mod descriptors;
-mod ending;
 mod error;
-mod key;
 mod key_check;
 mod key_mismatch;
 mod keys;
@@ -18,9 +16,11 @@ mod notice;
 mod rate_limits;
 pub mod restore;
 mod servers;
-mod site;
+mod shutdown;
+mod signing_key;
 mod transport;
-mod ways;
+mod travel_times;
+mod web_ui;
 
 pub use check::{check, check_providers};
 pub use data::adopt;
@@ -42,7 +42,7 @@ pub fn run(config: &Configuration) -> Result<Exit, StartError> {
         .enable_all()
         .build()
         .map_err(StartError::Threads)?;
-    let exit = runtime.block_on(node::serve(config))?;
+    let exit = runtime.block_on(crate::node::serve(config))?;
     // Do not wait for remaining tasks: the shutdown grace period is over.
     runtime.shutdown_background();
     Ok(exit)

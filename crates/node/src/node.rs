@@ -2,11 +2,11 @@
 
 use super::data::DataDirectory;
 use super::descriptors;
-use super::ending::{self, ShutdownSignal};
 use super::error::StartError;
 use super::key_check::KeyRecord;
 use super::servers::Server;
-use super::{keys, rate_limits, site, ways};
+use super::shutdown::{self, ShutdownSignal};
+use super::{keys, rate_limits, travel_times, web_ui};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{PeerClient, PeerIdentity, PeerServer};
@@ -31,11 +31,11 @@ use tokio_util::sync::CancellationToken;
 pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let language = process::current();
     let mut signal = ShutdownSignal::new().map_err(StartError::Threads)?;
-    auth::supervision::on_panic(|task| ending::fatal(&Fatal::panic_in(task)));
+    auth::supervision::on_panic(|task| shutdown::fatal(&Fatal::panic_in(task)));
     let identity_keys = keys::read(&config.node.identity_keys)?;
     let (travel_times, authenticator) =
-        (ways::read(&config.node.measured_ways)?, keys::authenticator(config)?);
-    let (web_settings, public) = (site::settings(config)?, site::public_certificate(config)?);
+        (travel_times::read(&config.node.measured_ways)?, keys::authenticator(config)?);
+    let (web_settings, public) = (web_ui::settings(config)?, web_ui::public_certificate(config)?);
     let tls = tls(config).map(|(files, node)| Tls::open(files, node)).transpose()?;
     let DataDirectory { disk, index, store_id, signer, lock: _lock } = DataDirectory::open(config)?;
     let address = config.node.listen;
@@ -48,7 +48,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
     let fingerprints = identity_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
     let key_record = KeyRecord::open(disk.clone(), fingerprints.clone());
     let dependencies =
-        Dependencies::new(disk, index, network, Arc::new(|reason| ending::fatal(&reason)));
+        Dependencies::new(disk, index, network, Arc::new(|reason| shutdown::fatal(&reason)));
     let settings = replica::Settings { identity_keys: fingerprints, ..settings(config, store_id) };
     let replica = Replica::start(settings, dependencies).await?;
     key_record.check(&replica, &config.node.data)?;
@@ -75,7 +75,7 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
         ..gateway_settings(config, signer)
     };
     let gateway = Gateway::new(replica.clone(), replica.clock(), gateway_settings);
-    let gateway = gateway.with_site(|changes| site::new(web_settings, replica.clock(), changes));
+    let gateway = gateway.with_site(|changes| web_ui::new(web_settings, replica.clock(), changes));
     let serving = gateway.serve(client_listener, stop_clients.clone().cancelled_owned());
     let mut gateway = Server::spawn("gateway", serving, stop_clients);
     let (address, peers) = (address.to_string(), peers.to_string());
@@ -84,8 +84,8 @@ pub(super) async fn serve(config: &Configuration) -> Result<Exit, StartError> {
 
     tokio::select! {
         () = signal.wait() => {}
-        failure = gateway.failure() => ending::fatal(&failure),
-        failure = peer_server.failure() => ending::fatal(&failure),
+        failure = gateway.failure() => shutdown::fatal(&failure),
+        failure = peer_server.failure() => shutdown::fatal(&failure),
     }
     stop_with_timeout(config, &mut signal, stop(&replica, gateway, peer_server)).await;
     Ok(Exit::Success)

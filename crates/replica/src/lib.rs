@@ -49,7 +49,7 @@ pub use error::{
     WatchError,
 };
 pub use journal::leaves::{LeafBatch, Leaves};
-pub use maintenance::soundness::IntegrityReport;
+pub use maintenance::integrity::IntegrityReport;
 pub use member::MemberLevel;
 pub use member::{ClusterIdentity, Member, NodeId, Residency};
 pub use read::Consistency;
@@ -57,8 +57,8 @@ pub use runtime::background::{
     Background, Completions, Job, TaskFailure, TaskFailures, Tasks, Threads,
 };
 pub use runtime::clock::{Clock, SystemClock};
+pub use runtime::dependencies::{Dependencies, Network, PeerCall, Unreachable};
 pub use runtime::fatal::Fatal;
-pub use runtime::parts::{Dependencies, Network, PeerCall, Unreachable};
 pub use runtime::{Instant, TaskGroup};
 pub use settings::{CheckpointPolicy, ElectionTiming, RingLimits, Settings};
 pub use status::{LogStatus, MemberStatus, Role, Status};

@@ -6,7 +6,7 @@ use crate::error::ReadError;
 use crate::limits::NO_QUORUM_RETRY;
 use crate::raft::members;
 use crate::runtime::Instant;
-use crate::runtime::parts::PeerCall;
+use crate::runtime::dependencies::PeerCall;
 use ledger::View;
 use ledger::model::Revision;
 use prost::Message;

@@ -18,14 +18,14 @@ pub mod limits;
 mod ranking;
 mod referrals;
 
-pub use geo::atlas::ServiceIndex;
-pub use geo::way::MeasuredTravelTimes;
+pub use geo::service_index::ServiceIndex;
+pub use geo::travel_time::MeasuredTravelTimes;
 pub use ranking::candidate::Candidate;
 pub use ranking::cost::{Cost, CostInputs};
 pub use ranking::exclusion::{Exclusion, ExclusionCounts};
 pub use ranking::query::{Query, TimePreference};
 pub use ranking::remedy::{Remedies, remedies};
 pub use ranking::{Ranking, rank};
+pub use referrals::dispatch_queue::{DispatchQueue, PlannedOffers};
 pub use referrals::nearer::nearer;
 pub use referrals::plan::{Recomputed, advise, is_ordered, plan, recompute};
-pub use referrals::turns::{DispatchQueue, PlannedOffers};

@@ -29,9 +29,9 @@ pub mod limits;
 pub mod log;
 
 mod error;
-mod newer;
+mod format_check;
 mod random;
 mod segments;
 
 pub use error::{InstallError, StoreError};
-pub use newer::reject_newer_format;
+pub use format_check::reject_newer_format;

@@ -1,7 +1,7 @@
 //! Generates facilities, each from its own random stream.
 
-use super::chance::SeededRng;
 use super::names::{self, FacilityKind};
+use super::rng::SeededRng;
 use super::services;
 use super::site::{Site, site, town_count};
 use calendar::{WeeklyPattern, Zone, zone_of_municipality};

@@ -9,13 +9,13 @@
 //!
 //! Must not use: clocks, floats, connections.
 
-mod chance;
 mod establishment;
 mod names;
+mod rng;
 mod services;
 mod site;
 mod ward;
 
-pub use chance::SeededRng;
 pub use establishment::{ESTABLISHMENTS_MAX, Establishment, Pattern, SyntheticCountry};
+pub use rng::SeededRng;
 pub use ward::{Census, CommitmentState, ReceivedCommitment, SimulatedWard, WardEvent, WardRates};

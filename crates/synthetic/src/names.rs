@@ -1,6 +1,6 @@
 //! Chooses a facility's kind, institution and name.
 
-use super::chance::SeededRng;
+use super::rng::SeededRng;
 use super::site::Site;
 
 /// The kind of a facility.

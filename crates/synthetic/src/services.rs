@@ -1,8 +1,8 @@
 //! Generates a facility's services: beds by type, and weekly consultation schedules.
 
-use super::chance::SeededRng;
 use super::establishment::Pattern;
 use super::names::FacilityKind;
+use super::rng::SeededRng;
 use calendar::{LocalTime, Weekday, Weekdays, WeeklyPattern};
 use ledger::model::{AgeGroup, BedArea, BedType, ServiceCode, ServiceKind, Specialty};
 use ledger::operations::PutService;

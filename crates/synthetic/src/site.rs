@@ -1,6 +1,6 @@
 //! Chooses where a facility is located.
 
-use super::chance::SeededRng;
+use super::rng::SeededRng;
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 

@@ -5,7 +5,7 @@
 //! those for which no bed is set aside yet. A bed that is set aside is never reported as available,
 //! so the ledger can safely subtract the commitments that the report does not account for.
 
-use super::chance::SeededRng;
+use super::rng::SeededRng;
 use ledger::limits::EXCEPTIONS_MAX;
 use ledger::model::BedCount;
 use std::collections::BTreeMap;

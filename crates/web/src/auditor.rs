@@ -1,14 +1,14 @@
 //! The auditor's portal: a single search box, and the log of reads and decisions.
 
 use crate::components::forms::{self, TextInput};
-use crate::components::{card, consent, events, frame, receipt, when};
+use crate::components::{card, consent, datetime, events, layout, receipt};
 use crate::limits::EVENTS_SHOWN;
 use crate::request::calls::{FacilityDirectory, person_reference};
 use crate::request::cases::Case;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::portal::HOME;
 use calendar::Zone;
 use i18n::t;
 use input::values;
@@ -64,7 +64,7 @@ async fn first_page(context: &RequestContext<'_>, error: Option<&str>) -> PageRe
 
 async fn search(context: &RequestContext<'_>) -> PageResult {
     match resolve_query(context, context.fields.text("what")).await {
-        Ok(url) => frame::redirect(&url),
+        Ok(url) => layout::redirect(&url),
         Err(failure) => first_page(context, Some(&failure.message(context))).await,
     }
 }
@@ -187,7 +187,7 @@ async fn last_revision(context: &RequestContext<'_>) -> Result<Option<u64>, Page
             Err(error) if error.reason() == Some(v1::ErrorReason::RevisionCompacted) => None,
             response => response?.head.and_then(|head| head.time),
         };
-        let is_before = when::moment(time) < until.plus_seconds(60);
+        let is_before = datetime::moment(time) < until.plus_seconds(60);
         (low, high) = if is_before { (middle, high) } else { (low, middle - 1) };
     }
     Ok(Some(low))
@@ -257,7 +257,7 @@ async fn disputes(context: &RequestContext<'_>) -> PageResult {
 async fn close_dispute(context: &RequestContext<'_>) -> PageResult {
     let id = context.required_field("id")?;
     rpc_write!(context, Consents.close_consent_dispute(CloseConsentDisputeRequest { id }))?;
-    frame::redirect("disputes")
+    layout::redirect("disputes")
 }
 
 fn booking_link(context: &RequestContext<'_>, id: u64) -> Markup {
@@ -315,7 +315,7 @@ fn row(context: &RequestContext<'_>, item: &v1::Event, directory: &FacilityDirec
     };
     let person = uuid::Uuid::from_slice(person).ok().filter(|_| context.page != "person");
     html! { tr {
-        td { (when::exact(item.time, &item.time_zone)) br; small { (context.zone_label(&item.time_zone)) } }
+        td { (datetime::exact(item.time, &item.time_zone)) br; small { (context.zone_label(&item.time_zone)) } }
         td { (author_link(context, item.author)) (place(&item.author_facility)) }
         td {
             (events::describe(context, item))

@@ -1,10 +1,10 @@
 //! Request routing, and the security headers common to all responses.
 
-use crate::components::frame;
+use crate::components::layout;
 use crate::login::{self, providers};
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::{Portal, ROOT};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::portal::{Portal, ROOT};
 use crate::state::WebUi;
 use crate::state::{ICON, SCRIPT};
 use crate::{auditor, citizen, desk, operator, ward};
@@ -73,7 +73,7 @@ impl WebUi {
                 "logo.svg" => Ok(self.asset(context, "image/svg+xml", logo)),
                 page if page.starts_with("back") => Box::pin(providers::callback(context)).await,
                 page => {
-                    frame::redirect(&Portal::from_code(page).ok_or(PageError::NotFound)?.path())
+                    layout::redirect(&Portal::from_code(page).ok_or(PageError::NotFound)?.path())
                 }
             };
         };
@@ -91,7 +91,7 @@ impl WebUi {
             return if context.is_post() {
                 Err(PageError::NotFound)
             } else {
-                frame::redirect(&own_url)
+                layout::redirect(&own_url)
             };
         }
         match portal {
@@ -112,7 +112,7 @@ impl WebUi {
         kind: &'static str,
         text: &str,
     ) -> Response<Body> {
-        let mut response = frame::content(kind, text.to_owned());
+        let mut response = layout::content(kind, text.to_owned());
         if context.fields.text("v") == self.version {
             let cache_control = HeaderValue::from_static("max-age=31536000, immutable");
             response.headers_mut().insert(header::CACHE_CONTROL, cache_control);

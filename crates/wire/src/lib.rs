@@ -9,20 +9,20 @@
 //!
 //! Must not use: openraft, storage, sockets, clocks.
 
-mod changing;
 pub mod convert;
 pub mod free_text;
 mod input;
 mod limits;
+mod mutating;
 pub mod names;
 pub mod outcome;
 pub mod reason;
 pub mod time;
 mod unary;
 
-pub use changing::MutatingRequest;
 pub use input::{FieldError, InputError, Problem};
 pub use limits::DEADLINE_MAX;
+pub use mutating::MutatingRequest;
 
 /// The public messages, clients and services of package `cupo.v1`.
 #[allow(missing_docs, unused_qualifications, clippy::all)]

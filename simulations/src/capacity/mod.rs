@@ -15,22 +15,22 @@
 //! plots.
 
 mod balance;
+mod counters;
 mod exchange;
+mod histogram;
 pub mod model;
 pub mod occupancy;
 mod patient;
 pub mod report;
 mod scenario;
-mod spread;
-mod tally;
 mod world;
 
 pub use balance::{Balance, Cell, MIN_PUBLISHED_COUNT, PublishedTables};
+pub use counters::{Counters, Counts, Group};
 pub use exchange::{EXCHANGE_MODES, ExchangeMode};
+pub use histogram::Histogram;
 pub use patient::{Category, Patient, PatientNeed};
 pub use scenario::{Assumption, Closure, Demand, InitialPatient, Scenario, Surge};
-pub use spread::Histogram;
-pub use tally::{Counters, Counts, Group};
 pub use world::{FinalState, Listener, simulate};
 
 use std::panic::resume_unwind;

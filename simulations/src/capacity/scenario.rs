@@ -126,10 +126,10 @@ pub fn exchange_institutions() -> Vec<(InstitutionCode, &'static str)> {
 /// Returns the assumptions about facility and patient behaviour that all scenarios share.
 #[must_use]
 pub fn behaviour_assumptions() -> Vec<Assumption> {
-    use super::world::habits;
+    use super::world::behaviour;
     let assumption = |subject, value: String, source| Assumption { subject, value, source };
-    let accepted = habits::ACCEPTED_PERMILLE / 10;
-    let declined = habits::DECLINED_PERMILLE / 10;
+    let accepted = behaviour::ACCEPTED_PERMILLE / 10;
+    let declined = behaviour::DECLINED_PERMILLE / 10;
     vec![
         assumption(
             "Answers to offers",
@@ -137,17 +137,17 @@ pub fn behaviour_assumptions() -> Vec<Assumption> {
                 "{accepted} % accepted, {declined} % declined, {} % unanswered; after {} to \
                  {} minutes; visits are accepted automatically",
                 100 - accepted - declined,
-                habits::ANSWER_SECONDS_MIN / 60,
-                habits::ANSWER_SECONDS_MAX / 60
+                behaviour::ANSWER_SECONDS_MIN / 60,
+                behaviour::ANSWER_SECONDS_MAX / 60
             ),
             "assumed",
         ),
         assumption(
             "Departure",
-            format!("{} minutes after acceptance", habits::DEPARTURE_SECONDS / 60),
+            format!("{} minutes after acceptance", behaviour::DEPARTURE_SECONDS / 60),
             "assumed",
         ),
-        assumption("No-shows", format!("{} %", habits::NO_SHOW_PERMILLE / 10), "assumed"),
+        assumption("No-shows", format!("{} %", behaviour::NO_SHOW_PERMILLE / 10), "assumed"),
         assumption(
             "Wards",
             "report their beds accurately and immediately; closed wards admit no one".into(),
@@ -158,7 +158,7 @@ pub fn behaviour_assumptions() -> Vec<Assumption> {
             format!(
                 "booked within the triage target (orange 10, yellow 30, green 120 minutes; a \
                  visit within 28 days), and at most {} hours away by the router's estimate",
-                super::tally::NEARBY_SECONDS / 3_600
+                super::counters::NEARBY_SECONDS / 3_600
             ),
             "IMSS triage times; two hours assumed",
         ),

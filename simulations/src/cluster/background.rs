@@ -1,6 +1,6 @@
 //! Runs the product's background workers on a simulated node.
 
-use super::tally::{CallResult, Counters};
+use super::counters::{CallResult, Counters};
 use super::trace::Trace;
 use replica::Replica;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! Measures failover time: cuts the leader's power under load and waits for the next booking.
 
 use super::clock::START_SECONDS;
+use super::country::{bootstrap_commands, places};
 use super::mesh::Mesh;
-use super::nation::{bootstrap_commands, places};
 use super::seed::Seed;
 use super::trace::Trace;
 use super::world::World;

@@ -2,9 +2,9 @@
 //! both directions.
 
 use super::clients::forwarded::may_be_duplicated;
-use super::edge::find_canary;
+use super::counters::{Activity, CallResult, Counters};
+use super::gateway::find_canary;
 use super::mutant::Mutant;
-use super::tally::{Activity, CallResult, Counters};
 use super::trace::Trace;
 use bytes::Bytes;
 use rand::Rng;

@@ -1,10 +1,10 @@
 //! The nemesis: injects one seeded random fault after another.
 
 use super::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_AHEAD_SECONDS};
+use super::counters::{Activity, CallResult};
 use super::machine::HEALTHY_SYNC;
 use super::mesh::{HEALTHY_NETWORK, NetworkConditions};
 use super::mutant::Mutant;
-use super::tally::{Activity, CallResult};
 use super::world::World;
 use ledger::model::{Author, FeatureLevel};
 use rand::Rng;

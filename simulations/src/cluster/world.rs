@@ -3,10 +3,10 @@
 use super::checkers::{Checker, Violation};
 use super::clients::operator::{Operator, member};
 use super::clock::NodeClock;
-use super::lookout::Observer;
 use super::machine::{HEALTHY_SYNC, Machine};
 use super::mesh::{HEALTHY_NETWORK, Mesh};
 use super::mutant::Mutant;
+use super::observer::Observer;
 use super::seed::Seed;
 use super::trace::Trace;
 use ledger::model::FeatureLevel;

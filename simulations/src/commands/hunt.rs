@@ -1,6 +1,6 @@
 //! `simulations hunt`: runs seeds until a mutant built into this binary is detected.
 
-use super::mutants::planted::{Tier, load_mutants};
+use super::mutants::source::{Tier, load_mutants};
 use super::run::node_count;
 use super::{exit_code, outln};
 use crate::cluster::{Checker, RunConfig, run as live};

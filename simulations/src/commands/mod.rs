@@ -1,9 +1,9 @@
 //! The subcommands, one file each.
 
-mod bounds;
 pub mod drill;
 pub mod failover;
 pub mod hunt;
+mod limits;
 pub mod meta;
 pub mod mistakes;
 pub mod model;

@@ -1,6 +1,6 @@
 //! `simulations model`: compares the ledger with the model.
 
-use super::bounds::Seeds;
+use super::limits::Seeds;
 use super::{exit_code, outln, parse_seed};
 use crate::model_test::{self, Coverage, Failure, replay, shrink, significant_commands};
 use ledger::{Command, Operation};

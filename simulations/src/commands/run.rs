@@ -1,6 +1,6 @@
 //! `simulations run`: runs cluster simulations for a range of seeds.
 
-use super::bounds::Seeds;
+use super::limits::Seeds;
 use super::{exit_code, outln, parse_seed};
 use crate::cluster::{Activity, Fault, FaultCounts, RunConfig, RunResult, run as live};
 use std::collections::BTreeMap;

@@ -2,9 +2,9 @@
 //! about one booking and not the others, and the coverage may be renewed.
 
 use super::catalogue::{facility_profile, put_institution};
-use super::crowds::{OWN_INSTITUTION, PATIENT, TELE, facility, hold_of, one_slot};
 use super::people::person_number;
 use super::policies::rule;
+use super::stress::{OWN_INSTITUTION, PATIENT, TELE, facility, hold_of, one_slot};
 use super::{Entry, draft::Draft};
 use ledger::model::{
     AgendaId, Author, BasisKind, Channel, CommitmentId, Coverage, Day, Disposition,

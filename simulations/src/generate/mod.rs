@@ -7,25 +7,25 @@
 mod agendas;
 mod bookings;
 mod catalogue;
-mod chance;
-mod crowd_of_people;
-mod crowd_of_referrals;
-mod crowds;
+mod consents;
 mod draft;
 mod envelopes;
 mod lapses;
 mod people;
-mod permissions;
 mod policies;
 mod practices;
 mod referrals;
 mod requests;
+mod rng;
 mod scenes;
 mod schedules;
+mod stress;
+mod stress_people;
+mod stress_referrals;
 mod wards;
 
-pub use chance::SeededRng;
-pub use crowds::STRESS_KINDS;
+pub use rng::SeededRng;
+pub use stress::STRESS_KINDS;
 
 use crate::model::Model;
 use draft::Draft;
@@ -190,7 +190,7 @@ impl Generator {
         if self.entries <= 2 {
             return Entry { moment, commands: draft.bootstrap_commands(self.entries == 1) };
         }
-        if self.entries >= crowds::stress_start(self.seed) && !self.stress_done {
+        if self.entries >= stress::stress_start(self.seed) && !self.stress_done {
             self.stress_done = true;
             self.queue = draft.stress_sequence(self.seed).into();
             let commands = self.queue.iter().map(|entry| entry.commands.len() as u64);

@@ -6,7 +6,7 @@
 mod bookings;
 mod catalogue;
 pub(crate) mod consent;
-mod mistake;
+mod mutant;
 mod people;
 mod places;
 mod records;
@@ -17,7 +17,7 @@ mod time;
 mod wards;
 
 pub use ledger::Applied;
-pub use mistake::ModelMutant;
+pub use mutant::ModelMutant;
 pub use people::Person;
 pub use people::affiliations::Feed;
 pub use places::FreePlaces;

@@ -1,6 +1,6 @@
 //! Tracks which outcomes of which operations were reached.
 
-use super::possible::{IMPOSSIBLE, rare_outcomes, required_outcomes};
+use super::outcomes::{IMPOSSIBLE, rare_outcomes, required_outcomes};
 use ledger::{Operation, Outcome, Rejection};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;

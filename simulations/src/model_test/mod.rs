@@ -2,16 +2,16 @@
 //!
 //! Start at [`run`].
 
+mod checker;
 mod checkpoint;
 mod compare;
 mod coverage;
-mod possible;
+mod outcomes;
 mod shrink;
-mod story;
 
+pub use checker::{Mismatch, ModelChecker};
 pub use coverage::{Coverage, Pair};
 pub use shrink::{shrink, significant_commands};
-pub use story::{Mismatch, ModelChecker};
 
 use crate::generate::{Entry, Generator};
 use crate::model::{Model, ModelMutant};

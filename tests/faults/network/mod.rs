@@ -3,7 +3,7 @@
 
 use crate::support::cluster::lock_cluster_slot;
 use crate::support::program::root;
-use crate::support::story::random_node_pair;
+use crate::support::scenario::random_node_pair;
 use crate::support::{Cluster, Scenario};
 use rand::Rng;
 use rand::rngs::StdRng;

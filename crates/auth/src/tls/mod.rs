@@ -1,12 +1,12 @@
 //! A node's TLS configuration, reloaded when its files change.
 
 pub(crate) mod authority;
-pub(crate) mod certified;
+pub(crate) mod certificate;
 pub(crate) mod connecting;
 pub(crate) mod files;
-pub(crate) mod presented;
 pub(crate) mod public_certificate;
 pub(crate) mod stream;
+pub(crate) mod subject;
 pub(crate) mod trust;
 
 use crate::tls::files::FileProblem;

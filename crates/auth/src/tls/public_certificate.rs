@@ -4,8 +4,8 @@
 //! peers, still get the node's own certificate. It is reloaded independently of the node's files,
 //! so that a failed renewal cannot hold back a revocation.
 
+use crate::tls::certificate::expires_at;
 use crate::tls::files::{self, FileProblem};
-use crate::tls::presented::expires_at;
 use crate::tls::{DAY, EXPIRY_WARNING_DAYS, RELOAD_INTERVAL, provider};
 use crate::{CertificateRejection, FileError};
 use i18n::t;

@@ -5,7 +5,7 @@ use crate::tokens::citizens::{self, CitizenSignIn};
 use crate::tokens::cryptography::ALGORITHMS;
 use crate::tokens::issuer::BUILT_IN_PREFIX;
 use crate::tokens::keyring::{Keyring, Source};
-use crate::tokens::remembered::TokenCache;
+use crate::tokens::token_cache::TokenCache;
 use i18n::{Message, Texts, t};
 use jsonwebtoken::Algorithm;
 use ledger::model::{InstitutionCode, Role};

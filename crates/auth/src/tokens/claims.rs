@@ -4,7 +4,7 @@ use crate::caller::{EXTERNAL_PRINCIPAL_MIN, principal};
 use crate::limits::{BACKDATED_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
 use crate::tokens::callers::TrustedIssuer;
 use crate::tokens::issuer::{BUILT_IN_PREFIX, CITIZENS_SUFFIX};
-use crate::tokens::remembered::VerifiedToken;
+use crate::tokens::token_cache::VerifiedToken;
 use crate::{AuthError, Binding, Caller};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -1,6 +1,6 @@
 //! Tests of endpoint selection, retries, request IDs and error explanations.
 
-pub(crate) mod released;
+pub(crate) mod compatibility;
 
 use super::endpoints::{DEFAULT_ENDPOINTS, endpoints};
 use super::{CallKind, ClientError, Session};

@@ -3,11 +3,11 @@
 //!
 //! The entry point is [`Arguments`]. Help texts use the language that `language::settle` selected.
 
-mod mistake;
 mod usage;
+mod validate;
 
-pub use mistake::UsageError;
 pub use usage::translated_help;
+pub use validate::UsageError;
 
 use crate::commands::{Command, GlobalOptions};
 use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
@@ -60,7 +60,7 @@ pub fn parse(arguments: &[String]) -> Result<Arguments, UsageError> {
             [program].into_iter().chain(words).chain(["--help".to_owned()]).collect();
         return parse(&help_arguments);
     }
-    mistake::check(&parsed)?;
+    validate::check(&parsed)?;
     Ok(parsed)
 }
 

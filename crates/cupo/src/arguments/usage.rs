@@ -1,6 +1,6 @@
 //! Localised explanations of usage errors.
 
-use super::mistake::UsageError;
+use super::validate::UsageError;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use errors::Exit;
 use errors::{Explain, Explanation};

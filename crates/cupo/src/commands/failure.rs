@@ -2,7 +2,7 @@
 
 use super::audit::file::ExportError;
 use super::place::sheet::SheetError;
-use super::snapshot::copy::BackupError;
+use super::snapshot::backup::BackupError;
 use super::snapshot::restore::RestoreRejection;
 use client::ClientError;
 use configuration::ConfigurationError;

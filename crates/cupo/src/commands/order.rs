@@ -2,7 +2,7 @@
 
 use super::consent::Scope;
 use super::context::PageArgs;
-use super::options::named::{PersonArgs, person_reference};
+use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;

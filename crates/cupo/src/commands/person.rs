@@ -1,6 +1,6 @@
 //! `cupo person`.
 
-use super::options::named::{PersonArgs, person_reference, reference_by_id};
+use super::options::person_args::{PersonArgs, person_reference, reference_by_id};
 use super::verify::PersonVerify;
 use super::{CommandError, Context, verify};
 use crate::messages::Notice;

@@ -1,6 +1,6 @@
 //! `cupo person verify`: prints a sentence for desk staff, or a record in machine-readable formats.
 
-use super::options::named::{PersonArgs, person_reference};
+use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
 use clap::Args;
 use errors::Exit;

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{self, Stdio};
 
 mod login;
-mod refusals;
+mod startup_errors;
 
 fn cupo() -> Command {
     let mut command = Command::cargo_bin("cupo").expect("the binary is built with its tests");

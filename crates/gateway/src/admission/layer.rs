@@ -1,10 +1,10 @@
 //! The admission layer that wraps all services.
 
-use super::budget::{RateLimitKey, RateLimiters};
-use super::line::{CallPermit, CallQueue};
 use super::origin::Origin;
+use super::queue::{CallPermit, CallQueue};
+use super::rate_limiter::{RateLimitKey, RateLimiters};
 use super::{AdmissionDelay, Authentication, AuthenticationSlot, Quotas, parse_grpc_timeout};
-use crate::admission::rights::AccessRule;
+use crate::admission::roles::AccessRule;
 use crate::connections::ConnectionInfo;
 use crate::errors::ApiError;
 use crate::language;

@@ -6,20 +6,20 @@
 //! that, and `origin` finds the client address. `rate_limiter`, `queue` and `quotas` keep one
 //! caller from crowding out others.
 
+mod authentication;
 mod bucket;
-mod budget;
+mod caller_identity;
 mod deadline;
 mod layer;
-mod line;
 mod origin;
-mod proof;
-pub(crate) mod rights;
-mod shares;
-mod who;
+mod queue;
+mod quotas;
+mod rate_limiter;
+pub(crate) mod roles;
 
-pub(crate) use budget::RateLimitKey;
+pub(crate) use authentication::{Authentication, AuthenticationSlot, unauthenticated};
+pub(crate) use caller_identity::CallerIdentity;
 pub(crate) use deadline::{AdmissionDelay, CallContext, parse_grpc_timeout};
 pub(crate) use layer::{Admission, AdmissionLayer};
-pub(crate) use proof::{Authentication, AuthenticationSlot, unauthenticated};
-pub(crate) use shares::Quotas;
-pub(crate) use who::CallerIdentity;
+pub(crate) use quotas::Quotas;
+pub(crate) use rate_limiter::RateLimitKey;

@@ -2,7 +2,7 @@
 //! are passed along, so admission and services see the same call.
 
 use super::paths::RouteMatch;
-use super::{HttpServer, events, idempotency, read, refusal, write};
+use super::{HttpServer, error, events, idempotency, read, write};
 use crate::admission::{Authentication, AuthenticationSlot, parse_grpc_timeout};
 use crate::errors::ApiError;
 use crate::language;
@@ -145,7 +145,7 @@ pub(super) async fn handle(
     });
     let timed_out = || Err(ApiError::from(ErrorReason::OutcomeUnknown).status(language));
     let result = pending.await.unwrap_or_else(|_| timed_out());
-    result.unwrap_or_else(|status| refusal::response_for(parse_error.get().unwrap_or(&status)))
+    result.unwrap_or_else(|status| error::response_for(parse_error.get().unwrap_or(&status)))
 }
 
 /// Converts a response and its `x-cupo-` headers to a JSON response.

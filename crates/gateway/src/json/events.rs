@@ -2,7 +2,7 @@
 //! so a client that resumes with `Last-Event-ID` misses nothing. A stream that fails ends with an
 //! event of type `error`.
 
-use super::{read, refusal, write};
+use super::{error, read, write};
 use axum::response::IntoResponse;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use futures::StreamExt;
@@ -46,7 +46,7 @@ fn event(message: &DynamicMessage) -> Event {
 
 /// Returns the error event that ends a stream.
 fn error_event(status: &Status) -> Event {
-    let event = Event::default().event("error").data(super::text(&refusal::body(status)));
+    let event = Event::default().event("error").data(super::text(&error::body(status)));
     match status.get_details_retry_info().and_then(|info| info.retry_delay) {
         Some(after) => event.retry(after),
         None => event,

@@ -10,14 +10,14 @@
 //! configured.
 
 mod call;
-mod description;
+mod cors;
 mod drain;
+mod error;
 mod events;
 mod idempotency;
-mod origin;
+mod openapi;
 mod paths;
 mod read;
-mod refusal;
 #[cfg(test)]
 mod tests;
 mod write;
@@ -111,7 +111,7 @@ impl Service<Request<Body>> for ProtocolRouter {
                 return Ok(site.respond(server.routes.clone(), request).await);
             }
             let allowed = &server.gateway.settings.origins;
-            let origin = match origin::check_origin(request.headers(), allowed) {
+            let origin = match cors::check_origin(request.headers(), allowed) {
                 Ok(origin) => origin,
                 Err(origin) => {
                     let origin = String::from_utf8_lossy(origin.as_bytes()).into_owned();
@@ -120,17 +120,17 @@ impl Service<Request<Body>> for ProtocolRouter {
                     return Ok(error_response(&request, &error).map(Body::new));
                 }
             };
-            let mut response = if origin.is_some() && origin::is_preflight(&request) {
-                origin::preflight_response(&request)
+            let mut response = if origin.is_some() && cors::is_preflight(&request) {
+                cors::preflight_response(&request)
             } else if !fits {
-                refusal::headers_too_large(request_language(&request), is_grpc)
+                error::headers_too_large(request_language(&request), is_grpc)
             } else if is_grpc {
                 grpc.call(request).await?
             } else {
                 server.handle(request).await.map(Body::new)
             };
             if let Some(origin) = origin {
-                origin::allow_origin(&mut response, origin);
+                cors::allow_origin(&mut response, origin);
             }
             Ok(response)
         }))
@@ -184,7 +184,7 @@ impl HttpServer {
             "/livez" => text(StatusCode::OK, "ok\n"),
             "/readyz" if self.gateway.is_ready() => text(StatusCode::OK, "ok\n"),
             "/readyz" => text(StatusCode::SERVICE_UNAVAILABLE, "not ready\n"),
-            "/openapi.json" => as_json(description::text()),
+            "/openapi.json" => as_json(openapi::text()),
             _ => return None,
         })
     }
@@ -219,7 +219,7 @@ fn request_language(request: &Request<Body>) -> Language {
 }
 
 fn error_response(request: &Request<Body>, error: &ApiError) -> Response<axum::body::Body> {
-    refusal::response_for(&error.status(request_language(request)))
+    error::response_for(&error.status(request_language(request)))
 }
 
 /// Returns a JSON response.

@@ -1,7 +1,7 @@
 //! Table-driven tests of the JSON mapping.
 
 use super::paths::{Binding, Bindings, Segment};
-use super::{POOL, description, is_person_id, read, text, write};
+use super::{POOL, is_person_id, openapi, read, text, write};
 use prost_reflect::{DynamicMessage, FieldDescriptor, Kind};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -228,7 +228,7 @@ fn bindings_are_unambiguous() {
 #[test]
 fn openapi_document_lists_every_method() {
     let output: Value =
-        serde_json::from_slice(&description::text()).expect("the document is valid JSON");
+        serde_json::from_slice(&openapi::text()).expect("the document is valid JSON");
     let paths = output["paths"].as_object().expect("the document has paths").values();
     let operations = paths.flat_map(|path| path.as_object().expect("a path has verbs").values());
     let operation_ids: BTreeSet<&str> =

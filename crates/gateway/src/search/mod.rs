@@ -6,7 +6,7 @@ pub(crate) mod slots;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{CANDIDATES_DEFAULT, FREE_DAYS_MAX};
-use crate::ownership::relation::Resource;
+use crate::ownership::check::Resource;
 use crate::search::slots::HoursFilter;
 use crate::state::GatewayState;
 use calendar::Hours;

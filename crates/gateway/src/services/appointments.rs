@@ -3,8 +3,8 @@
 use super::booking::created_commitments;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::relation::Resource;
-use crate::ownership::touched;
+use crate::ownership::check::Resource;
+use crate::ownership::resources;
 use crate::search::slots::zone_of;
 use crate::state::GatewayState;
 use calendar::{DAY_MINUTES, Zone};
@@ -106,7 +106,7 @@ pub(super) async fn waiting_list(
     let service = view.service(id).ok_or(Rejection::UnknownService)?;
     let mut entries: Vec<_> = (1..).zip(service.waiting_entries()).collect();
     if let Some(person) = patient(call, &input.person)? {
-        gateway.check_ownership(call, &view, &touched::waiting_entry(&view, id, person)?)?;
+        gateway.check_ownership(call, &view, &resources::waiting_entry(&view, id, person)?)?;
         let own_entry = view.waiting_entry(service, person);
         entries.retain(|(_, entry)| Some(*entry) == own_entry);
     } else {

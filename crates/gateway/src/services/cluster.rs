@@ -5,7 +5,7 @@ use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
 use crate::state::GatewayState;
-use crate::streams::copy::{self, SnapshotCopy};
+use crate::streams::backup::{self, SnapshotCopy};
 use crate::streams::watch::{self, Watch};
 use i18n::t;
 use ledger::Digest;
@@ -139,7 +139,7 @@ impl ClusterService for Cluster {
         request: Request<v1::CopySnapshotRequest>,
     ) -> Result<Response<Self::CopySnapshotStream>, Status> {
         let (call, input) = self.0.begin(request)?;
-        call.respond(copy::open(&self.0, &call, &input).await)
+        call.respond(backup::open(&self.0, &call, &input).await)
     }
 
     async fn verify_snapshot(

@@ -4,7 +4,7 @@
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::AFFECTED_MAX;
-use crate::ownership::relation::Resource;
+use crate::ownership::check::Resource;
 use crate::search::slots::zone_of;
 use crate::state::GatewayState;
 use calendar::schedule::{Calendar, Layout, has_slots, overlap, practitioner_overlap};

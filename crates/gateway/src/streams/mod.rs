@@ -3,11 +3,11 @@
 //! itself.
 
 pub(crate) mod audit;
+pub(crate) mod backup;
 mod batch;
 pub(crate) mod bookings;
-pub(crate) mod copy;
+mod events;
 pub(crate) mod facility;
-mod happenings;
 pub(crate) mod watch;
 
 use crate::admission::{CallContext, RateLimitKey};

@@ -1,11 +1,11 @@
 //! Watches: the current state first, if requested, and then the changes.
 
-use super::happenings::{self, EventFilter, WatchUpdate};
+use super::events::{self, EventFilter, WatchUpdate};
 use super::{ResponseStream, is_operator_or_auditor, until_closing};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::STATE_PER_MESSAGE_MAX;
-use crate::ownership::relation::Resource;
+use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use futures::StreamExt;
 use ledger::model::{ExportKind, FacilityId, Moment, Revision, ServiceId, Text};
@@ -38,14 +38,13 @@ pub(crate) async fn open_capacity(
     let watch = gateway.watch_after(from, call.deadline).await?;
     let filter = EventFilter { facility, message: beds_and_slots };
     let language = call.language;
-    let changes =
-        happenings::updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
-            let _permit = &permit;
-            update.map_err(|error| error.status(language)).map(|update| match update {
-                WatchUpdate::Events(events) => Capacity::Events(events),
-                WatchUpdate::Bookmark(bookmark) => Capacity::Bookmark(bookmark),
-            })
-        });
+    let changes = events::updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
+        let _permit = &permit;
+        update.map_err(|error| error.status(language)).map(|update| match update {
+            WatchUpdate::Events(events) => Capacity::Events(events),
+            WatchUpdate::Bookmark(bookmark) => Capacity::Bookmark(bookmark),
+        })
+    });
     let current =
         futures::stream::iter(current.into_iter().map(|part| Ok(Capacity::Current(part))));
     let messages = current
@@ -76,17 +75,16 @@ pub(crate) async fn open(
         let (kind, last, to) = (ExportKind::Watch, view.revision(), Text::default());
         gateway.record_export(call, None, RecordExport { kind, first: from, last, to }).await?;
     }
-    let filter = EventFilter { facility, message: happenings::any_event };
+    let filter = EventFilter { facility, message: events::any_event };
     let language = call.language;
-    let messages =
-        happenings::updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
-            let _permit = &permit;
-            let message = match update.map_err(|error| error.status(language))? {
-                WatchUpdate::Events(events) => Anything::Events(events),
-                WatchUpdate::Bookmark(bookmark) => Anything::Bookmark(bookmark),
-            };
-            Ok(v1::WatchResponse { message: Some(message) })
-        });
+    let messages = events::updates(Arc::clone(gateway), watch, from, filter).map(move |update| {
+        let _permit = &permit;
+        let message = match update.map_err(|error| error.status(language))? {
+            WatchUpdate::Events(events) => Anything::Events(events),
+            WatchUpdate::Bookmark(bookmark) => Anything::Bookmark(bookmark),
+        };
+        Ok(v1::WatchResponse { message: Some(message) })
+    });
     Ok(until_closing(gateway, call, messages))
 }
 

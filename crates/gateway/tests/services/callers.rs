@@ -67,9 +67,13 @@ impl AuthenticatedNode {
         std::fs::write(&callers, file).expect("write the callers file");
         let authenticator = Authenticator::open(&callers, "three").expect("a valid callers file");
         let (authenticator, credentials) =
-            (Some(Arc::new(authenticator)), Some(crate::citizens::verifier()));
-        let settings =
-            Settings { authenticator, credentials, dispatch: false, ..crate::people::keys(1) };
+            (Some(Arc::new(authenticator)), Some(crate::people::citizens::verifier()));
+        let settings = Settings {
+            authenticator,
+            credentials,
+            dispatch: false,
+            ..crate::people::registry::keys(1)
+        };
         let (replica, clock) = (world.nodes[0].replica.clone(), Arc::new(SystemClock::default()));
         let gateway = Gateway::new(replica, clock, settings);
         let (routes, _) = gateway.routes().expect("every method has an access rule");

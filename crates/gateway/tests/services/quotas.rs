@@ -1,6 +1,6 @@
 //! The slots that each caller can see, and when a teleconsultation's link is revealed.
 
-use crate::appointments::{DESK, change_request};
+use crate::bookings::appointments::{DESK, change_request};
 use crate::schedules::{ROOM, clinic, eventually, hour};
 use crate::world::{World, book, hospital, leg, reason, request_id};
 use calendar::Zone;

@@ -1,8 +1,8 @@
 //! Asynchronous read auditing: a facility's own reads, and reads without a quorum.
 
+use crate::authorization::{wait_for_disclosure, with_headers};
 use crate::callers::HOSPITAL;
-use crate::people::{curp, keys, register};
-use crate::rights::{wait_for_disclosure, with_headers};
+use crate::people::registry::{curp, keys, register};
 use crate::schedules::eventually;
 use crate::world::{World, book, ward};
 use futures::TryStreamExt;

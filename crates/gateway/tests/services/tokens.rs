@@ -1,7 +1,7 @@
 //! Token-authenticated callers: ownership and revocation.
 
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
-use crate::people::{curp, register};
+use crate::people::registry::{curp, register};
 use crate::world::{book, reason, request_id, ward};
 use auth::{Authenticator, TokenClaims, TrustedIssuer};
 use gateway::Settings;

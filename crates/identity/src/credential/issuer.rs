@@ -2,10 +2,10 @@
 
 use super::{ContentKind, Credential, Midnight, SignedCredential, SignedMessage};
 use crate::error::{IssueError, SigningKeyError};
-use crate::fresh::RandomBytes;
 use crate::key_id::KeyId;
 use crate::key_text::{SecretText, error_line, to_hex};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
+use crate::random_bytes::RandomBytes;
 use ed25519_dalek::{SigningKey, VerifyingKey};
 use serde::Deserialize;
 use std::fmt;

@@ -3,8 +3,8 @@
 use super::*;
 use crate::credential::revocation::RevocationList;
 use crate::error::{IssueError, PublishedKeysError, VerifyError};
-use crate::fresh::RandomBytes;
 use crate::key_text::to_hex;
+use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;
 
 /// A published key file with two keys.

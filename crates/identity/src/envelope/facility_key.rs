@@ -2,9 +2,9 @@
 
 use super::suite;
 use crate::error::FacilityKeyError;
-use crate::fresh::RandomBytes;
 use crate::key_text::{SecretText, decode_key, error_line, to_hex};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
+use crate::random_bytes::RandomBytes;
 use ledger::model::{Clues, Fingerprint};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};

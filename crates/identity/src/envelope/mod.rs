@@ -7,8 +7,8 @@ pub use facility_key::{FacilityKey, FacilityPublicKey};
 pub use ledger::model::Fingerprint;
 
 use crate::error::{OpenError, SealError};
-use crate::fresh::RandomBytes;
 use crate::limits::{ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX};
+use crate::random_bytes::RandomBytes;
 use coset::CborSerializable;
 use coset::cbor::value::Value;
 use ledger::model::{Clues, CommitmentId, PersonId};

@@ -1,7 +1,7 @@
 //! The cipher suite: HPKE in base mode for the key, and an AEAD for the content.
 
-use crate::fresh::{FixedRng, RandomBytes};
 use crate::limits::KEY_BYTES;
+use crate::random_bytes::{FixedRng, RandomBytes};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{ChaCha20Poly1305, Nonce};
 use hpke::aead::ChaCha20Poly1305 as HpkeAead;

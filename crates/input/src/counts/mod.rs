@@ -3,7 +3,7 @@
 pub(crate) mod census;
 
 use crate::counts::census::Census;
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::table::error::column_error;
 use crate::table::{self, LineErrors, RowError, TableError, Warnings};
 use crate::values;

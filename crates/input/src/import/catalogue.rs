@@ -1,6 +1,6 @@
 //! Parses a whole catalogue file and resolves conflicts between its rows.
 
-use super::remark::{Problem, RowRejection, Skip, Warning};
+use super::diagnostic::{Problem, RowRejection, Skip, Warning};
 use super::row::{ParsedRow, lacks_types, read};
 use crate::table::{self, Line, TableError, Warnings};
 use ledger::model::{Clues, InstitutionCode, Moment};

@@ -9,11 +9,11 @@
 
 mod catalogue;
 mod columns;
+mod diagnostic;
+mod existing;
 mod feed;
 mod institutions;
-mod known;
 pub(crate) mod position;
-mod remark;
 mod row;
 mod send;
 mod services;
@@ -23,8 +23,8 @@ mod telephone;
 mod tests;
 
 pub use catalogue::{Catalogue, Diagnostic, DiagnosticKind};
+pub use diagnostic::{Problem, RowRejection};
+pub use existing::{ExistingFacilities, fetch_profile};
 pub use feed::read_feed;
 pub use institutions::institution_name;
-pub use known::{ExistingFacilities, fetch_profile};
-pub use remark::{Problem, RowRejection};
 pub use send::{BATCH_ROWS, import_batch, put_institutions};

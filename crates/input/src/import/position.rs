@@ -1,7 +1,7 @@
 //! Parses a facility's position from a catalogue row, using integer arithmetic.
 
 use super::columns::Column;
-use super::remark::{Problem, RowRejection, Warning};
+use super::diagnostic::{Problem, RowRejection, Warning};
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 

@@ -1,11 +1,11 @@
 //! Parses one catalogue row into a facility to register, or the reason not to.
 
 use super::columns::Column;
+use super::diagnostic::{Problem, RowRejection, Skip, Warning};
 use super::position::{position, state_by_number};
-use super::remark::{Problem, RowRejection, Skip, Warning};
 use super::services::services;
 use super::telephone::telephone;
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::table;
 use crate::values::state;
 use calendar::zone_of_municipality;

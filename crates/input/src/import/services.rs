@@ -5,9 +5,9 @@
 //! consulting room. The facility registers any other services itself.
 
 use super::columns::Column;
-use super::remark::Warning;
+use super::diagnostic::Warning;
 use super::row::{Row, lacks_types};
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::values::units;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::{BedArea, BedType, Level, ServiceKind, Specialty};

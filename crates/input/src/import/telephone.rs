@@ -1,6 +1,6 @@
 //! Normalises the catalogue's telephone numbers, whose formats span thirty years.
 
-use super::remark::Warning;
+use super::diagnostic::Warning;
 use ledger::limits::TELEPHONE_BYTES_MAX;
 use ledger::model::Text;
 

@@ -2,7 +2,7 @@
 
 use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
 use super::columns::Column;
-use super::remark::{Problem, RowRejection, Skip, Warning};
+use super::diagnostic::{Problem, RowRejection, Skip, Warning};
 use crate::table::{RowError, TableError};
 use errors::Explain;
 use ledger::model::{Level, Moment, TextError};

@@ -3,7 +3,7 @@
 use super::Line;
 use super::cell::{clean, excerpt, is_formula_error};
 use super::error::RowError;
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use csv::StringRecord;
 use std::borrow::Cow;
 

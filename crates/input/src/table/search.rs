@@ -4,7 +4,7 @@ use super::cell::{clean, excerpt, is_formula_error};
 use super::error::{RowError, TableError};
 use super::heading::{Column, Heading, Row};
 use super::{LINE_BYTES_MAX, Line, Warnings};
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use csv::StringRecord;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;

@@ -2,11 +2,11 @@
 
 use super::enum_value_name;
 use super::error::{ValueError, invalid};
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use i18n::Texts;
 use i18n::t;
 use output::Cell;
-use output::tables::words;
+use output::tables::labels;
 use wire::v1;
 
 /// Defines enum parsers. The unspecified value is never accepted. An enum that cupo displays can
@@ -109,25 +109,25 @@ choices! {
         output::tables::representation_kind;
         t!("input-must-parent-guardian"));
     /// Parses a purpose of use.
-    purpose(v1::Purpose, "PURPOSE", words::purpose;
+    purpose(v1::Purpose, "PURPOSE", labels::purpose;
         t!("input-purpose-availability-booking"));
     /// Parses an action that a policy rule can permit.
     action(v1::Deed, "DEED";
         t!("input-deed-hold-book-receive"));
     /// Parses a kind of legal basis.
-    basis(v1::BasisKind, "BASIS_KIND", words::basis_kind;
+    basis(v1::BasisKind, "BASIS_KIND", labels::basis_kind;
         t!("input-basis-consent-judicial"));
     /// Parses a triage level.
-    triage(v1::Triage, "TRIAGE", words::triage;
+    triage(v1::Triage, "TRIAGE", labels::triage;
         t!("input-triage-red-orange-yellow"));
     /// Parses a level of care.
-    level(v1::CareLevel, "CARE_LEVEL", words::level;
+    level(v1::CareLevel, "CARE_LEVEL", labels::level;
         t!("input-level-first-second-third"));
     /// Parses a patient's sex, for single-sex services.
-    sex(v1::Sex, "SEX", words::sex;
+    sex(v1::Sex, "SEX", labels::sex;
         t!("input-sex-female-male"));
     /// Parses the channel of a consent statement.
-    channel(v1::Channel, "CHANNEL", words::channel;
+    channel(v1::Channel, "CHANNEL", labels::channel;
         t!("input-channel-app-counter-kiosk"));
     /// Parses the disposition of a booking.
     disposition(v1::Disposal, "DISPOSAL";
@@ -136,22 +136,22 @@ choices! {
     role(v1::Role, "ROLE";
         t!("input-role-desk-facility-citizen"));
     /// Parses a coverage status.
-    coverage(v1::Coverage, "COVERAGE", words::coverage;
+    coverage(v1::Coverage, "COVERAGE", labels::coverage;
         t!("input-coverage-active-suspended"));
     /// Parses a referral stage.
-    stage(v1::ReferralStage, "REFERRAL_STAGE", words::referral_stage;
+    stage(v1::ReferralStage, "REFERRAL_STAGE", labels::referral_stage;
         t!("input-stage-requested-searching"));
     /// Parses the stage that a referral advances to.
     progress(v1::ReferralStage, "REFERRAL_STAGE";
         t!("input-advances-transport-arranged"));
     /// Parses the reason for closing a referral.
-    close_reason(v1::CloseReason, "CLOSE_REASON", words::close_reason;
+    close_reason(v1::CloseReason, "CLOSE_REASON", labels::close_reason;
         t!("input-closed-withdrawn-died"));
     /// Parses the reason why a patient is not counter-referred.
     return_reason(v1::ReturnReason, "RETURN_REASON";
         t!("input-reason-not-needed-followed"));
     /// Parses the reason for declining an offer.
-    decline_reason(v1::OfferRefusal, "OFFER_REFUSAL", words::offer_refusal;
+    decline_reason(v1::OfferRefusal, "OFFER_REFUSAL", labels::offer_refusal;
         t!("input-reason-no-bed-staff"));
     /// Parses the reason why consent could not be requested in an emergency.
     justification(v1::JustificationReason, "JUSTIFICATION_REASON";

@@ -1,6 +1,6 @@
 //! Parses dates in the formats that people use.
 
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::values::error::{ValueError, invalid};
 use crate::values::weekdays;
 use calendar::LocalDate;

@@ -1,6 +1,6 @@
 //! Parses weekdays and parts of the day.
 
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::values::choices::match_label;
 use crate::values::error::{ValueError, invalid};
 use calendar::{DAY_MINUTES, LocalTime};

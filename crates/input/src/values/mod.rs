@@ -20,7 +20,7 @@ use geography::STATES;
 use i18n::t;
 use identity::{Curp, Spanish};
 use ledger::model::Clues;
-use output::tables::{self, words};
+use output::tables::{self, labels};
 use std::time::Duration;
 use uuid::Uuid;
 use wire::v1::{Author, BedType, Specialty};
@@ -155,12 +155,12 @@ pub fn jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
 /// Parses a bed area, such as `neonatal-intensive`, or its display name.
 pub fn area(text: &str) -> Result<i32, ValueError> {
     let error = invalid(t!("input-area-general-intensive"));
-    match_label(text, &[words::area], error)
+    match_label(text, &[labels::area], error)
 }
 
 /// Parses the age group of a bed.
 pub fn age_group(text: &str) -> Result<i32, ValueError> {
-    if ["NINO", "NINA", "CHILD"].contains(&crate::plain::normalize(text).as_str()) {
+    if ["NINO", "NINA", "CHILD"].contains(&crate::normalize::normalize(text).as_str()) {
         return Ok(wire::v1::AgeGroup::Paediatric.into());
     }
     let name = |age_group| {
@@ -178,7 +178,7 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
         return Ok(specialty.into());
     }
     let error = invalid(t!("input-specialty-name-cardiology"));
-    match_label(text, &[words::specialty], error)
+    match_label(text, &[labels::specialty], error)
 }
 
 /// Parses an author (the caller's role and ID): `desk:17`.

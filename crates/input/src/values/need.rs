@@ -1,6 +1,6 @@
 //! Parses a free-text care need as a clerk types it: `UCI adulto con ventilador, rojo`.
 
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::values;
 use crate::values::choices;
 use crate::values::error::{ValueError, invalid};

@@ -1,6 +1,6 @@
 //! Parses the names and abbreviations of Mexico's 32 states.
 
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::values::error::{ValueError, invalid};
 use geography::STATES;
 use i18n::Texts;

@@ -108,7 +108,7 @@ pub fn time(text: &str) -> Result<TimeInput, ValueError> {
     let padded = if clock.find(':') == Some(1) { format!("0{clock}") } else { clock.to_owned() };
     let time = LocalTime::parse(&padded).map_err(|_| INVALID_DATE_TIME)?;
     let hour = time.second_of_day() / 3_600;
-    let hour = match (crate::plain::normalize(meridiem).replace(' ', "").as_str(), hour) {
+    let hour = match (crate::normalize::normalize(meridiem).replace(' ', "").as_str(), hour) {
         ("" | "H" | "HRS" | "HORAS", hour) => hour,
         ("AM", 12) => 0,
         ("AM", hour @ 1..12) | ("PM", hour @ 12) => hour,

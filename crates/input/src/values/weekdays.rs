@@ -1,6 +1,6 @@
 //! Lists and ranges of weekdays, as people type them.
 
-use crate::plain::normalize;
+use crate::normalize::normalize;
 use crate::values::error::{ValueError, invalid};
 use i18n::t;
 use output::Cell;

@@ -1,13 +1,13 @@
 //! Commitments: holds and bookings, both of which use capacity.
 
-use super::added::Since;
-use super::catalogue::remote::Modality;
+use super::catalogue::teleconsultation::Modality;
 use super::cluster::author::Author;
 use super::consent::basis::{Basis, BasisKind};
 use super::ids::{CommitmentId, ReferralId, ServiceId, SlotId};
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::people::person::PersonId;
+use super::since::Since;
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::sync::Arc;

@@ -1,6 +1,5 @@
 //! The domain model: plain data types, one concept per file.
 
-mod added;
 pub(crate) mod beds;
 pub(crate) mod catalogue;
 pub(crate) mod cluster;
@@ -13,20 +12,20 @@ pub(crate) mod numbered;
 pub(crate) mod people;
 pub(crate) mod referrals;
 pub(crate) mod schedules;
+mod since;
 mod text;
 
-pub use added::Since;
+pub use beds::availability::AvailabilitySummary;
 pub use beds::need::{Need, NeedKind};
-pub use beds::vacancy::AvailabilitySummary;
 pub use beds::ward::{BedCount, ExcessClaim, Registered, Ward, WardReport};
 pub use catalogue::clues::{Clues, CluesError};
 pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
 pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
-pub use catalogue::remote::{Contact, Modality};
 pub use catalogue::service::{
     Acceptance, AgeGroup, BedArea, BedType, Intake, Service, ServiceClass, ServiceCode,
     ServiceKind, ServiceProfile, ServiceStatus, Sex, Specialty, Unreliability,
 };
+pub use catalogue::teleconsultation::{Contact, Modality};
 pub use cluster::author::{Author, CallerContext, Role, Roles};
 pub use cluster::feature_level::{Feature, FeatureLevel};
 pub use cluster::request::{RequestId, is_uuid_v7, uuid_millis};
@@ -54,22 +53,23 @@ pub use people::person::{
 pub use people::representation::{Representation, RepresentationKind, Representatives};
 pub use referrals::decision::{Decision, Excluded, RankedCandidate};
 pub use referrals::offer::{DeclineReason, Offer, OfferAnswer, OfferKind};
-pub use referrals::reach::SearchRadius;
+pub use referrals::queue_priority::QueuePriority;
 pub(crate) use referrals::referral::StageTimeouts;
 pub use referrals::referral::{Referral, Suggestion};
 pub use referrals::routing::{Detour, Routing};
+pub use referrals::search_radius::SearchRadius;
 pub use referrals::stage::{CloseReason, ReturnReason, Stage};
 pub use referrals::times::{
     ByTriage, InstitutionTimes, Overcapacity, QUEUE_HEAD_START, ReferralTimes,
 };
-pub use referrals::turn::QueuePriority;
 pub use schedules::agenda::{Agenda, AgendaShape, DroppedSlots, SlotList};
 pub use schedules::attendance::Attendance;
 pub use schedules::calendar::{Calendar, CalendarOwner};
+pub use schedules::occupancy::Occupancy;
 pub use schedules::opening::Opening;
 pub use schedules::quota::{Booker, Quota, Quotas, Session, Sessions, Weekly};
 pub use schedules::schedule::{Closure, Horizon, Offset, Schedule, Shift, Timetable};
 pub use schedules::staffing::{Assignment, Practitioners, Staffing};
-pub use schedules::taken::Occupancy;
 pub use schedules::waiting::{WaitingEntry, WaitingList};
+pub use since::Since;
 pub use text::{Text, TextError};

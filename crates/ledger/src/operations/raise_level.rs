@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::FeatureLevel;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Enables a feature level and all features up to it. The level never decreases. The proposer must

@@ -1,6 +1,6 @@
 //! The table of all operations, with each one's number, allowed roles and feature.
 
-use super::rights;
+use super::roles;
 use crate::model::{Feature, FeatureLevel, Roles};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection};
@@ -198,8 +198,8 @@ macro_rules! declare {
             /// Returns the roles and feature level from its row in the table.
             pub(super) const fn table_row(&self) -> (Roles, FeatureLevel) {
                 match self {
-                    Self::Tick => (rights::ANY, FeatureLevel::FIRST),
-                    $(Self::$name(_) => (rights::$roles, Feature::$feature.level()),)*
+                    Self::Tick => (roles::ANY, FeatureLevel::FIRST),
+                    $(Self::$name(_) => (roles::$roles, Feature::$feature.level()),)*
                 }
             }
         }

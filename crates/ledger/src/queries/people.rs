@@ -7,7 +7,7 @@ use crate::model::{
     JustificationId, Link, Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion,
     Purpose, Representation, ServiceId, Triage,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{AccessRequest, Feed};
 use alloc::vec::Vec;
 

@@ -9,7 +9,7 @@ use crate::limits::RESTORED_AGENDAS_SKIPPED;
 use crate::model::{
     CommitmentId, Feature, FeatureLevel, Moment, ReferralId, Restoration, Revision, ServiceId,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::State;
 
 impl Ledger {

@@ -5,7 +5,7 @@ use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
     CommitmentId, Facility, FacilityId, FacilityStatus, Moment, Service, ServiceId, ServiceStatus,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

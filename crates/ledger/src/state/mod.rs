@@ -1,5 +1,6 @@
 //! The ledger's records, and the primitives with which operations change them.
 
+mod availability;
 pub(crate) mod bookings;
 mod catalogue;
 pub(crate) mod consent;
@@ -10,23 +11,22 @@ mod referrals;
 mod requests;
 mod restore;
 pub(crate) mod schedules;
-mod vacancies;
 
+pub(crate) use availability::AvailabilityIndex;
 pub(crate) use bookings::commitments::rejection_for_ending;
-pub(crate) use bookings::holds::{BookedPlace, HeldClass};
-pub(crate) use consent::papers::BasisRecord;
+pub(crate) use bookings::patient_conflicts::{BookedPlace, HeldClass};
+pub(crate) use consent::basis_index::BasisRecord;
+pub(crate) use consent::legal_check::{AccessRequest, Patient};
 pub(crate) use consent::permissions::Permissions;
-pub(crate) use consent::permit::{AccessRequest, Patient};
 pub(crate) use expiry::Due;
 pub use people::Feed;
 pub(crate) use people::People;
-pub(crate) use people::logins::Revocations;
+pub(crate) use people::revocations::Revocations;
 pub(crate) use referrals::Referrals;
-pub(crate) use referrals::invited::QueuedRequester;
+pub(crate) use referrals::invitations::QueuedRequester;
 pub use requests::{CachedOutcome, Stream};
 pub(crate) use requests::{Requests, Seen};
 pub use restore::{Meta, RestoreError, Restorer};
-pub(crate) use vacancies::AvailabilityIndex;
 
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};

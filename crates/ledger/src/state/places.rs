@@ -9,7 +9,7 @@ use crate::model::{
     Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Service,
     ServiceId, ServiceStatus, SlotId, Status,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use alloc::sync::Arc;
 
 impl State {

@@ -11,7 +11,7 @@ use crate::limits::{
 };
 use crate::model::{Moment, RequestId, Revision, is_uuid_v7, uuid_millis};
 use crate::outcome::Outcome;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use imbl::OrdMap;

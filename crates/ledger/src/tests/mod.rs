@@ -1,5 +1,6 @@
 //! Table-driven and property tests of the ledger's public interface.
 
+mod authorization;
 pub(crate) mod beds;
 pub(crate) mod bookings;
 mod catalogue;
@@ -9,7 +10,6 @@ pub(crate) mod people;
 pub(crate) mod recovery;
 pub(crate) mod referrals;
 mod requests;
-mod rights;
 pub(crate) mod schedules;
 mod script;
 

@@ -4,10 +4,10 @@
 //! [`PeerClient`] sends calls and [`PeerServer`] receives them. Payloads belong to the replica and
 //! are opaque bytes here.
 
-mod conversation;
-mod lane;
+mod peer_channel;
 mod peer_client;
 mod peer_server;
+mod peer_stream;
 
 pub use peer_client::PeerClient;
 pub use peer_server::PeerServer;

@@ -1,7 +1,7 @@
 //! Sends calls to other nodes.
 
 use super::PeerIdentity;
-use super::lane::{ChannelKind, PeerChannel};
+use super::peer_channel::{ChannelKind, PeerChannel};
 use crate::limits;
 use async_trait::async_trait;
 use auth::Tls;

@@ -4,7 +4,7 @@
 pub mod appointment;
 pub mod backoff;
 pub mod journal;
-pub mod released;
+pub mod legacy;
 
 use crate::limits::{OUTBOX_BYTES_MAX, RELATED_BOOKINGS_SECONDS};
 use crate::outbox::appointment::Appointment;
@@ -76,7 +76,7 @@ impl Outbox {
         let facility = facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
         let stored = if file.exists() {
             let bytes = files::bytes(file, OUTBOX_BYTES_MAX)?;
-            serde_json::from_slice(&bytes).ok().or_else(|| released::parse(&bytes))
+            serde_json::from_slice(&bytes).ok().or_else(|| legacy::parse(&bytes))
         } else {
             Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
         };

@@ -4,9 +4,9 @@
 //! appointment slip; and [`transfer::pages`], a referral's transfer form, which includes the
 //! physician's [`note`].
 
-mod browser;
+mod html;
+mod layout;
 pub mod note;
-mod page;
 mod regional;
 pub mod slip;
 pub mod transfer;

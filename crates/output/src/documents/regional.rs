@@ -1,7 +1,7 @@
 //! A printable list of a region's free beds, for finding a place by phone during a network or
 //! quorum outage.
 
-use super::browser::page;
+use super::html::page;
 use i18n::Language;
 use i18n::t;
 use maud::{Markup, html};

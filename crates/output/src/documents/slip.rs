@@ -1,7 +1,7 @@
 //! The slip that a patient takes home: booking number, time, address and what to bring. It is
 //! always in Spanish and has no patient name.
 
-use super::page::Document;
+use super::layout::Document;
 use super::transfer::{Party, cell_text, field};
 use crate::drawing::Drawing;
 use crate::tables;

@@ -3,14 +3,14 @@
 mod card;
 mod drawing;
 mod error;
-mod letters;
+mod fonts;
 mod pdf;
 mod svg;
 
 pub use card::{card, sheet};
 pub use drawing::{Drawing, Shape};
 pub use error::{MODULE_PIXELS_MAX, PictureError, SHEET_CARDS_MAX};
-pub use letters::{is_printable, text_width_um};
+pub use fonts::{is_printable, text_width_um};
 pub use pdf::pdf;
 
 use identity::SignedCredential;

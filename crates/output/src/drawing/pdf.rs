@@ -1,6 +1,6 @@
 //! Renders drawings as PDF pages, using only the standard fonts.
 
-use super::letters::{self, Encoded};
+use super::fonts::{self, Encoded};
 use super::{Drawing, Shape};
 use pdf_writer::{Content, Finish, Name, Pdf, Rect, Ref, Str};
 
@@ -79,7 +79,7 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
 fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
     let mut runs: Vec<(bool, Vec<u8>)> = Vec::new();
     for character in text.chars() {
-        let (is_symbol, byte) = match letters::encode_char(character) {
+        let (is_symbol, byte) = match fonts::encode_char(character) {
             Some(Encoded::Symbol(byte)) => (true, byte),
             Some(Encoded::Letter(byte)) => (false, byte),
             None => (false, b'?'),

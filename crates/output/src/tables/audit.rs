@@ -1,6 +1,6 @@
 //! Tables for auditors.
 
-use super::{events, permissions, times};
+use super::{consents, events, times};
 use crate::formats::Cell;
 use crate::sheet;
 use audit::{Report, hexadecimal};
@@ -87,7 +87,7 @@ sheet! {
         "facility" t!("column-seen-facility") => Cell::text(code(&event.facility));
         "name" t!("column-seen-name") => values.name;
         "purposes" t!("column-seen-purposes") =>
-            purposes.map_or(Cell::Empty, |purposes| permissions::purposes(purposes));
+            purposes.map_or(Cell::Empty, |purposes| consents::purposes(purposes));
         "basis" t!("column-seen-basis") => basis.map_or(Cell::Empty, |basis| {
             let kind = basis.kind().as_str_name().trim_start_matches("BASIS_KIND_");
             Cell::text(format!("{}:{}", kind.to_ascii_lowercase(), basis.reference))

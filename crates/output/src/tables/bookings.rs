@@ -1,7 +1,7 @@
 //! Tables for holds and bookings.
 
 use super::schedules::{modality, optional_label, practitioner};
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::t;
@@ -45,7 +45,7 @@ sheet! {
     pub COMMITMENT row(commitment: &v1::Commitment, format_time: fn(Option<&Timestamp>, &str) -> Cell) {
         let time = |time: &Option<Timestamp>| format_time(time.as_ref(), &commitment.time_zone);
         "name" t!("column-commitment-name") => Cell::text(&commitment.name);
-        "status" t!("column-commitment-status") => words::commitment_status(commitment.status);
+        "status" t!("column-commitment-status") => labels::commitment_status(commitment.status);
         "place" t!("column-commitment-place") => Cell::text(&commitment.place);
         "overdue" t!("column-commitment-overdue") => Cell::Flag(commitment.overdue);
         "slot_start_time" t!("column-commitment-slot-start-time") =>

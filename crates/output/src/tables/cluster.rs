@@ -1,6 +1,6 @@
 //! Tables for cluster members and their status.
 
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
@@ -57,7 +57,7 @@ sheet! {
         "voter" t!("column-member-voter") => votes.map_or(Cell::Empty, Cell::Flag);
         // A non-member's own view of its role is out of date.
         "role" t!("column-member-role") =>
-            if is_non_member { Cell::Empty } else { field(|status| words::role(status.role)) };
+            if is_non_member { Cell::Empty } else { field(|status| labels::role(status.role)) };
         "ready" t!("column-member-ready") =>
             if is_non_member { Cell::Flag(false) } else { field(|status| Cell::Flag(status.ready)) };
         "leader" t!("column-member-leader") =>

@@ -1,6 +1,6 @@
 //! Tables for events.
 
-use super::{bookings, cluster_words, permissions, times, words};
+use super::{bookings, cluster_labels, consents, labels, times};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
@@ -26,7 +26,7 @@ sheet! {
         "available" t!("column-event-available") => event_cells.available;
         "person" t!("column-event-person") => event_cells.person;
         "reason" t!("column-event-reason") => event_cells.reason;
-        "author" t!("column-event-author") => permissions::author(event.author.as_ref());
+        "author" t!("column-event-author") => consents::author(event.author.as_ref());
         "works_at" t!("column-event-works-at") => Cell::text(code(&event.author_facility));
     }
 }
@@ -54,18 +54,18 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
     match event_kind {
         None => EventCells::default(),
         Some(Happening::Catalogue(change)) => EventCells {
-            kind: words::catalogue_change(change.kind),
+            kind: labels::catalogue_change(change.kind),
             name: Cell::text(&change.name),
             ..EventCells::default()
         },
         Some(Happening::Capacity(change)) => EventCells {
-            kind: words::capacity_change(change.kind),
+            kind: labels::capacity_change(change.kind),
             name: Cell::text(&change.service),
             available: Cell::Count(change.available.into()),
             ..EventCells::default()
         },
         Some(Happening::Cluster(change)) => EventCells {
-            kind: cluster_words::cluster_change(change.kind),
+            kind: cluster_labels::cluster_change(change.kind),
             name: Cell::text(match (change.level, &change.logins_of) {
                 _ if !change.name.is_empty() => change.name.clone(),
                 (_, Some(author)) => format!("principals/{}", author.principal),
@@ -81,9 +81,9 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
             ..EventCells::default()
         },
         Some(Happening::Commitment(change)) => EventCells {
-            kind: words::commitment_change(change.kind),
+            kind: labels::commitment_change(change.kind),
             name: Cell::text(&change.name),
-            status: words::commitment_status(change.status),
+            status: labels::commitment_status(change.status),
             place: Cell::text(&change.place),
             person: bookings::person(&change.person),
             // No event has both fields set.
@@ -91,7 +91,7 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
             ..EventCells::default()
         },
         Some(Happening::Person(change)) => EventCells {
-            kind: words::person_change(change.kind),
+            kind: labels::person_change(change.kind),
             name: Cell::text(subject(change)),
             person: bookings::person(&change.person),
             ..EventCells::default()
@@ -100,11 +100,11 @@ pub(super) fn event_cells(event_kind: Option<&Happening>) -> EventCells {
             let offer = change.offer.clone().unwrap_or_default();
             let status = match (change.stage, offer.refusal) {
                 (0, 0) => Cell::Empty,
-                (0, refusal) => words::offer_refusal(refusal),
-                (stage, _) => words::referral_stage(stage),
+                (0, refusal) => labels::offer_refusal(refusal),
+                (stage, _) => labels::referral_stage(stage),
             };
             EventCells {
-                kind: words::referral_change(change.kind),
+                kind: labels::referral_change(change.kind),
                 name: Cell::text(&change.name),
                 status,
                 place: Cell::text(offer.service),

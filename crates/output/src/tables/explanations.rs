@@ -3,7 +3,7 @@
 use super::events::{EVENT, event};
 use super::places::{COST, EXCLUSION, cost, exclusion};
 use super::referrals::{DECISION_ROW, decision_row, records, search_radius};
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::t;
@@ -43,7 +43,7 @@ sheet! {
         "within_minutes" t!("column-decision-within-minutes") => search_radius(&routing);
         "widened" t!("column-decision-widened") => Cell::Flag(change.widened);
         "offers" t!("column-decision-offers") => Cell::Count(change.offers.into());
-        "check" t!("column-decision-check") => words::decision_check(routing.check);
+        "check" t!("column-decision-check") => labels::decision_check(routing.check);
         "candidates" t!("column-decision-candidates") =>
             records(&DECISION_ROW, routing.rows.iter().map(decision_row));
         "costs" t!("column-decision-costs") => records(&COST, routing.rows.iter().map(cost_breakdown));

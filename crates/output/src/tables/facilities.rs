@@ -1,6 +1,6 @@
 //! Tables for facilities, their services and beds.
 
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::t;
@@ -18,8 +18,8 @@ sheet! {
         "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
         "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
         "institution" t!("column-facility-institution") => Cell::text(code(&facility.institution));
-        "level" t!("column-facility-level") => words::level(facility.level);
-        "status" t!("column-facility-status") => words::facility_status(facility.status);
+        "level" t!("column-facility-level") => labels::level(facility.level);
+        "status" t!("column-facility-status") => labels::facility_status(facility.status);
         "service_count" t!("column-facility-service-count") =>
             Cell::Count(facility.services.len() as u64);
         "latitude" t!("column-facility-latitude") => degrees(|point| point.latitude);
@@ -36,7 +36,7 @@ sheet! {
     /// A service's name and kind.
     NAMED named(name: &str, kind: Option<&v1::ServiceKind>) {
         "service" t!("column-named-service") => Cell::text(name);
-        "kind" t!("column-named-kind") => words::kind(kind);
+        "kind" t!("column-named-kind") => labels::kind(kind);
     }
 }
 
@@ -45,7 +45,7 @@ sheet! {
     /// appear in one row.
     STATUS status(service: &v1::Service) {
         "service_status" t!("column-status-service-status") =>
-            words::service_status(service.status);
+            labels::service_status(service.status);
     }
 }
 
@@ -54,7 +54,7 @@ sheet! {
     INTAKE intake(service: &v1::Service) {
         let intake = service.intake.unwrap_or_default();
         let show_if = |is_set: bool, cell: Cell| if is_set { cell } else { Cell::Empty };
-        "sex" t!("column-intake-sex") => show_if(intake.sex != 0, words::sex(intake.sex));
+        "sex" t!("column-intake-sex") => show_if(intake.sex != 0, labels::sex(intake.sex));
         "reserved_beds" t!("column-intake-reserved-beds") =>
             show_if(intake.reserved_beds > 0, Cell::Count(intake.reserved_beds.into()));
         "automatic" t!("column-intake-automatic") =>
@@ -74,9 +74,9 @@ sheet! {
             facility_with_services(|beds| beds.overcommitted);
         "registered" t!("column-counts-registered") => facility_with_services(|beds| beds.registered);
         "registration" t!("column-counts-registration") =>
-            beds.map_or(Cell::Empty, |beds| words::registration(beds.registration));
+            beds.map_or(Cell::Empty, |beds| labels::registration(beds.registration));
         "freshness" t!("column-counts-freshness") =>
-            beds.map_or(Cell::Empty, |beds| words::freshness(beds.freshness));
+            beds.map_or(Cell::Empty, |beds| labels::freshness(beds.freshness));
         "last_heard_seconds" t!("column-counts-last-heard-seconds") =>
             times::age(beds.and_then(|beds| beds.heard_time.as_ref()), now);
     }

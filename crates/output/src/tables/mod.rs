@@ -3,20 +3,20 @@
 mod audit;
 mod bookings;
 mod cluster;
-mod cluster_words;
+mod cluster_labels;
+mod consents;
 mod events;
 mod explanations;
 mod facilities;
+pub mod labels;
 mod people;
-mod permissions;
 mod places;
-mod referral_words;
+mod referral_labels;
 mod referrals;
 pub mod schedules;
 mod slots;
 mod times;
 mod wards;
-pub mod words;
 
 pub use crate::tables::audit::{ACCESS, EXPORT, HEAD, PROOF, access, export, head, proof};
 pub use bookings::{
@@ -26,6 +26,10 @@ pub use bookings::{
 pub use cluster::{
     MEMBER, MEMBER_LEVEL, MEMBERSHIP, SNAPSHOT, ServerStatus, VERIFIED, member, member_level,
     membership, snapshot, verified,
+};
+pub use consents::{
+    CONSENT, CONSENT_DISPUTE, CONSENT_REQUEST, JUSTIFICATION, ORDER, consent, consent_dispute,
+    consent_request, justification, order,
 };
 pub use events::{EVENT, event, kind_and_status};
 pub use explanations::{
@@ -39,20 +43,16 @@ pub use people::{
     CREDENTIAL, FEED, PERSON, VERIFIED_PERSON, credential, feed, person, person_number,
     representation_kind, verified_person,
 };
-pub use permissions::{
-    CONSENT, CONSENT_DISPUTE, CONSENT_REQUEST, JUSTIFICATION, ORDER, consent, consent_dispute,
-    consent_request, justification, order,
-};
 pub use places::{COST, EXCLUSION, PLACE, REMEDY, cost, exclusion, place, remedies};
 pub use referrals::{
     DECISION_ROW, MADE_OFFER, PENDING_OFFER, REFERRAL, REFERRAL_CHANGE, SUGGESTED, TRIAGE_RULE,
     decision_row, made_offer, pending_offer, referral, referral_change, suggested, triage_rules,
 };
 
+pub use labels::{area as bed_area, attributes, basis_kind, kind, level, referral_stage, triage};
 pub use slots::{CLINIC_DAY, FREE_DAY, SLOT, clinic_day, free_day, slot, weekday};
 pub use times::{NO_FACILITY, moment, now, time, zone_label};
 pub use wards::{WARD, ward};
-pub use words::{area as bed_area, attributes, basis_kind, kind, level, referral_stage, triage};
 
 use i18n::Texts;
 use wire::v1::{ErrorReason, Outcome};

@@ -1,6 +1,6 @@
 //! Tables for people, their affiliations and their credentials.
 
-use super::{bookings, words};
+use super::{bookings, labels};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
@@ -16,11 +16,11 @@ sheet! {
             Some(current) => [
                 Cell::Number(current.generation.into()),
                 Cell::text(&current.until_date),
-                words::credential_status(current.status),
+                labels::credential_status(current.status),
             ],
         };
         "number" t!("column-person-number") => bookings::person(&person.number);
-        "standing" t!("column-person-standing") => words::registration_status(person.standing);
+        "standing" t!("column-person-standing") => labels::registration_status(person.standing);
         "institution_codes" t!("column-person-institution-codes") =>
             texts(&person.institution_codes);
         "affiliations" t!("column-person-affiliations") =>
@@ -35,7 +35,7 @@ sheet! {
     }
 }
 
-words::words! {
+labels::words! {
     /// Returns the label of a kind of representation.
     representation_kind(v1::RepresentationKind) {
         Unspecified: "unspecified", t!("word-representation-kind-unspecified");
@@ -67,7 +67,7 @@ sheet! {
     AFFILIATION affiliation(optional_label: &v1::Affiliation) {
         "institution_code" t!("column-affiliation-institution-code") =>
             Cell::text(&optional_label.institution_code);
-        "coverage" t!("column-affiliation-coverage") => words::coverage(optional_label.coverage);
+        "coverage" t!("column-affiliation-coverage") => labels::coverage(optional_label.coverage);
         "from_date" t!("column-affiliation-from-date") => Cell::text(&optional_label.from_date);
         "until_date" t!("column-affiliation-until-date") => Cell::text(&optional_label.until_date);
     }
@@ -95,10 +95,10 @@ sheet! {
         let basis = response.basis.as_ref();
         let version = basis.and_then(|basis| basis.policy_version);
         "permitted" t!("column-verified-person-permitted") => Cell::Flag(response.permitted);
-        "standing" t!("column-verified-person-standing") => optional_label(response.standing, words::registration_status);
-        "coverage" t!("column-verified-person-coverage") => optional_label(response.coverage, words::coverage);
+        "standing" t!("column-verified-person-standing") => optional_label(response.standing, labels::registration_status);
+        "coverage" t!("column-verified-person-coverage") => optional_label(response.coverage, labels::coverage);
         "basis" t!("column-verified-person-basis") =>
-            basis.map_or(Cell::Empty, |basis| words::basis_kind(basis.kind));
+            basis.map_or(Cell::Empty, |basis| labels::basis_kind(basis.kind));
         "reference" t!("column-verified-person-reference") =>
             basis.map_or(Cell::Empty, |basis| Cell::Number(basis.reference));
         "policy_version" t!("column-verified-person-policy-version") =>
@@ -107,7 +107,7 @@ sheet! {
         "reason" t!("column-verified-person-reason") => Cell::text(reason);
         "metadata" t!("column-verified-person-metadata") => texts(&details);
         "credential_status" t!("column-verified-person-credential-status") =>
-            optional_label(response.credential, words::credential_status);
+            optional_label(response.credential, labels::credential_status);
         "credential_good" t!("column-verified-person-credential-good") =>
             Cell::Flag(response.credential_good);
         "institution_codes" t!("column-verified-person-institution-codes") =>
@@ -125,7 +125,7 @@ sheet! {
         let current = response.credential.clone().unwrap_or_default();
         "number" t!("column-credential-number") => bookings::person(&response.number);
         "generation" t!("column-credential-generation") => Cell::Number(current.generation.into());
-        "status" t!("column-credential-status") => words::credential_status(current.status);
+        "status" t!("column-credential-status") => labels::credential_status(current.status);
         "until_date" t!("column-credential-until-date") => Cell::text(&current.until_date);
         "revision" t!("column-credential-revision") => Cell::Number(response.revision);
     }

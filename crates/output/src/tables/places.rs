@@ -3,7 +3,7 @@
 use super::referrals::records;
 use super::schedules::{optional_label, quota};
 use super::slots::{FREE_DAY, free_day};
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
 use i18n::t;
@@ -74,14 +74,14 @@ sheet! {
         "place" t!("column-place-place") => Cell::text(&candidate.place);
         "display_name" t!("column-place-display-name") => Cell::text(&candidate.facility_display_name);
         "institution" t!("column-place-institution") => Cell::text(code(&candidate.institution));
-        "kind" t!("column-place-kind") => words::kind(candidate.kind.as_ref());
+        "kind" t!("column-place-kind") => labels::kind(candidate.kind.as_ref());
         "distance_metres" t!("column-place-distance-metres") =>
             distance(candidate.distance_metres);
         "free" t!("column-place-free") => Cell::Count(candidate.free.into());
         "last_heard_seconds" t!("column-place-last-heard-seconds") =>
             times::age(candidate.heard_time.as_ref(), now);
         "freshness" t!("column-place-freshness") =>
-            if slot { Cell::Empty } else { words::freshness(candidate.freshness) };
+            if slot { Cell::Empty } else { labels::freshness(candidate.freshness) };
         "start_time" t!("column-place-start-time") =>
             times::time(candidate.start_time.as_ref(), &candidate.time_zone);
         "end_time" t!("column-place-end-time") =>
@@ -89,7 +89,7 @@ sheet! {
         "cost_minutes" t!("column-place-cost-minutes") =>
             minutes(candidate.cost.unwrap_or_default().total_seconds);
         "basis" t!("column-place-basis") =>
-            if candidate.basis == 0 { Cell::Empty } else { words::basis_kind(candidate.basis) };
+            if candidate.basis == 0 { Cell::Empty } else { labels::basis_kind(candidate.basis) };
         "days" t!("column-place-days") =>
             records(&FREE_DAY, candidate.days.iter().map(free_day));
         "quota" t!("column-place-quota") => optional_label(quota, candidate.quota);
@@ -100,6 +100,6 @@ sheet! {
     /// The services excluded for one reason.
     pub EXCLUSION exclusion(entry: &v1::Exclusion) {
         "excluded" t!("column-exclusion-excluded") => Cell::Count(entry.count.into());
-        "why" t!("column-exclusion-why") => words::exclusion_reason(entry.reason);
+        "why" t!("column-exclusion-why") => labels::exclusion_reason(entry.reason);
     }
 }

@@ -1,7 +1,7 @@
 //! Tables for referrals, their offers and routing decisions.
 
 use super::places::{EXCLUSION, REMEDY, exclusion, minutes, remedies};
-use super::{bookings, times, words};
+use super::{bookings, labels, times};
 use crate::formats::{Cell, Row, TableSchema};
 use crate::sheet;
 use i18n::t;
@@ -17,15 +17,15 @@ sheet! {
         let routing = message.decision.clone().unwrap_or_default();
         "name" t!("column-referral-name") => Cell::text(&message.name);
         "need" t!("column-referral-need") => need_cell(message.need.as_ref());
-        "stage" t!("column-referral-stage") => words::referral_stage(message.stage);
+        "stage" t!("column-referral-stage") => labels::referral_stage(message.stage);
         "close_reason" t!("column-referral-close-reason") =>
-            optional_label(message.close_reason, words::close_reason);
-        "triage" t!("column-referral-triage") => optional_label(message.triage, words::triage);
+            optional_label(message.close_reason, labels::close_reason);
+        "triage" t!("column-referral-triage") => optional_label(message.triage, labels::triage);
         "suggestion" t!("column-referral-suggestion") => level(message.suggestion.as_ref());
         "rules_version" t!("column-referral-rules-version") =>
             rules_version(message.suggestion.as_ref());
-        "urgency" t!("column-referral-urgency") => optional_label(message.urgency, words::triage);
-        "owner" t!("column-referral-owner") => optional_label(message.owner, words::referral_owner);
+        "urgency" t!("column-referral-urgency") => optional_label(message.urgency, labels::triage);
+        "owner" t!("column-referral-owner") => optional_label(message.owner, labels::referral_owner);
         "owner_facility" t!("column-referral-owner-facility") =>
             Cell::text(code(&message.owner_facility));
         "origin" t!("column-referral-origin") => Cell::text(code(&message.origin));
@@ -75,11 +75,11 @@ fn need_cell(need: Option<&v1::Need>) -> Cell {
         Needed::Outpatient(slot) => Kind::Outpatient(slot.specialty),
         Needed::Teleconsultation(slot) => Kind::Teleconsultation(slot.specialty),
     });
-    let mut labels = words::kind(Some(&v1::ServiceKind { kind: service_kind }));
+    let mut labels = labels::kind(Some(&v1::ServiceKind { kind: service_kind }));
     if let Cell::List(labels) = &mut labels
         && need.sex != 0
     {
-        labels.push(words::sex(need.sex));
+        labels.push(labels::sex(need.sex));
     }
     labels
 }
@@ -102,7 +102,7 @@ sheet! {
         language: Language
     ) {
         "name" t!("column-referral-change-name") => Cell::text(&response.name);
-        "stage" t!("column-referral-change-stage") => words::referral_stage(response.stage);
+        "stage" t!("column-referral-change-stage") => labels::referral_stage(response.stage);
         "commitment" t!("column-referral-change-commitment") => Cell::text(&response.commitment);
         "round" t!("column-referral-change-round") => Cell::Number(response.round.into());
         "revision" t!("column-referral-change-revision") => Cell::Number(response.revision);
@@ -131,7 +131,7 @@ sheet! {
 }
 
 fn level(suggestion: Option<&v1::Suggestion>) -> Cell {
-    optional_label(suggestion.map_or(0, |suggestion| suggestion.triage), words::triage)
+    optional_label(suggestion.map_or(0, |suggestion| suggestion.triage), labels::triage)
 }
 
 fn rules_version(suggestion: Option<&v1::Suggestion>) -> Cell {
@@ -143,7 +143,7 @@ sheet! {
     pub TRIAGE_RULE triage_rule(number: u32, rule: Option<&v1::TriageRule>, language: Language) {
         let field = |extract: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Empty, extract);
         "number" t!("column-triage-rule-number") => Cell::Number(number.into());
-        "triage" t!("column-triage-rule-triage") => field(|rule| optional_label(rule.triage, words::triage));
+        "triage" t!("column-triage-rule-triage") => field(|rule| optional_label(rule.triage, labels::triage));
         "says" t!("column-triage-rule-says") => rule.map_or(Cell::Empty, |rule| {
             Cell::text(Texts { es: &rule.spanish, en: &rule.english }.into_language(language))
         });
@@ -170,13 +170,13 @@ sheet! {
     pub MADE_OFFER made_offer(offer: &v1::Offer) {
         "number" t!("column-made-offer-number") => Cell::Number(offer.number.into());
         "place" t!("column-made-offer-place") => Cell::text(&offer.place);
-        "kind" t!("column-made-offer-kind") => words::offer_kind(offer.kind);
-        "answer" t!("column-made-offer-answer") => words::offer_answer(offer.answer);
-        "refusal" t!("column-made-offer-refusal") => optional_label(offer.refusal, words::offer_refusal);
+        "kind" t!("column-made-offer-kind") => labels::offer_kind(offer.kind);
+        "answer" t!("column-made-offer-answer") => labels::offer_answer(offer.answer);
+        "refusal" t!("column-made-offer-refusal") => optional_label(offer.refusal, labels::offer_refusal);
         "deadline_time" t!("column-made-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
         "basis" t!("column-made-offer-basis") =>
-            optional_label(offer.basis.as_ref().map_or(0, |basis| basis.kind), words::basis_kind);
+            optional_label(offer.basis.as_ref().map_or(0, |basis| basis.kind), labels::basis_kind);
     }
 }
 
@@ -187,10 +187,10 @@ sheet! {
         "referral" t!("column-asked-offer-referral") => Cell::text(&pending.referral);
         "offer" t!("column-asked-offer-offer") => Cell::Number(offer.number.into());
         "need" t!("column-asked-offer-need") => need_cell(pending.need.as_ref());
-        "urgency" t!("column-asked-offer-urgency") => optional_label(pending.urgency, words::triage);
+        "urgency" t!("column-asked-offer-urgency") => optional_label(pending.urgency, labels::triage);
         "origin" t!("column-asked-offer-origin") => Cell::text(code(&pending.origin));
         "place" t!("column-asked-offer-place") => Cell::text(&offer.place);
-        "kind" t!("column-asked-offer-kind") => words::offer_kind(offer.kind);
+        "kind" t!("column-asked-offer-kind") => labels::offer_kind(offer.kind);
         "deadline_time" t!("column-asked-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
     }

@@ -1,6 +1,6 @@
 //! Tables for schedules, schedule changes, waiting lists and series of visits.
 
-use super::words::words;
+use super::labels::words;
 use super::{bookings, slots, times};
 use crate::formats::{Cell, Row};
 use crate::sheet;
@@ -279,7 +279,7 @@ sheet! {
         "service" t!("column-practitioner-visit-service") => Cell::text(code(&entry.service));
         "name" t!("column-practitioner-visit-name") => Cell::text(&entry.name);
         "status" t!("column-practitioner-visit-status") =>
-            super::words::commitment_status(entry.status);
+            super::labels::commitment_status(entry.status);
         "person" t!("column-practitioner-visit-person") => bookings::person(&entry.person);
         "modality" t!("column-practitioner-visit-modality") => optional_label(modality, entry.modality);
         "stranded" t!("column-practitioner-visit-stranded") => Cell::Flag(entry.stranded);

@@ -1,7 +1,7 @@
 //! Tables for availability: days with free slots, and the slots of one day.
 
 use super::schedules::{optional_label, practitioner, quota};
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
@@ -42,7 +42,7 @@ sheet! {
         "start_time" t!("column-slot-start-time") => time(slot.start_time.as_ref());
         "end_time" t!("column-slot-end-time") => time(slot.end_time.as_ref());
         "free" t!("column-slot-free") => Cell::Count(slot.available.into());
-        "kind" t!("column-slot-kind") => words::kind(slot.kind.as_ref());
+        "kind" t!("column-slot-kind") => labels::kind(slot.kind.as_ref());
         "quota" t!("column-slot-quota") => optional_label(quota, slot.quota);
         "practitioner" t!("column-slot-practitioner") => practitioner(slot.practitioner);
     }

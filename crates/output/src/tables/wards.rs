@@ -1,6 +1,6 @@
 //! The table of ward bed counts, whose columns can be read back as a report.
 
-use super::{times, words};
+use super::{labels, times};
 use crate::formats::Cell;
 use crate::sheet;
 use i18n::t;
@@ -30,7 +30,7 @@ sheet! {
             beds.reported_available.map_or(Cell::Empty, |number| Cell::Count(number.into()));
         "bookable" t!("column-ward-bookable") => Cell::Count(beds.available.into());
         "committed" t!("column-ward-committed") => Cell::Count(beds.committed.into());
-        "freshness" t!("column-ward-freshness") => words::freshness(beds.freshness);
+        "freshness" t!("column-ward-freshness") => labels::freshness(beds.freshness);
         "last_counted_time" t!("column-ward-last-counted-time") =>
             times::time(beds.counted_time.as_ref().or(beds.heard_time.as_ref()), zone);
     }

@@ -12,22 +12,22 @@
 //!
 //! Not covered here: checksums (see `store`), compression, and validation of commands.
 
-mod act;
 mod command;
 mod error;
 mod event;
 mod field;
 pub mod limits;
 mod message;
+mod model;
+mod operation;
 mod outcome;
 mod people;
+mod read_event;
 mod record;
 mod referral;
 mod schedule;
-mod shown;
 mod value;
 mod wire;
-mod word;
 
 #[cfg(test)]
 mod tests;

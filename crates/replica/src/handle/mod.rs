@@ -1,8 +1,8 @@
 //! The replica handle: the public API of this crate.
 
-pub(crate) mod answer;
 pub(crate) mod inner;
 pub(crate) mod open;
+pub(crate) mod peer_handler;
 pub(crate) mod start;
 
 use crate::backup::CheckpointBackup;
@@ -18,7 +18,7 @@ use crate::history::{
 };
 use crate::journal::leaves::Leaves;
 use crate::limits::{CALL_BYTES_MAX, CALL_COMMANDS_MAX, NO_QUORUM_RETRY};
-use crate::maintenance::soundness::IntegrityReport;
+use crate::maintenance::integrity::IntegrityReport;
 use crate::member::MemberLevel;
 use crate::member::{Member, NodeId};
 use crate::membership::Change;
@@ -27,7 +27,7 @@ use crate::read::Consistency;
 use crate::runtime::Instant;
 use crate::runtime::background::failures::TaskFailures;
 use crate::runtime::clock::Clock;
-use crate::runtime::parts::{Dependencies, PeerCall};
+use crate::runtime::dependencies::{Dependencies, PeerCall};
 use crate::settings::Settings;
 use crate::status::Status;
 use crate::views::watch::Watch;

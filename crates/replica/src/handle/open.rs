@@ -12,7 +12,7 @@ use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
 use crate::raft::writer::{self, LogWriter};
 use crate::runtime::background::supervisor::{OnPanic, Supervisor};
 use crate::runtime::background::worker_job;
-use crate::runtime::parts::Dependencies;
+use crate::runtime::dependencies::Dependencies;
 use crate::settings::Settings;
 use ledger::Ledger;
 use store::StoreError;

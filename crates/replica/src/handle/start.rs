@@ -8,13 +8,13 @@ use crate::handle::open::{Opened, open};
 use crate::history::{History, IndexingRate, JournalFollower};
 use crate::journal;
 use crate::limits::CATCH_UP_QUEUE_MAX;
-use crate::maintenance::history_driver::{self, Indexer};
-use crate::maintenance::incoming::CheckpointReceiver;
-use crate::maintenance::keeper::Housekeeper;
-use crate::maintenance::soundness::StoreReaders;
+use crate::maintenance::checkpoint_receiver::CheckpointReceiver;
+use crate::maintenance::housekeeper::Housekeeper;
+use crate::maintenance::indexer::{self, Indexer};
+use crate::maintenance::integrity::StoreReaders;
 use crate::membership::MembershipManager;
-use crate::membership::handover::LeadershipTransfer;
-use crate::membership::pulse::{Gossip, ProcessRun};
+use crate::membership::gossip::{Gossip, ProcessRun};
+use crate::membership::leadership_transfer::LeadershipTransfer;
 use crate::peers::Peers;
 use crate::peers::clocks::Clocks;
 use crate::peers::digests::Digests;
@@ -22,18 +22,18 @@ use crate::propose::Proposer;
 use crate::raft::config::{self, Raft};
 use crate::raft::early_send::EarlySend;
 use crate::raft::log::LogStore;
-use crate::raft::machine::{self, LogGrowth, StateMachine, StateMachineContext};
 use crate::raft::network::NetworkFactory;
+use crate::raft::pending::PendingProposals;
+use crate::raft::state_machine::{self, LogGrowth, StateMachine, StateMachineContext};
 use crate::raft::submission::ProposalQueue;
-use crate::raft::waiting::PendingProposals;
 use crate::read::Reader;
 use crate::runtime::background::failures::TaskFailures;
 use crate::runtime::background::supervisor::{OnPanic, Supervisor};
 use crate::runtime::background::worker_job;
-use crate::runtime::parts::Dependencies;
+use crate::runtime::dependencies::Dependencies;
 use crate::settings::Settings;
+use crate::views::catch_up::CatchUpWorker;
 use crate::views::published::PublishedState;
-use crate::views::recall::CatchUpWorker;
 use crate::views::watch::WatchRegistry;
 use ledger::Ledger;
 use std::sync::{Arc, Mutex};
@@ -141,7 +141,7 @@ fn state_machine_context(
 ) -> StateMachineContext {
     let digests = Digests::default();
     digests.reset(ledger.revision());
-    let last = machine::last(opened.meta.last_log_id);
+    let last = state_machine::last(opened.meta.last_log_id);
     let published = PublishedState::new(ledger, last, settings.ring);
     StateMachineContext {
         level: settings.level,
@@ -235,10 +235,9 @@ fn start_history(
     let rate = IndexingRate { events_per_second, ..IndexingRate::default() };
     let indexer = Indexer::new(JournalFollower::new(history.clone(), rate), reader);
     let (indexer, job) = worker_job(indexer, 1);
-    tasks.start(&*dependencies.background, history_driver::TASK, job, OnPanic::SkipBatch);
+    tasks.start(&*dependencies.background, indexer::TASK, job, OnPanic::SkipBatch);
     let failures = tasks.failures().clone();
-    let driver =
-        history_driver::Driver { indexer, journal, published, checkpoints, rate, failures };
+    let driver = indexer::Driver { indexer, journal, published, checkpoints, rate, failures };
     tasks.spawn("history-driver", driver.drive(stopping.subscribe()));
     history
 }

@@ -1,7 +1,7 @@
 //! Indexes the journal incrementally.
 
 use super::error::HistoryError;
-use super::stump::PrunedPrefix;
+use super::pruned_prefix::PrunedPrefix;
 use super::tree::TreeState;
 use super::{History, Trail, key, trail};
 use crate::codec::{decode_events, encode_events};

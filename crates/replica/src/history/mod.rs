@@ -20,20 +20,20 @@ mod error;
 mod events;
 mod follower;
 mod key;
+mod prune;
+mod pruned_prefix;
 mod query;
-mod retire;
-mod room;
-mod stump;
+mod storage;
 mod trail;
 mod tree;
 
 pub use error::HistoryError;
 pub use events::EventPage;
 pub use follower::{IndexingRate, JournalFollower, StepResult};
+pub use prune::{PruneResult, Retention};
+pub(crate) use pruned_prefix::note_without_tree;
 pub use query::{HistoryEntry, HistoryPage, HistoryQuery, HistorySubject, HistoryToken};
-pub use retire::{PruneResult, Retention};
-pub use room::{DirectoryStorage, IndexStorage, MemoryStorage};
-pub(crate) use stump::note_without_tree;
+pub use storage::{DirectoryStorage, IndexStorage, MemoryStorage};
 pub use trail::Trail;
 pub use tree::{Leaf, Tree, TreeHead};
 

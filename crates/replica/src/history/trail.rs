@@ -4,7 +4,7 @@
 //! are backfilled.
 
 use super::follower::{value_of, with_ordinals};
-use super::stump::PrunedPrefix;
+use super::pruned_prefix::PrunedPrefix;
 use super::{EventPage, History, HistoryError, HistoryToken, key};
 use crate::codec::decode_events;
 use ledger::model::{AgendaId, Author, FacilityId, Revision, Role, ServiceId};

@@ -1,6 +1,6 @@
 //! Background upkeep of a node: checkpoints, indexing and integrity checks.
 
-pub(crate) mod history_driver;
-pub(crate) mod incoming;
-pub(crate) mod keeper;
-pub(crate) mod soundness;
+pub(crate) mod checkpoint_receiver;
+pub(crate) mod housekeeper;
+pub(crate) mod indexer;
+pub(crate) mod integrity;

@@ -4,7 +4,7 @@
 use crate::core::Core;
 use crate::error::{ProposeError, RaiseError};
 use crate::member::MemberLevel;
-use crate::membership::hello;
+use crate::membership::handshake;
 use crate::raft::members;
 use futures::future::join_all;
 use ledger::model::{Author, FeatureLevel};
@@ -18,7 +18,7 @@ pub(crate) async fn query_members(core: &Core) -> Vec<MemberLevel> {
         let supported = if member.id == core.node {
             Ok(core.level)
         } else {
-            let handshake = hello::request(core, &member).await;
+            let handshake = handshake::request(core, &member).await;
             handshake.map(|handshake| handshake.level()).map_err(|error| error.to_string())
         };
         MemberLevel { member, supported }

@@ -1,9 +1,9 @@
 //! Membership changes. Every change can be retried, and resumes where it stopped.
 
-pub(crate) mod handover;
-pub(crate) mod hello;
+pub(crate) mod gossip;
+pub(crate) mod handshake;
+pub(crate) mod leadership_transfer;
 pub(crate) mod levels;
-pub(crate) mod pulse;
 
 use crate::core::Core;
 use crate::error::MembershipError;
@@ -11,9 +11,9 @@ use crate::limits::{ADDRESS_BYTES_MAX, CAUGHT_UP_ENTRIES, MEMBERS_MAX, NO_QUORUM
 use crate::member::{Member, NodeId};
 use crate::raft::config::Node;
 use crate::raft::members;
-use crate::raft::words::MemberMessage;
+use crate::raft::messages::MemberMessage;
 use crate::runtime::Instant;
-use crate::runtime::parts::PeerCall;
+use crate::runtime::dependencies::PeerCall;
 use ledger::model::FeatureLevel;
 use openraft::ChangeMembers;
 use openraft::error::{ChangeMembershipError, ClientWriteError, InitializeError, RaftError};
@@ -56,7 +56,7 @@ impl MembershipManager {
         for member in members {
             let mut store = self.core.store;
             if member.id != self.core.node {
-                let handshake = hello::request(&self.core, &member).await?;
+                let handshake = handshake::request(&self.core, &member).await?;
                 if handshake.initialised {
                     return Err(MembershipError::Initialized);
                 }
@@ -153,7 +153,7 @@ impl MembershipManager {
     /// Adds a node as a learner, or updates the address of a member that still has its data. Then
     /// waits until it has caught up.
     async fn catch_up(&self, member: &Member) -> Result<(), MembershipError> {
-        let store = hello::request(&self.core, member).await?.store();
+        let store = handshake::request(&self.core, member).await?.store();
         let (members, recorded) = {
             let metrics = self.core.metrics.borrow();
             let recorded = metrics.membership_config.membership().get_node(&member.id.0);

@@ -2,12 +2,12 @@
 
 pub(crate) mod clocks;
 pub(crate) mod digests;
-pub(crate) mod wrapping;
+pub(crate) mod header;
 
 use crate::member::{ClusterIdentity, Member, NodeId};
 use crate::runtime::Instant;
 use crate::runtime::background::supervisor::Supervisor;
-use crate::runtime::parts::{Network, PeerCall, Unreachable};
+use crate::runtime::dependencies::{Network, PeerCall, Unreachable};
 use bytes::Bytes;
 use prost::Message;
 use std::sync::Arc;
@@ -52,7 +52,7 @@ impl Peers {
         timeout: Duration,
     ) -> Result<A, Unreachable> {
         let body =
-            wrapping::encode_with_header(&self.cluster_identity, self.node, self.store, message);
+            header::encode_with_header(&self.cluster_identity, self.node, self.store, message);
         let deadline = Instant::now() + timeout;
         let response = self.send(to, call, body, deadline).await?;
         A::decode(response).map_err(|error| Unreachable::Unknown { reason: error.to_string() })

@@ -8,7 +8,7 @@ use crate::member::Member;
 use crate::raft::config::Metrics;
 use crate::raft::submission::{Submission, SubmissionResult};
 use crate::runtime::Instant;
-use crate::runtime::parts::{PeerCall, Unreachable};
+use crate::runtime::dependencies::{PeerCall, Unreachable};
 use bytes::Bytes;
 use ledger::Applied;
 use ledger::model::{FeatureLevel, RequestId};

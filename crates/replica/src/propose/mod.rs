@@ -6,7 +6,7 @@
 //! gets a chance to join a group before it is sent.
 
 pub(crate) mod forward;
-pub(crate) mod stamp;
+pub(crate) mod timestamper;
 
 use crate::codec;
 use crate::core::Core;
@@ -17,11 +17,11 @@ use crate::limits::{
 };
 use crate::member::{Member, NodeId};
 use crate::propose::forward::ForwardResult;
-use crate::propose::stamp::Timestamper;
+use crate::propose::timestamper::Timestamper;
 use crate::raft::config::Proposal;
 use crate::raft::members;
+use crate::raft::pending::PendingProposals;
 use crate::raft::submission::Submission;
-use crate::raft::waiting::PendingProposals;
 use crate::runtime::Instant;
 use bytes::Bytes;
 use futures::future::BoxFuture;

@@ -2,8 +2,8 @@
 //! ledgers from them.
 
 use crate::checkpoint::{self, Restoration, RestorationError};
+use crate::raft::messages::LogPositionMessage;
 use crate::raft::snapshot::{CheckpointMetaMessage, Meta};
-use crate::raft::words::LogPositionMessage;
 use crate::runtime::background::{Completions, Worker};
 use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
@@ -234,7 +234,7 @@ impl Worker for CheckpointWorker {
 mod tests {
     use super::*;
     use crate::fixture::SyntheticCountry;
-    use crate::raft::words::LogIdMessage;
+    use crate::raft::messages::LogIdMessage;
     use store::disk::{Disk, MemoryDisk};
     use store::limits::CHECKPOINTS_KEPT;
 

@@ -7,13 +7,13 @@ use crate::raft::appends::AppendStream;
 use crate::raft::config::{Metrics, Node, RaftTypes, Vote};
 use crate::raft::early_send::EarlySend;
 use crate::raft::members;
-use crate::raft::snapshot::{Meta, SnapshotHandle};
-use crate::raft::words::{
+use crate::raft::messages::{
     AppendMessage, AppendResponseMessage, LogPositionMessage, VoteMessage, VoteRequestMessage,
     VoteResponseMessage,
 };
+use crate::raft::snapshot::{Meta, SnapshotHandle};
+use crate::runtime::dependencies::{PeerCall, Unreachable};
 use crate::runtime::fatal::Fatal;
-use crate::runtime::parts::{PeerCall, Unreachable};
 use bytes::Bytes;
 use openraft::error::{
     Fatal as RaftFatal, NetworkError, RPCError, RaftError, ReplicationClosed, StreamingError,

@@ -5,7 +5,7 @@ use crate::checkpoint::identity_keys::Fingerprints;
 use crate::journal;
 use crate::raft::checkpoint_worker;
 use crate::raft::config::{Node, RaftStorageError, RaftTypes, StoredMembership, machine_error};
-use crate::raft::words::LogPositionMessage;
+use crate::raft::messages::LogPositionMessage;
 use bytes::Bytes;
 use ledger::{Ledger, View};
 use openraft::{RaftSnapshotBuilder, Snapshot, SnapshotMeta};

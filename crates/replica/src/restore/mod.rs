@@ -11,12 +11,12 @@
 //!
 //! Not covered here: directories, and asking the operator for confirmation.
 
-mod found;
+mod bootstrap;
 mod journals;
 mod logs;
 mod numbers;
 
-pub use found::Bootstrap;
+pub use bootstrap::Bootstrap;
 
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::checkpoint::{self, RestorationError};

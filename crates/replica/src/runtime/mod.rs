@@ -6,8 +6,8 @@
 
 pub(crate) mod background;
 pub(crate) mod clock;
+pub(crate) mod dependencies;
 pub(crate) mod fatal;
-pub(crate) mod parts;
 
 use openraft::async_runtime::AsyncOneshotSendExt;
 use openraft::{AsyncRuntime, TokioInstant};

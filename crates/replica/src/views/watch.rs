@@ -3,8 +3,8 @@
 
 use crate::error::WatchError;
 use crate::limits::WATCHERS_MAX;
+use crate::views::catch_up::{CatchUpPage, CatchUpRequest};
 use crate::views::published::PublishedState;
-use crate::views::recall::{CatchUpPage, CatchUpRequest};
 use crate::views::ring::{EventBatch, Lookup};
 use ledger::model::Revision;
 use std::collections::VecDeque;

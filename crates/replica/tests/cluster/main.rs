@@ -2,7 +2,9 @@
 //! in-memory network and disks, and simulated time.
 
 #[cfg(test)]
-mod agreement;
+mod consensus;
+#[cfg(test)]
+mod crash_recovery;
 #[cfg(test)]
 mod levels;
 mod membership;
@@ -16,7 +18,5 @@ mod restoring;
 mod retention;
 #[cfg(test)]
 mod supervision;
-#[cfg(test)]
-mod survival;
 #[cfg(test)]
 mod world;

@@ -1,6 +1,6 @@
 //! Spatial search and travel times.
 
-pub(crate) mod atlas;
-pub(crate) mod ground;
+pub(crate) mod kd_tree;
+pub(crate) mod service_index;
 pub(crate) mod sphere;
-pub(crate) mod way;
+pub(crate) mod travel_time;

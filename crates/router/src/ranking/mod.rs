@@ -2,19 +2,19 @@
 
 pub(crate) mod candidate;
 pub(crate) mod cost;
+pub(crate) mod evaluate;
 pub(crate) mod exclusion;
-pub(crate) mod judge;
 pub(crate) mod query;
 pub(crate) mod remedy;
 pub(crate) mod same_day;
 
-use crate::geo::atlas::{IndexedService, ServiceIndex};
+use crate::geo::service_index::{IndexedService, ServiceIndex};
 use crate::geo::sphere;
-use crate::geo::way::TravelEstimator;
+use crate::geo::travel_time::TravelEstimator;
 use crate::limits::{CANDIDATES_MAX, FREE_COUNTED_MAX, SLOTS_SCANNED_MAX, SURVEYED_MAX};
 use crate::ranking::candidate::Candidate;
+use crate::ranking::evaluate::{Evaluator, Prefilter, agendas, intervals_with_slots};
 use crate::ranking::exclusion::{Exclusion, ExclusionCounts};
-use crate::ranking::judge::{Evaluator, Prefilter, agendas, intervals_with_slots};
 use crate::ranking::query::Query;
 use ledger::View;
 use ledger::model::{Moment, Need, NeedKind, Position, Routing, ServiceId};

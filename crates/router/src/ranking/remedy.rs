@@ -1,6 +1,6 @@
 //! Finds search relaxations: changes to a query that would yield a better place.
 
-use crate::geo::atlas::{IndexedService, ServiceIndex};
+use crate::geo::service_index::{IndexedService, ServiceIndex};
 use crate::limits::SURVEYED_MAX;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::exclusion::Exclusion;

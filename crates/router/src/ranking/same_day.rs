@@ -2,8 +2,8 @@
 
 use crate::limits::SAME_DAY_APART_SECONDS;
 use crate::ranking::candidate::Candidate;
+use crate::ranking::evaluate::Evaluator;
 use crate::ranking::exclusion::Exclusion;
-use crate::ranking::judge::Evaluator;
 use ledger::model::{Moment, NeedKind, Place, Service, ServiceStatus, SlotId};
 
 /// A slot and its start time.

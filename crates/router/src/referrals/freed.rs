@@ -3,8 +3,8 @@
 //! This does not slow down bookings: the leader's worker scans the commitments that ended since its
 //! last pass, and only for places that a referral is waiting for.
 
-use crate::geo::atlas::ServiceIndex;
-use crate::referrals::rivals::could_take;
+use crate::geo::service_index::ServiceIndex;
+use crate::referrals::competing::could_take;
 use ledger::View;
 use ledger::model::{CommitmentId, Moment, Place, ReferralId, ServiceId};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,8 +1,8 @@
 //! Finds a nearer bed for a patient who has become an emergency and already has one.
 
-use crate::geo::atlas::ServiceIndex;
+use crate::geo::service_index::ServiceIndex;
 use crate::ranking::travel_seconds;
-use crate::referrals::rivals::has_competing_referral;
+use crate::referrals::competing::has_competing_referral;
 use crate::referrals::search::{referral_times, search};
 use ledger::View;
 use ledger::model::{

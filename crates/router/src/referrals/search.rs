@@ -1,7 +1,7 @@
 //! Searches for places on behalf of a referral.
 
-use crate::geo::atlas::ServiceIndex;
-use crate::geo::way;
+use crate::geo::service_index::ServiceIndex;
+use crate::geo::travel_time;
 use crate::limits::NO_PLACE_REPEAT_SECONDS;
 use crate::limits::PLACES_CONSIDERED;
 use crate::ranking::candidate::Candidate;
@@ -10,7 +10,7 @@ use crate::ranking::exclusion::Exclusion;
 use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};
 use crate::referrals::overcapacity::OvercapacityRule;
-use crate::referrals::reach::SearchBoundary;
+use crate::referrals::search_radius::SearchBoundary;
 use ledger::Requester;
 use ledger::View;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_ROWS_MAX};
@@ -134,7 +134,7 @@ const fn mode(triage: Triage, emergency: bool) -> OfferMode {
 fn arrival_seconds<'a>(candidates: impl Iterator<Item = &'a Candidate>) -> u32 {
     let beds = candidates.filter(|candidate| matches!(candidate.place, Place::Bed(_)));
     let travel_seconds = beds.map(|candidate| candidate.facts.travel_seconds).max().unwrap_or(0);
-    let seconds = way::arrival_seconds(travel_seconds);
+    let seconds = travel_time::arrival_seconds(travel_seconds);
     if seconds == ARRIVAL_SECONDS_DEFAULT { 0 } else { seconds }
 }
 

@@ -7,14 +7,14 @@
 //! then starts at its [`JournalStart`] and is verified from there.
 
 mod batch;
-mod beginning;
 mod reader;
-mod remains;
+mod salvage;
+mod start;
 mod verify;
 
 pub use batch::{Batch, GENESIS, Head, chain};
-pub use beginning::JournalStart;
 pub use reader::{Batches, JournalReader, SealedSegment};
+pub use start::JournalStart;
 
 use crate::disk::Disk;
 use crate::error::StoreError;
@@ -72,7 +72,7 @@ impl Journal {
         let stream = Stream {
             name: STREAM,
             directory: directory.to_owned(),
-            extra_file: beginning::FILE,
+            extra_file: start::FILE,
             segment_bytes: options.segment_bytes,
             hashed: true,
             preallocate_bytes: 0,
@@ -99,7 +99,7 @@ impl Journal {
             let reason = "the first batch does not continue the segment's base";
             return Err(StoreError::corrupt(&file, HEADER_BYTES as u64, reason));
         }
-        beginning::check(&beginning, &segments, &stream)?;
+        start::check(&beginning, &segments, &stream)?;
         check_order(&segments, &stream)?;
         let end = end.unwrap_or(base_of(active));
         let shared = Arc::new(Shared::new(disk.clone(), stream.clone()));

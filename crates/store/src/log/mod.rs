@@ -7,13 +7,13 @@
 //! still on disk.
 
 mod format;
-mod found;
 mod reader;
 mod replay;
+mod scanned;
 mod state;
 
-pub use found::ScannedLog;
 pub use reader::{Entry, LogReader, LogState};
+pub use scanned::ScannedLog;
 
 use crate::disk::Disk;
 use crate::error::StoreError;

@@ -1,11 +1,11 @@
 //! The page of one appointment: its slip and the patient's actions.
 
 use crate::components::booking::{self, BookingView};
-use crate::components::{consent, forms, frame, remote};
-use crate::request::failure::PageResult;
+use crate::components::{consent, forms, layout, teleconsultation};
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
 use wire::names::code;
@@ -15,7 +15,7 @@ use wire::v1::{CommitmentStatus as Status, Disposal};
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = BookingView::from_id_field(context).await?;
     let (commitment, id) = (&booking.commitment, with("id", booking.commitment.id));
-    let remote = remote::details(context, &booking).await?;
+    let remote = teleconsultation::details(context, &booking).await?;
     let mut successor = None;
     // A booking that was moved before feature level 9 does not name its successor.
     if commitment.status() == Status::Transferred && commitment.transferred_to.is_empty() {
@@ -72,7 +72,7 @@ fn actions(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
                     }
                 }
                 a.button.main[commitment.stranded] href=(to) { (t!(context, "web-citizen-move-appointment")) }
-                @let start = crate::components::when::moment(commitment.slot_start_time).seconds();
+                @let start = crate::components::datetime::moment(commitment.slot_start_time).seconds();
                 a.button href={ (to) "&part=0&before=" (start) } {
                     (t!(context, "web-citizen-look-earlier"))
                 }
@@ -95,12 +95,12 @@ pub async fn decide(context: &RequestContext<'_>) -> PageResult {
         if context.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
     let (name, given) = (booking::name(context)?, consent::given(context));
     rpc_write!(context, Consents.decide_booking(DecideBookingRequest { name, disposal, given }))?;
-    frame::redirect(&booking::url(context.fields.text("id")))
+    layout::redirect(&booking::url(context.fields.text("id")))
 }
 
 /// Confirms the patient's attendance.
 pub async fn attend(context: &RequestContext<'_>) -> PageResult {
     let (name, attending) = (booking::name(context)?, Some(true));
     rpc_write!(context, Bookings.confirm_attendance(ConfirmAttendanceRequest { name, attending }))?;
-    frame::redirect(&booking::url(context.fields.text("id")))
+    layout::redirect(&booking::url(context.fields.text("id")))
 }

@@ -2,17 +2,17 @@
 //! work.
 
 use crate::components::booking::{self, BookingView};
+use crate::components::datetime::{self, DAY_SECONDS};
 use crate::components::hours::{self, TimePreference};
-use crate::components::when::{self, DAY_SECONDS};
-use crate::components::{forms, frame, places};
+use crate::components::{forms, layout, places};
 use crate::limits::{AHEAD_DAYS, PLACES_SHOWN};
 use crate::request::calls::single_candidate;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::words;
+use output::tables::labels;
 use wire::v1::need::Kind;
 use wire::v1::{self, BasisKind, ErrorReason, Specialty};
 
@@ -74,7 +74,7 @@ fn toggle_remote_link(context: &RequestContext<'_>) -> (&'static str, String) {
 fn specialty_page(context: &RequestContext<'_>, field: &str) -> PageResult {
     let choice = |specialty: Specialty| {
         (
-            context.cell_title(words::specialty(specialty.into())),
+            context.cell_title(labels::specialty(specialty.into())),
             next_url(context, field, i32::from(specialty)),
         )
     };
@@ -174,7 +174,7 @@ async fn place(context: &RequestContext<'_>) -> PageResult {
     let sooner = context.fields.has("before");
     let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
-        p { (need_label) @if let Some(also) = also { " + " (context.cell_title(words::specialty(also))) } }
+        p { (need_label) @if let Some(also) = also { " + " (context.cell_title(labels::specialty(also))) } }
         @if is_other_hour && !response.candidates.is_empty() {
             p { strong { (t!(context, "web-citizen-no-place-time")) } }
         }
@@ -243,7 +243,7 @@ fn candidate_card(
     let query = if needs_consent { query.with("ask", 1) } else { query };
     let slot = |candidate: &v1::Candidate| {
         with("service", &candidate.service)
-            .with("start", when::moment(candidate.start_time).micros())
+            .with("start", datetime::moment(candidate.start_time).micros())
     };
     html! {
         div.card {
@@ -278,11 +278,11 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
     if let Some(taken) = own.iter().find(|candidate| {
         slot.as_ref().is_some_and(|slot_found| slot_found.name == candidate.place)
     }) {
-        return frame::redirect(&booking::url(taken.id));
+        return layout::redirect(&booking::url(taken.id));
     }
     let facility = context.facility(context.fields.text("service")).await?;
     let start = ledger::model::Moment::from_micros(context.required_field("start")?);
-    let day = when::zone(&facility.time_zone).local(start).date;
+    let day = datetime::zone(&facility.time_zone).local(start).date;
     let query = context.fields.only(&["service", "ask", "move", "following", "then", "second"]);
     let query = query.with("day", day);
     let Some(slot) = slot.filter(|slot| !slot.blocked && slot.available > 0) else {
@@ -315,7 +315,7 @@ pub async fn check(context: &RequestContext<'_>) -> PageResult {
 /// Redirects from a slot that is no longer available to the other slots of its day.
 fn redirect_to_other_slots(query: &Fields) -> PageResult {
     let query = query.only(&["service", "ask", "move", "following", "day", "second"]);
-    frame::redirect(&query.with("taken", 1).to_url("hours"))
+    layout::redirect(&query.with("taken", 1).to_url("hours"))
 }
 
 /// Books or moves an appointment, or holds the slot while consent is requested.
@@ -352,9 +352,9 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         taken => taken?,
     };
     let then = Fields::read(context.fields.text("then").as_bytes()).with("second", 1);
-    frame::redirect(&match (then.has("start"), context.fields.has("second")) {
+    layout::redirect(&match (then.has("start"), context.fields.has("second")) {
         (true, _) => then.to_url("check"),
-        (false, true) => crate::request::workplace::HOME.to_owned(),
+        (false, true) => crate::request::portal::HOME.to_owned(),
         (false, false) => booked,
     })
 }

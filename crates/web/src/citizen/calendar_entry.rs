@@ -1,9 +1,9 @@
 //! One appointment as an iCalendar file.
 
 use crate::components::booking::BookingView;
-use crate::components::{frame, icalendar};
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::components::{icalendar, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use i18n::t;
 use wire::v1::CommitmentStatus;
 
@@ -23,5 +23,5 @@ pub async fn download(context: &RequestContext<'_>) -> PageResult {
         properties.push(("DESCRIPTION", t!(context, "web-citizen-bring-credential-curp")));
     }
     let text = icalendar::document(&[], &icalendar::event(context, &entry, &properties, true));
-    frame::download(icalendar::MEDIA_TYPE, &format!("cupo-{}.ics", commitment.id), text)
+    layout::download(icalendar::MEDIA_TYPE, &format!("cupo-{}.ics", commitment.id), text)
 }

@@ -1,9 +1,9 @@
 //! Shows the patient's credential on a phone screen.
 
-use crate::components::{card, frame, places};
+use crate::components::{card, layout, places};
 use crate::request::calls::reference_by_id;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use i18n::{Message, t};
 use identity::{Credential, Day, SignedCredential};
 use maud::html;
@@ -72,5 +72,5 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 pub async fn picture(context: &RequestContext<'_>) -> PageResult {
     let code = signed(context, &person(context).await?).map_err(|_| PageError::NotFound)?;
     let picture = QrImage::encode(&code).and_then(|picture| picture.png(4));
-    Ok(frame::content("image/png", picture.map_err(|_| PageError::NotFound)?))
+    Ok(layout::content("image/png", picture.map_err(|_| PageError::NotFound)?))
 }

@@ -2,10 +2,10 @@
 
 use super::credential;
 use crate::components::representatives::{self as told, key};
-use crate::components::{forms, frame};
-use crate::request::failure::{PageError, PageResult};
+use crate::components::{forms, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
-use crate::request::visit::RequestContext;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use uuid::Uuid;
@@ -97,5 +97,5 @@ pub async fn end_representation(context: &RequestContext<'_>) -> PageResult {
     let mut all = credential::person(context).await?.representatives;
     all.extend_from_slice(&context.caller.represents);
     told::end_representation(context, &all).await?;
-    frame::redirect("family")
+    layout::redirect("family")
 }

@@ -3,22 +3,22 @@
 mod appointment;
 mod book;
 mod calendar_entry;
+mod consents;
 mod credential;
 mod family;
-mod permissions;
 mod waiting;
 
 pub use family::act_for;
 
 use crate::components::booking::{self, BookingView};
-use crate::components::{consent, forms, receipt, remote, when};
+use crate::components::{consent, datetime, forms, receipt, teleconsultation};
 use crate::request::calls::reference_by_id;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::translation::capitalize;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use output::tables::words;
+use output::tables::labels;
 use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 
 routes! {
@@ -44,10 +44,10 @@ routes! {
     POST "release" => booking::release;
     GET "cancel" => booking::confirm_cancellation;
     POST "cancel" => booking::cancel;
-    GET "permissions" => permissions::list;
-    POST "withdraw" => permissions::withdraw;
-    POST "dispute" => permissions::dispute;
-    GET "seen" => permissions::access_log;
+    GET "permissions" => consents::list;
+    POST "withdraw" => consents::withdraw;
+    POST "dispute" => consents::dispute;
+    GET "seen" => consents::access_log;
     GET "credential" => credential::page;
     GET "code.png" => credential::picture;
     GET "receipt" => receipt::download;
@@ -78,7 +78,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     let v1::GetPermissionsResponse { commitments: mut all, consents, .. } =
         own_permissions(context).await?;
     all.sort_by_key(|entry| {
-        (required_action(entry).is_none(), when::moment(entry.slot_start_time))
+        (required_action(entry).is_none(), datetime::moment(entry.slot_start_time))
     });
     let all = BookingView::visits(context, all).await?;
     let without_people = true;
@@ -100,7 +100,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
     more.retain(|(_, to)| family::is_offered(context, to));
     let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
-        (permissions::notice(context, &consents))
+        (consents::notice(context, &consents))
         @if all.is_empty() { p { (t!(context, "web-citizen-no-appointment")) } }
         @for entry in &all { (card(context, entry)) }
         @for entry in &waiting {
@@ -108,7 +108,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
                 h2 { (t!(context, "web-citizen-place-being-sought")) }
                 p {
                     (context.need(entry.need.as_ref())) ": "
-                    (context.cell_text(words::referral_stage(entry.stage)))
+                    (context.cell_text(labels::referral_stage(entry.stage)))
                 }
             }
         }
@@ -141,7 +141,7 @@ fn card(context: &RequestContext<'_>, booking: &BookingView) -> Markup {
             } }
             @if booking.is_from_home() { p {
                 strong { (capitalize(&context.zone_label(zone))) }
-                (remote::in_other_zones(context, entry.slot_start_time, zone))
+                (teleconsultation::in_other_zones(context, entry.slot_start_time, zone))
             } }
             p { (context.kind(booking.kind())) br; (booking.destination().display_name) }
         }

@@ -1,12 +1,12 @@
 //! Waiting lists. An offered slot is a hold, and appears on the home page like any other.
 
 use super::{book, credential};
-use crate::components::{booking, forms, frame, places};
+use crate::components::{booking, forms, layout, places};
 use crate::limits::PLACES_SHOWN;
 use crate::request::calls::linearizable;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};
@@ -118,5 +118,5 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
     } else {
         rpc_write!(context, Bookings.leave_waiting_list(LeaveWaitingListRequest { service }))?;
     }
-    frame::redirect("waiting")
+    layout::redirect("waiting")
 }

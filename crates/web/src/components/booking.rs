@@ -1,15 +1,15 @@
 //! The page of one hold or booking, shared by the patient and desk portals.
 
-use crate::components::{forms, frame, places, remote};
+use crate::components::{forms, layout, places, teleconsultation};
 use crate::request::calls::linearizable;
-use crate::request::failure::{PageError, PageResult, if_permitted};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult, if_permitted};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::Portal;
+use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::{schedules, words};
+use output::tables::{labels, schedules};
 use wire::names::code;
 use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 
@@ -194,7 +194,7 @@ impl BookingView {
             Status::Booked => t!("web-booking-bed-booked"),
             Status::Cancelled => t!("web-booking-booking-cancelled"),
             _ => {
-                let status = context.cell_text(words::commitment_status(self.commitment.status));
+                let status = context.cell_text(labels::commitment_status(self.commitment.status));
                 return t!(
                     context,
                     "web-booking-number-id-status",
@@ -247,7 +247,7 @@ impl BookingView {
                 }
                 @if let Some(basis) = commitment.basis.filter(|_| commitment.end_time.is_none()) {
                     dt { (t!(context, "web-booking-legal-basis")) }
-                    dd { (context.cell_title(words::basis_kind(basis.kind))) }
+                    dd { (context.cell_title(labels::basis_kind(basis.kind))) }
                 }
             }
             (self.follow_ups(context))
@@ -339,7 +339,7 @@ fn lines(
             dd {
                 strong { (capitalize(&context.date_time(start, zone))) }
                 br; (context.zone_label(zone))
-                @if is_from_home { (remote::in_other_zones(context, start, zone)) }
+                @if is_from_home { (teleconsultation::in_other_zones(context, start, zone)) }
             }
         }
         dt {
@@ -356,7 +356,7 @@ fn lines(
 }
 
 fn redirect_to_booking(context: &RequestContext<'_>) -> PageResult {
-    frame::redirect(&url(context.fields.text("id")))
+    layout::redirect(&url(context.fields.text("id")))
 }
 
 /// Confirms a hold, turning it into a booking.

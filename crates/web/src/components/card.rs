@@ -1,8 +1,8 @@
 //! Identifies a person from a scanned credential or a typed identifier.
 
-use crate::request::failure::PageError;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::Portal;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
+use crate::request::portal::Portal;
 use i18n::{Message, t};
 use identity::{Day, Presented, SignedCredential};
 use input::values;

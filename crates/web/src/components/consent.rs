@@ -2,13 +2,13 @@
 //! desk.
 
 use crate::components::booking::{self, BookingView};
-use crate::components::when::{self, DAY_SECONDS};
-use crate::components::{events, forms, frame, places};
+use crate::components::datetime::{self, DAY_SECONDS};
+use crate::components::{events, forms, layout, places};
 use crate::request::calls::FacilityDirectory;
-use crate::request::failure::PageResult;
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::Portal;
+use crate::request::portal::Portal;
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
@@ -46,7 +46,7 @@ pub fn is_lone_statement(consent: &v1::Consent) -> bool {
 
 /// Whether it has neither expired nor been withdrawn.
 pub fn is_in_force(context: &RequestContext<'_>, consent: &v1::Consent) -> bool {
-    let until = when::moment(consent.scope.as_ref().and_then(|scope| scope.until_time));
+    let until = datetime::moment(consent.scope.as_ref().and_then(|scope| scope.until_time));
     consent.revoke_time.is_none() && context.now < until
 }
 
@@ -54,7 +54,7 @@ pub fn is_in_force(context: &RequestContext<'_>, consent: &v1::Consent) -> bool 
 pub fn scope(context: &RequestContext<'_>, scope: Option<&v1::Scope>) -> Markup {
     let scope = scope.cloned().unwrap_or_default();
     // The end is exclusive: a scope that ends at midnight lasts through the day before.
-    let last = Moment::from_micros(when::moment(scope.until_time).micros().saturating_sub(1));
+    let last = Moment::from_micros(datetime::moment(scope.until_time).micros().saturating_sub(1));
     let until = context.day_of(timestamp(last), NO_FACILITY);
     html! {
         h2 {
@@ -109,7 +109,7 @@ pub fn summary(
 /// that a stray key press cannot give consent.
 pub fn request_card(context: &RequestContext<'_>, hold: &BookingView) -> Markup {
     let Some(number) = hold.pending_consent_request() else { return html! {} };
-    let ends = when::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
+    let ends = datetime::moment(hold.commitment.slot_end_time.or(hold.commitment.grant_time));
     let last =
         context.acting.as_ref().and_then(|entry| wire::time::day("", &entry.until_date).ok());
     let last = last.map_or(Moment::MAX, |day| day.start());
@@ -170,5 +170,5 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
         let (name, fencing, request_id) = (hold.name, hold.fencing, context.request_id(1)?);
         rpc!(context, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing, request_id }))?;
     }
-    frame::redirect(&booking::url(hold.id))
+    layout::redirect(&booking::url(hold.id))
 }

@@ -1,8 +1,8 @@
 //! Describes an error to the user and offers the next step.
 
 use crate::components::forms;
-use crate::request::failure::PageError;
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use crate::translation::capitalize;
 use http::Response;
 use i18n::t;

@@ -2,11 +2,11 @@
 
 use crate::components::places;
 use crate::request::calls::FacilityDirectory;
-use crate::request::failure::PageError;
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use i18n::t;
 use output::Cell;
-use output::tables::{self, words};
+use output::tables::{self, labels};
 use wire::v1::event::Happening;
 use wire::v1::{self, Role, person_change};
 
@@ -35,7 +35,7 @@ pub fn role(context: &RequestContext<'_>, author: Option<v1::Author>) -> &'stati
 pub fn purposes(context: &RequestContext<'_>, all: &[i32]) -> String {
     let word = |item: &i32| match v1::Purpose::try_from(*item) {
         Ok(v1::Purpose::Booking) => Cell::text(t!(context, "web-booking-care")),
-        _ => words::purpose(*item),
+        _ => labels::purpose(*item),
     };
     context.cell_text(Cell::List(all.iter().map(word).collect()))
 }
@@ -92,7 +92,7 @@ pub fn legal_basis(context: &RequestContext<'_>, event: &v1::Event) -> Option<St
         Happening::Referral(change) => (change.basis, None),
         _ => return None,
     };
-    let recorded = basis.map(|basis| context.cell_text(words::basis_kind(basis.kind)));
+    let recorded = basis.map(|basis| context.cell_text(labels::basis_kind(basis.kind)));
     recorded.or(default_basis.map(|text| context.translate(text).to_owned()))
 }
 

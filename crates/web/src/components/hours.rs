@@ -1,11 +1,11 @@
 //! Choosing a slot of one service: first the day, then the time.
 
 use crate::components::booking::BookingView;
-use crate::components::{forms, places, when};
-use crate::request::failure::{PageError, PageResult};
+use crate::components::{datetime, forms, places};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Fields;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::{HOME, Portal};
+use crate::request::portal::{HOME, Portal};
 use crate::translation::capitalize;
 use calendar::LocalDate;
 use i18n::{Message, t};
@@ -69,7 +69,7 @@ pub fn own_time_suffix(
     zone: &str,
     here: &v1::Facility,
 ) -> String {
-    if when::hour(time, zone) == when::hour(time, &here.time_zone) {
+    if datetime::hour(time, zone) == datetime::hour(time, &here.time_zone) {
         return String::new();
     }
     let own_time = context.date_time(time, &here.time_zone);
@@ -101,7 +101,7 @@ pub async fn page(
     let facility = context.facility(&parent).await?;
     let zone = &facility.time_zone;
     let day = LocalDate::parse(context.fields.text("day")).ok();
-    let midnight = |day| when::zone(zone).midnight(day);
+    let midnight = |day| datetime::zone(zone).midnight(day);
     let mut response = rpc!(
         context,
         Capacities.list_slots(ListSlotsRequest {
@@ -126,7 +126,7 @@ pub async fn page(
     let display_zone =
         moving.as_ref().and_then(BookingView::own_unit).map_or(zone, |unit| &unit.time_zone);
     let hour = |time| match context.day_of(time, display_zone) == context.day_of(time, zone) {
-        true => when::hour(time, display_zone),
+        true => datetime::hour(time, display_zone),
         false => context.date_time(time, display_zone),
     };
     let body = html! {
@@ -176,7 +176,7 @@ fn choice(
     hour: String,
 ) -> (Fields, String) {
     let fields = context.fields.only(&["service", "ask", "move", "following", "case", "need"]);
-    let fields = fields.with("start", when::moment(slot.start_time).micros());
+    let fields = fields.with("start", datetime::moment(slot.start_time).micros());
     let label = hour + &quota_suffix(context, slot.quota);
     let is_parallel = |other: &v1::Slot| {
         other.start_time == slot.start_time && other.practitioner != slot.practitioner
@@ -210,7 +210,8 @@ pub async fn find_slot(context: &RequestContext<'_>) -> Result<Option<v1::Slot>,
             show_full: true,
         })
     )?;
-    let slots = response.slots.into_iter().filter(|slot| when::moment(slot.start_time) == start);
+    let slots =
+        response.slots.into_iter().filter(|slot| datetime::moment(slot.start_time) == start);
     let practitioner = context.fields.parsed::<u32>("by");
     let slots = slots.filter(|slot| practitioner.is_none_or(|number| number == slot.practitioner));
     Ok(slots.max_by_key(|slot| (!slot.blocked, slot.available)))

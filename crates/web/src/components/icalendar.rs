@@ -1,8 +1,8 @@
 //! Appointments in iCalendar format (RFC 5545). Entries omit the specialty, because calendars show
 //! on lock screens.
 
-use crate::components::when;
-use crate::request::visit::RequestContext;
+use crate::components::datetime;
+use crate::request::context::RequestContext;
 use i18n::t;
 use ledger::model::Moment;
 use wire::v1::{CalendarEntry, Modality};
@@ -42,11 +42,11 @@ pub fn event(
         ("UID", &entry.uid),
         ("SEQUENCE", &entry.sequence.to_string()),
         ("DTSTAMP", &format_time(context.now)),
-        ("DTSTART", &format_time(when::moment(entry.start_time))),
+        ("DTSTART", &format_time(datetime::moment(entry.start_time))),
         ("SUMMARY", &summary),
     ]);
     let end =
-        entry.end_time.map(|_| lines(&[("DTEND", &format_time(when::moment(entry.end_time)))]));
+        entry.end_time.map(|_| lines(&[("DTEND", &format_time(datetime::moment(entry.end_time)))]));
     let head = head + &end.unwrap_or_default();
     let alarm = [
         ("BEGIN", "VALARM"),

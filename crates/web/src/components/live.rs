@@ -1,9 +1,9 @@
 //! The server-sent event stream that signals a screen to reload its page. It carries no data.
 
-use crate::components::frame;
+use crate::components::layout;
 use crate::limits::{LIVE_KEEP_ALIVE, LIVE_STREAM_LIFETIME, LIVE_UPDATE_INTERVAL};
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use futures::StreamExt;
 use futures::stream;
 use std::convert::Infallible;
@@ -42,5 +42,5 @@ fn events(
     let lifetime = LIVE_STREAM_LIFETIME.mul_f64(rand::random_range(0.5..1.0));
     let all = stream::iter([CHANGED]).chain(later).take_until(sleep(lifetime));
     let body = axum::body::Body::from_stream(all.map(Ok::<_, Infallible>));
-    Ok(frame::content("text/event-stream", body))
+    Ok(layout::content("text/event-stream", body))
 }

@@ -1,11 +1,11 @@
 //! Display text for facilities, needs and triage levels.
 
-use crate::components::{forms, when};
-use crate::request::visit::RequestContext;
+use crate::components::{datetime, forms};
+use crate::request::context::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use output::Cell;
-use output::tables::words;
+use output::tables::labels;
 use wire::v1;
 use wire::v1::need::Kind as Needed;
 use wire::v1::service_kind::Kind;
@@ -49,12 +49,12 @@ impl RequestContext<'_> {
     pub fn kind(&self, kind: Option<v1::ServiceKind>) -> String {
         match kind.and_then(|kind| kind.kind) {
             None => String::new(),
-            Some(Kind::Outpatient(specialty)) => self.cell_title(words::specialty(specialty)),
+            Some(Kind::Outpatient(specialty)) => self.cell_title(labels::specialty(specialty)),
             Some(Kind::Teleconsultation(specialty)) => {
-                t!(self, "web-title-remote", title = self.cell_title(words::specialty(specialty)))
+                t!(self, "web-title-remote", title = self.cell_title(labels::specialty(specialty)))
             }
             Some(Kind::Bed(bed)) => self.cell_title(Cell::List(
-                [vec![words::area(bed.area)], words::attributes(&bed)].concat(),
+                [vec![labels::area(bed.area)], labels::attributes(&bed)].concat(),
             )),
         }
     }
@@ -73,7 +73,7 @@ impl RequestContext<'_> {
 
     /// Renders a triage level with its colour and name.
     pub fn triage(&self, level: i32) -> Markup {
-        let word = words::triage(level);
+        let word = labels::triage(level);
         html! {
             span class={ "triage " (word.field()) } {
                 @if level == 0 { (t!(self, "web-no-triage")) } @else { (self.cell_text(word)) }
@@ -86,7 +86,7 @@ impl RequestContext<'_> {
         if is_remote(place.kind) {
             return t!(self, "web-no-travel").to_owned();
         }
-        let time = when::duration(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
+        let time = datetime::duration(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
         let metres = place.distance_metres.unwrap_or_default().into();
         t!(self, "web-time-away-word", time, distance = self.cell_text(Cell::Distance { metres }))
     }
@@ -103,7 +103,7 @@ impl RequestContext<'_> {
             } @else {
                 (self.elapsed(|age| t!(self, "web-reported-ago", age), time))
                 @if freshness != v1::Freshness::Fresh {
-                    " " span.late { (self.cell_text(words::freshness(freshness.into()))) }
+                    " " span.late { (self.cell_text(labels::freshness(freshness.into()))) }
                 }
             }
         }

@@ -2,10 +2,10 @@
 //! one. A receipt holds only hashes, because a journal batch also concerns other people. The
 //! booking's event at that revision is looked up with the user's own permissions.
 
-use crate::components::{events, forms, frame};
-use crate::request::failure::{PageError, PageResult};
+use crate::components::{events, forms, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use i18n::t;
 use maud::html;
@@ -35,7 +35,7 @@ pub async fn download(context: &RequestContext<'_>) -> PageResult {
         "{}\n\n{PROOF_PREFIX}{fields}\n",
         t!(context, "web-signed-receipt", check = t!(context, "web-verify-receipt"))
     );
-    frame::download("text/plain; charset=utf-8", &format!("cupo-{revision}.txt"), text)
+    layout::download("text/plain; charset=utf-8", &format!("cupo-{revision}.txt"), text)
 }
 
 /// Renders the verification form and, after submission, its result.

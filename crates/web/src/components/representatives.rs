@@ -2,9 +2,9 @@
 
 use crate::components::{card, forms};
 use crate::request::calls::reference_by_id;
-use crate::request::failure::PageError;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use crate::request::fields::Fields;
-use crate::request::visit::RequestContext;
 use calendar::LocalDate;
 use i18n::t;
 use maud::{Markup, html};

@@ -1,8 +1,8 @@
 //! Calendar subscriptions: a secret URL with the appointments of a citizen or of a `service`.
 
-use crate::components::{forms, frame, icalendar};
-use crate::request::failure::PageResult;
-use crate::request::visit::RequestContext;
+use crate::components::{forms, icalendar, layout};
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
 use i18n::t;
 use maud::html;
 
@@ -28,7 +28,7 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
     let service = context.fields.text("service").to_owned();
     if context.fields.has("end") {
         rpc_write!(context, Access.end_calendar(EndCalendarRequest { service }))?;
-        return frame::redirect(
+        return layout::redirect(
             &context.fields.only(&["service"]).with("ended", 1).to_url("subscription"),
         );
     }
@@ -58,7 +58,7 @@ pub async fn feed(context: &RequestContext<'_>) -> PageResult {
         ("X-WR-CALNAME", t!(context, "web-appointments")),
         ("REFRESH-INTERVAL;VALUE=DURATION", "PT1H"),
     ];
-    Ok(frame::content(
+    Ok(layout::content(
         icalendar::MEDIA_TYPE,
         icalendar::document(&properties, &events.collect::<String>()),
     ))

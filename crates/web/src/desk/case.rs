@@ -2,19 +2,19 @@
 
 use crate::components::booking::BookingView;
 use crate::components::forms::{self, TextInput};
-use crate::components::{card, frame, hours, places};
+use crate::components::{card, hours, layout, places};
 use crate::limits::PLACES_SHOWN;
 use crate::request::calls::{
     at_least, linearizable, person_reference, reference_by_id, single_candidate,
 };
 use crate::request::cases::Case;
-use crate::request::failure::{PageError, PageResult, if_permitted};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult, if_permitted};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::words;
+use output::tables::labels;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, BasisKind, ErrorReason};
 
@@ -24,13 +24,13 @@ pub async fn open(context: &RequestContext<'_>) -> PageResult {
     if !context.fields.has("unknown")
         && let Some(address) = url_for_number(context, typed).await
     {
-        return frame::redirect(&address);
+        return layout::redirect(&address);
     }
     match identify(context).await {
         Ok(case) => {
             let need = context.fields.text("need");
             case.with("need", need).save(context);
-            frame::redirect(&case.query().with("need", need).to_url("case"))
+            layout::redirect(&case.query().with("need", need).to_url("case"))
         }
         Err(failure) => Box::pin(super::first_page(context, Some(&failure.message(context)))).await,
     }
@@ -153,7 +153,7 @@ impl CaseNeed {
 
     fn record_and_redirect(&self, context: &RequestContext<'_>, address: &str) -> PageResult {
         self.case.with("made", address).save(context);
-        frame::redirect(address)
+        layout::redirect(address)
     }
 }
 
@@ -166,7 +166,7 @@ fn case_query(context: &RequestContext<'_>) -> Fields {
 pub async fn submit_need(context: &RequestContext<'_>) -> PageResult {
     let Ok(case_need) = CaseNeed::read(context) else { return Box::pin(page(context)).await };
     case_need.case.with("need", context.fields.text("need")).save(context);
-    frame::redirect(&case_query(context).to_url("case"))
+    layout::redirect(&case_query(context).to_url("case"))
 }
 
 /// Renders the patient's coverage, and the need input or its search results.
@@ -288,7 +288,7 @@ async fn search(context: &RequestContext<'_>, case_need: &CaseNeed) -> Result<Ma
         @if !results.exclusions.is_empty() { details {
             summary { (t!(context, "web-desk-left-out")) }
             ul { @for entry in &results.exclusions {
-                li { (context.cell_title(words::exclusion_reason(entry.reason))) ": " (entry.count) }
+                li { (context.cell_title(labels::exclusion_reason(entry.reason))) ": " (entry.count) }
             } }
         } }
     })
@@ -312,7 +312,7 @@ fn row(
             t!(
                 context,
                 "web-desk-basis-kind",
-                basis_kind = context.cell_text(words::basis_kind(place.basis))
+                basis_kind = context.cell_text(labels::basis_kind(place.basis))
             ),
             t!("web-desk-keep"),
         ),

@@ -1,14 +1,14 @@
 //! Consents at the desk: recording one that opens the patient's records, countersigning a
 //! colleague's, and withdrawing one.
 
+use crate::components::datetime::DAY_SECONDS;
 use crate::components::forms::{self, TextInput};
-use crate::components::when::DAY_SECONDS;
-use crate::components::{consent, frame, places};
+use crate::components::{consent, layout, places};
 use crate::request::calls::reference_by_id;
 use crate::request::cases::Case;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
 use uuid::Uuid;
@@ -81,7 +81,7 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
     match granted {
         Ok(granted) => {
             case.with("permitted", "1").save(context);
-            frame::redirect(&url(granted.id))
+            layout::redirect(&url(granted.id))
         }
         Err(failure) if failure.is_retryable() => Err(failure),
         Err(failure) => form(context, &case, Some(&failure.message(context))),
@@ -121,7 +121,7 @@ pub async fn show(context: &RequestContext<'_>) -> PageResult {
     let case = Case::all(context).into_iter().find(|case| case.person() == record.person);
     let id = with("id", record.id);
     let body = html! {
-        (super::kept::patient_label(context, &record.person))
+        (super::reservation::patient_label(context, &record.person))
         div.card { (consent::summary(context, &record, &directory)) }
         @if consent::is_in_force(context, &record) {
             @if consent::is_lone_statement(&record) && is_mine {
@@ -164,19 +164,19 @@ async fn mark_patient_present(context: &RequestContext<'_>) -> Result<u64, PageE
 pub async fn countersign(context: &RequestContext<'_>) -> PageResult {
     let id = mark_patient_present(context).await?;
     rpc_write!(context, Consents.countersign_consent(CountersignConsentRequest { id }))?;
-    frame::redirect(&url(id))
+    layout::redirect(&url(id))
 }
 
 /// Withdraws the consent `id` on its patient's behalf.
 pub async fn withdraw(context: &RequestContext<'_>) -> PageResult {
     let (id, given) = (mark_patient_present(context).await?, consent::given(context));
     rpc_write!(context, Consents.revoke_consent(RevokeConsentRequest { id, given }))?;
-    frame::redirect(&url(id))
+    layout::redirect(&url(id))
 }
 
 /// Reports that a patient covered by this institution did not give the consent `id`.
 pub async fn dispute(context: &RequestContext<'_>) -> PageResult {
     let id = mark_patient_present(context).await?;
     rpc_write!(context, Consents.dispute_consent(DisputeConsentRequest { id }))?;
-    frame::redirect(&url(id))
+    layout::redirect(&url(id))
 }

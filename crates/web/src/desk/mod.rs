@@ -3,18 +3,18 @@
 
 mod case;
 mod consents;
-mod kept;
+mod multi_booking;
 pub mod referral;
 mod representatives;
-mod several;
+mod reservation;
 
 use crate::components::booking::{self, BookingView};
 use crate::components::forms::{self, TextInput};
-use crate::components::{card, consent, live, remote, when};
+use crate::components::{card, consent, datetime, live, teleconsultation};
 use crate::request::cases::Case;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
@@ -27,15 +27,15 @@ routes! {
     POST "case" => case::submit_need;
     GET "hours" => case::hours;
     POST "keep" => case::hold;
-    POST "move" => kept::move_to;
-    GET "several" => several::page;
-    POST "series" => several::series;
-    POST "modality" => remote::change;
+    POST "move" => reservation::move_to;
+    GET "several" => multi_booking::page;
+    POST "series" => multi_booking::series;
+    POST "modality" => teleconsultation::change;
     POST "refer" => case::refer;
-    GET "booking" => kept::page;
-    GET "bookings" => kept::patient_bookings;
-    GET "justify" => kept::justification_form;
-    POST "justify" => kept::justify;
+    GET "booking" => reservation::page;
+    GET "bookings" => reservation::patient_bookings;
+    GET "justify" => reservation::justification_form;
+    POST "justify" => reservation::justify;
     POST "answer" => consent::answer;
     GET "consent" => consents::page;
     POST "consent" => consents::record;
@@ -146,7 +146,7 @@ async fn worklists(
             .referrals
     );
     all.retain(|entry| entry.origin.is_empty() || entry.origin == facility.name);
-    all.sort_by_key(|entry| when::moment(entry.request_time));
+    all.sort_by_key(|entry| datetime::moment(entry.request_time));
     let directory =
         context.directory(all.iter().map(|entry| &entry.owner_facility).collect()).await?;
     let unjustified = rpc_list!(
@@ -178,7 +178,7 @@ async fn worklists(
             @let members: Vec<_> = all.iter().filter(|entry| list_of(entry) == list).collect();
             (forms::counted_list(context.translate(list), members.into_iter().map(row)))
         }
-        @let rows = unjustified.iter().map(|entry| kept::justification_row(context, entry, &facility.time_zone));
+        @let rows = unjustified.iter().map(|entry| reservation::justification_row(context, entry, &facility.time_zone));
         (forms::counted_list(t!(context, "web-desk-emergencies-justify"), rows))
     })
 }

@@ -1,14 +1,14 @@
 //! One referral: its status, its offers, and the desk's next actions.
 
-use crate::components::{booking, forms, frame, places, when};
+use crate::components::{booking, datetime, forms, layout, places};
 use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::cases::Case;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::words;
+use output::tables::labels;
 use wire::v1::{self, CloseReason, ReferralStage as Stage};
 
 /// The selectable travel times until arrival, in minutes.
@@ -44,14 +44,14 @@ pub fn row(
         strong { @if let Some(to) = to { a href=(to) { (label) } } @else { (label) } }
         " · " (context.elapsed(|age| t!(context, "web-desk-age", age), item.request_time))
         @if item.escalate_time.is_some() { " " span.late { (t!(context, "web-desk-out-time-2")) } }
-        br; (context.cell_title(words::referral_stage(item.stage)))
-        @if item.close_reason != 0 { ": " (context.cell_text(words::close_reason(item.close_reason))) }
+        br; (context.cell_title(labels::referral_stage(item.stage)))
+        @if item.close_reason != 0 { ": " (context.cell_text(labels::close_reason(item.close_reason))) }
         @if item.offers.iter().any(|item| item.answer() == v1::OfferAnswer::Agreed && needs_consent(item)) {
             "; " strong { (t!(context, "web-desk-hospital-accepts")) }
         } @else if item.owner != 0 {
             "; "
             (t!(context, "web-desk-waits-referral-owner",
-                referral_owner = context.cell_text(words::referral_owner(item.owner))))
+                referral_owner = context.cell_text(labels::referral_owner(item.owner))))
         }
         @if !item.owner_facility.is_empty() { ": " (places::facility_label(directory.get(&item.owner_facility))) }
     } }
@@ -70,8 +70,8 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let offers = referral.offers.iter().rev().map(|offer| {
         html! { p {
             (places::facility_label(directory.get(&offer.service))) br;
-            strong { (context.cell_title(words::offer_answer(offer.answer))) }
-            @if offer.refusal != 0 { ": " (context.cell_text(words::offer_refusal(offer.refusal))) }
+            strong { (context.cell_title(labels::offer_answer(offer.answer))) }
+            @if offer.refusal != 0 { ": " (context.cell_text(labels::offer_refusal(offer.refusal))) }
             @if offer.answer() == v1::OfferAnswer::Open {
                 ", "
                 (t!(context, "web-desk-until-soon",
@@ -79,7 +79,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
             }
         } }
     });
-    let body = html! { (super::kept::patient_label(context, &referral.person)) div id="referral" data-live {
+    let body = html! { (super::reservation::patient_label(context, &referral.person)) div id="referral" data-live {
         (row(context, &referral, &directory, None))
         @if !referral.waits_for.is_empty() {
             @let other = wire::names::code(&referral.waits_for);
@@ -136,9 +136,9 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
         (Stage::Departed, t!("web-desk-left")),
     ];
     let levels =
-        (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(words::triage(item))));
+        (1..=v1::Triage::Blue.into()).map(|item| (item, context.cell_title(labels::triage(item))));
     let reasons = [Withdrawn, Improved, TakenElsewhere, Died].map(i32::from);
-    let reasons = reasons.map(|item| (item, context.cell_title(words::close_reason(item))));
+    let reasons = reasons.map(|item| (item, context.cell_title(labels::close_reason(item))));
     let awaits_consent = referral
         .offers
         .iter()
@@ -157,7 +157,7 @@ fn actions(context: &RequestContext<'_>, referral: &v1::Referral) -> Markup {
                 summary { (context.translate(text)) }
                 @let arrivals = TRAVEL_MINUTES.map(|minutes| {
                     (minutes.into(), t!(context, "web-desk-arrives-length",
-                        duration = when::duration(minutes.into())))
+                        duration = datetime::duration(minutes.into())))
                 });
                 (forms::one_of("referral", id.clone().with("stage", next as i32), "minutes", arrivals))
             }
@@ -191,5 +191,5 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
         let reason = context.required_field("close")?;
         rpc_write!(context, Referrals.close_referral(CloseReferralRequest { name, reason }))
     };
-    frame::redirect(&with("id", changed?.id).to_url("referral"))
+    layout::redirect(&with("id", changed?.id).to_url("referral"))
 }

@@ -1,10 +1,10 @@
 //! Records a representative for the patient at the desk, after checking the supporting documents.
 
-use crate::components::{card, forms, frame, representatives as told};
+use crate::components::{card, forms, layout, representatives as told};
 use crate::request::calls::{person_reference, reference_by_id};
 use crate::request::cases::Case;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use i18n::t;
 use maud::html;
 use wire::v1::person_reference::Person;
@@ -68,7 +68,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
 pub async fn add(context: &RequestContext<'_>) -> PageResult {
     let case = Case::from_request(context).ok_or(PageError::NotFound)?;
     match record(context, &case).await {
-        Ok(()) => frame::redirect(&case.query().to_url("representatives")),
+        Ok(()) => layout::redirect(&case.query().to_url("representatives")),
         Err(failure) => Box::pin(render(context, Some(&failure.message(context)))).await,
     }
 }
@@ -109,5 +109,5 @@ pub async fn end_representation(context: &RequestContext<'_>) -> PageResult {
         &fetch_person(context, reference_by_id(&case.person())).await?.representatives,
     )
     .await?;
-    frame::redirect(&case.query().to_url("representatives"))
+    layout::redirect(&case.query().to_url("representatives"))
 }

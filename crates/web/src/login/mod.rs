@@ -5,13 +5,13 @@ pub(crate) mod providers;
 pub(crate) mod session;
 
 use crate::components::forms::{self, TextInput};
-use crate::components::frame;
+use crate::components::layout;
 use crate::login::session::{has_portal_role, start_session};
 use crate::request::caller::{caller, demo_token};
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::{HOME, Portal, ROOT};
+use crate::request::portal::{HOME, Portal, ROOT};
 use http::{HeaderValue, Response};
 use i18n::t;
 use maud::html;
@@ -64,7 +64,7 @@ pub async fn authenticate(
     let Some(identity) = identity else {
         let query =
             with("next", context.back_url()).with("ended", if token.is_empty() { "" } else { "1" });
-        return frame::redirect(&query.to_url(&(context.home() + "sign-in"))).map(Some);
+        return layout::redirect(&query.to_url(&(context.home() + "sign-in"))).map(Some);
     };
     (context.token, context.caller) = (token, identity);
     if matches!(portal, Portal::Desk | Portal::Ward) && context.caller.facility.is_empty() {
@@ -120,7 +120,7 @@ async fn sign_out(context: &RequestContext<'_>, portal: Portal) -> PageResult {
     for name in ["login", "renewal", "facility", "cases"] {
         context.set_cookie(&portal.path(), name, "");
     }
-    let mut response = frame::redirect(ROOT)?;
+    let mut response = layout::redirect(ROOT)?;
     response.headers_mut().insert("clear-site-data", HeaderValue::from_static("\"storage\""));
     Ok(response)
 }
@@ -138,7 +138,7 @@ async fn choose_facility(context: &RequestContext<'_>) -> PageResult {
                     "facility",
                     context.facility(&parent).await?.name,
                 );
-                return frame::redirect(HOME);
+                return layout::redirect(HOME);
             }
             Err(failure) => error = Some(failure.message(context)),
         }

@@ -4,11 +4,11 @@
 //! Providers are numbered from 1 in the order of the settings; Llave MX is 0. Each has its own
 //! redirect URI, to prevent mix-up attacks (RFC 9700 §4.4.2.2).
 
-use crate::components::frame;
-use crate::request::failure::{PageError, PageResult};
+use crate::components::layout;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::{Portal, ROOT};
+use crate::request::portal::{Portal, ROOT};
 use crate::state::providers::ProviderCache;
 use crate::{login, settings};
 use auth::{AuthError, Pkce, Provider, SignInError, Tokens};
@@ -57,7 +57,7 @@ pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> P
         login_state.with("state", &state).with("verifier", verifier),
     );
     if number == LLAVE_MX {
-        return frame::redirect(&llave_mx(context, &state).await?);
+        return layout::redirect(&llave_mx(context, &state).await?);
     }
     let query = with("response_type", "code")
         .with("redirect_uri", redirect_uri(context, number))
@@ -74,7 +74,7 @@ pub async fn start_sign_in(context: &RequestContext<'_>, workplace: Portal) -> P
             .with("resource", config.resource.as_deref().unwrap_or_default());
         Ok(format!("{page}{}{query}", if page.contains('?') { '&' } else { '?' }))
     });
-    frame::redirect(&page.await?)
+    layout::redirect(&page.await?)
 }
 
 /// Handles the provider's callback, which carries a code or an error.

@@ -1,11 +1,11 @@
 //! Starts a session in a portal, if the caller's role allows it.
 
-use crate::components::frame;
+use crate::components::layout;
 use crate::limits::COOKIE_BYTES_MAX;
 use crate::request::caller::caller;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::Portal;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::portal::Portal;
 use i18n::t;
 use wire::v1::{self, CallerProof};
 
@@ -38,5 +38,5 @@ pub async fn start_session(
     for (name, value) in [("login", token), ("renewal", ""), ("facility", "")] {
         context.set_cookie(&portal.path(), name, value);
     }
-    frame::redirect(&(portal.path() + next))
+    layout::redirect(&(portal.path() + next))
 }

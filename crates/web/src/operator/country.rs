@@ -2,8 +2,8 @@
 
 use crate::limits::LIVE_UPDATE_INTERVAL;
 use crate::request::calls::allow_stale;
-use crate::request::failure::PageError;
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use crate::state::beds::CountrySnapshot;
 use crate::state::beds::SnapshotCache;
 use std::sync::Arc;

@@ -1,10 +1,10 @@
 //! Each institution's own holidays.
 
-use crate::components::{forms, frame};
+use crate::components::{forms, layout};
 use crate::request::calls::linearizable;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use i18n::{Message, t};
 use input::holidays;
 use maud::html;
@@ -78,7 +78,7 @@ async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult
 /// Adds a holiday, replacing any on the same date, or removes one.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     match apply_change(context).await {
-        Ok(()) => frame::redirect(&context.fields.only(&["of"]).to_url("holidays")),
+        Ok(()) => layout::redirect(&context.fields.only(&["of"]).to_url("holidays")),
         Err(failure) => render(context, Some(&failure.message(context))).await,
     }
 }

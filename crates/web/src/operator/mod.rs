@@ -7,15 +7,15 @@ mod services;
 use crate::components::{forms, live, places};
 use crate::desk::referral;
 use crate::request::calls::allow_stale;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::portal::HOME;
 use crate::state::beds::{BedTotals, CountrySnapshot};
 use geography::STATES;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::Cell;
-use output::tables::words;
+use output::tables::labels;
 use wire::v1;
 
 routes! {
@@ -82,7 +82,7 @@ async fn dashboard(context: &RequestContext<'_>) -> PageResult {
                 @let is_selected = item == area;
                 a.button.main[is_selected] href=(to) aria-current=[is_selected.then_some("true")] {
                     @if item == 0 { (t!(context, "web-operator-all-beds")) }
-                    @else { (context.cell_title(words::area(item))) }
+                    @else { (context.cell_title(labels::area(item))) }
                 }
             }
             a href="holidays" { (t!(context, "web-operator-days-rest")) }
@@ -92,7 +92,7 @@ async fn dashboard(context: &RequestContext<'_>) -> PageResult {
     let beds = if area == 0 {
         t!(context, "web-operator-all-beds").into()
     } else {
-        context.cell_title(words::area(area))
+        context.cell_title(labels::area(area))
     };
     context.live_page(&format!("{title} · {beds}"), "live", body)
 }

@@ -1,16 +1,16 @@
 //! Lists a facility's services, and adds a ward or a service with appointments.
 
-use crate::components::{forms, frame, places};
+use crate::components::{forms, layout, places};
 use crate::request::calls::linearizable;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use client::catalogue;
 use i18n::{Message, t};
 use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
 use output::Cell;
-use output::tables::{self, words};
+use output::tables::{self, labels};
 use wire::v1;
 
 /// The values of the hidden field `form`.
@@ -35,7 +35,7 @@ pub async fn add(context: &RequestContext<'_>) -> PageResult {
     match import(context, &facility).await {
         Ok(()) => {
             let fields = context.fields.only(&["clues"]).with("added", code(context));
-            frame::redirect(&fields.to_url("services"))
+            layout::redirect(&fields.to_url("services"))
         }
         Err(failure) if failure.is_retryable() => Err(failure),
         Err(failure) => services(context, &facility, Some(&failure.message(context))),
@@ -146,9 +146,9 @@ impl Form<'_> {
     fn ward(&self) -> Markup {
         let context = self.context;
         let areas = (1..).take_while(|area| v1::BedArea::try_from(*area).is_ok());
-        let areas = areas.map(|area| (area.to_string(), context.cell_title(words::area(area))));
+        let areas = areas.map(|area| (area.to_string(), context.cell_title(labels::area(area))));
         let ages = (0..).take_while(|age| v1::AgeGroup::try_from(*age).is_ok()).map(|age_group| {
-            let label = match words::attributes(&v1::BedType { age_group, ..Default::default() }) {
+            let label = match labels::attributes(&v1::BedType { age_group, ..Default::default() }) {
                 attributes if attributes.is_empty() => t!(context, "web-operator-all").to_owned(),
                 attributes => context.cell_title(Cell::List(attributes)),
             };
@@ -178,7 +178,7 @@ impl Form<'_> {
     fn clinic(&self) -> Markup {
         let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
         let option =
-            |number: i32| (number.to_string(), self.context.cell_title(words::specialty(number)));
+            |number: i32| (number.to_string(), self.context.cell_title(labels::specialty(number)));
         let inputs = html! {
             (self.select("specialty", t!("web-operator-specialty"), all.map(option).collect()))
             (self.yes_or_no("remote", t!("web-operator-remote")))

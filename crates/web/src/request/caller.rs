@@ -1,9 +1,9 @@
 //! Asks the services who holds a token.
 
 use crate::request::calls::Access;
-use crate::request::failure::PageError;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::Portal;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
+use crate::request::portal::Portal;
 use wire::v1::{self, CallerProof};
 
 /// Returns the identity established by a token and the connection's certificate.

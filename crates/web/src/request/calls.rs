@@ -1,7 +1,7 @@
 //! In-process calls to the gRPC services, with the user's session and connection.
 
-use crate::request::failure::PageError;
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use http::{HeaderMap, HeaderValue, header};
 use prost::bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +29,7 @@ macro_rules! rpc {
         let message = wire::v1::$request { $($name $(: $value)?,)* ..Default::default() };
         let mut client = $crate::request::calls::$service::new($visit.services.clone());
         let answer = Box::pin(client.$method($visit.grpc_request(&$visit.token, message))).await;
-        answer.map(tonic::Response::into_inner).map_err($crate::request::failure::PageError::Rpc)
+        answer.map(tonic::Response::into_inner).map_err($crate::request::error::PageError::Rpc)
     }};
 }
 
@@ -54,7 +54,7 @@ macro_rules! rpc_list {
             if page_token.is_empty() {
                 break;
             } else if read == $crate::limits::PAGES_MAX {
-                return Err($crate::request::failure::PageError::TooLong);
+                return Err($crate::request::error::PageError::TooLong);
             }
         }
         all
@@ -68,7 +68,7 @@ macro_rules! routes {
         pub fn route<'a>(visit: &'a RequestContext<'_>) -> futures::future::BoxFuture<'a, PageResult> {
             match (if visit.is_post() { "POST" } else { "GET" }, visit.page.as_str()) {
                 $((stringify!($method), $page) => Box::pin($answer(visit)),)*
-                _ => Box::pin(async { Err($crate::request::failure::PageError::NotFound) }),
+                _ => Box::pin(async { Err($crate::request::error::PageError::NotFound) }),
             }
         }
     };

@@ -3,8 +3,8 @@
 //! one.
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
+use crate::request::context::RequestContext;
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
 use prost::bytes::Bytes;
 use uuid::Uuid;
 

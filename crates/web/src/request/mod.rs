@@ -5,7 +5,7 @@ pub(crate) mod calls;
 
 pub(crate) mod caller;
 pub(crate) mod cases;
-pub(crate) mod failure;
+pub(crate) mod context;
+pub(crate) mod error;
 pub(crate) mod fields;
-pub(crate) mod visit;
-pub(crate) mod workplace;
+pub(crate) mod portal;

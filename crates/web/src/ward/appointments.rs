@@ -2,10 +2,10 @@
 
 use crate::components::booking::{self, BookingView};
 use crate::components::forms::TextInput;
-use crate::components::{forms, remote};
-use crate::request::failure::PageResult;
+use crate::components::{forms, teleconsultation};
+use crate::request::context::RequestContext;
+use crate::request::error::PageResult;
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use wire::v1::CommitmentStatus as Status;
@@ -24,11 +24,12 @@ pub fn finder(context: &RequestContext<'_>) -> Markup {
 /// Renders the booking in the `id` field.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let booking = BookingView::from_id_field(context).await?;
-    let (commitment, remote) = (&booking.commitment, remote::details(context, &booking).await?);
+    let (commitment, remote) =
+        (&booking.commitment, teleconsultation::details(context, &booking).await?);
     let body = html! {
         (booking.slip(context))
         (remote)
-        (remote::modality_buttons(context, &booking))
+        (teleconsultation::modality_buttons(context, &booking))
         @if commitment.status() == Status::Booked && commitment.slot_start_time.is_some() {
             @let to = with("id", commitment.id).to_url("cancel");
             p.screen { a.button href=(to) { (t!(context, "web-booking-cancel-booking")) } }

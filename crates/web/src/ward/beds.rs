@@ -1,12 +1,12 @@
 //! Bed reporting: one tap per bed, a full count of six numbers, or "unchanged".
 
 use super::count::{BedCounts, BedState};
-use crate::components::{forms, frame};
+use crate::components::{forms, layout};
 use crate::request::calls::{at_least, linearizable};
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::portal::HOME;
 use i18n::{Message, t};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
@@ -138,7 +138,7 @@ pub async fn report(
 async fn report_and_redirect(context: &RequestContext<'_>, count: Option<BedCounts>) -> PageResult {
     let name = context.fields.text("ward");
     let revision = report(context, name, count).await?;
-    frame::redirect(&format!("{}#{}", with("at", revision).to_url(HOME), wire::names::code(name)))
+    layout::redirect(&format!("{}#{}", with("at", revision).to_url(HOME), wire::names::code(name)))
 }
 
 /// Moves one bed between states.

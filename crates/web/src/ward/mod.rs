@@ -10,15 +10,15 @@ mod schedule;
 mod shifts;
 mod stranded;
 
-use crate::components::{forms, frame, live, places, remote, when};
+use crate::components::{datetime, forms, layout, live, places, teleconsultation};
 use crate::request::calls::FacilityDirectory;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::portal::HOME;
 use i18n::t;
 use maud::{Markup, html};
-use output::tables::words;
+use output::tables::labels;
 use wire::v1::{self, CommitmentStatus as Status};
 
 routes! {
@@ -36,7 +36,7 @@ routes! {
     GET "booking" => appointments::page;
     GET "cancel" => crate::components::booking::confirm_cancellation;
     POST "cancel" => crate::components::booking::cancel;
-    POST "modality" => remote::change;
+    POST "modality" => teleconsultation::change;
     GET "exchange" => appointments::confirm_exchange;
     POST "exchange" => appointments::exchange;
     GET "services" => schedule::services;
@@ -81,7 +81,7 @@ async fn home(context: &RequestContext<'_>) -> PageResult {
             .list_offers(ListOffersRequest { parent: facility.name.clone(), consistency })
             .offers
     );
-    offers.sort_by_key(|item| (item.urgency, when::moment(item.request_time)));
+    offers.sort_by_key(|item| (item.urgency, datetime::moment(item.request_time)));
     let sent = rpc_list!(
         context,
         Referrals
@@ -159,7 +159,7 @@ fn offer(
             br; (context.elapsed(|age| t!(context, "web-ward-waited-age", age), item.request_time)) " · "
             strong {
                 (t!(context, "web-ward-answer-hour",
-                    hour = when::hour(offer.deadline_time, &offer.time_zone)))
+                    hour = datetime::hour(offer.deadline_time, &offer.time_zone)))
             }
             (sender(context, directory.get(&item.origin)))
         }
@@ -176,7 +176,7 @@ fn sender(context: &RequestContext<'_>, origin: &v1::Facility) -> Markup {
 
 async fn decline_form(context: &RequestContext<'_>) -> PageResult {
     let reasons = (1..).take_while(|item| v1::OfferRefusal::try_from(*item).is_ok());
-    let reasons = reasons.map(|item| (item, context.cell_title(words::offer_refusal(item))));
+    let reasons = reasons.map(|item| (item, context.cell_title(labels::offer_refusal(item))));
     let body = forms::one_of("offer", context.fields.only(&["id", "offer"]), "refusal", reasons);
     context.page(
         &t!(context, "web-ward-referral-why-not", id = context.required_field::<u64>("id")?),
@@ -194,5 +194,5 @@ async fn answer_offer(context: &RequestContext<'_>) -> PageResult {
             refusal: context.fields.parsed("refusal").unwrap_or_default(),
         })
     )?;
-    frame::redirect(&with("at", response.revision).to_url(HOME))
+    layout::redirect(&with("at", response.revision).to_url(HOME))
 }

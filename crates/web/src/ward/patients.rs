@@ -3,14 +3,14 @@
 use super::beds;
 use super::count::is_counted;
 use crate::components::booking::{self, BookingView};
-use crate::components::{forms, frame, places, when};
-use crate::request::failure::{PageError, PageResult};
+use crate::components::{datetime, forms, layout, places};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
-use crate::request::workplace::HOME;
+use crate::request::portal::HOME;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use output::tables::{schedules, words};
+use output::tables::{labels, schedules};
 use wire::v1::{self, CommitmentStatus as Status};
 
 /// Renders a booking's number and service.
@@ -87,8 +87,8 @@ pub async fn admitted(context: &RequestContext<'_>) -> PageResult {
 /// Lists today's appointments, and earlier ones with no recorded outcome.
 pub async fn today(context: &RequestContext<'_>) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
-    let day = |moment| when::zone(&facility.time_zone).local(moment).date;
-    let start = |commitment: &v1::Commitment| when::moment(commitment.slot_start_time);
+    let day = |moment| datetime::zone(&facility.time_zone).local(moment).date;
+    let start = |commitment: &v1::Commitment| datetime::moment(commitment.slot_start_time);
     let mut all = super::bookings(context, context.read_consistency()).await?;
     all.retain(|commitment| commitment.number == 0 && commitment.status() != Status::Held);
     all.retain(|commitment| day(start(commitment)) <= day(context.now));
@@ -97,7 +97,7 @@ pub async fn today(context: &RequestContext<'_>) -> PageResult {
         html! {
             p {
                 strong { (context.short_time(commitment.slot_start_time, &commitment.time_zone)) } " · "
-                (booking_label(context, commitment, &facility)) " · " (context.cell_text(words::commitment_status(commitment.status)))
+                (booking_label(context, commitment, &facility)) " · " (context.cell_text(labels::commitment_status(commitment.status)))
                 @if commitment.attending_time.is_some() { " · " (t!(context, "web-ward-confirmed-come")) }
                 @if !commitment.overcapacity_reason.is_empty() { " · " (t!(context, "web-ward-overbooked")) }
                 @if commitment.modality != 0 {
@@ -135,7 +135,7 @@ pub async fn record(context: &RequestContext<'_>) -> PageResult {
         "mistake" => return Box::pin(undo_arrival(context)).await,
         _ => Err(PageError::NotFound),
     };
-    frame::redirect(
+    layout::redirect(
         &with("at", response?.revision).to_url(&format!("{HOME}{}", context.fields.text("page"))),
     )
 }
@@ -151,8 +151,8 @@ async fn undo_arrival(context: &RequestContext<'_>) -> PageResult {
         Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason })
     )?;
     match is_counted(&beds::current_counts(context, &commitment.service).await?.0, &commitment) {
-        true => frame::redirect(&with("ward", commitment.service).to_url("count")),
-        false => frame::redirect(&with("at", response.revision).to_url(HOME)),
+        true => layout::redirect(&with("ward", commitment.service).to_url("count")),
+        false => layout::redirect(&with("at", response.revision).to_url(HOME)),
     }
 }
 

@@ -1,19 +1,19 @@
 //! One practitioner's appointments on one day, in all services of the facility.
 
 use super::patients;
-use crate::components::{booking, forms, when};
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::components::{booking, datetime, forms};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use i18n::t;
 use input::shifts::number;
 use maud::{Markup, html};
-use output::tables::{schedules, words};
+use output::tables::{labels, schedules};
 use wire::v1;
 
 /// Renders the selection form and the appointments of `practitioner` on `date`.
 pub async fn day(context: &RequestContext<'_>) -> PageResult {
     let facility = context.facility(&context.caller.facility).await?;
-    let today = when::zone(&facility.time_zone).local(context.now).date.to_string();
+    let today = datetime::zone(&facility.time_zone).local(context.now).date.to_string();
     let date = if context.fields.has("date") { context.fields.text("date") } else { &today };
     let mut list = html! {};
     if context.fields.has("practitioner") {
@@ -54,9 +54,9 @@ async fn appointments(
     )?;
     let rows = result.bookings.iter().map(|commitment| {
         html! { p {
-            strong { (when::hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
+            strong { (datetime::hour(commitment.slot_start_time, &commitment.time_zone)) } " · "
             a href=(booking::url(commitment.id)) { (patients::booking_label(context, commitment, facility)) } " · "
-            (context.cell_text(words::commitment_status(commitment.status)))
+            (context.cell_text(labels::commitment_status(commitment.status)))
             @if commitment.modality != 0 { " · " (context.cell_text(schedules::modality(commitment.modality))) }
             @if commitment.stranded { " · " span.late { (t!(context, "web-booking-appointment-moved")) } }
         } }

@@ -2,12 +2,12 @@
 
 use super::shifts::{self, CLOSURE, EXTRA, SHIFT};
 use super::stranded;
-use crate::components::{forms, frame, places, when};
+use crate::components::{datetime, forms, layout, places};
 use crate::request::calls;
 use crate::request::calls::linearizable;
-use crate::request::failure::{PageError, PageResult};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use crate::request::fields::with;
-use crate::request::visit::RequestContext;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;
@@ -137,7 +137,7 @@ pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
         schedule.blocked_times.iter().find(|entry| key(*entry) == context.fields.text("blocked"));
     if let Some(closed) = matching {
         let (zone, day) =
-            (when::zone(&schedule.time_zone), LocalDate::parse(&closed.first_date).ok());
+            (datetime::zone(&schedule.time_zone), LocalDate::parse(&closed.first_date).ok());
         let at = |minute: u32| {
             timestamp(calendar::schedule::at(zone, day?.day(), minute.try_into().ok()?).ok()?)
         };
@@ -147,7 +147,7 @@ pub async fn reopen(context: &RequestContext<'_>) -> PageResult {
         let window = Some(v1::SlotWindow { service, start_time, end_time, blocked: false });
         rpc_write!(context, Capacities.block_slots(BlockSlotsRequest { window }))?;
     }
-    frame::redirect(&url(context))
+    layout::redirect(&url(context))
 }
 
 fn holidays(context: &RequestContext<'_>, schedule: &v1::Schedule) -> Markup {
@@ -200,7 +200,7 @@ fn settings(
 /// Applies one of the schedule forms. If bookings would be stranded, asks for confirmation first.
 pub async fn change(context: &RequestContext<'_>) -> PageResult {
     match Box::pin(apply_change(context, false)).await {
-        Ok(_) => frame::redirect(&url(context)),
+        Ok(_) => layout::redirect(&url(context)),
         Err(failure) if failure.reason() == Some(v1::ErrorReason::WouldStrand) => {
             let confirmed = context.fields.clone().with("strand", 1);
             let preview = Box::pin(apply_change(context, true)).await?;

@@ -1,9 +1,9 @@
 //! The forms for entering a shift, a closure or an extra session.
 
 use crate::components::forms;
-use crate::request::failure::PageError;
+use crate::request::context::RequestContext;
+use crate::request::error::PageError;
 use crate::request::fields::{Fields, with};
-use crate::request::visit::RequestContext;
 use i18n::{Message, t};
 use input::shifts::{Cells, Column};
 use input::table::Column as _;

@@ -2,10 +2,10 @@
 
 use super::patients::booking_label;
 use super::schedule::url;
-use crate::components::{forms, frame};
+use crate::components::{forms, layout};
 use crate::request::calls;
-use crate::request::failure::{PageError, PageResult};
-use crate::request::visit::RequestContext;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
@@ -61,7 +61,7 @@ pub async fn list(
 pub async fn move_one(context: &RequestContext<'_>) -> PageResult {
     let id: u64 = context.required_field("id")?;
     move_booking(context, &id.to_string(), context.fields.text("place"), 0).await?;
-    frame::redirect(&url(context))
+    layout::redirect(&url(context))
 }
 
 /// Moves each booking to the slot that the list showed, and reports each outcome.
@@ -193,5 +193,5 @@ pub async fn recompute(context: &RequestContext<'_>) -> PageResult {
         context,
         Capacities.recompute_schedule(RecomputeScheduleRequest { service, strand })
     )?;
-    frame::redirect(&url(context))
+    layout::redirect(&url(context))
 }

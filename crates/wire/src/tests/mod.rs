@@ -1,6 +1,6 @@
 //! Unit tests.
 
+mod compatibility;
 mod conversion;
 mod descriptor;
 mod generated;
-mod released;

@@ -1,7 +1,7 @@
 //! Generates each day's patients from the volumes and distributions, with one random stream per
 //! day.
 
-use super::shapes::{
+use super::distributions::{
     ADMISSION_DAYS, ADMISSION_HOURS, ADMISSION_TRIAGE, ADMISSIONS, VISIT_DAYS, VISIT_HOURS,
     VISIT_MAX_WAIT_SECONDS, max_wait_seconds, stay_seconds,
 };

@@ -2,7 +2,7 @@
 //! volumes and assumed distributions.
 
 mod demand;
-mod shapes;
+mod distributions;
 
 use super::scenario::{
     Assumption, Closure, InitialPatient, Scenario, Surge, exchange_institutions, parent_institution,
@@ -113,7 +113,7 @@ fn initial_patients(seed: u64, establishments: &[Establishment]) -> Vec<InitialP
             let (ServiceKind::Bed(kind), Some(beds)) = (put.profile.kind, put.beds) else {
                 continue;
             };
-            let stay = shapes::stay_seconds(kind.area);
+            let stay = distributions::stay_seconds(kind.area);
             let taken = (0..beds).filter(|_| rng.below(1_000) < INITIAL_OCCUPANCY_PERMILLE).count();
             initial_patients.extend((0..taken).map(|_| InitialPatient {
                 establishment,
@@ -187,7 +187,7 @@ fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
     all.extend(options.closures.iter().map(|(clues, day)| {
         assumption("Facility closure", format!("{clues}, on day {}", day + 1), "chosen")
     }));
-    all.extend(shapes::assumptions());
+    all.extend(distributions::assumptions());
     all.extend(super::scenario::behaviour_assumptions());
     all
 }

@@ -4,13 +4,13 @@
 //! Start at [`simulate`]. Time jumps to the next scheduled event. Each ledger event goes first to a
 //! listener and then to the simulated actors.
 
-mod founding;
-pub mod habits;
+pub mod behaviour;
+mod dispatcher;
 mod patients;
 mod queue;
+mod setup;
 mod ward;
 mod wards;
-mod worker;
 
 use super::exchange::ExchangeMode;
 use super::patient::Patient;

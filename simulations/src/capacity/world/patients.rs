@@ -1,8 +1,8 @@
 //! The simulated patient's path, from request to discharge.
 
+use super::dispatcher::REQUEST_PLAN_SECONDS;
 use super::queue::SimEvent;
-use super::worker::REQUEST_PLAN_SECONDS;
-use super::{ActivePatient, World, command_as, habits};
+use super::{ActivePatient, World, behaviour, command_as};
 use crate::capacity::patient::{Patient, PatientNeed};
 use ledger::model::{
     Channel, CommitmentId, Coverage, Day, DeclineReason, Level, Moment, Need, OfferKind, PersonId,
@@ -127,7 +127,7 @@ impl World<'_> {
     /// Schedules a facility's answer to an offer, if it gives one.
     fn on_offer(&mut self, now: Moment, referral: ReferralId, offer: u32, service: ServiceId) {
         let Some(state) = self.patients.get(&referral) else { return };
-        if let Some(answer) = habits::answer(&state.patient, service) {
+        if let Some(answer) = behaviour::answer(&state.patient, service) {
             let due = SimEvent::Answer { referral, offer, accepts: answer.accepts };
             self.queue.schedule(now.plus_seconds(answer.seconds), due);
         }
@@ -167,7 +167,7 @@ impl World<'_> {
             PatientNeed::Bed { .. } => {
                 // A patient who is already at the facility needs no transport.
                 let preparation_seconds =
-                    if travel_seconds > 0 { habits::DEPARTURE_SECONDS } else { 0 };
+                    if travel_seconds > 0 { behaviour::DEPARTURE_SECONDS } else { 0 };
                 self.queue.schedule(now.plus_seconds(preparation_seconds), SimEvent::Depart(id));
             }
             PatientNeed::Visit(_) => {
@@ -196,7 +196,7 @@ impl World<'_> {
             return;
         };
         let visit = matches!(patient.need, PatientNeed::Visit(_));
-        if visit && !habits::shows_up(&patient) {
+        if visit && !behaviour::shows_up(&patient) {
             self.execute(now, Role::Facility, Operation::NoShow(NoShow { commitment }));
             return;
         }

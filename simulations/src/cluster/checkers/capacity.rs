@@ -4,7 +4,7 @@
 //! time count as one place, whichever agenda they are in.
 
 use crate::cluster::clients::people::OVERCAPACITY_MAX;
-use crate::cluster::nation::SLOT_CAPACITY;
+use crate::cluster::country::SLOT_CAPACITY;
 use ledger::model::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceId};
 use ledger::{Event, EventKind};
 use std::collections::BTreeMap;

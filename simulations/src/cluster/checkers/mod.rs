@@ -6,11 +6,11 @@ mod deadlines;
 mod digests;
 mod growth;
 mod identity;
+mod legal_basis;
 mod membership;
 mod order;
-mod permission;
 mod referral;
-mod refusals;
+mod rejections;
 mod reports;
 mod sameness;
 mod time;
@@ -136,7 +136,7 @@ pub fn check(evidence: &Evidence, client_history: &ClientHistory) -> Vec<Violati
         (Checker::Acknowledged, acknowledged::check(&committed.events, client_history)),
         (
             Checker::Refusals,
-            refusals::check(&committed.events, &client_history.requests, evidence.clocks_skewed),
+            rejections::check(&committed.events, &client_history.requests, evidence.clocks_skewed),
         ),
         (Checker::Order, order::check(&client_history.requests, &client_history.reads)),
         (Checker::Digests, digests::check(committed, &client_history.reads)),
@@ -148,9 +148,9 @@ pub fn check(evidence: &Evidence, client_history: &ClientHistory) -> Vec<Violati
         ),
         (Checker::Deadlines, deadlines::check(committed)),
         (Checker::Growth, growth::check(evidence)),
-        (Checker::Permission, permission::check(committed)),
+        (Checker::Permission, legal_basis::check(committed)),
         (Checker::Referral, referral::check(committed, &client_history.requests)),
-        (Checker::Identity, identity::check(committed, &evidence.leaks)),
+        (Checker::Identity, crate::cluster::checkers::identity::check(committed, &evidence.leaks)),
     ];
     let each = results.into_iter();
     each.flat_map(|(check, messages)| {

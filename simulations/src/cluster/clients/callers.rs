@@ -2,7 +2,7 @@
 //! node.
 
 use super::desk::ClientContext;
-use crate::cluster::tally::CallResult;
+use crate::cluster::counters::CallResult;
 use ledger::model::Author;
 use ledger::{Command, Operation, View};
 use rand::Rng;

@@ -4,7 +4,7 @@
 
 use super::callers::Callers;
 use super::people::{coverage_change, institution, order_scope, policy, random_person, scope};
-use crate::cluster::nation::operator;
+use crate::cluster::country::operator;
 use ledger::model::{
     Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
     JustificationId, JustificationReason, Moment, OrderId, PolicyVersion, Role, Since, Text,

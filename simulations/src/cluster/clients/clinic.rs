@@ -4,7 +4,7 @@
 use super::callers::Callers;
 use super::people::random_person;
 use crate::cluster::clock::START_SECONDS;
-use crate::cluster::nation::{REMOTE, SLOT_CAPACITY};
+use crate::cluster::country::{REMOTE, SLOT_CAPACITY};
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
     AgendaShape, Author, Horizon, Modality, Moment, Opening, Place, Quotas, Revision, Role,

@@ -4,12 +4,12 @@
 use super::people::random_person;
 use super::referrals::request;
 use crate::cluster::clock::START_SECONDS;
-use crate::cluster::edge::envelope;
+use crate::cluster::counters::{Activity, CallResult, Freshness};
+use crate::cluster::country::places;
+use crate::cluster::gateway::envelope;
 use crate::cluster::mesh::Mesh;
 use crate::cluster::mutant::Mutant;
-use crate::cluster::nation::places;
 use crate::cluster::record::{RecordedRead, Recorder};
-use crate::cluster::tally::{Activity, CallResult, Freshness};
 use crate::cluster::trace::Trace;
 use ledger::model::{Author, CommitmentId, Place, RequestId, Revision, Role, Since, Triage};
 use ledger::operations::{

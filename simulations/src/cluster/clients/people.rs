@@ -3,8 +3,8 @@
 //! from its number alone, so that a checker can rebuild it from the journal.
 
 use crate::cluster::clock::true_time;
-use crate::cluster::edge::link;
-use crate::cluster::nation::operator;
+use crate::cluster::country::operator;
+use crate::cluster::gateway::link;
 use ledger::model::{
     Action, Actions, BasisKind, Coverage, Day, Disposition, InstitutionCode, JournalDays, Moment,
     Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,

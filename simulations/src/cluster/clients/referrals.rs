@@ -3,7 +3,7 @@
 
 use super::callers::Callers;
 use super::people::random_person;
-use crate::cluster::nation::{FACILITIES, SLOTS, facility_of, ward};
+use crate::cluster::country::{FACILITIES, SLOTS, facility_of, ward};
 use ledger::model::{
     Acceptance, AgeGroup, AgendaId, Author, BedArea, DeclineReason, FacilityId, Intake, Level,
     Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason, Role, Sex, Since, SlotId,

@@ -2,8 +2,8 @@
 //! enough for free capacity.
 
 use super::desk::ClientContext;
-use crate::cluster::nation::{BEDS, FACILITIES, operator, ward};
-use crate::cluster::tally::CallResult;
+use crate::cluster::counters::CallResult;
+use crate::cluster::country::{BEDS, FACILITIES, operator, ward};
 use ledger::model::{BedCount, Since};
 use ledger::operations::{ConfirmCapacity, Report};
 use ledger::{Command, Operation};

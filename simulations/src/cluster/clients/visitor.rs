@@ -2,8 +2,8 @@
 //! response.
 
 use super::desk::ClientContext;
-use crate::cluster::nation::places;
-use crate::cluster::tally::CallResult;
+use crate::cluster::counters::CallResult;
+use crate::cluster::country::places;
 use ledger::model::{Author, Revision, Role};
 use ledger::operations::{Hold, HoldItem, Terms};
 use ledger::{Command, Operation};

@@ -1,9 +1,9 @@
 //! A simulated ward that reads its commitments and reports the remaining beds.
 
 use super::desk::ClientContext;
+use crate::cluster::counters::CallResult;
+use crate::cluster::country::ward;
 use crate::cluster::mutant::Mutant;
-use crate::cluster::nation::ward;
-use crate::cluster::tally::CallResult;
 use ledger::model::{BedCount, Registered, RequestId, Since};
 use ledger::operations::Report;
 use ledger::{Command, Operation};

@@ -5,14 +5,14 @@
 //! all applied to a copy of the source, each behind a switch ([`switches`]); the copy is built once
 //! and run for each mutant ([`workshop`]).
 
-pub mod planted;
+mod runner;
 mod seams;
+pub mod source;
 mod switches;
-mod workshop;
 
-use super::bounds::Limits;
+use super::limits::Limits;
 use super::{exit_code, outln};
-use planted::{SourceMutant, load_mutants};
+use source::{SourceMutant, load_mutants};
 use std::fmt;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -99,7 +99,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     if *only != Some(Kind::Seams) && !mutants.is_empty() {
         let first = turn % mutants.len() as u64;
         mutants.rotate_left(first as usize);
-        if let Err(error) = workshop::run_mutants(mutants, bounds, |row| totals.add(&row)) {
+        if let Err(error) = runner::run_mutants(mutants, bounds, |row| totals.add(&row)) {
             return fail(&error);
         }
     }

@@ -4,7 +4,7 @@
 //! A mutated function gets one extra body per mutant and selects one on each call. [`VARIABLE`]
 //! selects the mutant of a process. The original source has no switches.
 
-use super::planted::{Edit, SourceMutant, root};
+use super::source::{Edit, SourceMutant, root};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -119,7 +119,7 @@ fn read(file: &Path) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::{SELECTOR_SOURCE, VARIABLE, add_switches, apply_all};
-    use crate::commands::mutants::planted::{Edit, load_mutants};
+    use crate::commands::mutants::source::{Edit, load_mutants};
     use std::path::Path;
 
     #[test]

@@ -1,6 +1,6 @@
 //! Swapping the beds or appointment times of two patients.
 
-use crate::model::consent::law::AccessRequest;
+use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Commitment, Model};
 use ledger::model::{
     Action, Basis, BasisKind, CommitmentExtras, CommitmentId, Ending, OfferAnswer, Place, Since,

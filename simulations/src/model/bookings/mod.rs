@@ -1,15 +1,15 @@
 //! Holds and bookings: granting, confirming, releasing, extending and transferring.
 
 pub(crate) mod commitments;
+pub(crate) mod competing;
 pub(crate) mod corrections;
-pub(crate) mod elsewhere;
 pub(crate) mod exchanges;
-pub(crate) mod holding;
+pub(crate) mod groups;
 pub(crate) mod needs;
+pub(crate) mod patient_limits;
 pub(crate) mod series;
-pub(crate) mod sides;
 
-use super::consent::law::AccessRequest;
+use super::consent::legal_basis::AccessRequest;
 use super::{Commitment, Model, ModelMutant};
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,

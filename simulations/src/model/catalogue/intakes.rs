@@ -1,6 +1,6 @@
 //! Intake rules and the referral queue of a service.
 
-use crate::model::consent::law::AccessRequest;
+use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::QUEUE_HEAD_START;

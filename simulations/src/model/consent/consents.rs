@@ -1,7 +1,7 @@
 //! Consents and consent requests.
 
 use super::evidence::lone_statement;
-use super::law::AccessRequest;
+use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::limits::{
     CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, SCOPE_INSTITUTIONS_MAX,

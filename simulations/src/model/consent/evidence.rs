@@ -1,6 +1,6 @@
 //! The evidence behind a consent: what a staff statement permits, countersignatures and disputes.
 
-use super::law::AccessRequest;
+use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::model::{
     Action, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Ending, Evidence,

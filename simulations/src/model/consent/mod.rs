@@ -2,7 +2,7 @@
 
 pub(crate) mod consents;
 pub(crate) mod evidence;
-pub(crate) mod law;
+pub(crate) mod legal_basis;
 pub(crate) mod orders;
 pub(crate) mod policies;
 pub(crate) mod withdrawals;

@@ -1,9 +1,9 @@
 //! The patient registry: people, their identifier links, and merges.
 
 pub(crate) mod affiliations;
-pub(crate) mod belonging;
 pub(crate) mod credentials;
 pub(crate) mod envelopes;
+pub(crate) mod ownership;
 pub(crate) mod representations;
 
 use super::catalogue::reject_if_live;

@@ -1,11 +1,11 @@
 //! Requesting, triaging and closing referrals, and helpers shared by all referral operations.
 
-pub(crate) mod clocks;
 pub(crate) mod invitations;
 pub(crate) mod offers;
+pub(crate) mod referral_deadlines;
+pub(crate) mod referral_progress;
 pub(crate) mod searches;
 pub(crate) mod urgency;
-pub(crate) mod ways;
 
 use super::{Model, ModelMutant};
 use ledger::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};

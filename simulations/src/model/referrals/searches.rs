@@ -1,6 +1,6 @@
 //! Turning search results into offers, and taking places for a referral.
 
-use crate::model::consent::law::AccessRequest;
+use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Model, ModelMutant};
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX, HOLD_SECONDS_MAX,

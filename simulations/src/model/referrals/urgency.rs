@@ -1,7 +1,7 @@
 //! Handles a referral that becomes more urgent while its offers are open.
 
 use crate::model::Model;
-use crate::model::consent::law::AccessRequest;
+use crate::model::consent::legal_basis::AccessRequest;
 use ledger::Rejection;
 use ledger::model::{
     Action, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, Referral, ReferralId, Since,

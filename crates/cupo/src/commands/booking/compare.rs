@@ -115,7 +115,7 @@ fn difference_row(listed: &ListedBooking, lookup: &Lookup) -> Option<Row<DIFFERE
         }
         Lookup::Found(commitment) => {
             let (actual_status, actual_place) = (
-                tables::words::commitment_status(commitment.status),
+                tables::labels::commitment_status(commitment.status),
                 Cell::text(&commitment.place),
             );
             let differs = |listed_value: &str, cell: &Cell| {
@@ -174,7 +174,7 @@ impl ListedBooking {
 /// Converts a status name in either language and any case to its code.
 fn status(text: &str) -> String {
     let text = text.to_lowercase();
-    let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::words::commitment_status);
+    let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::labels::commitment_status);
     let matches = |word: &Cell| {
         [Language::Es, Language::En].iter().any(|language| word.human(*language) == text)
     };

@@ -61,7 +61,7 @@ async fn practitioner_day(
     day: Option<LocalDate>,
 ) -> Result<Exit, CommandError> {
     let (parent, date) =
-        (format!("facilities/{clues}"), crate::commands::schedule::hours::date(day));
+        (format!("facilities/{clues}"), crate::commands::schedule::recurring::date(day));
     let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
     let response = rpc!(context, read, BookingServiceClient::get_practitioner_day, request)?;
     let rows: Vec<_> =

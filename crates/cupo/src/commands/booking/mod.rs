@@ -1,16 +1,16 @@
 //! `cupo booking`.
 
+pub(crate) mod appointment;
 pub(crate) mod change;
 pub(crate) mod compare;
 pub(crate) mod get;
 pub(crate) mod history;
-pub(crate) mod keep;
 pub(crate) mod list;
 pub(crate) mod stranded;
 
+use super::booking::appointment::AppointmentCommand;
 use super::booking::change::BookingChange;
 use super::booking::get::BookingArg;
-use super::booking::keep::AppointmentCommand;
 use super::booking::list::BookingList;
 use super::place::take;
 use super::place::take::{ReservationArgs, TransferArgs};
@@ -71,7 +71,7 @@ pub enum BookingCommand {
 /// Returns the subcommand's failure.
 pub async fn run(context: &Context, command: BookingCommand) -> Result<Exit, CommandError> {
     match command {
-        BookingCommand::Keep(command) => keep::run(context, command).await,
+        BookingCommand::Keep(command) => appointment::run(context, command).await,
         BookingCommand::Create(args) => take::book(context, &args).await,
         BookingCommand::Transfer(to) => take::transfer(context, &to).await,
         BookingCommand::Get(booked) => get::run(context, &booked).await,

@@ -3,7 +3,7 @@
 pub(crate) mod review;
 
 use super::consent::review::Review;
-use super::options::named::{PersonArgs, person_reference};
+use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
 use crate::messages::Notice;
 use clap::{Args, Subcommand};

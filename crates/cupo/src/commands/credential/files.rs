@@ -1,7 +1,7 @@
 //! The file-based credential subcommands: `cupo credential key`, `sign`, `verify`, `picture` and
 //! `list`.
 
-use crate::commands::options::named::{PersonArgs, person_reference};
+use crate::commands::options::person_args::{PersonArgs, person_reference};
 use crate::commands::{CommandError, Context};
 use crate::messages::Notice;
 use bytes::Bytes;

@@ -5,7 +5,7 @@ pub(crate) mod files;
 use super::credential::files::{
     CredentialKey, CredentialPicture, CredentialSign, CredentialVerify,
 };
-use super::options::named::{PersonArgs, person_reference};
+use super::options::person_args::{PersonArgs, person_reference};
 use super::{CommandError, Context};
 use clap::Subcommand;
 use errors::Exit;

@@ -1,4 +1,4 @@
 //! Option groups that several commands share.
 
-pub(crate) mod named;
 pub(crate) mod need;
+pub(crate) mod person_args;

@@ -1,7 +1,7 @@
 //! `cupo place`.
 
+pub(crate) mod alternatives;
 pub(crate) mod find;
-pub(crate) mod instead;
 pub(crate) mod sheet;
 pub(crate) mod slots;
 pub(crate) mod take;

@@ -1,7 +1,7 @@
 //! The commands that take places and print the resulting grants: `cupo hold create`, `hold extend`,
 //! `booking create` and `booking transfer`.
 
-use super::instead;
+use super::alternatives;
 use crate::commands::booking::get::BookingArg;
 use crate::commands::booking::stranded;
 use crate::commands::{CommandError, Context};
@@ -218,7 +218,7 @@ async fn print_outcome(
 ) -> Result<Exit, CommandError> {
     match response {
         Ok(response) => print_grants(context, response).await,
-        Err(error) => Err(instead::with_alternatives(context, error, places).await),
+        Err(error) => Err(alternatives::with_alternatives(context, error, places).await),
     }
 }
 

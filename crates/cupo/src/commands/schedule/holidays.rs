@@ -1,6 +1,6 @@
 //! `cupo schedule holidays` and `recompute`, and the explanation of why a day has no slots.
 
-use super::hours::{self, ImpactOptions, ServiceSelection};
+use super::recurring::{self, ImpactOptions, ServiceSelection};
 use crate::commands::{CommandError, Context};
 use calendar::LocalDate;
 use clap::Subcommand;
@@ -74,7 +74,7 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
                 let selection = ServiceSelection { clues, service: service.clone() };
                 services.extend(selection.names(context, None).await?);
             }
-            let responses = hours::recompute(context, services, *care).await?;
+            let responses = recurring::recompute(context, services, *care).await?;
             let mut count: u32 = responses.iter().map(|response| response.affected_total).sum();
             let last = responses.iter().map(|response| response.revision).max();
             let mut rows = Vec::new();

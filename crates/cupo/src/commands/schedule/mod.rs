@@ -2,11 +2,11 @@
 
 pub(crate) mod file;
 pub(crate) mod holidays;
-pub(crate) mod hours;
 pub(crate) mod quotas;
+pub(crate) mod recurring;
 pub(crate) mod subscription;
 
-use super::schedule::hours::RecurringCommand;
+use super::schedule::recurring::RecurringCommand;
 use super::{CommandError, Context};
 use crate::messages::Notice;
 use calendar::{LocalDate, LocalTime, Zone};
@@ -69,7 +69,7 @@ pub struct WindowArgs {
 /// Fails if a call fails or is rejected.
 pub async fn run(context: &Context, command: &ScheduleCommand) -> Result<Exit, CommandError> {
     let (hours, blocked, preview) = match command {
-        ScheduleCommand::Standing(command) => return hours::run(context, command).await,
+        ScheduleCommand::Standing(command) => return recurring::run(context, command).await,
         ScheduleCommand::Calendar(command) => {
             return holidays::run(context, command).await;
         }

@@ -1,9 +1,9 @@
 //! `cupo snapshot`.
 
-pub(crate) mod copy;
+pub(crate) mod backup;
 pub(crate) mod restore;
 
-use super::snapshot::copy::BackupDirectory;
+use super::snapshot::backup::BackupDirectory;
 use super::snapshot::restore::SnapshotRestore;
 use super::{CommandError, Context};
 use crate::messages::Notice;
@@ -78,7 +78,7 @@ async fn save(
         responses.iter().filter_map(|(address, response)| Some((address, response.as_ref().ok()?)));
     let newest = saved.max_by_key(|(_, saved)| saved.revision);
     if let (Some(destination), Some((address, _))) = (to, newest) {
-        copy::download(context, address, destination, jurisdiction).await?;
+        backup::download(context, address, destination, jurisdiction).await?;
     }
     Ok(responses.iter().all(|(_, response)| response.is_ok()))
 }
@@ -112,7 +112,7 @@ async fn verify(context: &Context) -> Result<bool, CommandError> {
 }
 
 fn verify_backup(context: &Context, directory: &Path) -> Result<bool, CommandError> {
-    let report = copy::verify(directory)?;
+    let report = backup::verify(directory)?;
     let path = directory.display().to_string();
     context.print_table(&tables::VERIFIED, &[tables::verified(&path, Ok(&report))])?;
     Ok(is_intact(&report))

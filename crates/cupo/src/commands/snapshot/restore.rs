@@ -1,6 +1,6 @@
 //! `cupo snapshot restore`: restores a lost cluster from its remaining data, as a new incarnation.
 
-use crate::commands::options::named;
+use crate::commands::options::person_args;
 use crate::commands::server::NodeFiles;
 use crate::commands::{CommandError, Context, config};
 use crate::messages::Notice;
@@ -92,7 +92,7 @@ pub enum RestoreRejection {
 pub async fn run(context: &Context, args: &SnapshotRestore) -> Result<Exit, CommandError> {
     let configuration = config::read(&args.files)?;
     ensure_no_leader(context, &configuration).await?;
-    let known_curp = args.known_curp.as_deref().map(named::curp).transpose()?;
+    let known_curp = args.known_curp.as_deref().map(person_args::curp).transpose()?;
     let known_curp = known_curp.map(|text| Curp::parse(&text).expect("it was validated"));
     let options = KeyOptions { known_curp, accept_other_keys: args.accept_other_keys };
     let restoration = restore::plan(&configuration, &args.from, &options)?;

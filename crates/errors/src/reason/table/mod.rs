@@ -1,11 +1,11 @@
 //! The catalogue's entries, grouped by subject.
 
-mod access;
-mod bounds;
-mod edge;
+mod auth;
+mod limits;
 mod people;
 mod places;
 mod problems;
+mod request;
 mod words;
 
 use crate::{Code, Exit, Reason};
@@ -39,12 +39,12 @@ const fn first(durations: &[Duration]) -> Option<Duration> {
 
 /// Returns all reasons.
 pub fn all() -> impl Iterator<Item = &'static Reason> {
-    [edge::ROWS, places::ROWS, people::ROWS, access::ROWS].into_iter().flatten()
+    [request::ROWS, places::ROWS, people::ROWS, auth::ROWS].into_iter().flatten()
 }
 
 /// Returns the localised phrase for a metadata key and value.
 pub fn phrase(key: &str, value: &str) -> Option<Message> {
-    let all = [words::WORDS, bounds::WORDS, access::WORDS, problems::WORDS].into_iter().flatten();
+    let all = [words::WORDS, limits::WORDS, auth::WORDS, problems::WORDS].into_iter().flatten();
     let mut matches =
         all.filter(|(entry_key, entry_value, _)| (*entry_key, *entry_value) == (key, value));
     matches.next().map(|(_, _, message)| *message)

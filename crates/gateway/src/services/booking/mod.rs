@@ -9,7 +9,7 @@ mod visit_problem;
 use super::{appointments, envelopes, teleconsultations};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::relation::{CareParties, Resource};
+use crate::ownership::check::{CareParties, Resource};
 use crate::state::{AppliedChange, GatewayState};
 use crate::streams;
 use crate::streams::bookings::{self, BookingResponses};

@@ -4,8 +4,8 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{ALTERNATIVE_SLOTS_TRIED, ALTERNATIVES_MAX, PAGE_SIZE_MAX, STRANDED_MAX};
 use crate::live::live_commitments;
-use crate::ownership::relation::{CareParties, Resource};
-use crate::ownership::touched;
+use crate::ownership::check::{CareParties, Resource};
+use crate::ownership::resources;
 use crate::search::slots::zone_of;
 use crate::services::capacity::Window;
 use crate::state::GatewayState;
@@ -36,7 +36,7 @@ pub(crate) async fn block(
         return Err(Rejection::UnknownSlot.into());
     }
     for block in &blocks {
-        let resource = touched::of_operation(&view, &Operation::BlockSlots(block.clone()))?;
+        let resource = resources::of_operation(&view, &Operation::BlockSlots(block.clone()))?;
         resource.iter().try_for_each(|resource| gateway.check_ownership(call, &view, resource))?;
     }
     if input.preview {

@@ -3,7 +3,7 @@
 use super::withdrawal;
 use crate::admission::{CallContext, CallerIdentity};
 use crate::errors::ApiError;
-use crate::ownership::relation::{CareParties, Resource};
+use crate::ownership::check::{CareParties, Resource};
 use crate::services::sign_in;
 use crate::state::GatewayState;
 use i18n::{Message, t};

@@ -3,7 +3,7 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::relation::{CareParties, Resource};
+use crate::ownership::check::{CareParties, Resource};
 use crate::pagination;
 use crate::search::explain;
 use crate::services::booking::history;

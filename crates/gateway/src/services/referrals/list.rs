@@ -4,7 +4,7 @@ use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{PAGE_SCANNED_MAX, PAGE_SIZE_MAX};
 use crate::live::live_commitments;
-use crate::ownership::relation::{CareParties, Resource};
+use crate::ownership::check::{CareParties, Resource};
 use crate::pagination::{self, PageCapacity};
 use crate::services::catalogue::next_page;
 use crate::state::GatewayState;

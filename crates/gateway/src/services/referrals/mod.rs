@@ -5,7 +5,7 @@ pub(crate) mod list;
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::ownership::relation::{CareParties, Resource};
+use crate::ownership::check::{CareParties, Resource};
 use crate::search::explain;
 use crate::state::{AppliedChange, GatewayState};
 use ledger::model::{Purpose, ReferralId, Revision};

@@ -3,9 +3,9 @@
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
-use crate::standing::{TreeResult, ahead, head_at};
 use crate::state::GatewayState;
 use crate::streams::{ResponseStream, destination, until_closing};
+use crate::tree_head::{TreeResult, ahead, head_at};
 use audit::SignedHead;
 use audit::export::{self, Base, Header};
 use audit::limits::BATCHES_PER_HEAD;

@@ -10,7 +10,7 @@ use crate::admission::CallContext;
 use crate::disclosure::Reader;
 use crate::errors::ApiError;
 use crate::limits::{EVENTS_PER_MESSAGE_MAX, JOURNAL_BATCHES_PER_STEP, JOURNAL_POLL_INTERVAL};
-use crate::ownership::relation::Resource;
+use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use futures::{StreamExt, stream};
 use ledger::model::{ExportKind, FacilityId, Revision, Text};

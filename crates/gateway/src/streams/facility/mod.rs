@@ -4,7 +4,7 @@
 mod item;
 
 use super::batch::Batch;
-use super::happenings::{self, EventFilter, WatchUpdate};
+use super::events::{self, EventFilter, WatchUpdate};
 use super::{ResponseStream, receive_error, until_closing};
 use crate::admission::{CallContext, CallerIdentity, RateLimitKey};
 use crate::errors::ApiError;
@@ -13,7 +13,7 @@ use crate::limits::{
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
 use crate::live::live_commitments;
-use crate::ownership::relation::Resource;
+use crate::ownership::check::Resource;
 use crate::state::GatewayState;
 use futures::{Stream, StreamExt, TryStreamExt, stream};
 use i18n::Language;
@@ -132,10 +132,10 @@ impl StreamStart {
         language: Language,
     ) -> impl Stream<Item = Result<Down, Status>> + Send {
         let Self { gateway, sender, head, changes } = self;
-        let filter = EventFilter { facility: sender.facility, message: happenings::any_event };
+        let filter = EventFilter { facility: sender.facility, message: events::any_event };
         let changes = match changes {
             Some((watch, from)) => {
-                happenings::updates(Arc::clone(&gateway), watch, from, filter).left_stream()
+                events::updates(Arc::clone(&gateway), watch, from, filter).left_stream()
             }
             None => stream::pending().right_stream(),
         };

@@ -4,8 +4,8 @@ mod property;
 mod random_request;
 
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
-use crate::people::{by_curp, curp};
-use crate::permission::{OPERATOR, later, policy};
+use crate::people::consent::{OPERATOR, later, policy};
+use crate::people::registry::{by_curp, curp};
 use crate::tokens::{citizen, token_claims};
 use crate::world::{book, leg, reason, request_id, ward};
 use auth::TokenClaims;
@@ -222,7 +222,7 @@ async fn only_the_persons_own_credential_is_evidence() {
         let request = v1::GrantConsentRequest { credential_code, ..grant("IMB", unwitnessed) };
         outcome(consents.grant_consent(request).await)
     };
-    let code = crate::citizens::credential_code;
+    let code = crate::people::citizens::credential_code;
     for forged in
         [code(2, scenario.ana, 1), code(1, scenario.ana, 2), code(1, other, 1), "x".into()]
     {
@@ -237,7 +237,7 @@ async fn only_the_persons_own_credential_is_evidence() {
 async fn outsider_revokes_only_what_their_facility_recorded() {
     let scenario = Scenario::new().await;
     let statement = scenario.record_statement().await;
-    let code = crate::citizens::credential_code(1, scenario.ana, 1);
+    let code = crate::people::citizens::credential_code(1, scenario.ana, 1);
     for (id, code, expected) in [(0, "", "NOT_YOURS"), (statement, "", ""), (0, &code, "")] {
         let (statement, credential_code, request_id) = (at_counter(), code.into(), request_id());
         let request = v1::RevokeConsentRequest {

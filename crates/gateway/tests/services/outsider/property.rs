@@ -6,7 +6,7 @@
 use super::random_request::Filler;
 use super::{ANA, Bookings, Consents, HOSPITAL, People, Referrals, Scenario, outcome};
 use crate::callers::Connection;
-use crate::people::{by_curp, curp};
+use crate::people::registry::{by_curp, curp};
 use http_body_util::{BodyExt, Full};
 use ledger::View;
 use ledger::model::{

@@ -3,8 +3,8 @@
 
 use super::{ANA, HER_HOSPITAL, need};
 use crate::callers::HOSPITAL;
-use crate::people::{by_curp, curp};
-use crate::permission::later;
+use crate::people::consent::later;
+use crate::people::registry::{by_curp, curp};
 use crate::world::{request_id, ward};
 use ledger::View;
 use ledger::model::CommitmentId;

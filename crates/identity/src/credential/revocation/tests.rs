@@ -3,8 +3,8 @@
 use super::*;
 use crate::credential::PublishedKey;
 use crate::credential::Verifier;
-use crate::fresh::RandomBytes;
 use crate::key_text::to_hex;
+use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;
 use std::num::NonZeroU128;
 

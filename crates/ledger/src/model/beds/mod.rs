@@ -1,5 +1,5 @@
 //! Types for bed counts and ward reports.
 
+pub(crate) mod availability;
 pub(crate) mod need;
-pub(crate) mod vacancy;
 pub(crate) mod ward;

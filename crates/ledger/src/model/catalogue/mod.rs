@@ -3,5 +3,5 @@
 pub(crate) mod clues;
 pub(crate) mod facility;
 pub(crate) mod institution;
-pub(crate) mod remote;
 pub(crate) mod service;
+pub(crate) mod teleconsultation;

@@ -2,8 +2,7 @@
 
 use crate::collections::derived::Derived;
 use crate::limits::{SERVICE_CODE_BYTES_MAX, UNRELIABILITY_HALF_LIFE_SECONDS};
-use crate::model::added::Since;
-use crate::model::beds::vacancy::AvailabilitySummary;
+use crate::model::beds::availability::AvailabilitySummary;
 use crate::model::beds::ward::{Registered, Ward};
 use crate::model::ids::{AgendaId, FacilityId};
 use crate::model::moment::Moment;
@@ -11,6 +10,7 @@ use crate::model::numbered::numbered;
 use crate::model::schedules::attendance::Attendance;
 use crate::model::schedules::schedule::Timetable;
 use crate::model::schedules::waiting::{WaitingEntry, WaitingList};
+use crate::model::since::Since;
 use crate::model::text::Text;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;

@@ -2,9 +2,9 @@
 
 pub(crate) mod decision;
 pub(crate) mod offer;
-pub(crate) mod reach;
+pub(crate) mod queue_priority;
 pub(crate) mod referral;
 pub(crate) mod routing;
+pub(crate) mod search_radius;
 pub(crate) mod stage;
 pub(crate) mod times;
-pub(crate) mod turn;

@@ -29,17 +29,17 @@
 
 use super::decision::Decision;
 use super::offer::{Offer, OfferAnswer, OfferKind};
+use super::queue_priority::QueuePriority;
 use super::stage::Stage;
 use super::times::ByTriage;
-use super::turn::QueuePriority;
 use crate::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
-use crate::model::added::Since;
 use crate::model::beds::need::Need;
 use crate::model::cluster::author::Author;
 use crate::model::consent::basis::Triage;
 use crate::model::ids::{CommitmentId, FacilityId, ServiceId};
 use crate::model::moment::Moment;
 use crate::model::people::person::PersonId;
+use crate::model::since::Since;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

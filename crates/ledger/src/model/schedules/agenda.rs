@@ -1,14 +1,14 @@
 //! Compact storage of published slots. An agenda is a regular grid, and only exceptions are stored
 //! per slot.
 
+use super::occupancy::Occupancy;
 use super::quota::Sessions;
 use super::staffing::Staffing;
-use super::taken::Occupancy;
 use crate::collections::derived::Derived;
 use crate::limits::UNREPORTED_AFTER_SECONDS;
-use crate::model::added::Since;
 use crate::model::ids::{FacilityId, ServiceId, SlotId};
 use crate::model::moment::Moment;
+use crate::model::since::Since;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

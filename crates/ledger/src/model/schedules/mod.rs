@@ -3,9 +3,9 @@
 pub(crate) mod agenda;
 pub(crate) mod attendance;
 pub(crate) mod calendar;
+pub(crate) mod occupancy;
 pub(crate) mod opening;
 pub(crate) mod quota;
 pub(crate) mod schedule;
 pub(crate) mod staffing;
-pub(crate) mod taken;
 pub(crate) mod waiting;

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::ServiceId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Frees the bed of a commitment that the ward's last report counted as taken and that has ended

@@ -1,11 +1,11 @@
 //! Confirm how many beds a service has.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::BEDS_PER_SERVICE_MAX;
 use crate::model::ServiceId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Sets a service's confirmed number of beds. Reports are trusted up to that number.

@@ -4,7 +4,7 @@ use super::report::{Report, check_count_time};
 use crate::limits::EXCEPTIONS_MAX;
 use crate::model::{BedCount, Moment, ServiceId, Since, Ward, WardReport};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 

@@ -1,7 +1,7 @@
 //! Report a ward's beds.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{
     BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
 };
@@ -10,7 +10,7 @@ use crate::model::{
     WardReport,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
 

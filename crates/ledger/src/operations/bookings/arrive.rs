@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{Action, CommitmentId, Feature, Moment, Place, Since, Status};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records that the patient has arrived at the facility.

@@ -2,7 +2,7 @@
 
 use crate::model::{Commitment, CommitmentId, Ending, Status};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Cancels a booking and the rest of its group, before the patient has arrived.

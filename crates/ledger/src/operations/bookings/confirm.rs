@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limits::ITEMS_MAX;
 use crate::model::{Action, CommitmentId, Revision, Status};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Turns a hold and the rest of its group into bookings.

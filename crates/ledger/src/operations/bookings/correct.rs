@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{Action, Commitment, CommitmentId, Ending, Feature, Status, Text};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::bookings::corrections::status_before;
 use crate::state::{ApplyContext, rejection_for_ending};
 use alloc::vec::Vec;

@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, Place};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records that the patient has left the bed.

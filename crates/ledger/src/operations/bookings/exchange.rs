@@ -6,7 +6,7 @@ use crate::model::{
     Status,
 };
 use crate::outcome::{Done, Granted};
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{AccessRequest, ApplyContext};
 
 /// Atomically swaps the beds of two admitted patients. It works in full wards, because no bed is

@@ -1,11 +1,11 @@
 //! Extend a hold.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, ITEMS_MAX};
 use crate::model::{Action, CommitmentId, Revision};
 use crate::outcome::{Done, Granted};
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Extends a hold and the rest of its group. They get a new fencing token.

@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, Ending, Place, Status};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records that an appointment has taken place.

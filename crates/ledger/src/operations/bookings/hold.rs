@@ -1,6 +1,6 @@
 //! Hold or book places atomically: the first available candidate of each item.
 
-use crate::bound::Limit;
+use crate::limit_kind::Limit;
 use crate::limits::REASON_BYTES_MAX;
 use crate::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, COMMITMENTS_MAX, HOLD_SECONDS_DEFAULT, HOLD_SECONDS_MAX,
@@ -12,7 +12,7 @@ use crate::model::{
     Text, Triage,
 };
 use crate::outcome::{Done, Granted};
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{
     AccessRequest, ApplyContext, BookedPlace, HeldClass, Patient, QueuedRequester, State,
 };

@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, Ending, Status};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records that the patient of a booking did not come.

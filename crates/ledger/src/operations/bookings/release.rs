@@ -3,7 +3,7 @@
 use crate::model::Ending;
 use crate::model::{CommitmentId, Revision};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Releases a hold and the rest of its group.

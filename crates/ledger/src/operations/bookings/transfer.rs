@@ -1,14 +1,14 @@
 //! Move a booking to another place in one commit.
 
 use super::hold::Search;
-use crate::bound::Limit;
+use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, ITEMS_MAX};
 use crate::model::{
     Action, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId, Ending,
     GroupPosition, Place, QueuePriority, Status, Triage,
 };
 use crate::outcome::{Done, Granted};
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{AccessRequest, ApplyContext};
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::model::FacilityId;
 use crate::model::FacilityStatus;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

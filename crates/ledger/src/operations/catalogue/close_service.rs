@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::ServiceId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Closes a service. Rejected while it has live commitments, which the rejection lists.

@@ -1,12 +1,12 @@
 //! Merge a duplicate facility into another.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::ALIASES_PER_FACILITY_MAX;
 use crate::model::FacilityId;
 use crate::model::{Alias, FacilityStatus};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

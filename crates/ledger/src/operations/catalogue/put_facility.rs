@@ -1,8 +1,8 @@
 //! Register or update a facility.
 
-use crate::bound::Limit;
 use crate::collections::derived::Derived;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
@@ -12,7 +12,7 @@ use crate::model::{
     ServiceProfile, ServiceStatus, Since, Text, Unreliability, Ward,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;

@@ -1,11 +1,11 @@
 //! Register an institution or rename it.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{HOLIDAYS_MAX, INSTITUTIONS_MAX};
 use crate::model::{Institution, InstitutionCode};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Registers an institution, or changes the one that has this code.

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{FacilityId, FacilityStatus};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{ServiceId, ServiceStatus};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Reopens a closed service. Nothing is granted there until its ward reports or its agendas are

@@ -1,11 +1,11 @@
 //! Set a service's admission rules.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::BEDS_PER_SERVICE_MAX;
 use crate::model::{Intake, ServiceId};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Sets a service's admission rules: a sex restriction, the beds reserved for its own affiliates,

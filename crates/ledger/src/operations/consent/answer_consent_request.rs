@@ -1,13 +1,13 @@
 //! Answer a consent request.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::model::{
     Action, Basis, BasisKind, Channel, CommitmentId, Consent, ConsentRequestId, Evidence, Moment,
     Scope, Since, Status,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

@@ -4,7 +4,7 @@ use super::enter_order::has_ended;
 use crate::events::EventKind;
 use crate::model::OrderId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records a second officer's confirmation of an order, which makes the order effective.

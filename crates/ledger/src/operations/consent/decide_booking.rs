@@ -2,7 +2,7 @@
 
 use crate::model::{Channel, CommitmentId, Disposition};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records a patient's decision about a booking whose consent was revoked or whose coverage is

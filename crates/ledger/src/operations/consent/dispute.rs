@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{CommitmentId, Text};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records that a facility cannot honour a commitment or never agreed to it. The commitment uses

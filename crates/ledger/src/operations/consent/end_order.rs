@@ -4,7 +4,7 @@ use super::enter_order::has_ended;
 use crate::events::EventKind;
 use crate::model::{BasisKind, OrderId};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Ends an order that the court withdrew or that was entered by mistake. Bookings with no other

@@ -1,13 +1,13 @@
 //! Enter a judicial order.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{
     ORDERS_KEPT_PER_PERSON_MAX, ORDERS_MAX, ORDERS_PER_PERSON_MAX, REFERENCE_BYTES_MAX,
 };
 use crate::model::{Author, Moment, Order, OrderId, PersonId, Scope, Text};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, BasisRecord};
 
 /// Enters a duly justified judicial order. It permits nothing until a second officer has

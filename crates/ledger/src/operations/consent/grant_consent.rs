@@ -1,14 +1,14 @@
 //! Record a consent.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{CONSENTS_MAX, CONSENTS_PER_PERSON_MAX, SCOPE_INSTITUTIONS_MAX};
 use crate::model::{
     Attestation, BasisKind, Channel, Consent, ConsentId, Evidence, Moment, PersonId, Role, Scope,
     Since,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, BasisRecord};
 
 /// Records a consent that a person gave with their own credential or before a witness.

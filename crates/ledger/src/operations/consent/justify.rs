@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{BasisKind, JustificationId, JustificationReason};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records why an emergency left no time to obtain consent. Overdue justifications are still

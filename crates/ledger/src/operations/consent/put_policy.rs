@@ -1,14 +1,14 @@
 //! Set a new version of the policy.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{
     COHORTS_MAX, FEEDERS_MAX, JOURNAL_DAYS_MIN, POLICIES_MAX, POLICY_SECONDS_MAX,
     POLICY_SECONDS_MIN, RULES_MAX,
 };
 use crate::model::{Action, Actions, BasisKind, Policy, PolicyVersion};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Replaces the policy, if its current version is the expected one. Rules carry their own effective

@@ -2,7 +2,7 @@
 
 use crate::model::{CommitmentId, Moment};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Reviews an appointment whose patient will no longer be covered by the institution on its day. If

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{BasisKind, ConsentDispute, ConsentId, ConsentReview, Disposition, Moment};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// A second staff member confirms that the person gave a consent that a colleague recorded.

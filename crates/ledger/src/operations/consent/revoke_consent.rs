@@ -2,7 +2,7 @@
 
 use crate::model::{BasisKind, Channel, ConsentId, Disposition, Moment};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Revokes a consent, effective for all later log entries. Holds that depend on it are released.

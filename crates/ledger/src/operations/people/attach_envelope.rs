@@ -1,13 +1,13 @@
 //! Attach a patient's encrypted identity to a booking.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{ENVELOPES_BYTES_MAX, ENVELOPES_MAX};
 use crate::model::{
     Action, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose, Sealed, Since,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// The second step of disclosure. After a facility has accepted, the desk attaches the patient's

@@ -1,9 +1,9 @@
 //! Issue, renew, replace, suspend or revoke a credential.
 
-use crate::bound::Limit;
+use crate::limit_kind::Limit;
 use crate::model::{Credential, CredentialStatus, Day, Moment, PersonId, PersonStatus, Policy};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Changes a person's credential. The gateway signs and prints credentials from this record. Only

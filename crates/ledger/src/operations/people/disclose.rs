@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{Action, InstitutionCode, PersonId, Purpose};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Authorises and journals a disclosure before the data is shown, so that the person can see who

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{Author, Role};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Revokes all tokens issued to a caller so far, for example after a lost phone. Callers can revoke

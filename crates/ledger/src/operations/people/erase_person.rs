@@ -8,7 +8,7 @@ use crate::model::{
 };
 use crate::operations::consent::enter_order::has_ended;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

@@ -1,11 +1,11 @@
 //! Import an institution's affiliation data.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
 use crate::model::{Affiliation, Coverage, Day, InstitutionCode, Link, PersonId, PersonStatus};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, Feed};
 use alloc::vec::Vec;
 

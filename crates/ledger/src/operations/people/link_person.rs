@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{Link, PersonId};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
 
 /// Adds an identifier token to a person: the same identifier under a newer key, or another

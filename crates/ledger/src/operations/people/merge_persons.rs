@@ -1,14 +1,14 @@
 //! Merge two records of the same person.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::{
     AFFILIATIONS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX,
     ORDERS_KEPT_PER_PERSON_MAX,
 };
 use crate::model::{Credential, CredentialStatus, Day, Person, PersonId, PersonStatus, Since};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
 
 /// Merges a temporary or duplicate record into another, to which all references then resolve.

@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;
 use crate::model::{Clues, EnvelopeKey, FacilityId, Fingerprint};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Publishes the key that new envelopes for a facility use. Earlier keys stay valid for existing

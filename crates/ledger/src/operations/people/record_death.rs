@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::{PersonId, Text};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records a death, which ends the person's referrals and holds and prevents new ones. With

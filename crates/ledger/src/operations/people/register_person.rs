@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{Link, Person, PersonId, PersonStatus};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Registers a person, or returns the existing one if the identifier token is already linked.

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::model::{CommitmentId, Purpose};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Authorises a facility to read a booking's envelope. The access is committed and journalled

@@ -2,7 +2,7 @@
 
 use crate::model::CommitmentId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Destroys a booking's envelope. The journal still records that it existed.

@@ -1,11 +1,11 @@
 //! Unlink an identifier from a person.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
+use crate::limit_kind::Limit;
 use crate::limits::LINKS_PER_PERSON_MAX;
 use crate::model::{Link, PersonId};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

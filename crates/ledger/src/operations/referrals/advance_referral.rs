@@ -1,12 +1,12 @@
 //! Advance a referral to a later stage.
 
-use crate::bound::Limit;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
+use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_MARGIN_SECONDS, ARRIVAL_SECONDS_MAX};
 use crate::model::{Commitment, CommitmentId, Moment, Place, ReferralId, Stage};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Records the progress of a referred patient.

@@ -1,13 +1,13 @@
 //! Answer an offer.
 
-use super::placing::hold_for;
+use super::referral_holds::hold_for;
 use crate::limits::{HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX};
 use crate::model::{
     Action, CommitmentId, DeclineReason, Offer, OfferAnswer, OfferKind, Referral, ReferralId, Text,
 };
 use crate::operations::bookings::hold::{Hold, Terms};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec;
 

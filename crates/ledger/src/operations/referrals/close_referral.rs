@@ -3,7 +3,7 @@
 use crate::model::numbered::numbered;
 use crate::model::{CloseReason, ReferralId, Role, Stage};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Closes a referral that was withdrawn or is no longer needed. Its offers end and its hold or

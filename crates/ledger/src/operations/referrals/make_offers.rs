@@ -3,7 +3,7 @@
 use super::offering::{OfferMode, Offering};
 use crate::model::{Action, ReferralId};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Proposes a search result for a referral. The round makes it safe to repeat after a crash.

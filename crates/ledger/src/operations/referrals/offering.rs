@@ -1,9 +1,9 @@
 //! Search results for a referral, and how they become offers.
 
-use super::placing::hold_for;
-use crate::bound::Limit;
+use super::referral_holds::hold_for;
 use crate::digest::{Digester, Digestible};
 use crate::events::referral::ReferralEvent;
+use crate::limit_kind::Limit;
 use crate::limits::{
     ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, OFFER_CANDIDATES_MAX, OFFERS_MAX,
     REASON_BYTES_MAX,
@@ -14,7 +14,7 @@ use crate::model::{
     ServiceId, Since, Stage, Text, Triage,
 };
 use crate::operations::bookings::hold::{Hold, Terms};
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
 use alloc::vec;

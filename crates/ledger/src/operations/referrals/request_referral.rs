@@ -1,15 +1,15 @@
 //! Request a referral.
 
 use super::offering::InitialOffering;
-use crate::bound::Limit;
 use crate::events::referral::ReferralEvent;
+use crate::limit_kind::Limit;
 use crate::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};
 use crate::model::{
     Author, FacilityId, Moment, Need, PersonId, Referral, ReferralId, Role, Since, Stage,
     Suggestion, Triage,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

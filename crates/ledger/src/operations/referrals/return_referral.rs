@@ -1,13 +1,13 @@
 //! Refer a patient back to the origin, or waive the return.
 
-use super::placing::hold_for;
-use crate::bound::Limit;
+use super::referral_holds::hold_for;
 use crate::events::referral::ReferralEvent;
+use crate::limit_kind::Limit;
 use crate::limits::OFFER_CANDIDATES_MAX;
 use crate::model::{CloseReason, FacilityId, Place, Referral, ReferralId, ReturnReason, Stage};
 use crate::operations::bookings::hold::{Hold, Terms};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

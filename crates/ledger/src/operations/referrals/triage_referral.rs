@@ -8,7 +8,7 @@ use crate::model::{
     Triage,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

@@ -4,7 +4,7 @@ use crate::ScheduleEvent;
 use crate::events::EventKind;
 use crate::model::AgendaId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 

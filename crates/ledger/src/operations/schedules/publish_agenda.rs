@@ -1,12 +1,12 @@
 //! Publish slots.
 
-use crate::bound::Limit;
+use crate::limit_kind::Limit;
 use crate::limits::{
     AGENDA_AHEAD_SECONDS_MAX, AGENDAS_PER_SERVICE_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
 };
 use crate::model::{AgendaId, AgendaShape, Moment, ServiceId};
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 
 /// Publishes a block of slots of a service.

@@ -1,7 +1,7 @@
 //! Set a service's schedule.
 
-use super::fitting::ReconcilePlan;
 use super::lanes::Layout;
+use super::reconcile::ReconcilePlan;
 use crate::digest::{Digester, Digestible};
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{

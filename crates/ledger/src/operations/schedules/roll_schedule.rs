@@ -1,7 +1,7 @@
 //! Advance a service's booking horizon.
 
-use super::fitting::ReconcilePlan;
 use super::lanes::Layout;
+use super::reconcile::ReconcilePlan;
 use crate::model::{
     AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId, Sessions, Since,
 };

@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::AgendaId;
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 
 /// Withdraws an agenda. Rejected while it has live commitments; block its slots first.

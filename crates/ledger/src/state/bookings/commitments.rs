@@ -5,7 +5,7 @@ use crate::model::{
     Author, Commitment, CommitmentId, Ending, Feature, Moment, Place, Referral, Revision, Role,
     Status,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
 
 impl State {

@@ -6,7 +6,7 @@ use crate::model::{
     AgendaId, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer, OfferAnswer,
     Place, ReferralId, Since, SlotId, Stage, Status,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::rejection_for_ending;
 use crate::state::{ApplyContext, Due, State};
 use alloc::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! Moving slots that were booked together, such as the two halves of a long visit.
 
 use crate::model::{Booker, CommitmentId, Moment, Place, SlotId, Status};
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::State;
 use alloc::vec::Vec;
 

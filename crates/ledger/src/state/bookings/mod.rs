@@ -1,11 +1,11 @@
 //! Stored state of holds and bookings.
 
 pub(crate) mod commitments;
+pub(crate) mod competing_referrals;
 pub(crate) mod corrections;
-pub(crate) mod elsewhere;
+pub(crate) mod ended_needs;
 pub(crate) mod exchanges;
 pub(crate) mod groups;
-pub(crate) mod holds;
-pub(crate) mod needs;
+pub(crate) mod participants;
+pub(crate) mod patient_conflicts;
 pub(crate) mod series;
-pub(crate) mod sides;

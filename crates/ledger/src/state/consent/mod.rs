@@ -1,7 +1,7 @@
 //! Stored state of consent, judicial orders and the policy.
 
+pub(crate) mod basis_index;
+pub(crate) mod dependents;
 pub(crate) mod evidence;
-pub(crate) mod papers;
+pub(crate) mod legal_check;
 pub(crate) mod permissions;
-pub(crate) mod permit;
-pub(crate) mod resting;

@@ -1,12 +1,12 @@
 //! Legal bases: the policy, consents, judicial orders, consent requests and justifications, and the
 //! commitments that depend on them.
 
-use super::papers::{BasisIndex, BasisRecord};
-use super::resting::Dependents;
-use crate::bound::Limit;
+use super::basis_index::{BasisIndex, BasisRecord};
+use super::dependents::Dependents;
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::events::{Crossing, EventKind};
+use crate::limit_kind::Limit;
 use crate::limits::{CONSENT_REQUESTS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, JUSTIFICATIONS_MAX};
 use crate::model::{
     Action, Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest,
@@ -14,7 +14,7 @@ use crate::model::{
     Order, OrderId, PersonId, Policy, PolicyVersion, Purposes, Status,
 };
 use crate::outcome::Done;
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use crate::state::{AccessRequest, ApplyContext, Due, State};
 use alloc::vec::Vec;
 use imbl::OrdSet;

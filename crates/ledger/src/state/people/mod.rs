@@ -1,17 +1,17 @@
 //! The register of people: their identifier tokens, affiliations and credentials.
 
-pub(crate) mod belonging;
-pub(crate) mod logins;
+pub(crate) mod ownership;
 pub(crate) mod representations;
+pub(crate) mod revocations;
 
-use crate::bound::Limit;
 use crate::collections::persistent_map::PersistentMap;
 use crate::digest::{Digest, record_hash};
+use crate::limit_kind::Limit;
 use crate::limits::{LINKS_PER_PERSON_MAX, PEOPLE_MAX};
 use crate::model::{
     CredentialStatus, Day, InstitutionCode, Link, Moment, Person, PersonId, PersonStatus,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
 

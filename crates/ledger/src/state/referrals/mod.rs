@@ -1,6 +1,6 @@
 //! The table of referrals and its indexes.
 
-pub(crate) mod invited;
+pub(crate) mod invitations;
 pub(crate) mod offers;
 pub(crate) mod transitions;
 
@@ -12,7 +12,7 @@ use crate::model::{
     CommitmentId, FacilityId, Moment, PersonId, QueuePriority, Referral, ReferralId, ReferralTimes,
     ServiceClass, ServiceId, Stage, StageTimeouts, Triage,
 };
-use crate::refusal::Rejection;
+use crate::rejection::Rejection;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;

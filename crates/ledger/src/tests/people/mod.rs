@@ -3,6 +3,6 @@
 pub(crate) mod affiliations;
 pub(crate) mod credentials;
 pub(crate) mod envelopes;
-pub(crate) mod logins;
 pub(crate) mod registry;
 pub(crate) mod representations;
+pub(crate) mod revocations;

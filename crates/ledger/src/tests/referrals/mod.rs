@@ -1,6 +1,6 @@
 //! Tests of referrals and their offers.
 
-pub(crate) mod advice;
+pub(crate) mod initial_offering;
 pub(crate) mod lifecycle;
 pub(crate) mod offers;
 pub(crate) mod queue;

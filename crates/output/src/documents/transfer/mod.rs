@@ -2,8 +2,8 @@
 //! plus the counter-referral section. It is part of a Mexican clinical record, so it is always in
 //! Spanish.
 
+use super::layout::{Document, Field};
 use super::note::{FORM, Note};
-use super::page::{Document, Field};
 use crate::drawing::Drawing;
 use crate::formats::Cell;
 use crate::tables;

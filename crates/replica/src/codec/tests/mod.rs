@@ -1,16 +1,16 @@
 //! Tests the codec against the published schema, golden bytes from earlier releases, and arbitrary
 //! input.
 
-mod draw;
+mod generator;
 mod goldens;
-mod known;
 pub(super) mod mode;
-mod published;
 mod released_digests;
+mod schema;
+mod test_value;
 
-pub(super) use draw::Generator;
-pub(super) use known::{TestFields, TestValue, number};
-pub(super) use published::{MessageBuilder, Schema};
+pub(super) use generator::Generator;
+pub(super) use schema::{MessageBuilder, Schema};
+pub(super) use test_value::{TestFields, TestValue, number};
 
 use super::message::Choice;
 use super::record::{ChunkWriter, Record, decode_meta, encode_meta, read_chunk};
@@ -87,7 +87,7 @@ fn declarations(text: &str) -> BTreeSet<String> {
 #[test]
 fn stored_proto_matches_the_codec_tables() {
     let mut types = Schema::new();
-    known::publish(&mut types);
+    test_value::publish(&mut types);
     let (text, on_disk) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
     let (now, before) = (declarations(&text), declarations(&on_disk));
     let removed: Vec<_> = before.difference(&now).collect();

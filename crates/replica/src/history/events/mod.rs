@@ -1,8 +1,8 @@
 //! Queries for events by subject: all events about a person, or all events of a referral.
 
 use super::error::HistoryError;
+use super::pruned_prefix::PrunedPrefix;
 use super::query::{HistoryToken, PageRange, read_events};
-use super::stump::PrunedPrefix;
 use super::{History, key};
 use ledger::Event;
 use ledger::model::{PersonId, ReferralId, Revision};

@@ -3,7 +3,7 @@
 //! memory. The tree is rebuilt from the journal along with the index.
 
 use super::error::HistoryError;
-use super::stump::PrunedPrefix;
+use super::pruned_prefix::PrunedPrefix;
 use super::{History, key};
 use audit::{Consistency, Frontier, Hash, Inclusion, Nodes};
 use ledger::model::{Moment, Revision};

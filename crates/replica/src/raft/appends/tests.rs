@@ -4,7 +4,7 @@ use super::*;
 use crate::member::{ClusterIdentity, NodeId};
 use crate::raft::config::{Entry, Proposal};
 use crate::runtime::clock::SystemClock;
-use crate::runtime::parts::Network;
+use crate::runtime::dependencies::Network;
 use async_trait::async_trait;
 use bytes::Bytes;
 use openraft::CommittedLeaderId;
@@ -31,7 +31,7 @@ impl Network for SlowPeer {
         _: Instant,
     ) -> Result<Bytes, Unreachable> {
         let cluster_identity = ClusterIdentity { cluster: 1, fingerprint: [0; 32] };
-        let (_, message) = crate::peers::wrapping::split_header(&cluster_identity, body)
+        let (_, message) = crate::peers::header::split_header(&cluster_identity, body)
             .expect("the peer header is valid");
         let append = AppendMessage::decode(message).expect("the message is an append");
         let request = append.request().expect("the append has all required fields");

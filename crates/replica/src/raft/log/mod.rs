@@ -12,8 +12,8 @@ use crate::raft::config::{
     Entry, LogId, RaftStorageError, RaftTypes, Vote, read_error, write_error,
 };
 use crate::raft::early_send::EarlySend;
-use crate::raft::waiting::PendingProposals;
-use crate::raft::words::{EntryMessage, LogIdMessage, VoteMessage};
+use crate::raft::messages::{EntryMessage, LogIdMessage, VoteMessage};
+use crate::raft::pending::PendingProposals;
 use crate::raft::writer::{Done, Request};
 use bytes::Bytes;
 use ledger::model::FeatureLevel;

@@ -2,7 +2,7 @@
 
 use crate::raft::config::{Entry, LogId, Proposal, Vote};
 use crate::raft::log::LogStore;
-use crate::raft::waiting::PendingProposals;
+use crate::raft::pending::PendingProposals;
 use crate::raft::writer::{LogWriter, Request};
 use crate::runtime::background::{Completions, Worker, worker_job};
 use bytes::Bytes;

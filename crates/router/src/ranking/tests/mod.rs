@@ -1,7 +1,7 @@
 //! Tests ranking on a small fixture.
 
 mod country;
-mod law;
+mod legal_basis;
 mod needs;
 mod oracle;
 mod weights;

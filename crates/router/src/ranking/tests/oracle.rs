@@ -2,9 +2,9 @@
 
 use super::world::{START, World, bed_need};
 use crate::geo::sphere;
-use crate::geo::way::TravelEstimator;
+use crate::geo::travel_time::TravelEstimator;
 use crate::limits::FREE_COUNTED_MAX;
-use crate::ranking::judge::Evaluator;
+use crate::ranking::evaluate::Evaluator;
 use crate::ranking::query::is_level_sufficient;
 use crate::{Candidate, MeasuredTravelTimes, Query, ServiceIndex, rank};
 use ledger::Operation;

@@ -1,6 +1,6 @@
 //! Chooses a full ward for an emergency when no free bed is near enough.
 
-use crate::geo::atlas::ServiceIndex;
+use crate::geo::service_index::ServiceIndex;
 use crate::ranking::candidate::Candidate;
 use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};

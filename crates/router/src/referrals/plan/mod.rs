@@ -1,9 +1,9 @@
 //! Plans the offers for a searching referral: which facilities get one, and in which mode.
 
-use crate::geo::atlas::ServiceIndex;
+use crate::geo::service_index::ServiceIndex;
 use crate::ranking::cost::{Cost, CostInputs};
+use crate::referrals::competing::has_competing_referral;
 use crate::referrals::nearer::retain_nearer;
-use crate::referrals::rivals::has_competing_referral;
 use crate::referrals::search::search;
 use ledger::View;
 use ledger::model::{

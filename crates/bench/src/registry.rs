@@ -1,0 +1,115 @@
+//! Benchmarks with a patient registry: verification, and booking while the registry is written to
+//! checkpoints.
+
+use super::command::{TestBed, print_line};
+use super::interleave::interleave;
+use super::people;
+use super::unary::{self, CallOptions};
+use super::verify;
+use crate::arguments::BenchPeople;
+use demo::people::install_default_policy;
+use demo::{Connections, DemoError};
+use serde_json::json;
+use std::convert::Infallible;
+use std::time::{Duration, Instant};
+use tonic::Request;
+use wire::v1::SaveSnapshotRequest;
+use wire::v1::cluster_service_client::ClusterServiceClient;
+
+/// Timeout for writing a checkpoint: the longest deadline that servers accept.
+const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);
+
+impl TestBed {
+    /// Measures one verification per call, alternating with the echo baseline.
+    pub(super) async fn verify(&self, args: &BenchPeople) -> Result<(), DemoError> {
+        let connections = self.leader().await?;
+        install_default_policy(&connections).await?;
+        let curps = people::feed(&connections, args.people).await?;
+        for in_flight in args.in_flight.iter().copied() {
+            let calls = |duration| CallOptions { in_flight, duration, steady: false, json: false };
+            let echo = async |seconds| {
+                Ok::<_, DemoError>(
+                    verify::closed_loop(&self.echo_connections, &curps, calls(seconds)).await,
+                )
+            };
+            let verify =
+                async |seconds| Ok(verify::closed_loop(&connections, &curps, calls(seconds)).await);
+            let (echoed, measured) = interleave(args.scale.seconds, echo, verify).await?;
+            let parameters = |operation: &str| {
+                json!({
+                    "in_flight": in_flight, "people": args.people, "operation": operation,
+                })
+            };
+            print_line(&echoed.to_json("echo-verify", &parameters("one echoed call")));
+            print_line(&measured.to_json("verify", &parameters("one person verified by CURP")));
+            print_line(&json!({
+                "measurement": "verify_to_echo", "in_flight": in_flight,
+                "ratio": measured.ratio_to(&echoed),
+            }));
+        }
+        Ok(())
+    }
+
+    /// Measures bookings without checkpoints, and then while the leader writes them continuously.
+    /// The bookings are for unregistered people, and no policy is set.
+    pub(super) async fn checkpoint(&self, args: &BenchPeople) -> Result<(), DemoError> {
+        let connections = self.leader().await?;
+        people::feed(&connections, args.people).await?;
+        for in_flight in args.in_flight.iter().copied() {
+            self.book_while(args, &connections, in_flight, false).await?;
+            self.book_while(args, &connections, in_flight, true).await?;
+        }
+        Ok(())
+    }
+
+    async fn book_while(
+        &self,
+        args: &BenchPeople,
+        connections: &Connections,
+        in_flight: u32,
+        saving: bool,
+    ) -> Result<(), DemoError> {
+        let duration = args.scale.seconds;
+        let calls = CallOptions { in_flight, duration, steady: args.scale.steady, json: false };
+        let mut durations = Vec::new();
+        let booking = async {
+            match args.rate {
+                Some(rate) => unary::open_loop(connections, &self.pool, calls, rate).await,
+                None => unary::closed_loop(connections, &self.pool, calls).await,
+            }
+        };
+        let (measured, booked) = if saving {
+            tokio::select! {
+                booked = booking => booked,
+                never = save_checkpoints(connections, &mut durations) => match never? {},
+            }
+        } else {
+            booking.await
+        };
+        self.cancel_bookings(booked).await?;
+        print_line(&measured.to_json(
+            if saving { "booking-while-saving" } else { "booking-while-not-saving" },
+            &json!({
+                "in_flight": in_flight, "rate": args.rate, "people": args.people,
+                "checkpoints": durations.len(), "checkpoint_millis": durations,
+                "operation": "one booking (hold and confirm in one command)",
+            }),
+        ));
+        Ok(())
+    }
+}
+
+/// Saves checkpoints continuously, and records each one's duration in milliseconds.
+async fn save_checkpoints(
+    connections: &Connections,
+    durations: &mut Vec<u64>,
+) -> Result<Infallible, DemoError> {
+    let mut client = ClusterServiceClient::new(connections.channel(0));
+    loop {
+        let started = Instant::now();
+        let mut request = Request::new(SaveSnapshotRequest {});
+        request.set_timeout(CHECKPOINT_TIMEOUT);
+        client.save_snapshot(request).await?;
+        durations.push(u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX));
+    }
+}

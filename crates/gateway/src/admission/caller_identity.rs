@@ -1,0 +1,218 @@
+//! The caller context, from credentials and the headers `x-cupo-author: desk:17`, `x-cupo-facility:
+//! OCIMB000011` and `x-cupo-person:` with a person id. Credentials take precedence, and the headers
+//! must agree with them.
+
+use super::Authentication;
+use super::authentication::{REVOKED, unauthenticated};
+use crate::admission::roles::{AccessRule, AccessScope};
+use crate::errors::ApiError;
+use auth::AuthError;
+use i18n::t;
+use ledger::model::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
+use ledger::{Rejection, View};
+use prost::bytes::Bytes;
+use std::fmt::Display;
+use std::num::NonZeroU128;
+use tonic::Extensions;
+use tonic::metadata::MetadataMap;
+use wire::convert::request;
+use wire::v1::ErrorReason;
+use wire::{FieldError, Problem, v1};
+
+/// The caller of a call, independent of its request message.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct CallerIdentity {
+    /// The author. For unauthenticated loopback callers, the request message can override it.
+    pub author: Option<Author>,
+    /// The caller's facility.
+    pub facility: Option<Clues>,
+    /// The caller's institution, if the credentials specify one.
+    pub institution: Option<InstitutionCode>,
+    /// The caller's own person id, or that of the patient being attended.
+    pub person: Option<PersonId>,
+    /// Whether the request carries that person's valid signed credential.
+    pub credential_presented: bool,
+    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`] checks that this
+    /// is allowed.
+    pub representative: Option<PersonId>,
+    /// Whether a helper of that person may make this call.
+    pub allows_helpers: bool,
+    /// How the call is authenticated.
+    pub authentication: Authentication,
+    /// Whether the caller may use this method only on their own resources.
+    pub own_only: bool,
+}
+
+impl CallerIdentity {
+    /// Reads the caller context and checks that the caller may call the method.
+    pub fn read(metadata: &MetadataMap, extensions: &Extensions) -> Result<Self, ApiError> {
+        let claimed = Self::from_headers(metadata)?;
+        let authentication = extensions.get::<Authentication>().copied().unwrap_or_default();
+        let rule = extensions.get::<AccessRule>().ok_or(Rejection::RoleMissing)?;
+        if authentication == Authentication::TrustedLoopback {
+            return if rule.may_claim(claimed.author) {
+                Ok(claimed)
+            } else {
+                Err(Rejection::RoleMissing.into())
+            };
+        }
+        let caller = claimed.authenticated_by(authentication)?;
+        rule.authorize(authentication.caller())?;
+        Ok(Self {
+            own_only: rule.scope(caller.author) == AccessScope::Own,
+            allows_helpers: rule.allows_helpers,
+            ..caller
+        })
+    }
+
+    /// Reads the identity headers.
+    fn from_headers(metadata: &MetadataMap) -> Result<Self, ApiError> {
+        let text = |key| metadata.get(key).map(|value| value.to_str().unwrap_or("?"));
+        Ok(Self {
+            author: text("x-cupo-author").map(author).transpose()?,
+            facility: text("x-cupo-facility")
+                .map(|code| {
+                    let invalid = |error| FieldError::new("x-cupo-facility", Problem::Clues(error));
+                    Clues::parse(code).map_err(invalid)
+                })
+                .transpose()?,
+            person: text("x-cupo-person").map(person).transpose()?,
+            ..Self::default()
+        })
+    }
+
+    /// Checks the headers against the credentials. Staff may specify the patient, and an operator
+    /// the facility, so that facilities without credentials can be served by telephone.
+    fn authenticated_by(self, authentication: Authentication) -> Result<Self, ApiError> {
+        let Some(caller) = authentication.caller() else {
+            let claims_identity =
+                self.author.is_some() || self.facility.is_some() || self.person.is_some();
+            return if claims_identity {
+                Err(ErrorReason::LoginMissing.into())
+            } else {
+                Ok(Self { authentication, ..Self::default() })
+            };
+        };
+        let own_author = caller.author;
+        same_author(own_author, self.author)?;
+        let may_act_for_any_facility =
+            own_author.role == Role::Operator && caller.facility.is_none();
+        if self.facility.is_some() && self.facility != caller.facility && !may_act_for_any_facility
+        {
+            let login =
+                caller.facility.map_or_else(|| own_author.to_string(), |own| own.to_string());
+            let requested =
+                self.facility.map(|requested| requested.to_string()).unwrap_or_default();
+            let facts: [(&str, &dyn Display); 2] = [("login", &login), ("asked", &requested)];
+            return Err(ApiError::with(ErrorReason::NotYourFacility, &facts));
+        }
+        let is_citizen = own_author.role == Role::Citizen;
+        let for_another = is_citizen && self.person.is_some() && self.person != caller.person;
+        if for_another && !(caller.verified && caller.person.is_some()) {
+            return Err(ApiError::with(ErrorReason::NotYourself, &[("login", &own_author)]));
+        }
+        Ok(Self {
+            author: Some(own_author),
+            facility: caller.facility.or(self.facility),
+            institution: caller.institution,
+            person: if is_citizen { self.person.or(caller.person) } else { self.person },
+            representative: caller.person.filter(|_| for_another),
+            authentication,
+            ..Self::default()
+        })
+    }
+
+    /// Checks that the credentials are still valid: a token may be revoked, and a stream may
+    /// outlive it.
+    ///
+    /// # Errors
+    /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Rejection::OnlyThePerson`]
+    /// if the caller may not act for the specified person; [`ErrorReason::NotYourFacility`] if the
+    /// credentials name a facility of another institution.
+    pub fn check_valid(&self, view: &View, now: Moment) -> Result<(), ApiError> {
+        let Some(caller) = self.authentication.caller() else { return Ok(()) };
+        if Moment::from_seconds(caller.expires_at) <= now {
+            return Err(AuthError::Expired.into());
+        }
+        // An institution's identity provider cannot vouch for another institution's hospitals.
+        if let Some((clues, own)) = caller.facility.zip(caller.institution)
+            && let Some(record) = view.resolve(&clues).and_then(|id| view.facility(id))
+            && record.profile.institution != own
+        {
+            let facts: [(&str, &dyn Display); 2] = [("login", &own), ("asked", &clues)];
+            return Err(ApiError::with(ErrorReason::NotYourFacility, &facts));
+        }
+        if let Some((person, representative)) = self.person.zip(self.representative) {
+            let not_represented =
+                || ApiError::with(ErrorReason::NotYourself, &[("login", &caller.author)]);
+            let record =
+                view.representation(person, representative, now).ok_or_else(not_represented)?;
+            if record.kind == RepresentationKind::Helper && !self.allows_helpers {
+                return Err(Rejection::OnlyThePerson.into());
+            }
+        }
+        let is_token = matches!(self.authentication, Authentication::Token(_));
+        let revoked_at = view.tokens_revoked_at(caller.author).filter(|_| is_token);
+        match revoked_at {
+            Some(revoked_at) if Moment::from_seconds(caller.issued_at) <= revoked_at => {
+                Err(unauthenticated(REVOKED))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the authenticated author; `None` for unauthenticated callers.
+    pub fn authenticated(&self) -> Option<Author> {
+        self.authentication.caller().map(|caller| caller.author)
+    }
+
+    /// Returns the author: from the credentials, or else the message, or else the header.
+    ///
+    /// # Errors
+    /// If the message specifies an author other than the caller.
+    pub fn author(&self, specified: Option<&v1::Author>) -> Result<Option<Author>, ApiError> {
+        let specified = request::author(specified)?;
+        match (self.authentication, self.author) {
+            (Authentication::TrustedLoopback, own_author) => Ok(specified.or(own_author)),
+            (_, Some(own_author)) => same_author(own_author, specified).map(|()| Some(own_author)),
+            (_, None) if specified.is_some() => Err(ErrorReason::LoginMissing.into()),
+            (_, None) => Ok(None),
+        }
+    }
+
+    /// Returns the patient of a request. For a citizen it defaults to the call's person.
+    pub fn patient(&self, specified: Bytes) -> Bytes {
+        match self.authenticated() {
+            Some(Author { role: Role::Citizen, .. }) if specified.is_empty() => {
+                request::person_bytes(self.person)
+            }
+            _ => specified,
+        }
+    }
+}
+
+/// Rejects a specified author that differs from the authenticated one.
+fn same_author(own_author: Author, specified: Option<Author>) -> Result<(), ApiError> {
+    match specified {
+        Some(other) if other != own_author => {
+            let facts: [(&str, &dyn Display); 2] = [("login", &own_author), ("asked", &other)];
+            Err(ApiError::with(ErrorReason::OtherAuthor, &facts))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Parses an author such as `desk:17`.
+fn author(text: &str) -> Result<Author, FieldError> {
+    Author::parse(&text.to_ascii_lowercase()).ok_or_else(|| {
+        FieldError::new("x-cupo-author", Problem::Identifier(t!("api-written-desk-17").into()))
+    })
+}
+
+/// Parses a person id in its display form, a UUID.
+fn person(text: &str) -> Result<PersonId, FieldError> {
+    let number = request::uuid("x-cupo-person", text)?;
+    NonZeroU128::new(number)
+        .map(PersonId)
+        .ok_or_else(|| FieldError::new("x-cupo-person", Problem::Missing))
+}

@@ -1,0 +1,259 @@
+//! Maps each operation to the resources that it accesses. The match is exhaustive, so a new
+//! operation must be added here.
+
+use crate::ownership::check::{CareParties, Resource};
+use calendar::Zone;
+use ledger::model::{
+    AgendaId, BasisKind, CalendarOwner, CommitmentId, ConsentId, ConsentRequestId, Disposition,
+    FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId,
+};
+use ledger::operations::{
+    ChangeCredential, CloseReferral, DecideBooking, Disclose, EarlyCloseReason, ErasePerson, Hold,
+    LinkPerson, UnlinkPerson,
+};
+use ledger::{Operation, Rejection, View};
+
+/// Builds the match: first operations that access one resource, grouped by lookup method, then the
+/// others.
+macro_rules! touched {
+    ($read:ident, $act:ident, { $($how:ident $field:ident: $($name:ident)+;)* } $($others:tt)*) => {
+        match $act {
+            $($(Operation::$name(act) => vec![$read.$how(act.$field)?],)+)*
+            $($others)*
+        }
+    };
+}
+
+/// Returns the resources that an operation accesses in a view.
+///
+/// # Errors
+/// If a referenced record does not exist.
+pub(crate) fn of_operation(view: &View, act: &Operation) -> Result<Vec<Resource>, Rejection> {
+    let read = Resolver(view);
+    Ok(touched!(read, act, {
+        service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
+        service service: PutSchedule RollSchedule;
+        agenda agenda: BlockSlots WithdrawAgenda;
+        booking commitment: Confirm Release Extend Cancel Transfer Correct;
+        booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
+        // Only the facility reports on a visit, regardless of who booked it.
+        visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
+        referral referral: TriageReferral AdvanceReferral ReturnReferral;
+        consent consent: RevokeConsent CountersignConsent;
+        owed justification: Justify;
+        facility facility: Heartbeat PublishEnvelopeKey ReadList;
+        calendar owner: PutCalendar;
+    }
+        Operation::AnswerOffer(act) => vec![read.offer(act.referral, act.offer)?],
+        Operation::Exchange(act) => vec![read.booking(act.one)?, read.booking(act.other)?],
+        Operation::CancelSeries(act) => read.series(act.commitment)?,
+        Operation::TransferSeries(act) => read.series(act.commitment)?,
+        Operation::Hold(act) => read.hold(act)?,
+        Operation::BookSeries(act) => read.any_place(act.service, act.person)?,
+        Operation::JoinWaiting(act) => read.any_place(act.service, Some(act.person))?,
+        Operation::DecideBooking(act) => read.decision(act)?,
+        Operation::CloseReferral(act) => read.closing(act)?,
+        Operation::LeaveWaiting(act) => vec![waiting_entry(view, act.service, act.person)?],
+        Operation::RequestReferral(act) => {
+            let origin = act.origin.map(Resource::Facility);
+            origin.into_iter().chain(act.person.map(Resource::Patient)).collect()
+        }
+
+        // A person who consents or registers is present with the staff who record it.
+        Operation::GrantConsent(act) => vec![Resource::Patient(act.person)],
+        Operation::RegisterPerson(act) => vec![Resource::Patient(act.person)],
+        Operation::DisputeConsent(act) => {
+            let consent = view.consent(act.consent).ok_or(Rejection::UnknownConsent)?;
+            vec![Resource::Record(consent.person)]
+        }
+        Operation::AnswerConsentRequest(act) => vec![read.consent_request(act.request)?],
+        // The ledger checks an institution's legal basis, so no ownership of the record is needed.
+        Operation::Disclose(act) if act.institution.is_some() => vec![Resource::Patient(act.person)],
+        Operation::Disclose(Disclose { person, .. })
+        | Operation::ErasePerson(ErasePerson { person })
+        | Operation::ChangeCredential(ChangeCredential { person, .. }) => vec![Resource::Record(*person)],
+        Operation::LinkPerson(LinkPerson { person, .. })
+        | Operation::UnlinkPerson(UnlinkPerson { person, .. }) => vec![Resource::Identity(*person)],
+        Operation::RecordDeath(act) => vec![Resource::Death(act.person)],
+        Operation::Represent(act) => vec![Resource::Representation(act.person, act.representative)],
+        Operation::EndRepresentation(it) => vec![Resource::Representation(it.person, it.representative)],
+        Operation::MergePersons(act) => vec![Resource::Identity(act.duplicate), Resource::Record(act.into)],
+        Operation::FeedAffiliations(act) => vec![Resource::Feed(act.institution)],
+        Operation::EndLogins(act) => vec![Resource::Login(act.author)],
+
+        // The policy names the officers.
+        Operation::EnterOrder(_) | Operation::CountersignOrder(_) | Operation::EndOrder(_) => Vec::new(),
+        Operation::PutInstitution(_) | Operation::PutFacility(_) | Operation::CloseFacility(_)
+        | Operation::MergeFacility(_) | Operation::CloseService(_) | Operation::ReopenFacility(_)
+        | Operation::ReopenService(_) | Operation::ReviewBooking(_) | Operation::MakeOffers(_) | Operation::PutPolicy(_)
+        | Operation::RaiseLevel(_) | Operation::RecordExport(_) | Operation::RecordRead(_) | Operation::OfferPlace(_)
+        | Operation::CloseConsentDispute(_) | Operation::Tick => vec![Resource::AllPeople],
+    ))
+}
+
+/// Returns the time zone of the first facility that an operation accesses.
+pub(crate) fn zone(view: &View, act: &Operation) -> Option<Zone> {
+    let facility = of_operation(view, act).ok()?.into_iter().find_map(|touched| match touched {
+        Resource::Facility(facility) | Resource::Place(facility) => Some(facility),
+        Resource::CareParties(care) => care.facilities.first().copied(),
+        _ => None,
+    })?;
+    Zone::parse(&view.facility(facility)?.profile.zone).ok()
+}
+
+/// Returns the resource for a waiting-list entry, without revealing whether the entry exists.
+///
+/// # Errors
+/// If the service does not exist.
+pub(crate) fn waiting_entry(
+    view: &View,
+    id: ServiceId,
+    person: PersonId,
+) -> Result<Resource, Rejection> {
+    let service = view.service(id).ok_or(Rejection::UnknownService)?;
+    let author = view.waiting_entry(service, person).map(|entry| entry.author);
+    Ok(Resource::CareParties(CareParties {
+        person: Some(person),
+        author,
+        facilities: vec![service.facility],
+        ..CareParties::default()
+    }))
+}
+
+/// Resolves an operation's references to resources.
+struct Resolver<'a>(&'a View);
+
+impl Resolver<'_> {
+    const fn facility(&self, id: FacilityId) -> Result<Resource, Rejection> {
+        Ok(Resource::Facility(id))
+    }
+
+    fn calendar(&self, owner: CalendarOwner) -> Result<Resource, Rejection> {
+        match owner {
+            CalendarOwner::AtService { service } => self.service(service),
+            CalendarOwner::OfPerson { person } => Ok(Resource::Record(person)),
+        }
+    }
+
+    fn service(&self, id: ServiceId) -> Result<Resource, Rejection> {
+        let service = self.0.service(id).ok_or(Rejection::UnknownService)?;
+        Ok(Resource::Facility(service.facility))
+    }
+
+    /// A visit and the following visits of its series.
+    fn series(&self, id: CommitmentId) -> Result<Vec<Resource>, Rejection> {
+        let following = self.0.this_and_following(id).into_iter().skip(1);
+        std::iter::once(id).chain(following).map(|visit| self.booking(visit)).collect()
+    }
+
+    fn agenda(&self, id: AgendaId) -> Result<Resource, Rejection> {
+        self.service(self.0.agenda(id).ok_or(Rejection::UnknownAgenda)?.service)
+    }
+
+    fn place(&self, place: Place) -> Result<FacilityId, Rejection> {
+        let unknown = match place {
+            Place::Bed(_) => Rejection::UnknownService,
+            Place::Slot(_) => Rejection::UnknownAgenda,
+        };
+        self.0.service_of(place).map(|(_, service)| service.facility).ok_or(unknown)
+    }
+
+    fn hold(&self, act: &Hold) -> Result<Vec<Resource>, Rejection> {
+        let candidates = act.items.iter().flat_map(|item| &item.candidates);
+        let places = candidates.map(|place| self.place(*place).map(Resource::Place));
+        let mut touched = places.collect::<Result<Vec<_>, _>>()?;
+        touched.extend(act.person.map(Resource::Patient));
+        touched.extend(act.overcapacity.as_ref().map(|_| Resource::Overcapacity));
+        touched.extend(act.triage.map(|_| Resource::Triage));
+        // A full ward must take an emergency, but only the clinic itself may overbook its
+        // appointments.
+        for place in act.items.iter().flat_map(|item| &item.candidates) {
+            if act.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
+                touched.push(Resource::Facility(self.place(*place)?));
+            }
+        }
+        Ok(touched)
+    }
+
+    /// Returns the resources for requesting any place of a service for a patient.
+    fn any_place(
+        &self,
+        id: ServiceId,
+        person: Option<PersonId>,
+    ) -> Result<Vec<Resource>, Rejection> {
+        let service = self.0.service(id).ok_or(Rejection::UnknownService)?;
+        Ok([Resource::Place(service.facility)]
+            .into_iter()
+            .chain(person.map(Resource::Patient))
+            .collect())
+    }
+
+    fn booking(&self, id: CommitmentId) -> Result<Resource, Rejection> {
+        let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment(id))?;
+        Ok(Resource::CareParties(CareParties::booking(self.0, record)))
+    }
+
+    fn visit(&self, id: CommitmentId) -> Result<Resource, Rejection> {
+        let record = self.0.commitment(id).ok_or_else(|| self.0.missing_commitment(id))?;
+        self.place(record.place).map(Resource::Facility)
+    }
+
+    fn referral(&self, id: ReferralId) -> Result<Resource, Rejection> {
+        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral(id))?;
+        Ok(Resource::CareParties(CareParties::referral(self.0, record)))
+    }
+
+    /// Keeping a booking whose consent was withdrawn overrides the withdrawal, so staff need to
+    /// cover the person. Other staff record a new consent, which the person can see and dispute.
+    fn decision(&self, act: &DecideBooking) -> Result<Vec<Resource>, Rejection> {
+        let booking = self.0.commitment(act.commitment);
+        let withdrawn =
+            booking.filter(|one| one.basis().is_some() && act.disposition == Disposition::Keep);
+        let record = withdrawn.and_then(|booking| booking.person).map(Resource::Record);
+        Ok([self.booking(act.commitment)?].into_iter().chain(record).collect())
+    }
+
+    /// Closing a referral because its patient died records the death.
+    fn closing(&self, act: &CloseReferral) -> Result<Vec<Resource>, Rejection> {
+        let patient = self.0.referral(act.referral).and_then(|referral| referral.person);
+        let death = patient.filter(|_| act.exit == EarlyCloseReason::Died).map(Resource::Death);
+        Ok([self.referral(act.referral)?].into_iter().chain(death).collect())
+    }
+
+    fn consent(&self, id: ConsentId) -> Result<Resource, Rejection> {
+        Ok(Resource::CareParties(CareParties::consent(
+            self.0.consent(id).ok_or(Rejection::UnknownConsent)?,
+        )))
+    }
+
+    /// A consent request concerns the staff who handle the holds that wait for its answer.
+    fn consent_request(&self, id: ConsentRequestId) -> Result<Resource, Rejection> {
+        let view = self.0;
+        let person = view.consent_request(id).ok_or(Rejection::UnknownConsentRequest)?.person;
+        let holds = view.dependents_of(BasisKind::ConsentRequest, id.0);
+        let cares = holds.filter_map(|id| view.commitment(id)).map(|hold| {
+            let referral = hold.referral().and_then(|id| view.referral(id));
+            CareParties::booking(view, hold).with_readers(view, referral)
+        });
+        let care = cares.reduce(|all, one| CareParties {
+            facilities: [all.facilities, one.facilities].concat(),
+            ..all
+        });
+        Ok(care.map_or(Resource::Patient(person), Resource::CareParties))
+    }
+
+    /// An emergency is justified by the author who declared it.
+    fn owed(&self, id: JustificationId) -> Result<Resource, Rejection> {
+        let owed =
+            self.0.justifications_from(id).next().filter(|(candidate_id, _)| *candidate_id == id);
+        let (_, owed) = owed.ok_or(Rejection::UnknownJustification)?;
+        let (person, author) = (Some(owed.person), Some(owed.author));
+        Ok(Resource::CareParties(CareParties { person, author, ..CareParties::default() }))
+    }
+
+    /// Only the facility that received an offer may answer it.
+    fn offer(&self, id: ReferralId, number: u32) -> Result<Resource, Rejection> {
+        let record = self.0.referral(id).ok_or_else(|| self.0.missing_referral(id))?;
+        self.service(record.offer(number).ok_or(Rejection::UnknownOffer)?.service)
+    }
+}

@@ -1,0 +1,9 @@
+//! Holds, bookings and appointments through the services.
+
+pub(crate) mod appointments;
+pub(crate) mod bulk;
+pub(crate) mod history;
+pub(crate) mod holds;
+pub(crate) mod lists;
+pub(crate) mod same_day;
+pub(crate) mod stranded;

@@ -1,0 +1,179 @@
+//! Citizen sign-in, through Llave MX or at a counter.
+
+use crate::callers::AuthenticatedNode;
+use crate::people::registry::{by_curp, curp, register};
+use crate::tokens::token_claims;
+use crate::world::{reason, request_id};
+use identity::{Credential, Day, Issuer, PublishedKey, PublishedKeys, RandomBytes, Verifier};
+use ledger::model::{Moment, Role};
+use std::io::{Read, Write};
+use std::net::TcpListener;
+use std::sync::Arc;
+use std::time::SystemTime;
+use tonic::Code;
+use v1::sign_in_request::Proof;
+use wire::v1;
+use wire::v1::access_service_client::AccessServiceClient;
+use wire::v1::consent_service_client::ConsentServiceClient;
+use wire::v1::people_service_client::PeopleServiceClient;
+
+/// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
+fn llave_mx(curp: &str, level: &str) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("bind a free port");
+    let address = listener.local_addr().expect("the listener is bound");
+    let person =
+        format!(r#"{{"accessToken":"a","idUsuario":1,"curp":"{curp}","level":"{level}"}}"#);
+    std::thread::spawn(move || {
+        while let Ok((mut stream, _)) = listener.accept() {
+            let mut buffer = [0; 4_096];
+            let _ = stream.read(&mut buffer);
+            let head = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n", person.len());
+            let _ = write!(stream, "{head}connection: close\r\n\r\n{person}");
+            // Closing with part of the request unread would reset the connection.
+            let _ = stream.shutdown(std::net::Shutdown::Write);
+            let _ = std::io::copy(&mut stream, &mut std::io::sink());
+        }
+    });
+    format!(
+        "token = \"http://{address}/token\"\nperson = \"http://{address}/person\"\n\
+         redirect = \"https://app.example/back\"\nclient = \"7\"\nsecret = \"s\"\nuser = \"u\"\n\
+         password = \"p\"\n[fields]\nverified = \"level\"\nverified_as = \"full\"\n"
+    )
+}
+
+/// Returns the day `ahead` days from now.
+fn day(ahead: i32) -> Day {
+    let now = SystemTime::UNIX_EPOCH.elapsed().expect("the clock is after 1970").as_secs();
+    // Convert through the date text, as `cupo credential sign` does.
+    let today = wire::time::day_text(ledger::model::Day::of(Moment::from_seconds(now)));
+    Day(Day::parse(&today).expect("a date").0 + ahead)
+}
+
+fn signer(seed: u8) -> Issuer {
+    Issuer::generate(&RandomBytes::new([seed; 32]))
+}
+
+/// Returns a verifier that trusts signer 1.
+pub fn verifier() -> Arc<Verifier> {
+    let key =
+        PublishedKey::of(&signer(1), day(-2), day(9), day(9)).expect("the dates are in order");
+    Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("a valid key set")))
+}
+
+/// The scanned code of a credential. Only signer 1 is trusted.
+pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> String {
+    let person =
+        wire::convert::request::person("", holder.as_bytes()).ok().flatten().expect("a number");
+    let card = Credential { person, generation, issued: day(-1), expires: day(1) };
+    signer(signer_seed).issue(card).expect("the dates are in order").to_text()
+}
+
+fn sign_in(proof: Proof) -> v1::SignInRequest {
+    v1::SignInRequest { proof: Some(proof), request_id: request_id(), ..Default::default() }
+}
+
+#[tokio::test]
+async fn signed_in_citizen_needs_a_verified_account_to_consent() {
+    for (level, expected_error) in [("full", None), ("basic", Some("ACCOUNT_UNVERIFIED"))] {
+        let node = AuthenticatedNode::with(&llave_mx(&curp("XEXA400413MOCXXXA"), level)).await;
+        let mut anonymous = AccessServiceClient::new(node.anonymous());
+        let page = v1::GetSignInPageRequest { state: "s 1".into() };
+        let page = anonymous
+            .get_sign_in_page(page)
+            .await
+            .expect("Llave MX is configured")
+            .into_inner()
+            .uri;
+        assert!(page.ends_with("response_type=code&state=s%201"), "{page}");
+
+        let code = || sign_in(Proof::LlaveMxCode("code".into()));
+        let first =
+            anonymous.sign_in(code()).await.expect("the first sign-in succeeds").into_inner();
+        let again =
+            anonymous.sign_in(code()).await.expect("the second sign-in succeeds").into_inner();
+        assert_eq!((&first.person, first.verified), (&again.person, level == "full"));
+
+        let mut own = AccessServiceClient::new(node.with_token(&first.token));
+        let caller =
+            own.get_caller(v1::GetCallerRequest {}).await.expect("the token is valid").into_inner();
+        let role = caller.author.map(|author| author.role());
+        assert_eq!((caller.person, role), (first.person, Some(v1::Role::Citizen)));
+
+        let mut consents = ConsentServiceClient::new(node.with_token(&first.token));
+        let grant = v1::GrantConsentRequest { request_id: request_id(), ..Default::default() };
+        let error = consents.grant_consent(grant).await.expect_err("the request has no purpose");
+        assert_eq!(reason(&error) == "ACCOUNT_UNVERIFIED", expected_error.is_some(), "{error:?}");
+
+        let mut people = PeopleServiceClient::new(node.with_token(&first.token));
+        let person = by_curp(&curp("XEXA400413MOCXXXA"));
+        let record = people.get_person(v1::GetPersonRequest { person, ..Default::default() }).await;
+        assert_eq!(record.err().map(|error| reason(&error)).as_deref(), expected_error);
+    }
+}
+
+#[tokio::test]
+async fn counter_sign_in_needs_staff_and_a_valid_credential() {
+    let node = AuthenticatedNode::new().await;
+    let person = by_curp(&curp("XEXA400413MOCXXXA"));
+    let desk = token_claims(17, Role::Desk);
+    let mut register_people = PeopleServiceClient::new(node.signed_in(&desk));
+    let request =
+        v1::RegisterPersonRequest { author: None, ..register(&curp("XEXA400413MOCXXXA")) };
+    register_people.register_person(request).await.expect("register the person");
+
+    let present = || {
+        let (person, generation, code) = (person.clone(), 1, String::new());
+        sign_in(Proof::Credential(v1::ShownCredential { person, generation, code }))
+    };
+    let mut anonymous = AccessServiceClient::new(node.anonymous());
+    let error = anonymous.sign_in(present()).await.expect_err("the caller is not staff");
+    assert_eq!((error.code(), &*reason(&error)), (Code::Unauthenticated, "LOGIN_MISSING"));
+    let mut counter = AccessServiceClient::new(node.signed_in(&desk));
+    let error = counter.sign_in(present()).await.expect_err("the person has no credential");
+    assert_eq!(&*reason(&error), "LOGIN_UNPROVEN");
+    let code = sign_in(Proof::LlaveMxCode("code".into()));
+    let error = anonymous.sign_in(code).await.expect_err("Llave MX is not configured");
+    assert_eq!(&*reason(&error), "SIGN_IN_NOT_OFFERED");
+}
+
+#[tokio::test]
+async fn signed_credential_signs_in_and_a_forged_one_does_not() {
+    let node = AuthenticatedNode::new().await;
+    let open_time = Some(crate::people::consent::later(-60));
+    let cohorts = vec![v1::Cohort { born_from: 1900, born_through: 2100, open_time }];
+    let put = v1::PutPolicyRequest {
+        policy: Some(v1::Policy { cohorts, ..crate::people::consent::policy() }),
+        author: Some(v1::Author { principal: 1, role: v1::Role::Operator.into() }),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    node.world.policies().await.put_policy(put).await.expect("open enrolment to all cohorts");
+    let holder = curp("XEXA400413MOCXXXA");
+    let mut people = PeopleServiceClient::new(node.signed_in(&token_claims(1, Role::Operator)));
+    let request = v1::RegisterPersonRequest { author: None, ..register(&holder) };
+    let number =
+        people.register_person(request).await.expect("register the person").into_inner().number;
+    let issue = v1::ChangeCredentialRequest {
+        person: by_curp(&holder),
+        change: v1::change_credential_request::Change::Issue.into(),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    people.change_credential(issue).await.expect("issue the first credential");
+
+    let person = uuid::Uuid::from_slice(&number).expect("a valid person id");
+    let present = async |seed, generation| {
+        let code = credential_code(seed, person, generation);
+        let request =
+            sign_in(Proof::Credential(v1::ShownCredential { code, ..Default::default() }));
+        let mut counter = AccessServiceClient::new(node.signed_in(&token_claims(17, Role::Desk)));
+        counter
+            .sign_in(request)
+            .await
+            .map(|done| done.into_inner().person)
+            .map_err(|status| reason(&status))
+    };
+    assert_eq!(present(1, 1).await, Ok(number.clone()));
+    assert_eq!(present(2, 1).await, Err("LOGIN_UNPROVEN".into()), "the signing key is not trusted");
+    assert_eq!(present(1, 2).await, Err("LOGIN_UNPROVEN".into()), "generation 2 was never issued");
+}

@@ -1,0 +1,8 @@
+//! People, their consents and their representatives through the services.
+
+pub(crate) mod citizens;
+pub(crate) mod consent;
+pub(crate) mod envelopes;
+pub(crate) mod registry;
+pub(crate) mod representatives;
+pub(crate) mod review;

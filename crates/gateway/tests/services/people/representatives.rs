@@ -1,0 +1,122 @@
+//! Citizens who act on behalf of another person.
+
+use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
+use crate::people::registry::{by_curp, curp};
+use crate::tokens::{citizen, token_claims};
+use crate::world::{book, reason, request_id, ward};
+use auth::TokenClaims;
+use ledger::model::{InstitutionCode, Role};
+use tonic::Request;
+use uuid::Uuid;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::people_service_client::PeopleServiceClient;
+use wire::v1::{self, RepresentationKind as Kind};
+
+const MOTHER: &str = "XEXA400413MOCXXX0";
+const SON: &str = "XEXA700413HOCXXX0";
+
+fn acting_for<T>(person: Uuid, message: T) -> Request<T> {
+    let mut request = Request::new(message);
+    request.metadata_mut().insert("x-cupo-person", person.to_string().parse().expect("plain"));
+    request
+}
+
+async fn add(caller: Connection, present: Uuid, kind: Kind) -> Result<(), String> {
+    let request = v1::AddRepresentativeRequest {
+        person: by_curp(&curp(MOTHER)),
+        representative: by_curp(&curp(SON)),
+        kind: kind.into(),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let response =
+        PeopleServiceClient::new(caller).add_representative(acting_for(present, request)).await;
+    response.map(drop).map_err(|status| reason(&status))
+}
+
+#[tokio::test]
+async fn helper_can_book_only_while_the_representation_lasts() {
+    let node = AuthenticatedNode::new().await;
+    let (mother, hers) = citizen(&node, 8, MOTHER).await;
+    let (son, his) = citizen(&node, 9, SON).await;
+    let desk = |code| {
+        let institution = InstitutionCode::parse(code);
+        node.signed_in(&TokenClaims { institution, ..token_claims(17, Role::Desk) })
+    };
+    let feed = v1::FeedAffiliationsRequest {
+        institution_code: "IMB".into(),
+        sequence: 1,
+        lines: vec![v1::AffiliationLine {
+            person: by_curp(&curp(MOTHER)),
+            coverage: v1::Coverage::Active.into(),
+            from_date: "2020-01-01".into(),
+            until_date: String::new(),
+        }],
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let operator = node.signed_in(&token_claims(1, Role::Operator));
+    PeopleServiceClient::new(operator).feed_affiliations(feed).await.expect("apply the feed");
+    let mut bookings = BookingServiceClient::new(his.clone());
+    let bed = || acting_for(mother, book(&ward(HOSPITAL)));
+    assert_eq!(reason(&bookings.book(bed()).await.unwrap_err()), "NOT_YOURSELF");
+    assert_eq!(add(his.clone(), son, Kind::Helper).await, Err("OTHER_ROLE".into()));
+    assert_eq!(add(desk("IMS"), mother, Kind::Helper).await, Err("NOT_YOUR_INSTITUTION".into()));
+    add(desk("IMB"), mother, Kind::Parent).await.expect_err("she is an adult");
+    add(desk("IMB"), mother, Kind::Helper).await.expect("her clinic records the helper");
+
+    let name = bookings
+        .book(bed())
+        .await
+        .expect("the helper books for her")
+        .into_inner()
+        .grants
+        .remove(0)
+        .name;
+    let get = v1::GetBookingRequest { name, ..Default::default() };
+    let seen = BookingServiceClient::new(hers.clone()).get_booking(get.clone()).await;
+    let seen = seen
+        .expect("she reads her own booking")
+        .into_inner()
+        .commitment
+        .expect("the response has the booking");
+    assert_eq!(seen.author.map(|author| author.principal), Some(9));
+    for (code, sees) in [("IMB", true), ("IMS", false)] {
+        let mut desk = BookingServiceClient::new(desk(code));
+        assert_eq!(desk.get_booking(acting_for(mother, get.clone())).await.is_ok(), sees);
+    }
+    let number = Some(v1::person_reference::Person::Number(seen.person.clone()));
+    let ageless = v1::AddRepresentativeRequest {
+        person: Some(v1::PersonReference { person: number, ..Default::default() }),
+        representative: by_curp(&curp(SON)),
+        kind: Kind::Parent.into(),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let error = PeopleServiceClient::new(desk("IMB")).add_representative(ageless).await;
+    assert!(error.unwrap_err().message().contains("CURP"));
+    let past = acting_for(mother, v1::WhoSawRequest { person: seen.person, ..Default::default() });
+    let error = AuditServiceClient::new(his)
+        .who_saw(past)
+        .await
+        .expect_err("only she may read her access log");
+    assert_eq!(reason(&error), "ONLY_THE_PERSON");
+
+    let end = v1::RemoveRepresentativeRequest {
+        person: by_curp(&curp(MOTHER)),
+        representative: by_curp(&curp(SON)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let (_, stranger) = citizen(&node, 10, "XEXA800413HOCXXX0").await;
+    let error = PeopleServiceClient::new(stranger).remove_representative(end.clone()).await;
+    assert_eq!(reason(&error.unwrap_err()), "NOT_YOURSELF");
+    PeopleServiceClient::new(hers)
+        .remove_representative(end)
+        .await
+        .expect("she ends the representation");
+    for request in [acting_for(mother, get.clone()), Request::new(get)] {
+        assert_eq!(reason(&bookings.get_booking(request).await.unwrap_err()), "NOT_YOURSELF");
+    }
+}

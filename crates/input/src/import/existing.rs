@@ -1,0 +1,251 @@
+//! Compares catalogue rows with the cluster's data before they are sent, to find those that are
+//! unchanged and those that an operator's decision overrides.
+
+use super::catalogue::{Catalogue, Diagnostic, DiagnosticKind};
+use super::diagnostic::{Skip, Warning};
+use client::limits::PAGE_SIZE_MAX;
+use client::{ClientError, Session, call};
+use ledger::model::{Alias, Clues, FacilityProfile};
+use ledger::operations::PutFacility;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::convert::catalogue::{facility_profile, service_profile};
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::consistency::Want;
+use wire::v1::{
+    Consistency, ErrorReason, Facility, FacilityStatus, GetFacilityRequest, ListFacilitiesRequest,
+    Service, ServiceStatus,
+};
+
+/// The cluster's facilities, indexed by every code that resolves to them.
+#[derive(Clone, Debug, Default)]
+pub struct ExistingFacilities {
+    facilities: Vec<Facility>,
+    codes: BTreeMap<String, usize>,
+}
+
+impl ExistingFacilities {
+    /// Fetches all facilities from the cluster, including closed ones.
+    ///
+    /// # Errors
+    /// Fails if a server rejects the call or none responds in time.
+    pub async fn fetch(session: &Session) -> Result<Self, ClientError> {
+        let mut facilities = Vec::new();
+        let mut request = ListFacilitiesRequest {
+            page_size: PAGE_SIZE_MAX,
+            show_closed: true,
+            consistency: Some(Consistency { want: Some(Want::Linearizable(true)) }),
+            ..ListFacilitiesRequest::default()
+        };
+        loop {
+            let page =
+                session.read(call!(CatalogueServiceClient::list_facilities, request)).await?;
+            facilities.extend(page.facilities);
+            if page.next_page_token.is_empty() {
+                return Ok(Self::new(facilities));
+            }
+            request.page_token = page.next_page_token;
+        }
+    }
+
+    fn new(facilities: Vec<Facility>) -> Self {
+        let mut codes = BTreeMap::new();
+        for (index, facility) in facilities.iter().enumerate() {
+            // A duplicate's codes belong to the facility that it was merged into.
+            if facility.status() != FacilityStatus::Merged {
+                codes.insert(current_code(facility).to_owned(), index);
+                codes.extend(facility.aliases.iter().map(|alias| (alias.clues.clone(), index)));
+            }
+        }
+        Self { facilities, codes }
+    }
+
+    /// Returns the facility for the first of the row's codes that resolves.
+    fn find(&self, row: &PutFacility) -> Option<&Facility> {
+        let mut codes = [row.clues].into_iter().chain(row.aliases.iter().map(|alias| alias.clues));
+        let index = codes.find_map(|code| self.codes.get(code.as_str()))?;
+        self.facilities.get(*index)
+    }
+}
+
+impl Catalogue {
+    /// Compares the rows with the cluster's facilities. Removes rows that could have no effect, and
+    /// adds diagnostics for them and for services that stay closed. Returns the line numbers of
+    /// unchanged rows.
+    pub fn compare_with(&mut self, existing: &ExistingFacilities) -> BTreeSet<u64> {
+        let (mut unchanged, mut diagnostics) = (BTreeSet::new(), Vec::new());
+        self.facilities.retain(|(line, row)| {
+            let Some(facility) = existing.find(row) else { return true };
+            let mut add_diagnostic = |kind| {
+                diagnostics.push(Diagnostic { line: *line, clues: row.clues.to_string(), kind });
+            };
+            if let Some(skip) = skip(row, facility) {
+                add_diagnostic(DiagnosticKind::Skipped(skip));
+                return false;
+            }
+            for service in services(row, facility).flatten() {
+                if service.status() == ServiceStatus::Closed {
+                    let name = service.name.clone();
+                    add_diagnostic(DiagnosticKind::Warned(Warning::ServiceClosed { name }));
+                }
+            }
+            if is_unchanged(row, facility) {
+                unchanged.insert(*line);
+            }
+            true
+        });
+        self.diagnostics.extend(diagnostics);
+        self.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
+        unchanged
+    }
+}
+
+/// Returns the reason why a row cannot affect a facility, whatever its content.
+fn skip(row: &PutFacility, existing: &Facility) -> Option<Skip> {
+    let current = current_code(existing);
+    let is_former_code = existing.aliases.iter().any(|alias| alias.clues == row.clues.as_str())
+        && row.aliases.iter().all(|alias| alias.clues.as_str() != current);
+    match existing.status() {
+        FacilityStatus::Closed => Some(Skip::Closed),
+        _ if is_former_code => Some(Skip::FormerCode { present: current.to_owned() }),
+        _ => None,
+    }
+}
+
+/// Returns the facility's existing service for each service of the row, or `None` if it is new.
+fn services<'a>(
+    row: &'a PutFacility,
+    existing: &'a Facility,
+) -> impl Iterator<Item = Option<&'a Service>> {
+    row.services.iter().map(move |service| {
+        let end = format!("/services/{}", service.code);
+        existing.services.iter().find(|existing| existing.name.ends_with(&end))
+    })
+}
+
+/// Returns whether the cluster already has the row's profile, aliases and services.
+fn is_unchanged(row: &PutFacility, existing: &Facility) -> bool {
+    let alias = |alias: &Alias| {
+        let code = alias.clues.to_string();
+        existing.aliases.iter().any(|existing| existing.clues == code)
+    };
+    current_code(existing) == row.clues.as_str()
+        && facility_profile(existing)
+            .is_ok_and(|existing| existing.updated(&row.profile) == existing)
+        && row.aliases.iter().all(alias)
+        && row.services.iter().zip(services(row, existing)).all(|(row, existing)| {
+            let existing = existing.and_then(|existing| service_profile(existing).ok());
+            existing.is_some_and(|existing| existing.updated(&row.profile) == existing)
+        })
+}
+
+/// Returns a facility's current code.
+fn current_code(facility: &Facility) -> &str {
+    facility.name.strip_prefix("facilities/").unwrap_or(&facility.name)
+}
+
+/// Fetches a facility's profile, or `None` if the code is unknown.
+///
+/// # Errors
+/// Fails if a server rejects the call or none responds in time.
+pub async fn fetch_profile(
+    session: &Session,
+    clues: Clues,
+) -> Result<Option<FacilityProfile>, ClientError> {
+    let name = format!("facilities/{clues}");
+    // The read must include a facility that was just imported.
+    let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
+    let request = GetFacilityRequest { name, consistency };
+    let response = session.read(call!(CatalogueServiceClient::get_facility, request)).await;
+    match response {
+        Ok(response) => Ok(response.facility.and_then(|facility| facility_profile(&facility).ok())),
+        Err(error) if error.reason() == Some(ErrorReason::UnknownFacility) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use synthetic::SyntheticCountry;
+    use wire::convert::catalogue::facility_record;
+
+    fn facility_message(row: &PutFacility) -> Facility {
+        let record = facility_record(row);
+        let service = |service: &wire::v1::ServiceRecord| Service {
+            name: format!("facilities/{}/services/{}", row.clues, service.code),
+            kind: service.kind,
+            status: ServiceStatus::Open.into(),
+            ..Default::default()
+        };
+        Facility {
+            name: format!("facilities/{}", row.clues),
+            institution: wire::names::institution_name(row.profile.institution),
+            display_name: record.display_name,
+            level: record.level,
+            position: record.position,
+            municipality: record.municipality,
+            time_zone: record.time_zone,
+            status: FacilityStatus::Open.into(),
+            aliases: record.aliases,
+            services: record.services.iter().map(service).collect(),
+            ..Facility::default()
+        }
+    }
+
+    /// Compares a row with these facilities. Returns the diagnostics, the number of rows left, and
+    /// how many of them are unchanged.
+    fn compare(row: &PutFacility, existing: &[Facility]) -> (Vec<DiagnosticKind>, usize, usize) {
+        let facilities = vec![(2, row.clone())];
+        let mut catalogue = Catalogue { facilities, ..Catalogue::default() };
+        let unchanged = catalogue.compare_with(&ExistingFacilities::new(existing.to_vec()));
+        let findings =
+            catalogue.diagnostics.into_iter().map(|diagnostic| diagnostic.kind).collect();
+        (findings, catalogue.facilities.len(), unchanged.len())
+    }
+
+    #[test]
+    fn reimported_rows_are_detected_as_unchanged() {
+        let country = SyntheticCountry { seed: 3, facilities: 100 };
+        for establishment in country.establishments() {
+            let row = establishment.record;
+            let mut existing = facility_message(&row);
+            assert_eq!(facility_profile(&existing).as_ref(), Ok(&row.profile));
+            assert_eq!(compare(&row, &[existing.clone()]), (vec![], 1, 1));
+            if existing.services.pop().is_some() {
+                assert_eq!(compare(&row, &[existing.clone()]), (vec![], 1, 0), "a service is new");
+            }
+            assert!(facility_profile(&Facility { position: None, ..existing }).is_err());
+        }
+    }
+
+    #[test]
+    fn closed_and_merged_facilities_are_reported() {
+        let country = SyntheticCountry { seed: 3, facilities: 100 };
+        let mut rows = country.establishments().map(|facility| facility.record);
+        let row = rows.find(|row| !row.services.is_empty()).expect("a facility with a service");
+        let other = rows.next().expect("a second facility");
+        let mut existing = facility_message(&row);
+        existing.services[0].status = ServiceStatus::Closed.into();
+        let name = existing.services[0].name.clone();
+        let warned = DiagnosticKind::Warned(Warning::ServiceClosed { name });
+        assert_eq!(compare(&row, &[existing.clone()]), (vec![warned], 1, 1));
+
+        existing.status = FacilityStatus::Closed.into();
+        let skipped = DiagnosticKind::Skipped(Skip::Closed);
+        assert_eq!(compare(&row, &[existing]), (vec![skipped], 0, 0));
+
+        // The facility was merged into another, which now has its code as an alias.
+        let duplicate =
+            Facility { status: FacilityStatus::Merged.into(), ..facility_message(&row) };
+        let mut survivor = facility_message(&other);
+        survivor.aliases = vec![wire::v1::Alias { clues: row.clues.to_string(), since_time: None }];
+        let current_code = other.clues.to_string();
+        let skipped = DiagnosticKind::Skipped(Skip::FormerCode { present: current_code });
+        let existing = [survivor, duplicate];
+        assert_eq!(compare(&row, &existing), (vec![skipped], 0, 0));
+        // The catalogue declares it to be the current code.
+        let since = ledger::model::Moment::ZERO;
+        let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
+        assert_eq!(compare(&again, &existing), (vec![], 1, 0));
+    }
+}

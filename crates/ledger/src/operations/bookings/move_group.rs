@@ -1,0 +1,90 @@
+//! Move slots that were booked together: a long visit, or a teleconsultation with its room.
+
+use crate::limits::ITEMS_MAX;
+use crate::model::{
+    Commitment, CommitmentExtras, CommitmentId, Ending, Feature, Place, QueuePriority, Triage,
+};
+use crate::outcome::{Done, Granted};
+use crate::rejection::Rejection;
+use crate::state::ApplyContext;
+use alloc::vec::Vec;
+
+impl ApplyContext<'_> {
+    /// Moves one participant to the first of these slots at which all others can follow: see
+    /// [`State::plan_move`](crate::state::State::plan_move). All get new IDs, in their original
+    /// order.
+    ///
+    /// Rejections are those of the first candidate: from planning the move, then for each
+    /// participant those of a [`Transfer`](super::Transfer)'s place.
+    pub(crate) fn move_group(
+        &mut self,
+        id: CommitmentId,
+        candidates: &[Place],
+    ) -> Result<Done, Rejection> {
+        let mut tried = (0..).zip(candidates).map(|(at, to)| Ok((at, self.successors(id, *to)?)));
+        let best = tried.next().unwrap_or(Err(Rejection::Taken));
+        let (choice, participants) =
+            best.or_else(|rejection: Rejection| tried.flatten().next().ok_or(rejection))?;
+
+        // End all bookings first, because a participant may keep its slot.
+        participants.iter().for_each(|(id, ..)| self.end(*id, Ending::Transferred));
+        let (first, items) = (CommitmentId(self.state.next_commitment), participants.len() as u8);
+        for (id, _, new) in &participants {
+            let new = self.grant(new.clone(), true);
+            self.on_moved(*id, new);
+            self.record_replacement(*id, new);
+        }
+        participants.iter().for_each(|(_, vacated, _)| self.offer_to_waiting_list(*vacated));
+        let mut choices = [0; ITEMS_MAX];
+        choices[..participants.len()].fill(choice);
+        Ok(Done::Granted(Granted { first, fencing: self.revision, items, choices }))
+    }
+
+    /// Returns each participant, its current place, and the booking that would replace it.
+    fn successors(
+        &self,
+        id: CommitmentId,
+        to: Place,
+    ) -> Result<Vec<(CommitmentId, Place, Commitment)>, Rejection> {
+        let places = self.state.plan_move(self.booker(), id, to, self.moment)?;
+        let mut participants = Vec::new();
+        for (index, &(id, place)) in places.iter().enumerate() {
+            let participant = self.state.find_commitment(id)?;
+            let basis = self.basis_at_new_place(participant, place)?;
+            if let Some(basis) = &basis {
+                self.state.check_dependent_limit(basis, places.len())?;
+            }
+            let patient = self.state.patient(participant.person, self.moment)?;
+            let person = patient.map(|patient| patient.id).or(participant.person);
+            let taken = places[..index].iter().filter(|(_, other)| *other == place).count();
+            // A slot that the group already has is handed over as it is.
+            let hands_over = taken == 0 && self.state.level.supports(Feature::GroupMoves);
+            let mut group =
+                places.iter().filter_map(|(id, _)| self.state.find_commitment(*id).ok());
+            let holder = Some(participant).filter(|participant| participant.place == place);
+            let holder =
+                holder.or_else(|| group.find(|member| hands_over && member.place == place));
+            let mut overcapacity =
+                holder.and_then(|member| member.extras.as_ref()?.overcapacity.clone());
+            if holder.is_none() {
+                if let Some(requester) = self.requester(
+                    None,
+                    person,
+                    QueuePriority::of(Triage::Blue, participant.granted),
+                ) {
+                    self.state.check_invitation_reserve(place, self.moment, taken, &requester)?;
+                }
+                self.state.check_slot_not_duplicated(place, person, taken > 0, self.moment)?;
+                overcapacity = self.state.overbooking_reason(place);
+            }
+            let extras = CommitmentExtras { basis, overcapacity, ..CommitmentExtras::default() };
+            let new = self.successor((id, participant), place, 0, extras);
+            participants.push((
+                id,
+                participant.place,
+                Commitment { group: participant.group, person, ..new },
+            ));
+        }
+        Ok(participants)
+    }
+}

@@ -1,0 +1,130 @@
+//! Taking a place for a referral. It is an ordinary hold with the usual legal checks, made on
+//! behalf of the referral's author.
+
+use crate::events::referral::ReferralEvent;
+use crate::model::{
+    Action, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral, ReferralId,
+    Since, Stage,
+};
+use crate::operations::bookings::hold::{Hold, HoldItem, Terms};
+use crate::outcome::Granted;
+use crate::rejection::Rejection;
+use crate::state::{AccessRequest, ApplyContext};
+use alloc::vec;
+use alloc::vec::Vec;
+
+/// Builds the hold request for a referral.
+pub(crate) fn hold_for(
+    referral: &Referral,
+    candidates: Vec<Place>,
+    terms: Terms,
+    arrival_seconds: u32,
+) -> Hold {
+    Hold {
+        items: vec![HoldItem { candidates }],
+        terms,
+        arrival_seconds,
+        person: referral.person,
+        triage: referral.urgency(),
+        request_consent: matches!(terms, Terms::Hold { .. }),
+        allow_conflict: Since(None),
+        overcapacity: None,
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Grants a hold as the referral's author, who then owns the commitment.
+    pub(crate) fn grant_for_referral(
+        &mut self,
+        id: ReferralId,
+        referral: &Referral,
+        hold: &Hold,
+    ) -> Result<Granted, Rejection> {
+        let author = self.author.replace(referral.author);
+        let caller = core::mem::take(&mut self.caller);
+        let granted = hold.grant(self, Some(id));
+        (self.author, self.caller) = (author, caller);
+        granted
+    }
+
+    /// Returns the legal basis on which an invitation could be accepted now, by booking or by
+    /// holding the place while consent is requested.
+    pub(crate) fn invitation_basis(
+        &self,
+        referral: &Referral,
+        place: Place,
+        arrival_seconds: u32,
+    ) -> Result<Option<Basis>, Rejection> {
+        self.state.check_alive(referral.person)?;
+        let Some(patient) = self.state.patient(referral.person, self.moment)? else {
+            return Ok(None);
+        };
+        let permit = |action, request_consent| {
+            let request = self.state.access_request(place, action, self.moment, arrival_seconds)?;
+            patient.permit(&AccessRequest {
+                triage: referral.urgency(),
+                request_consent,
+                ..request
+            })
+        };
+        permit(Action::Book, false)
+            .or_else(|rejection| permit(Action::Hold, true).map_err(|_| rejection))
+    }
+
+    /// Marks an offer as accepted and its place as booked. The other offers are lost, and in an
+    /// emergency the patient's other places are released.
+    pub(crate) fn on_offer_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
+        let Some(record) = self.state.commitments.get(booking.0) else {
+            unreachable!("the booking was just created")
+        };
+        let (now, expected) = (self.moment, self.expected_arrival(record));
+        let service = self.state.update_referral(id, |referral| {
+            referral.round += 1;
+            referral.stage = Stage::Accepted;
+            (referral.since, referral.escalated, referral.expected_arrival) = (now, None, expected);
+            referral.commitment = Some(booking);
+            let offer = referral.offers.iter_mut().find(|offer| offer.number == number);
+            offer.map(|offer| {
+                offer.answer = OfferAnswer::Accepted;
+                offer.service
+            })
+        });
+        self.end_other_offers(id, Some(number), OfferAnswer::Lost);
+        let basis = self.crossing(booking).map(|crossing| crossing.basis);
+        if let Some(service) = service {
+            let facility = self.facility_of_service(service);
+            let on_offer_accepted =
+                ReferralEvent::Accepted { offer: number, service, commitment: booking, basis };
+            self.emit_referral_event(id, facility, on_offer_accepted);
+        }
+        self.release_superseded_places(id);
+    }
+
+    /// Records that a facility accepted an offer that still awaits the patient's consent.
+    pub(crate) fn on_offer_agreed(
+        &mut self,
+        id: ReferralId,
+        number: u32,
+        hold: CommitmentId,
+        deadline: Moment,
+    ) {
+        let service = self.state.update_referral(id, |referral| {
+            referral.round += 1;
+            referral.commitment = Some(hold);
+            let offer = referral.offers.iter_mut().find(|offer| offer.number == number);
+            offer.map(|offer| {
+                offer.answer = OfferAnswer::Agreed;
+                offer.kind = OfferKind::Held(hold);
+                offer.deadline = deadline;
+                offer.service
+            })
+        });
+        self.end_other_offers(id, Some(number), OfferAnswer::Lost);
+        if let Some(service) = service {
+            let facility = self.facility_of_service(service);
+            let on_offer_agreed =
+                ReferralEvent::Agreed { offer: number, service, commitment: hold };
+            self.emit_referral_event(id, facility, on_offer_agreed);
+        }
+    }
+}

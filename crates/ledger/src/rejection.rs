@@ -1,0 +1,459 @@
+//! The reasons for rejecting a command. Their numbers are published and never reused.
+
+use crate::limit_kind::Limit;
+use crate::model::numbered::numbered;
+use crate::model::{
+    AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
+    InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
+    ServiceId, Stage,
+};
+use alloc::vec::Vec;
+
+/// Passes the list of rejections to another macro, as `number Name { number mode field: Type, … }`,
+/// where the mode is `one`, `maybe` or `many`. The storage and API encodings are generated from
+/// this list. Each entry has a reason with the same number in `proto/cupo/v1/reason.proto`.
+#[macro_export]
+#[rustfmt::skip]
+macro_rules! rejections {
+    ($make:ident) => { $make! {
+pub enum Rejection {
+    /// An internal check failed. The state is unchanged, and operators are notified.
+    1 Internal,
+
+    // Request IDs and deadlines.
+    /// The request ID is older than the deduplication window, so it may already have been applied.
+    10 RequestTooOld,
+    /// The request ID's timestamp is too far in the future.
+    11 RequestFromFuture,
+    /// The request ID is not a UUIDv7, or its stream sequence number is out of range.
+    12 RequestMalformed,
+    /// The request ID was already used for a different command.
+    13 RequestReused,
+    /// The command's deadline passed before it was applied.
+    14 TooLate,
+    /// The maximum number of bulk streams were all active in the last few minutes.
+    15 TooManyStreams,
+    /// The command needs a feature level that is not enabled yet.
+    16 UpgradeUnfinished {
+        /// The required level.
+        1 one level: FeatureLevel,
+    },
+
+    // Catalogue.
+    /// No such institution.
+    20 UnknownInstitution,
+    /// No such facility.
+    21 UnknownFacility,
+    /// No such service.
+    22 UnknownService,
+    /// The facility is closed or merged into another.
+    23 FacilityClosed,
+    /// The service is closed.
+    24 ServiceClosed,
+    /// The codes given belong to different facilities; merge them first.
+    25 CodesDisagree {
+        /// One of the codes.
+        1 one one: Clues,
+        /// A code of a different facility.
+        2 one other: Clues,
+    },
+    /// The facility, service or agenda has live commitments, which would be stranded.
+    26 HasCommitments {
+        /// The number of commitments.
+        1 one count: u32,
+        /// The first few commitments.
+        2 many named: CommitmentId,
+    },
+    /// The kind of an existing service cannot change.
+    27 KindFixed,
+    /// A size limit of the catalogue was reached.
+    28 CatalogueFull {
+        /// The limit that was reached.
+        1 one bound: Limit,
+    },
+    /// A value in the command is out of range.
+    29 OutOfBounds {
+        /// The invalid value.
+        1 one bound: Limit,
+    },
+    /// A facility cannot be merged into itself.
+    30 SameFacility,
+
+    // Reports.
+    /// The operation does not apply to this kind of service (beds or appointments).
+    40 WrongKind,
+    /// The report refers to another incarnation of the cluster.
+    41 OtherIncarnation {
+        /// The current incarnation.
+        1 one incarnation: u64,
+    },
+    /// The report's watermark is lower than the previous report's.
+    42 WatermarkWentBack {
+        /// The previous watermark.
+        1 one accounted_through: u64,
+    },
+    /// The report accounts for commitments that were never granted.
+    43 WatermarkAhead {
+        /// The newest commitment's number.
+        1 one last_number: u64,
+    },
+    /// The numbers of the report contradict each other.
+    44 Inconsistent {
+        /// The check that failed.
+        1 one bound: Limit,
+    },
+    /// No operator has confirmed the service's number of beds.
+    46 CapacityUnconfirmed,
+    /// The acknowledged bed is already free according to the last report, or was never included in
+    /// a report.
+    47 NothingToReturn,
+    /// The facility has not sent a report yet.
+    48 NeverReported,
+    /// The time of the bed count is in the future, or before the previous count.
+    49 CountedOutside {
+        /// The time of the previous count.
+        1 one from: Moment,
+        /// The current time.
+        2 one until: Moment,
+    },
+
+    // Places.
+    /// No such agenda.
+    60 UnknownAgenda,
+    /// No such slot.
+    61 UnknownSlot,
+    /// The slot has begun.
+    62 SlotBegun,
+    /// The slot or bed is blocked.
+    63 Blocked,
+    /// The facility has not reported for too long.
+    64 StaleFacility,
+    /// No candidate has free capacity.
+    65 Taken,
+    /// The slots overlap slots that the service already has.
+    66 AgendaOverlaps {
+        /// The overlapping agenda.
+        1 one agenda: AgendaId,
+    },
+    /// The service's schedule has changed since it was read.
+    67 ScheduleMoved,
+    /// Patients are booked at times that the new schedule does not include.
+    68 WouldStrand {
+        /// The number of affected holds and bookings.
+        1 one count: u32,
+        /// The first few of them.
+        2 many named: CommitmentId,
+    },
+    /// The service has no schedule.
+    69 NoSchedule,
+    /// The person is not on the waiting list, or their entry does not match.
+    70 NotWaiting,
+    /// One visit of the series could not be booked, so none was.
+    71 SeriesBroken {
+        /// The start time of that visit.
+        1 one starts: Moment,
+    },
+    /// The slot is reserved for another channel or kind of visit.
+    72 OtherQuota,
+    /// The appointments are at different services, or at the same time.
+    73 NotExchangeable,
+    /// The booking is not a teleconsultation.
+    74 NotRemote,
+    /// The slot's practitioner has a patient in another service at that time.
+    75 PractitionerBusy,
+    /// The patient already has the maximum number of visits to this service on that day.
+    76 TooManyVisits {
+        /// Those visits.
+        1 many booking: CommitmentId,
+    },
+    /// The booking is not part of a series.
+    77 NotInSeries,
+
+    // Commitments.
+    /// No such commitment was ever granted.
+    80 UnknownCommitment,
+    /// The record ended long ago and was evicted. Its history is in the journal.
+    81 Forgotten,
+    /// The commitment belongs to another caller.
+    82 NotYours,
+    /// The fencing token does not match the commitment's.
+    83 FencingMismatch {
+        /// The current fencing token.
+        1 one fencing: Revision,
+    },
+    /// The hold's deadline has passed.
+    84 Expired,
+    /// The hold was already released.
+    85 AlreadyReleased,
+    /// The hold was already confirmed.
+    86 AlreadyBooked,
+    /// The booking was already cancelled.
+    87 AlreadyCancelled,
+    /// The patient has arrived already.
+    88 AlreadyArrived,
+    /// The commitment has already ended in another way.
+    89 AlreadyEnded,
+    /// The commitment is still a hold and must be confirmed first.
+    90 NotBooked,
+    /// The patient has not arrived.
+    91 NotArrived,
+    /// The slot has not begun.
+    92 SlotNotBegun,
+    /// The ledger's limit on commitments was reached.
+    93 TooManyCommitments,
+    /// Overcapacity needs an author and a reason.
+    94 ReasonMissing,
+    /// The commitment belongs to a group with other live members, and moving it alone would split
+    /// the group.
+    95 GrantedTogether,
+    /// The person already holds a place of this kind. Only one such hold is allowed at a time.
+    96 HoldsAnother {
+        /// The oldest such hold; none when the same command takes another bed of this kind.
+        1 maybe hold: CommitmentId,
+    },
+    /// The appointment is too far in the future for an arrival or a completed visit.
+    97 TooEarly {
+        /// The appointment's start time.
+        1 one starts: Moment,
+    },
+    /// The person has a place in this slot already.
+    98 SlotTwice {
+        /// The existing commitment; empty if the same command takes the slot twice.
+        1 many booking: CommitmentId,
+    },
+    /// The place was given to another patient after the commitment ended.
+    99 GivenAway,
+    /// The person has a conflicting booking: a bed of the same kind, or an overlapping visit. A
+    /// second one must be requested explicitly.
+    100 HasAnother {
+        /// The conflicting bookings; empty if the conflict is within the same command.
+        1 many booking: CommitmentId,
+    },
+    /// Both patients are in the same ward, which assigns its own beds.
+    101 SameWard,
+    /// The booking does not have the status that the correction would undo.
+    102 NotRecorded,
+    /// Another slot that was booked with this one has no free slot at the new time.
+    103 SideCannotFollow,
+
+    // People.
+    /// No such person.
+    110 UnknownPerson,
+    /// The ID or identifier token belongs to another person. If both are the same individual, merge
+    /// them.
+    111 PersonTaken,
+    /// They are the same person already.
+    112 SamePerson,
+    /// The person has only a temporary record. Merge it into a registered one first.
+    113 PersonTemporary,
+    /// The person was erased.
+    114 PersonErased,
+    /// The policy requires the patient to be named.
+    115 PersonMissing,
+    /// Earlier batches of the feed are missing.
+    116 FeedGap {
+        /// The next expected sequence number.
+        1 one expected: u64,
+    },
+    /// The person has no credential, or its status does not allow this change.
+    117 CredentialIs {
+        /// The credential's status; `None` if there is no credential.
+        1 maybe status: CredentialStatus,
+    },
+    /// Enrolment is not open yet for this year of birth.
+    118 CohortClosed {
+        /// The time at which it opens; [`Moment::MAX`] if no date is set.
+        1 one opens: Moment,
+    },
+    /// The person has died.
+    119 PersonDied,
+    /// The caller is not a current representative of the person.
+    120 NotRepresented,
+    /// A representative requested something that only the person can decide.
+    121 OnlyThePerson,
+
+    // Legal bases.
+    /// The facility belongs to another institution, and there is no legal basis. Request the
+    /// person's consent.
+    130 NeedsPermission {
+        /// The facility's institution.
+        1 one institution: InstitutionCode,
+        /// The purpose that needs consent.
+        2 one purpose: Purpose,
+    },
+    /// The legal basis ends before the visit.
+    131 PermissionTooShort {
+        /// The time at which it ends.
+        1 one until: Moment,
+    },
+    /// The applicable legal basis takes effect only at a later date.
+    132 NotYetLawful {
+        /// The time at which it takes effect.
+        1 one from: Moment,
+    },
+    /// The order has not been countersigned.
+    133 NotCountersigned {
+        /// The order.
+        1 one order: OrderId,
+    },
+    /// The person has not answered the consent request yet.
+    134 AwaitingAnswer {
+        /// The pending request.
+        1 one request: ConsentRequestId,
+    },
+    /// No such consent.
+    135 UnknownConsent,
+    /// The consent was revoked or has expired.
+    136 ConsentOver,
+    /// No such judicial order.
+    137 UnknownOrder,
+    /// The order was ended or has expired.
+    138 OrderOver,
+    /// The second signature must be another officer's.
+    139 SameOfficer,
+    /// The consent request does not exist or has expired.
+    140 UnknownConsentRequest,
+    /// The booking is not awaiting the patient's decision.
+    141 NothingToDecide,
+    /// No such justification is pending.
+    142 UnknownJustification,
+    /// The policy has changed since it was read.
+    143 PolicyMoved {
+        /// The version in force.
+        1 one current: PolicyVersion,
+    },
+    /// The operation needs an identified caller with a permitted role.
+    144 RoleMissing,
+    /// A consent given without the person's own credential needs a witness.
+    145 WitnessMissing,
+    /// The booking has no envelope.
+    146 NoEnvelope,
+    /// The envelope is encrypted with a key that is not one of the facility's.
+    147 WrongEnvelopeKey,
+    /// The command is made on behalf of a different person than the record's, or names no person.
+    148 OtherPerson,
+    /// The booking lost its legal basis, and the patient has not yet decided whether to keep it.
+    149 AwaitingDecision {
+        /// The booking.
+        1 one booking: CommitmentId,
+        /// The facility's institution.
+        2 one institution: InstitutionCode,
+        /// The deadline for the decision.
+        3 one until: Moment,
+    },
+
+    // Referrals.
+    /// No such referral was ever requested.
+    160 UnknownReferral,
+    /// The referral is closed.
+    161 ReferralClosed {
+        /// The reason why it was closed.
+        1 one reason: CloseReason,
+    },
+    /// The referral has changed since it was read. Read it again.
+    162 ReferralMoved {
+        /// Its current round.
+        1 one round: u32,
+    },
+    /// The operation is not allowed at the referral's current stage.
+    163 WrongStage {
+        /// Its stage.
+        1 one stage: Stage,
+    },
+    /// The offer does not exist, or has ended and was evicted.
+    164 UnknownOffer,
+    /// The offer is no longer open.
+    165 OfferOver {
+        /// The offer's outcome.
+        1 one answer: OfferAnswer,
+    },
+    /// The service already declined or did not answer in this search. Widen the search first.
+    166 PassedOver {
+        /// The service.
+        1 one service: ServiceId,
+    },
+    /// The person holds a place of this kind already, by another referral.
+    167 AlreadyHeld {
+        /// The other referral.
+        1 one referral: ReferralId,
+    },
+    /// Booking without the facility's answer is allowed only in an emergency.
+    168 NotAnEmergency,
+    /// The ward's last beds are reserved for its own institution's affiliates.
+    169 Reserved,
+    /// The hold belongs to a referral: answer its offer, or close it.
+    170 OfReferral {
+        /// The referral.
+        1 one referral: ReferralId,
+    },
+    /// The ledger's limit on referrals was reached.
+    171 TooManyReferrals,
+    /// A return visit must be at the referring facility.
+    172 NotTheOrigin,
+}
+    } };
+}
+
+#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
+type one<T> = T;
+#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
+type maybe<T> = Option<T>;
+#[allow(non_camel_case_types, reason = "matches a field mode keyword in the list above")]
+type many<T> = Vec<T>;
+
+macro_rules! define {
+    (pub enum Rejection { $($(#[$about:meta])* $number:literal $name:ident
+        $({ $($(#[$which:meta])* $_key:literal $mode:ident $field:ident: $type:ty,)* })?,
+    )* }) => {
+        /// The reason why a command was rejected. All operations share this list, and a variant
+        /// means the same in each. Every operation documents its rejections in order of precedence.
+        #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+        #[repr(u16)]
+        pub enum Rejection {
+            $($(#[$about])* $name $({ $($(#[$which])* $field: $mode<$type>,)* })? = $number,)*
+        }
+
+        impl Rejection {
+            /// Its published number.
+            #[must_use]
+            pub const fn number(&self) -> u16 {
+                match self { $(Self::$name { .. } => $number,)* }
+            }
+        }
+    };
+}
+rejections!(define);
+
+impl Rejection {
+    /// Returns the legal denial, if the rejection is for lack of a legal basis. Such attempts are
+    /// recorded as events.
+    #[must_use]
+    pub const fn denial(&self) -> Option<Denial> {
+        Some(match self {
+            Self::NeedsPermission { .. } | Self::AwaitingDecision { .. } => Denial::NoPermission,
+            Self::PermissionTooShort { .. } => Denial::TooShort,
+            Self::NotYetLawful { .. } => Denial::NotYetLawful,
+            Self::NotCountersigned { .. } => Denial::NotCountersigned,
+            Self::AwaitingAnswer { .. } => Denial::Unanswered,
+            _ => return None,
+        })
+    }
+}
+
+/// The legal reason why a cross-institution action was denied.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[repr(u8)]
+pub enum Denial {
+    /// There is no legal basis.
+    NoPermission = 1,
+    /// The legal basis ends too early.
+    TooShort = 2,
+    /// The legal basis takes effect only at a later date.
+    NotYetLawful = 3,
+    /// The order has not been countersigned.
+    NotCountersigned = 4,
+    /// The person has not answered.
+    Unanswered = 5,
+}
+
+numbered!(Denial: NoPermission, TooShort, NotYetLawful, NotCountersigned, Unanswered);

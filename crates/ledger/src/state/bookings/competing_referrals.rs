@@ -1,0 +1,91 @@
+//! Conflicts between a patient's referrals. A patient has at most one place of each kind, and an
+//! emergency takes precedence.
+
+use crate::model::{CloseReason, Ending, Referral, ReferralId, Stage, Triage};
+use crate::rejection::Rejection;
+use crate::state::{ApplyContext, State};
+use alloc::vec::Vec;
+
+impl State {
+    /// Whether this level is an emergency, in which facilities are only notified.
+    pub fn is_emergency(&self, triage: Triage) -> bool {
+        triage <= self.permissions.policy().map_or(Triage::Orange, |(_, policy)| policy.emergency)
+    }
+
+    fn is_emergency_referral(&self, referral: &Referral) -> bool {
+        referral.urgency().is_some_and(|triage| self.is_emergency(triage))
+    }
+
+    /// Returns another referral of the same patient that has a place of the same kind and so blocks
+    /// this one. An emergency is blocked only by another emergency's place, and only until that
+    /// referral is escalated.
+    pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
+        let urgent = self.is_emergency_referral(referral);
+        let blocks = |other: &Referral| {
+            !urgent
+                || other.escalated.is_none()
+                    && self.is_emergency_referral(other)
+                    && other.was_notified()
+        };
+        self.placed_elsewhere(id, referral).find(|(_, other)| blocks(other)).map(|(id, _)| id)
+    }
+
+    /// Returns the patient's other referrals that have a place of the same kind, and where the
+    /// patient has not arrived yet.
+    pub fn placed_elsewhere<'a>(
+        &'a self,
+        id: ReferralId,
+        referral: &Referral,
+    ) -> impl Iterator<Item = (ReferralId, &'a Referral)> + use<'a> {
+        let class = referral.need.kind.class();
+        let patient_referrals =
+            referral.person.into_iter().flat_map(|person| self.referrals.of(person));
+        patient_referrals.filter(move |(other, record)| {
+            let blocks = record.stage == Stage::Offered || record.stage.is_on_the_way();
+            *other != id
+                && record.need.kind.class() == class
+                && record.commitment.is_some()
+                && blocks
+        })
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Rejects if the patient already has a place of this kind through another referral.
+    pub fn check_no_other_place(
+        &self,
+        id: ReferralId,
+        referral: &Referral,
+    ) -> Result<(), Rejection> {
+        match self.state.held_elsewhere(id, referral) {
+            Some(referral) => Err(Rejection::AlreadyHeld { referral }),
+            None => Ok(()),
+        }
+    }
+
+    /// Frees the patient's other places of the same kind, in the same commit, when an emergency
+    /// referral gets a place. Those referrals search again, but are closed if they are emergencies
+    /// too (and so duplicates) or the patient is overdue.
+    pub fn release_superseded_places(&mut self, id: ReferralId) {
+        let Some(referral) = self.state.referrals.records.get(id.0) else { return };
+        if !self.state.is_emergency_referral(referral) {
+            return;
+        }
+        let others = self.state.placed_elsewhere(id, referral);
+        let others = others.filter_map(|(other, record)| {
+            let overdue = record.stage.is_on_the_way() && record.escalated.is_some();
+            let duplicate =
+                self.state.is_emergency_referral(record).then_some(CloseReason::TakenElsewhere);
+            let close_reason = if overdue { Some(CloseReason::Expired) } else { duplicate };
+            Some((other, record.stage, close_reason, record.commitment?))
+        });
+        let others: Vec<_> = others.collect();
+        for (other, stage, close_reason, commitment) in others {
+            match (close_reason, stage) {
+                (Some(reason), _) => self.close_referral(other, reason),
+                (None, Stage::Offered) => self.end(commitment, Ending::Released),
+                (None, _) => self.end(commitment, Ending::Transferred),
+            }
+        }
+    }
+}

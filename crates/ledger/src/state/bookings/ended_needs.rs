@@ -1,0 +1,121 @@
+//! When a patient's need ends, all referrals and holds for it end too, whichever caller made them.
+
+use crate::events::EventKind;
+use crate::model::{
+    CloseReason, Commitment, CommitmentId, Ending, Feature, Need, PersonId, Place, Referral,
+    ReferralId, ServiceId, Stage, Status,
+};
+use crate::rejection::Rejection;
+use crate::state::{ApplyContext, State};
+use alloc::vec::Vec;
+
+impl State {
+    /// Rejects if the person has died.
+    pub fn check_alive(&self, person: Option<PersonId>) -> Result<(), Rejection> {
+        let record = person.and_then(|id| self.people.person(id).ok());
+        match record {
+            Some((_, record)) if record.has_died() => Err(Rejection::PersonDied),
+            _ => Ok(()),
+        }
+    }
+
+    /// Whether a bed of this service meets the need.
+    fn meets_need(&self, id: ServiceId, need: &Need) -> bool {
+        let service = self.services.get(u64::from(id.0));
+        let facility = service.and_then(|record| self.facilities.get(u64::from(record.facility.0)));
+        let level = facility.map(|facility| facility.profile.level as u8);
+        service.is_some_and(|record| need.suits_kind(record.profile.kind))
+            && level.is_some_and(|level| level >= need.level as u8)
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Handles a patient's arrival in, or transfer to, a bed. Ends their other referrals and holds
+    /// for such a bed; needs that the bed does not meet continue.
+    pub fn on_bed_occupied(&mut self, booking: CommitmentId) {
+        let record = self.state.commitments.get(booking.0);
+        let Some(&Commitment { place: Place::Bed(service), person: Some(person), .. }) = record
+        else {
+            return;
+        };
+        let own_referral = record.and_then(Commitment::referral);
+        let class = self.state.services.get(u64::from(service.0)).map(|s| s.profile.kind.class());
+        let held = self.state.held_classes(person, self.moment).into_iter();
+        let held = held.filter(|(kind, _)| Some(*kind) == class);
+        let holds = held.filter_map(|(_, hold)| hold).collect();
+        let met = |state: &State, id, record: &Referral| {
+            record.stage < Stage::Arrived
+                && Some(id) != own_referral
+                && state.meets_need(service, &record.need)
+        };
+        self.close_needs(person, CloseReason::TakenElsewhere, met, holds);
+    }
+
+    /// Records a death. Closes the person's referrals, releases their holds and cancels their
+    /// future bookings.
+    pub fn on_death(&mut self, person: PersonId) {
+        let record = self.state.people.person(person).ok();
+        let alive = record.filter(|(_, record)| !record.has_died()).map(|(id, _)| id);
+        if let Some(person) = alive.filter(|_| self.state.level.supports(Feature::PatientConflicts))
+        {
+            let now = self.moment;
+            self.state.people.update(person, |record| record.set_death(Some(now)));
+            self.emit(None, EventKind::PersonDied { person, mistake: None });
+        }
+        // A visit that has already started may have taken place.
+        let upcoming = self.state.owned_by(person).filter_map(|id| {
+            let record = self.state.commitments.get(id.0)?;
+            let start = self.slot_start(record.place);
+            start.is_none_or(|start| start > self.moment).then_some((start, id, record.place))
+        });
+        let mut upcoming: Vec<_> = upcoming.collect();
+        let held = self.state.held_classes(person, self.moment).into_iter();
+        let holds = held.filter_map(|(_, hold)| hold).collect();
+        self.close_needs(person, CloseReason::Died, |_, _, _| true, holds);
+        if !self.state.level.supports(Feature::CancelOnDeath) {
+            return;
+        }
+        upcoming.sort_unstable();
+        for (_, id, _) in &upcoming {
+            if self.state.find_commitment(*id).is_ok_and(|record| record.status == Status::Booked) {
+                self.end(*id, Ending::Cancelled);
+            }
+        }
+        upcoming.iter().for_each(|(.., place)| self.offer_to_waiting_list(*place));
+    }
+
+    /// Closes the person's open referrals that match `should_close`, and releases these holds with their
+    /// groups.
+    fn close_needs(
+        &mut self,
+        person: PersonId,
+        reason: CloseReason,
+        should_close: impl Fn(&State, ReferralId, &Referral) -> bool,
+        mut holds: Vec<CommitmentId>,
+    ) {
+        if !self.state.level.supports(Feature::PlaceProtection) {
+            return;
+        }
+        let person = self.state.people.person(person).map_or(person, |(now, _)| now);
+        let state = &*self.state;
+        let open =
+            state.referrals.of(person).filter(|(id, record)| should_close(state, *id, record));
+        let open: Vec<ReferralId> = open.map(|(id, _)| id).collect();
+        open.into_iter().for_each(|id| self.close_referral(id, reason));
+        holds.sort_unstable();
+        for hold in holds {
+            let record = self.state.commitments.get(hold.0);
+            for member in
+                record.into_iter().flat_map(|record| record.group_ids(hold)).collect::<Vec<_>>()
+            {
+                if self
+                    .state
+                    .find_commitment(member)
+                    .is_ok_and(|record| record.status == Status::Held)
+                {
+                    self.end(member, Ending::Released);
+                }
+            }
+        }
+    }
+}

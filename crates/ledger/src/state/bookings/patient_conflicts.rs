@@ -1,0 +1,216 @@
+//! Conflicts between a patient's commitments: no two holds of the same kind, and no accidental
+//! double booking.
+//!
+//! A hold never blocks a booking, so an urgent need can always be booked directly. Holds made by
+//! referrals follow a separate rule (`elsewhere.rs`) and neither block nor are blocked here: a
+//! desk's hold must not delay a referral, and a desk cannot release a referral's hold.
+
+use crate::limits::{DAILY_VISITS_MAX, LISTED_CONFLICTS_MAX, SAME_DAY_SECONDS};
+use crate::model::{
+    Commitment, CommitmentId, Feature, Moment, Person, PersonId, Place, ServiceClass, SlotId,
+    Status,
+};
+use crate::rejection::Rejection;
+use crate::state::State;
+use alloc::vec::Vec;
+
+/// A place that a patient has booked, and the booking; `None` if the current command is taking it.
+pub(crate) type BookedPlace = (Place, Option<CommitmentId>);
+
+/// A service class in which a patient has a hold, and the hold; `None` if the current command is
+/// taking it.
+pub(crate) type HeldClass = (ServiceClass, Option<CommitmentId>);
+
+impl State {
+    /// Returns a person's holds under all of their IDs. Holds past their deadline are excluded even
+    /// if their timer has not fired.
+    pub fn held_classes(&self, person: PersonId, now: Moment) -> Vec<HeldClass> {
+        let held = self.owned_by(person).filter_map(|id| {
+            let hold = self.commitments.get(id.0).filter(|item| item.status == Status::Held)?;
+            if hold.deadline <= now || hold.referral().is_some() {
+                return None;
+            }
+            let (_, service) = self.service_of(hold.place).ok()?;
+            Some((service.profile.kind.class(), Some(id)))
+        });
+        held.collect()
+    }
+
+    /// Returns a person's bookings under all of their IDs, for conflict checks.
+    pub fn booked_for(&self, person: PersonId) -> Vec<BookedPlace> {
+        if !self.level.supports(Feature::PatientConflicts) {
+            return Vec::new();
+        }
+        let booked = self.owned_by(person).filter_map(|id| {
+            let record = self.commitments.get(id.0)?;
+            (record.status != Status::Held).then_some((record.place, Some(id)))
+        });
+        booked.collect()
+    }
+
+    /// Rejects a place that conflicts with any of these bookings, and lists the conflicts.
+    pub fn check_no_conflict(&self, place: Place, booked: &[BookedPlace]) -> Result<(), Rejection> {
+        let class = |place| self.service_of(place).map(|(_, service)| service.profile.kind.class());
+        let clashing = |(other, _): &&BookedPlace| {
+            let same_kind = matches!(place, Place::Slot(_)) || class(place) == class(*other);
+            same_kind && self.places_conflict(*other, place)
+        };
+        let clashes: Vec<_> = booked.iter().filter(clashing).map(|(_, id)| *id).collect();
+        if clashes.is_empty() {
+            return Ok(());
+        }
+        let mut booking: Vec<CommitmentId> = clashes.into_iter().flatten().collect();
+        booking.sort_unstable();
+        booking.truncate(LISTED_CONFLICTS_MAX);
+        Err(Rejection::HasAnother { booking })
+    }
+
+    /// Rejects a slot if these bookings already include the maximum number of visits to its service
+    /// on that day. Slots that were booked together are one visit.
+    pub fn within_daily_limit(
+        &self,
+        place: Place,
+        booked: &[BookedPlace],
+    ) -> Result<(), Rejection> {
+        if booked.len() < DAILY_VISITS_MAX
+            || matches!(place, Place::Bed(_))
+            || !self.level.supports(Feature::DailyVisitLimit)
+        {
+            return Ok(());
+        }
+        let (service, start) = (self.service_at(place), self.start_of(place).seconds());
+        let same_day = booked.iter().filter(|(other, _)| {
+            self.service_at(*other) == service
+                && self.start_of(*other).seconds().abs_diff(start) < SAME_DAY_SECONDS
+        });
+        let first_of_group = |id: CommitmentId| self.commitments.get(id.0)?.group_ids(id).next();
+        let mut booking: Vec<_> = same_day.filter_map(|(_, id)| first_of_group((*id)?)).collect();
+        booking.sort_unstable();
+        booking.dedup();
+        if booking.len() < DAILY_VISITS_MAX {
+            return Ok(());
+        }
+        booking.truncate(LISTED_CONFLICTS_MAX);
+        Err(Rejection::TooManyVisits { booking })
+    }
+
+    /// Whether one patient cannot use both places: two beds, or two overlapping visits.
+    pub(crate) fn places_conflict(&self, item: Place, other: Place) -> bool {
+        let interval = |slot: SlotId| {
+            let shape = &self.agenda_of(slot).ok()?.shape;
+            let start = shape.slot_start(slot.index);
+            Some((start, start.plus_seconds(u64::from(shape.length_seconds))))
+        };
+        match (item, other) {
+            (Place::Bed(_), Place::Bed(_)) => true,
+            (Place::Slot(item), Place::Slot(other)) => {
+                let both = interval(item).zip(interval(other));
+                both.is_some_and(|((from, until), (begins, ends))| begins < until && from < ends)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the patient's other commitments that conflict with this one, oldest first. Members
+    /// of its own group are excluded.
+    pub fn conflicts_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
+        let record = self.commitments.get(id.0);
+        let Some((taken, person)) = record.and_then(|record| Some((record, record.person?))) else {
+            return Vec::new();
+        };
+        let others = self.owned_by(person).filter(|other| {
+            let record = self.commitments.get(other.0);
+            let is_expired =
+                |item: &Commitment| item.status == Status::Held && item.deadline <= self.moment;
+            !taken.group_ids(id).any(|joined| joined == *other)
+                && record.is_some_and(|item| {
+                    !is_expired(item) && self.places_conflict(item.place, taken.place)
+                })
+        });
+        let mut others: Vec<CommitmentId> = others.take(LISTED_CONFLICTS_MAX).collect();
+        others.sort_unstable();
+        others
+    }
+
+    /// Updates the per-person index after a commitment was granted or changed status.
+    pub fn index_by_person(&mut self, id: CommitmentId) {
+        let record = self.commitments.get(id.0);
+        let Some((commitment, person)) = record.and_then(|item| Some((item, item.person?))) else {
+            return;
+        };
+        if commitment.status.is_live() {
+            self.owned.insert((person, id));
+        } else {
+            self.owned.remove(&(person, id));
+        }
+    }
+
+    /// Returns a person's live holds and bookings, under all of their IDs.
+    pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
+        self.ids_of(person).flat_map(|number| {
+            let from = self.owned.range((number, CommitmentId(0))..);
+            from.take_while(move |(other, _)| *other == number).map(|(_, id)| *id)
+        })
+    }
+
+    /// Returns all IDs of a person, given any one of them.
+    fn ids_of(&self, person: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
+        let merged = self.people.record(person).and_then(Person::merged_into);
+        self.people.ids_of(merged.unwrap_or(person))
+    }
+
+    /// Rejects a second place in the same slot for a person. `already_taking` is set if the current command
+    /// already takes one.
+    pub fn check_slot_not_duplicated(
+        &self,
+        place: Place,
+        person: Option<PersonId>,
+        already_taking: bool,
+        now: Moment,
+    ) -> Result<(), Rejection> {
+        let (Place::Slot(slot), Some(person)) = (place, person) else { return Ok(()) };
+        if !self.level.supports(Feature::PlaceProtection) {
+            return Ok(());
+        }
+        let agenda = self.agenda_of(slot)?;
+        let is_in_slot = |id: &CommitmentId| {
+            let record = self.commitments.get(id.0).filter(|record| record.place == place);
+            record.is_some_and(|item| item.status != Status::Held || item.deadline > now)
+        };
+        let booking = if agenda.shape.capacity > 1 {
+            self.owned_by(person).find(is_in_slot)
+        } else if agenda.taken.count_at(slot.index) > 0 {
+            // The single-place slot is being filled over capacity.
+            let person_of =
+                |id: &CommitmentId| self.commitments.get(id.0).and_then(|item| item.person);
+            let is_same_person =
+                |id: &CommitmentId| self.ids_of(person).any(|n| person_of(id) == Some(n));
+            agenda.taken.ids().find(|id| is_in_slot(id) && is_same_person(id))
+        } else {
+            None
+        };
+        if already_taking || booking.is_some() {
+            return Err(Rejection::SlotTwice { booking: booking.into_iter().collect() });
+        }
+        Ok(())
+    }
+
+    /// Returns the class that a bed blocks for the other items of the same command. Slots block
+    /// nothing, because they may belong together.
+    pub fn held_bed_class(&self, place: Place) -> Option<HeldClass> {
+        let Place::Bed(service) = place else { return None };
+        self.services.get(u64::from(service.0)).map(|service| (service.profile.kind.class(), None))
+    }
+
+    /// Rejects a place of a class that is already held, and names the oldest such hold.
+    pub fn check_no_second_hold(&self, place: Place, held: &[HeldClass]) -> Result<(), Rejection> {
+        if held.is_empty() {
+            return Ok(());
+        }
+        // The capacity check reports an unknown place.
+        let Ok((_, service)) = self.service_of(place) else { return Ok(()) };
+        let class = service.profile.kind.class();
+        let same = held.iter().filter(|(record, _)| *record == class).map(|(_, hold)| *hold);
+        same.min().map_or(Ok(()), |hold| Err(Rejection::HoldsAnother { hold }))
+    }
+}

@@ -1,0 +1,445 @@
+//! The legal-basis check. An action for a person at an institution other than their own needs a
+//! currently valid basis. Otherwise it is rejected with the most helpful reason.
+
+use crate::limit_kind::Limit;
+use crate::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX, HOLD_SECONDS_MAX};
+use crate::model::{
+    Action, Affiliation, Basis, BasisKind, Commitment, CommitmentId, Consent, ConsentId,
+    ConsentRequestId, Day, Feature, InstitutionCode, Modality, Moment, OrderId, Person, PersonId,
+    Place, Policy, PolicyVersion, Purpose, Scope, ServiceKind, Status, Triage,
+};
+use crate::rejection::Rejection;
+use crate::state::{ApplyContext, State};
+
+/// An action to authorise for a patient at an institution.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct AccessRequest {
+    /// The institution that performs it.
+    pub institution: InstitutionCode,
+    /// The purpose of the action.
+    pub purpose: Purpose,
+    /// The action.
+    pub action: Action,
+    /// The start of the visit; the current time for a bed.
+    pub begins: Moment,
+    /// The legal basis must be valid beyond this time: the visit's start, or a bed's arrival
+    /// deadline.
+    pub through: Moment,
+    /// The commitment's current legal basis.
+    pub current: Option<Basis>,
+    /// The triage level, if an identified caller assigned one.
+    pub triage: Option<Triage>,
+    /// Whether to request the patient's consent if there is no other legal basis.
+    pub request_consent: bool,
+}
+
+impl AccessRequest {
+    /// Returns the time beyond which a requested consent must be valid to confirm the hold. A bed's
+    /// arrival period starts at confirmation, which can be as late as the longest hold.
+    pub fn required_until(&self) -> Moment {
+        let has_arrival_period = self.through > self.begins;
+        self.through.plus_seconds(if has_arrival_period { u64::from(HOLD_SECONDS_MAX) } else { 0 })
+    }
+}
+
+/// A patient's record and the policy, looked up once for several checks.
+#[derive(Clone, Copy)]
+pub(crate) struct Patient<'a> {
+    /// The patient's current ID, after merges.
+    pub id: PersonId,
+    person: &'a Person,
+    policy: Option<(PolicyVersion, &'a Policy)>,
+    state: &'a State,
+    now: Moment,
+}
+
+/// The result of looking for one kind of legal basis.
+enum BasisLookup {
+    /// A basis exists, with this ID.
+    Found(u64),
+    /// No basis exists. Carries a specific reason, if there is one.
+    Missing(Option<Rejection>),
+}
+
+impl BasisLookup {
+    fn or_else(self, other: impl FnOnce() -> Self) -> Self {
+        if matches!(self, Self::Found(_)) { self } else { other() }
+    }
+}
+
+impl State {
+    /// Looks up a patient for legal checks. Returns `None` if there is no policy, or no person is
+    /// given and the policy allows that.
+    pub fn patient(
+        &self,
+        id: Option<PersonId>,
+        now: Moment,
+    ) -> Result<Option<Patient<'_>>, Rejection> {
+        let policy = self.permissions.policy();
+        let Some(id) = id else {
+            let required = policy.is_some_and(|(_, policy)| policy.person_required <= now);
+            return if required { Err(Rejection::PersonMissing) } else { Ok(None) };
+        };
+        if policy.is_none() {
+            // Without a policy nothing is checked, and the register may be empty.
+            return Ok(None);
+        }
+        let (id, person) = self.people.person(id)?;
+        Ok(Some(Patient { id, person, policy, state: self, now }))
+    }
+
+    /// Returns the legal basis for an action that does not involve a place. Without a policy, only
+    /// the person's own institution is permitted.
+    pub fn legal_basis(
+        &self,
+        id: PersonId,
+        institution: InstitutionCode,
+        action: Action,
+        purpose: Purpose,
+        now: Moment,
+    ) -> Result<Option<Basis>, Rejection> {
+        let Some(patient) = self.patient(Some(id), now)? else {
+            let (_, person) = self.people.person(id)?;
+            let today = Day::of(now);
+            let mut own = person.affiliations().filter(|a| a.is_active_on(today));
+            let is_covered = own.any(|affiliation| affiliation.institution == institution);
+            let rejection = Rejection::NeedsPermission { institution, purpose };
+            return if is_covered { Ok(None) } else { Err(rejection) };
+        };
+        patient.permit(&AccessRequest {
+            institution,
+            purpose,
+            action,
+            begins: now,
+            through: now,
+            current: None,
+            triage: None,
+            request_consent: false,
+        })
+    }
+
+    /// Checks that `more` additional commitments may depend on a consent or order. The limit exists
+    /// because a revocation handles all dependents in one command.
+    pub fn check_dependent_limit(&self, basis: &Basis, more: usize) -> Result<(), Rejection> {
+        if !matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder) {
+            return Ok(());
+        }
+        let dependents = self.permissions.dependents.of(basis.kind, basis.reference);
+        if dependents.take(COMMITMENTS_PER_BASIS_MAX).count() + more > COMMITMENTS_PER_BASIS_MAX {
+            return Err(Rejection::OutOfBounds { bound: Limit::PerBasis });
+        }
+        Ok(())
+    }
+
+    /// Whether an appointment after `now` and up to `until` has no legal basis but will need one,
+    /// because the patient's coverage ends before its day.
+    pub fn coverage_lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
+        let Some(commitment) = self.commitments.get(id.0) else { return false };
+        let extras = commitment.extras.as_deref();
+        let has_basis = extras
+            .is_some_and(|extras| extras.basis.is_some() || extras.decision_deadline.is_some());
+        let begins = self.start_of(commitment.place);
+        let is_upcoming =
+            matches!(commitment.place, Place::Slot(_)) && now < begins && begins <= until;
+        commitment.status == Status::Booked
+            && is_upcoming
+            && !has_basis
+            && self.basis_at_start(commitment) != Ok(None)
+    }
+
+    /// Returns the legal basis that a visit will have at its start time. A patient who is not in
+    /// the register needs none.
+    pub fn basis_at_start(&self, commitment: &Commitment) -> Result<Option<Basis>, Rejection> {
+        let begins = self.start_of(commitment.place);
+        let Ok(Some(patient)) = self.patient(commitment.person, begins) else { return Ok(None) };
+        let basis =
+            patient.permit(&self.access_request_of(commitment, Action::Receive, begins)?)?;
+        basis.iter().try_for_each(|basis| self.check_dependent_limit(basis, 1))?;
+        Ok(basis)
+    }
+
+    /// Builds the access request for an action at a place. `arrival_seconds` has the same meaning
+    /// as in a hold.
+    pub fn access_request(
+        &self,
+        place: Place,
+        action: Action,
+        now: Moment,
+        arrival_seconds: u32,
+    ) -> Result<AccessRequest, Rejection> {
+        let (_, service) = self.service_of(place)?;
+        let facility = self.facilities.get(u64::from(service.facility.0));
+        let facility = facility.ok_or(Rejection::UnknownFacility)?;
+        let purpose = match service.profile.kind {
+            ServiceKind::Teleconsultation(_) => Purpose::Teleconsultation,
+            _ => Purpose::Booking,
+        };
+        let begins = self.start_of(place).max(now);
+        let through = match (place, action) {
+            // The basis must still be valid when a patient arrives on time.
+            (Place::Bed(_), Action::Hold | Action::Book) => {
+                self.booking_deadline(place, now, arrival_seconds)
+            }
+            _ => begins,
+        };
+        Ok(AccessRequest {
+            institution: facility.profile.institution,
+            purpose,
+            action,
+            begins,
+            through,
+            current: None,
+            triage: None,
+            request_consent: false,
+        })
+    }
+
+    /// Builds the access request for a commitment. A teleconsultation held in person counts as an
+    /// ordinary visit.
+    fn access_request_of(
+        &self,
+        commitment: &Commitment,
+        action: Action,
+        now: Moment,
+    ) -> Result<AccessRequest, Rejection> {
+        let mut request =
+            self.access_request(commitment.place, action, now, commitment.arrival_seconds)?;
+        if commitment.modality() == Some(Modality::InPerson) {
+            request.purpose = Purpose::Booking;
+        }
+        Ok(request)
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Returns the legal basis on which a commitment may proceed to this action now.
+    pub fn basis_for(&self, id: CommitmentId, action: Action) -> Result<Option<Basis>, Rejection> {
+        self.basis_given(id, action, self.state.find_commitment(id)?.effective_basis().copied())
+    }
+
+    /// Returns the legal basis on which a commitment may proceed to this action now, taking
+    /// `current` as its basis so far.
+    pub fn basis_given(
+        &self,
+        id: CommitmentId,
+        action: Action,
+        current: Option<Basis>,
+    ) -> Result<Option<Basis>, Rejection> {
+        self.check_basis(id, self.state.find_commitment(id)?, action, current, None)
+    }
+
+    /// Returns the legal basis for booking a held place for a patient who may now be an emergency.
+    /// If the basis is a new emergency, the caller must justify it later.
+    pub fn basis_in_emergency(
+        &mut self,
+        id: CommitmentId,
+        triage: Option<Triage>,
+    ) -> Result<Option<Basis>, Rejection> {
+        let current = self.state.find_commitment(id)?.effective_basis().copied();
+        let resolved =
+            self.check_basis(id, self.state.find_commitment(id)?, Action::Book, current, triage)?;
+        let is_emergency = |basis: &Basis| basis.kind == BasisKind::Emergency;
+        let (Some(basis), Some(person)) = (resolved, self.state.find_commitment(id)?.person) else {
+            return Ok(resolved);
+        };
+        if !is_emergency(&basis) || current.as_ref().is_some_and(is_emergency) {
+            return Ok(resolved);
+        }
+        let author = self.author.ok_or(Rejection::RoleMissing)?;
+        let justification = self.require_justification(person, id, author);
+        Ok(Some(Basis { reference: justification.0, ..basis }))
+    }
+
+    /// Returns the legal basis for an action on a commitment, given its current basis and triage
+    /// level.
+    pub fn check_basis(
+        &self,
+        id: CommitmentId,
+        commitment: &Commitment,
+        action: Action,
+        current: Option<Basis>,
+        triage: Option<Triage>,
+    ) -> Result<Option<Basis>, Rejection> {
+        if commitment.person.is_none() && action == Action::Receive {
+            // It was granted before the policy required a person, so any patient is admitted.
+            return Ok(None);
+        }
+        let patient = match self.state.patient(commitment.person, self.moment) {
+            // An erased person keeps their bookings and is admitted, but nothing new can be booked
+            // for them.
+            Err(Rejection::PersonErased) if action == Action::Receive => None,
+            result => result?,
+        };
+        let Some(patient) = patient else {
+            return Ok(commitment.basis().copied());
+        };
+        let request = self.state.access_request_of(commitment, action, self.moment)?;
+        let resolved = patient.permit(&AccessRequest { current, triage, ..request });
+        let resolved = resolved.map_err(|rejection| self.explain_if_undecided(id, rejection))?;
+        let same = |basis: &Basis| (basis.kind, basis.reference);
+        let other = resolved.filter(|resolved| current.as_ref().map(same) != Some(same(resolved)));
+        // The limit on dependents never turns away a patient who has arrived.
+        if let Some(other) = other.filter(|_| action != Action::Receive) {
+            self.state.check_dependent_limit(&other, 1)?;
+        }
+        Ok(resolved)
+    }
+}
+
+impl ApplyContext<'_> {
+    /// Replaces a missing-consent rejection with `AwaitingDecision` if the booking is undecided,
+    /// because the patient can resolve that immediately.
+    fn explain_if_undecided(&self, id: CommitmentId, rejection: Rejection) -> Rejection {
+        let booking =
+            self.state.commitments.get(id.0).and_then(|booking| booking.extras.as_deref());
+        let until = booking.and_then(|extras| extras.decision_deadline);
+        match (rejection, until) {
+            (Rejection::NeedsPermission { institution, .. }, Some(until))
+                if self.state.level.supports(Feature::OwnershipChecks) =>
+            {
+                Rejection::AwaitingDecision { booking: id, institution, until }
+            }
+            (rejection, _) => rejection,
+        }
+    }
+}
+
+impl<'a> Patient<'a> {
+    /// Returns the institutions that cover the patient today.
+    pub fn institutions(self) -> impl Iterator<Item = (InstitutionCode, Option<&'a Affiliation>)> {
+        let today = Day::of(self.now);
+        let own = self.person.affiliations().filter(move |a| a.is_active_on(today));
+        let is_unaffiliated = !self.person.affiliations().any(|a| a.is_active_on(today));
+        let by_policy =
+            self.policy.and_then(|(_, policy)| policy.unaffiliated).filter(|_| is_unaffiliated);
+        own.map(|a| (a.institution, Some(a))).chain(by_policy.map(|code| (code, None)))
+    }
+
+    /// Returns the legal basis for an action, or `None` if it needs none.
+    pub fn permit(&self, request: &AccessRequest) -> Result<Option<Basis>, Rejection> {
+        let Some((version, policy)) = self.policy else { return Ok(None) };
+        if self.institutions().any(|(code, _)| code == request.institution) {
+            return Ok(None);
+        }
+        if let Some(kept) = request.current.filter(|basis| basis.kind == BasisKind::Kept) {
+            return Ok(Some(kept));
+        }
+        let mut reason = None;
+        for rule in policy.rules.iter().filter(|rule| rule.covers(request.action, request.purpose))
+        {
+            let missing = match self.find_basis(rule.basis, request, policy) {
+                BasisLookup::Found(reference) if rule.is_valid_at(self.now) => {
+                    let policy = Some(version);
+                    return Ok(Some(Basis { kind: rule.basis, reference, policy }));
+                }
+                BasisLookup::Found(_) if rule.from > self.now => {
+                    Some(Rejection::NotYetLawful { from: rule.from })
+                }
+                BasisLookup::Found(_) => None,
+                BasisLookup::Missing(reason) => reason,
+            };
+            reason = reason.or(missing);
+        }
+        let pending = request.current.filter(|basis| basis.kind == BasisKind::ConsentRequest);
+        // A pending consent request takes precedence, because the patient may still agree.
+        let pending = pending
+            .map(|basis| Rejection::AwaitingAnswer { request: ConsentRequestId(basis.reference) });
+        let reason = pending.or(reason);
+        let (institution, purpose) = (request.institution, request.purpose);
+        Err(reason.unwrap_or(Rejection::NeedsPermission { institution, purpose }))
+    }
+
+    /// Whether the action is an emergency, whichever basis permits it. Reserved capacity does not
+    /// apply to emergencies.
+    pub fn is_emergency(&self, request: &AccessRequest) -> bool {
+        let emergency = self.policy.map(|(_, policy)| policy.emergency);
+        let urgent = request.triage.is_some_and(|triage| emergency.is_some_and(|e| triage <= e));
+        urgent || request.current.is_some_and(|basis| basis.kind == BasisKind::Emergency)
+    }
+
+    fn find_basis(&self, kind: BasisKind, request: &AccessRequest, policy: &Policy) -> BasisLookup {
+        let current = request.current.filter(|basis| basis.kind == kind);
+        match (kind, current) {
+            (BasisKind::Consent, _) => self.consent(request, policy),
+            (BasisKind::JudicialOrder, _) => self.order(request),
+            (BasisKind::Emergency, _)
+                if request.begins > self.now.plus_seconds(EMERGENCY_SECONDS_MAX) =>
+            {
+                BasisLookup::Missing(None)
+            }
+            (BasisKind::Emergency, Some(basis)) => BasisLookup::Found(basis.reference),
+            (BasisKind::Emergency, None)
+                if request.triage.is_some_and(|triage| triage <= policy.emergency) =>
+            {
+                BasisLookup::Found(0)
+            }
+            (BasisKind::ConsentRequest, None) if request.request_consent => BasisLookup::Found(0),
+            _ => BasisLookup::Missing(None),
+        }
+    }
+
+    /// The newest consent that covers the action and has enough evidence. A lone staff statement
+    /// is the last resort, and a commitment keeps the statement that it has.
+    fn consent(&self, request: &AccessRequest, policy: &Policy) -> BasisLookup {
+        let newest = |matches: &dyn Fn(ConsentId, &Consent) -> bool| {
+            let usable = self.state.permissions.consents_of(self.id).filter(|&(id, consent)| {
+                consent.revoked == Moment::ZERO
+                    && matches(id, consent)
+                    && self.state.has_evidence_for((id, consent), request, policy.evidence_rules())
+            });
+            best_scope(usable.map(|(id, consent)| (id.0, &consent.scope)), request, self.now)
+        };
+        newest(&|_, consent| !consent.is_lone_statement())
+            .or_else(|| newest(&|id, _| request.continues(id)))
+            .or_else(|| newest(&|_, _| true))
+    }
+
+    fn order(&self, request: &AccessRequest) -> BasisLookup {
+        let active = || {
+            let orders = self.state.permissions.orders_of(self.id);
+            orders.filter(|(_, order)| order.ended == Moment::ZERO)
+        };
+        let signed = active().filter(|(_, order)| order.countersigned_by.is_some());
+        match best_scope(signed.map(|(id, order)| (id.0, &order.scope)), request, self.now) {
+            BasisLookup::Missing(None) => {
+                let unsigned = active().filter(|(_, order)| order.countersigned_by.is_none());
+                let scopes = unsigned.map(|(id, order)| (id.0, &order.scope));
+                match best_scope(scopes, request, self.now) {
+                    BasisLookup::Found(id) => {
+                        BasisLookup::Missing(Some(Rejection::NotCountersigned {
+                            order: OrderId(id),
+                        }))
+                    }
+                    missing @ BasisLookup::Missing(_) => missing,
+                }
+            }
+            result => result,
+        }
+    }
+}
+
+/// Returns the newest scope that covers the action for long enough. Otherwise reports the latest
+/// end among those that are too short.
+fn best_scope<'a>(
+    scopes: impl Iterator<Item = (u64, &'a Scope)>,
+    request: &AccessRequest,
+    now: Moment,
+) -> BasisLookup {
+    let (mut newest, mut ends) = (None, None::<Moment>);
+    for (number, scope) in scopes.filter(|(_, s)| s.covers(request.institution, request.purpose)) {
+        if !scope.is_valid_at(now) {
+            continue;
+        }
+        if scope.until > request.through {
+            newest = Some(number);
+        } else {
+            ends = ends.max(Some(scope.until));
+        }
+    }
+    match (newest, ends) {
+        (Some(number), _) => BasisLookup::Found(number),
+        (None, ends) => {
+            BasisLookup::Missing(ends.map(|until| Rejection::PermissionTooShort { until }))
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! The caller's relationship to the patient: self, care provider, or none.
+
+use crate::model::{CommitmentId, Feature, PersonId, Role};
+use crate::rejection::Rejection;
+use crate::state::ApplyContext;
+
+impl ApplyContext<'_> {
+    /// Whether the command is made on this person's behalf.
+    pub fn acts_for(&self, person: Option<PersonId>) -> bool {
+        self.caller.person.0.zip(person).is_some_and(|(named, person)| {
+            let current_id =
+                |id| self.state.people.person(id).map_or(id, |(current_id, _)| current_id);
+            current_id(named) == current_id(person)
+        })
+    }
+
+    /// Whether the caller is a citizen acting for this person, regardless of who created the
+    /// record.
+    pub fn is_own_record(&self, person: Option<PersonId>) -> bool {
+        let citizen = self.author.is_some_and(|author| author.role == Role::Citizen);
+        citizen && self.acts_for(person)
+    }
+
+    /// Whether the person is present at a desk of an institution that covers them. Any such desk
+    /// may act, because shifts change and patients bring bookings made elsewhere.
+    pub fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
+        let covers = || {
+            let caller_facility = self.state.facilities.get(self.caller.facility.0?.0.into())?;
+            let patient = self.state.patient(person, self.moment).ok()??;
+            patient.institutions().find(|(code, _)| *code == caller_facility.profile.institution)
+        };
+        self.state.level.supports(Feature::Representatives)
+            && self.author.is_some_and(|author| author.role == Role::Desk)
+            && self.acts_for(person)
+            && covers().is_some()
+    }
+
+    /// Rejects a command made on behalf of one person about another's record, so that a mistyped ID
+    /// cannot mix up two patients.
+    pub fn check_named_person(&self, person: Option<PersonId>) -> Result<(), Rejection> {
+        let mismatch = self.caller.person.0.is_some() && person.is_some() && !self.acts_for(person);
+        if mismatch { Err(Rejection::OtherPerson) } else { Ok(()) }
+    }
+
+    /// Checks that the caller may relay this person's decision about a record identified only by
+    /// its ID. IDs are guessable, so the caller must name the person, own one of the affected
+    /// commitments, or be an operator.
+    pub fn check_may_answer_for(
+        &self,
+        person: Option<PersonId>,
+        mut affected: impl Iterator<Item = CommitmentId>,
+    ) -> Result<(), Rejection> {
+        self.check_named_person(person)?;
+        let Some(caller) = self.author else { return Err(Rejection::RoleMissing) };
+        let is_owner = |id: CommitmentId| {
+            let commitment =
+                self.state.commitments.get(id.0).and_then(|commitment| commitment.author);
+            commitment.is_some_and(|owner| owner.principal == caller.principal)
+        };
+        let allowed = !self.state.level.supports(Feature::OwnershipChecks)
+            || caller.role == Role::Operator
+            || self.acts_for(person)
+            || affected.any(is_owner);
+        if allowed { Ok(()) } else { Err(Rejection::OtherPerson) }
+    }
+}

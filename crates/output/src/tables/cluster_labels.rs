@@ -1,0 +1,22 @@
+//! Labels for cluster and journal events.
+
+use super::labels::words;
+use crate::formats::Cell;
+use i18n::t;
+use wire::v1;
+
+words! {
+    /// Returns the label of a cluster event.
+    cluster_change(v1::cluster_change::Kind) {
+        Unspecified: "cluster", t!("word-cluster-change-cluster");
+        LevelRaised: "level_raised", t!("word-cluster-change-level-raised");
+        JournalExported: "journal_exported", t!("word-cluster-change-journal-exported");
+        EventsListed: "events_listed", t!("word-cluster-change-events-listed");
+        SnapshotCopied: "snapshot_copied", t!("word-cluster-change-snapshot-copied");
+        LoginsEnded: "logins_ended", t!("word-cluster-change-logins-ended");
+        ListRead: "list_read", t!("word-cluster-change-list-read");
+        CalendarShared: "calendar_shared", t!("word-cluster-change-calendar-shared");
+        CalendarEnded: "calendar_ended", t!("word-cluster-change-calendar-ended");
+        Watched: "watched", t!("word-cluster-change-watched");
+    }
+}

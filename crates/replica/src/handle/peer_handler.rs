@@ -1,0 +1,221 @@
+//! Handles RPCs from other nodes.
+
+use crate::error::{PeerError, ProposeError};
+use crate::handle::inner::Inner;
+use crate::limits::PEER_BODY_BYTES_MAX;
+use crate::maintenance::checkpoint_receiver::JournalRequestMessage;
+use crate::member::{Member, NodeId};
+use crate::membership::gossip::GossipMessage;
+use crate::membership::handshake::HandshakeMessage;
+use crate::membership::leadership_transfer::ElectMessage;
+use crate::membership::{ChangeMessage, ChangeResponseMessage};
+use crate::peers::header::{PeerHeader, decode_message, split_header};
+use crate::propose::forward::{self, ForwardMessage, ForwardResponseMessage};
+use crate::raft::messages::{
+    AppendMessage, AppendResponseMessage, VoteRequestMessage, VoteResponseMessage,
+};
+use crate::raft::network::{
+    ChunkMessage, EmptyMessage, InstallResponseMessage, MissingChunksMessage, OfferMessage,
+};
+use crate::raft::snapshot::SnapshotHandle;
+use crate::read::{self, ReadIndexMessage};
+use crate::runtime::Instant;
+use crate::runtime::dependencies::PeerCall;
+use crate::runtime::fatal::Fatal;
+use bytes::Bytes;
+use openraft::Snapshot;
+use openraft::raft::AppendEntriesResponse;
+use prost::Message;
+
+impl Inner {
+    /// Handles a peer's call and returns the encoded response.
+    pub(crate) async fn handle_peer_call(
+        &self,
+        call: PeerCall,
+        body: Bytes,
+    ) -> Result<Bytes, PeerError> {
+        if body.len() > PEER_BODY_BYTES_MAX {
+            let reason = format!("{} bytes exceed the limit of {PEER_BODY_BYTES_MAX}", body.len());
+            return Err(PeerError::Malformed { reason });
+        }
+        if call == PeerCall::Handshake {
+            // Respond to a handshake even from another cluster, so that the caller can report the
+            // mismatch.
+            return Ok(encode(&self.handshake()));
+        }
+        let (header, body) = split_header(&self.settings.cluster_identity, body)?;
+        self.check_store(call, header)?;
+        if call.is_consensus() && !self.core.gate.is_startup_checked() {
+            return Err(unavailable(
+                "this node is still checking its previous state with its peers",
+            ));
+        }
+        let from = header.from;
+        match call {
+            PeerCall::Handshake => Ok(encode(&self.handshake())),
+            PeerCall::Vote => {
+                self.vote(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Append => {
+                self.append(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Offer => {
+                self.offer(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Chunk => {
+                self.chunk(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Install => {
+                self.install(from, decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::Journal => {
+                let request: JournalRequestMessage = decode_message(body)?;
+                let page = self.checkpoint_receiver.page(request.after);
+                // A node that cannot read its journal must not lead followers that need it.
+                if let Some(fatal) = page.as_ref().err().and_then(Fatal::from_read_error) {
+                    (self.core.fatal)(fatal);
+                }
+                page.map(|message| encode(&message)).map_err(unavailable)
+            }
+            PeerCall::Forward => {
+                self.handle_forward(decode_message(body)?).await.map(|message| encode(&message))
+            }
+            PeerCall::ReadIndex => {
+                let index = read::confirm(&self.core).await;
+                let confirmed = index.is_some();
+                Ok(encode(&ReadIndexMessage { confirmed, index: index.unwrap_or(0) }))
+            }
+            PeerCall::Gossip => {
+                let message: GossipMessage = decode_message(body)?;
+                self.gossip.handle(from, &message).map(|message| encode(&message))
+            }
+            PeerCall::Elect => {
+                let message: ElectMessage = decode_message(body)?;
+                self.leadership_transfer.campaign(message.term);
+                Ok(encode(&EmptyMessage {}))
+            }
+            PeerCall::Membership => {
+                let message: ChangeMessage = decode_message(body)?;
+                let change = message
+                    .change()
+                    .ok_or_else(|| malformed("the request specifies no membership change"))?;
+                let result = self.registrar.apply_on_leader(change).await;
+                Ok(encode(&ChangeResponseMessage::from(result)))
+            }
+        }
+    }
+
+    fn handshake(&self) -> HandshakeMessage {
+        HandshakeMessage::new(&self.settings, self.is_initialised())
+    }
+
+    fn is_initialised(&self) -> bool {
+        let metrics = self.core.metrics.borrow();
+        metrics.current_term > 0 || metrics.last_log_index.is_some()
+    }
+
+    /// Guard G5: consensus calls are accepted only if this node's store ID is the one in the
+    /// caller's membership. Otherwise a node that lost its disk could vote twice in a term, and
+    /// forget entries that it had acknowledged.
+    fn check_store(&self, call: PeerCall, header: PeerHeader) -> Result<(), PeerError> {
+        if !call.is_consensus() || header.store == self.settings.store {
+            return Ok(());
+        }
+        tracing::error!(from = %header.from, ?call, "peer call rejected: it is addressed to a different store of this node");
+        // If this store is initialised, the caller may not know yet that it replaced an older one.
+        // An empty store is unknown to every peer, so this node must have lost its data.
+        if !self.is_initialised() {
+            (self.core.fatal)(Fatal::DiskLost { node: self.settings.node });
+        }
+        Err(PeerError::OtherStore)
+    }
+
+    async fn vote(&self, message: VoteRequestMessage) -> Result<VoteResponseMessage, PeerError> {
+        let request = message.request().ok_or_else(|| malformed("a required field is missing"))?;
+        self.core.raft.vote(request).await.map(Into::into).map_err(unavailable)
+    }
+
+    async fn append(&self, message: AppendMessage) -> Result<AppendResponseMessage, PeerError> {
+        let request = message.request().ok_or_else(|| malformed("a required field is missing"))?;
+        // Heartbeats are still accepted, because a node with a full disk is not dead.
+        if !request.entries.is_empty() && self.core.gate.is_out_of_space() {
+            return Err(unavailable("the disk is full"));
+        }
+        let response = self.core.raft.append_entries(request).await.map_err(unavailable)?;
+        if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+            self.leadership_transfer.record_leader_contact();
+        }
+        Ok(AppendResponseMessage::new(&response, self.core.clocks.local().micros()))
+    }
+
+    async fn offer(&self, message: OfferMessage) -> Result<MissingChunksMessage, PeerError> {
+        let missing =
+            self.checkpoint_receiver.offer(message.manifest).await.map_err(unavailable)?;
+        let hashes = missing.iter().map(|hash| Bytes::copy_from_slice(hash)).collect();
+        Ok(MissingChunksMessage { hashes })
+    }
+
+    async fn chunk(&self, message: ChunkMessage) -> Result<EmptyMessage, PeerError> {
+        let hash =
+            message.hash[..].try_into().map_err(|_| malformed("a hash must have 32 bytes"))?;
+        self.checkpoint_receiver.accept(hash, message.bytes).await.map_err(unavailable)?;
+        Ok(EmptyMessage {})
+    }
+
+    async fn install(
+        &self,
+        from: NodeId,
+        message: OfferMessage,
+    ) -> Result<InstallResponseMessage, PeerError> {
+        let (Some(vote), Some(snapshot_meta)) = (message.vote, message.position) else {
+            return Err(malformed("a required field is missing"));
+        };
+        if message.leader_address.is_empty() {
+            return Err(malformed("the sender's address is missing"));
+        }
+        let leader = Member { id: from, address: message.leader_address };
+        let prepared =
+            self.checkpoint_receiver.prepared(&message.manifest, &leader).map_err(unavailable)?;
+        let Some(ledger) = prepared else {
+            return Ok(InstallResponseMessage { vote: None });
+        };
+        let snapshot = Box::new(SnapshotHandle::Received(message.manifest, ledger));
+        let snapshot = Snapshot { meta: snapshot_meta.into(), snapshot };
+        let installed = self.core.raft.install_full_snapshot(vote.into(), snapshot).await;
+        let installed = installed.map_err(unavailable)?;
+        Ok(InstallResponseMessage { vote: Some(installed.vote.into()) })
+    }
+
+    async fn handle_forward(
+        &self,
+        message: ForwardMessage,
+    ) -> Result<ForwardResponseMessage, PeerError> {
+        let not_leading = || ForwardResponseMessage::of(&Err(ProposeError::NotReady));
+        if !self.core.is_leader()
+            || self.core.gate.is_transferring_leadership()
+            || self.core.gate.is_stopping()
+        {
+            return Ok(not_leading());
+        }
+        let level = self.core.published.position().level;
+        let inspected = forward::validate(&message.commands, level);
+        let Some(identified) = inspected.map_err(|reason| malformed(&reason))? else {
+            return Ok(not_leading());
+        };
+        let deadline = Instant::now() + forward::leader_timeout(message.wait_millis);
+        let result = self.submit(message.commands, identified, true, deadline).await;
+        Ok(ForwardResponseMessage::of(&result))
+    }
+}
+
+fn encode(message: &impl Message) -> Bytes {
+    message.encode_to_vec().into()
+}
+
+fn malformed(reason: &str) -> PeerError {
+    PeerError::Malformed { reason: reason.to_owned() }
+}
+
+fn unavailable(reason: impl std::fmt::Display) -> PeerError {
+    PeerError::Unavailable { reason: reason.to_string() }
+}

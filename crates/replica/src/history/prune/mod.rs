@@ -1,0 +1,115 @@
+//! Prunes from the index the events that the journal is about to drop, so that none outlives its
+//! retention period. A journal segment is deleted once the index has nothing left of it, and the
+//! tree's state at its end becomes the journal's note.
+
+use super::JournalFollower;
+use super::error::HistoryError;
+use super::follower::{keys, with_ordinals};
+use super::pruned_prefix::PrunedPrefix;
+use super::tree::Tree;
+use crate::codec::decode_events;
+use ledger::model::{Moment, Revision};
+use store::index::Change;
+use store::journal::{Batch, JournalReader};
+
+/// The data that must be retained.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Retention {
+    /// Retain everything from this log time onwards.
+    pub from: Moment,
+    /// Retain everything after this revision, regardless of age. It is the newest durable
+    /// checkpoint's revision, because a restart rewrites the journal from there.
+    pub after_revision: Revision,
+}
+
+/// The result of one pruning step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PruneResult {
+    /// Nothing is old enough, or the index has not reached the segment's end.
+    Nothing,
+    /// Part of the oldest segment was pruned: this many events and entries.
+    Part(usize),
+    /// The index has nothing left of the oldest segment, so the journal may delete it.
+    Segment {
+        /// The segment's last revision.
+        through: Revision,
+        /// The note for the journal to store.
+        note: Vec<u8>,
+    },
+}
+
+impl JournalFollower {
+    /// Prunes part of the journal's oldest segment from the index, if the whole segment has
+    /// expired.
+    ///
+    /// # Errors
+    /// Fails if the journal cannot be read or an index operation fails. The next step retries.
+    pub fn prune(
+        &mut self,
+        journal: &JournalReader,
+        retention: &Retention,
+    ) -> Result<PruneResult, HistoryError> {
+        let index = self.history.index();
+        let index = index.as_deref().ok_or(HistoryError::NotReady)?;
+        let mark = index.mark()?;
+        let Some(segment) = journal.sealed().into_iter().next() else {
+            return Ok(PruneResult::Nothing);
+        };
+        if segment.last > retention.after_revision.0 || segment.last > mark.revision {
+            return Ok(PruneResult::Nothing);
+        }
+        let mut pruned = PrunedPrefix::read(index)?;
+        if pruned.mark.revision < segment.last {
+            let tree = Tree::of(index)?.ok_or(HistoryError::NotReady)?;
+            let newest = tree.leaf_of(Revision(segment.last))?;
+            if newest.is_none_or(|leaf| leaf.moment >= retention.from) {
+                return Ok(PruneResult::Nothing);
+            }
+        }
+        let (mut changes, mut count) = (Vec::new(), 0);
+        for batch in journal.read_from(pruned.mark.revision + 1) {
+            if pruned.mark.revision >= segment.last || count >= self.rate.events_per_step {
+                break;
+            }
+            count += pruned.absorb(&batch?, &mut changes)?;
+        }
+        if count > 0 {
+            changes.push(pruned.to_change());
+            index.apply_batch(&changes, mark)?;
+            return Ok(PruneResult::Part(count));
+        }
+        if pruned.mark.revision != segment.last {
+            return Ok(PruneResult::Nothing);
+        }
+        // Flush first, because the index can prune a segment only while the journal still has it.
+        index.flush()?;
+        Ok(PruneResult::Segment { through: Revision(segment.last), note: pruned.encode() })
+    }
+}
+
+impl PrunedPrefix {
+    /// Extends the pruned prefix by the next batch, and adds the removal of its rows to `changes`.
+    /// Returns the amount of work: its events plus one.
+    fn absorb(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
+        let (first, revision) = (batch.first, self.mark.revision);
+        if first != revision + 1 {
+            return Err(HistoryError::JournalBegins { first, revision });
+        }
+        let events = decode_events(&batch.payload)
+            .map_err(|source| HistoryError::Unreadable { revision: first, source })?;
+        for (event, ordinal) in with_ordinals(&events) {
+            changes.extend(keys(event, ordinal).map(|(key, _)| Change::Remove { key }));
+        }
+        let leaf = super::key::leaf(self.frontier.size());
+        changes.push(Change::Remove { key: leaf });
+        self.frontier.push(audit::leaf(batch.first, batch.last, &batch.head), |_| {});
+        self.mark.revision = batch.last;
+        self.mark.head = batch.head;
+        self.events += events.len() as u64;
+        self.moment = events.last().map_or(self.moment, |event| event.moment);
+        Ok(events.len() + 1)
+    }
+}
+
+#[cfg(test)]
+mod tests;

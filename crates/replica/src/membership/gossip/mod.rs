@@ -1,0 +1,345 @@
+//! Status gossip. Twice a second, nodes exchange their clocks, digests, progress and fitness to
+//! lead, and act on what they receive.
+
+mod process_run;
+
+pub(crate) use process_run::ProcessRun;
+
+use crate::core::Core;
+use crate::error::PeerError;
+use crate::member::{Member, NodeId};
+use crate::membership::handshake::{self, reported_level};
+use crate::membership::leadership_transfer::LeadershipTransfer;
+use crate::peers::digests::{DigestComparison, Digests};
+use crate::raft::members;
+use crate::runtime::Instant;
+use crate::runtime::background::failures::TaskFailure;
+use crate::runtime::dependencies::PeerCall;
+use crate::runtime::fatal::Fatal;
+use futures::future::join_all;
+use ledger::Digest;
+use ledger::model::{FeatureLevel, Moment, Revision};
+use process_run::ProcessRunMessage;
+use prost::Message;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+/// A node's status, as sent to its peers.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct GossipMessage {
+    /// The sender's clock, in microseconds since 1970.
+    #[prost(uint64, tag = "1")]
+    pub clock: u64,
+    /// The revision of the sender's last applied command.
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+    /// The digests of the sender's newest states.
+    #[prost(message, repeated, tag = "3")]
+    pub digests: Vec<DigestMessage>,
+    /// Whether the sender should not lead, because its disk is nearly full or its clock is skewed.
+    #[prost(bool, tag = "4")]
+    pub unfit: bool,
+    /// The highest feature level that the sender supports. The first release leaves it unset.
+    #[prost(uint32, tag = "5")]
+    pub level: u32,
+    /// The sender's progress and start time. The first release leaves it unset.
+    #[prost(message, optional, tag = "6")]
+    pub run: Option<ProcessRunMessage>,
+    /// The last entry that the receiver is known to have held before it last started.
+    #[prost(uint64, tag = "7")]
+    pub held_before: u64,
+    /// The fingerprints of the sender's identity keys, by version.
+    #[prost(btree_map = "uint32, fixed64", tag = "8")]
+    pub identity_keys: BTreeMap<u32, u64>,
+    /// In a request: the receiver's start time that `had` refers to. The receiver may have
+    /// restarted since.
+    #[prost(uint64, optional, tag = "9")]
+    pub held_before_start: Option<u64>,
+    /// The recent failures of the sender's background tasks.
+    #[prost(message, repeated, tag = "10")]
+    pub failures: Vec<TaskFailure>,
+}
+
+/// The digest of the state at one revision.
+#[derive(Clone, Copy, PartialEq, Message)]
+pub(crate) struct DigestMessage {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+    #[prost(fixed64, tag = "2")]
+    pub digest: u64,
+}
+
+/// Sends and receives status gossip.
+#[derive(Clone)]
+pub(crate) struct Gossip {
+    pub core: Core,
+    pub digests: Arc<Digests>,
+    pub leadership_transfer: LeadershipTransfer,
+    pub interval: Duration,
+    /// This process run, with the last entry that it held at startup.
+    pub run: ProcessRun,
+    /// The latest status of each member.
+    pub peers: Arc<Mutex<BTreeMap<NodeId, PeerStatus>>>,
+}
+
+/// The latest status that a member reported.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PeerStatus {
+    /// The revision of its last applied command.
+    pub revision: Revision,
+    /// The highest feature level that it supports.
+    pub level: FeatureLevel,
+    /// Its progress in the current and earlier process runs.
+    run: ProcessRun,
+    /// Whether it should not lead.
+    unfit: bool,
+    /// The version of an identity key that differs from this node's, if any.
+    mismatched_key: Option<u32>,
+    at: Instant,
+}
+
+/// The number of gossip intervals after which a silent member is no longer considered as a
+/// successor.
+const SILENT_INTERVALS: u32 = 4;
+
+impl Gossip {
+    /// Gossips with all members until this node stops. Sends immediately when the leader changes,
+    /// because a new leader cannot timestamp entries until it knows the time of a quorum.
+    pub async fn run(mut self) {
+        self.check_at_startup().await;
+        if !self.core.gate.is_startup_checked() {
+            // The startup check failed, so this node must stop and must not campaign.
+            return;
+        }
+        let mut leader = None;
+        loop {
+            for member in members::members(&self.core.metrics.borrow()) {
+                if member.id != self.core.node {
+                    let gossip = self.clone();
+                    self.core.tasks.spawn("pulse", async move {
+                        gossip.exchange(&member).await;
+                    });
+                }
+            }
+            self.check_fitness();
+            let next = tokio::time::sleep(self.interval);
+            tokio::pin!(next);
+            loop {
+                tokio::select! {
+                    () = &mut next => break,
+                    changed = self.core.metrics.changed() => {
+                        if changed.is_err() || self.core.gate.is_stopping() {
+                            return;
+                        }
+                        let now = self.core.metrics.borrow().current_leader;
+                        if now != leader {
+                            leader = now;
+                            break;
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Returns whether this status was received recently.
+    pub fn is_recent(&self, status: &PeerStatus) -> bool {
+        status.at.elapsed() < self.interval * SILENT_INTERVALS
+    }
+
+    /// Returns this node's status.
+    pub fn local_status(&self) -> GossipMessage {
+        let digests = self.digests.newest().into_iter();
+        GossipMessage {
+            clock: self.core.clocks.local().micros(),
+            revision: self.core.published.position().revision.0,
+            digests: digests
+                .map(|(revision, digest)| DigestMessage { revision: revision.0, digest: digest.0 })
+                .collect(),
+            unfit: self.core.gate.is_full() || self.core.gate.is_clock_skewed(),
+            level: self.core.level.0.into(),
+            run: Some(self.run.to_message(
+                self.core.published.position().index,
+                self.core.metrics.borrow().current_term,
+                self.core.gate.is_startup_checked(),
+            )),
+            held_before: 0,
+            held_before_start: None,
+            identity_keys: (*self.core.identity_keys).clone(),
+            failures: self.core.tasks.failures().local(),
+        }
+    }
+
+    /// Asks all peers for their last known state of this node, before it takes part in consensus.
+    /// Peers that do not respond in time are skipped.
+    async fn check_at_startup(&self) {
+        // Raft does not report its membership until it has started.
+        if self.core.raft.with_raft_state(|_| ()).await.is_err() {
+            return;
+        }
+        let mut members = members::members(&self.core.metrics.borrow());
+        members.retain(|member| member.id != self.core.node);
+        let exchanges = members.iter().map(|member| self.exchange(member));
+        if join_all(exchanges).await.into_iter().all(|may_continue| may_continue) {
+            self.core.gate.set_startup_checked();
+        }
+    }
+
+    /// Handles a peer's gossip and returns this node's status.
+    ///
+    /// # Errors
+    /// [`PeerError::TooOld`] if the peer does not support the cluster's feature level.
+    pub fn handle(
+        &self,
+        from: NodeId,
+        message: &GossipMessage,
+    ) -> Result<GossipMessage, PeerError> {
+        let held_before = self.record_status(from, message);
+        // Check here too, because a disk from before this node joined lists no peers to ask.
+        if message.held_before_start == Some(self.run.started) {
+            self.check_not_rolled_back(message.held_before);
+        }
+        let (supported, current_level) =
+            (reported_level(message.level), self.core.published.position().level);
+        if supported < current_level {
+            return Err(PeerError::TooOld { known: supported, in_force: current_level });
+        }
+        Ok(GossipMessage { held_before, ..self.local_status() })
+    }
+
+    /// Records a peer's status. Returns the last entry that the peer is known to have held before
+    /// it last started.
+    fn record_status(&self, from: NodeId, message: &GossipMessage) -> u64 {
+        self.core.clocks.samples(from, Moment::from_micros(message.clock));
+        self.core.tasks.failures().set_remote(from, &message.failures);
+        let (revision, unfit) = (Revision(message.revision), message.unfit);
+        let level = reported_level(message.level);
+        // Entries that it acknowledges after its startup check say nothing about its earlier state.
+        let starting = message.run.as_ref().filter(|run| !run.startup_checked);
+        let acknowledged = starting.map_or(0, |run| self.acknowledged(from, run.term));
+        let mut all = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        let previous = all.get(&from).copied();
+        let run = previous.map_or_else(ProcessRun::default, |previous| previous.run);
+        let run = message.run.as_ref().map_or(run, |message| run.updated(message, acknowledged));
+        let mismatched_key =
+            handshake::mismatched_key_version(&self.core.identity_keys, &message.identity_keys);
+        all.insert(
+            from,
+            PeerStatus { revision, unfit, level, run, mismatched_key, at: Instant::now() },
+        );
+        drop(all);
+        let current_level = self.core.published.position().level;
+        if level < current_level && previous.is_none_or(|previous| previous.level != level) {
+            tracing::error!(%from, known = %level, %current_level, "gossip: a peer's version does not support the cluster's feature level");
+        }
+        let voters = members::voters(&self.core.metrics.borrow());
+        let peer_digests = message.digests.iter().map(|d| (Revision(d.revision), Digest(d.digest)));
+        let keys_in_doubt = self.check_identity_keys(&voters);
+        match self.digests.compare(from, peer_digests, &voters) {
+            DigestComparison::Equal => self.core.gate.set_diverged(keys_in_doubt),
+            DigestComparison::Majority => {
+                tracing::error!(%from, "gossip: a peer's state has diverged; the majority agrees with this node");
+                self.core.gate.set_diverged(keys_in_doubt);
+            }
+            DigestComparison::Undecided(revision) => {
+                tracing::error!(%from, %revision, "gossip: nodes have diverged and no majority is known");
+                self.core.gate.set_diverged(true);
+            }
+            DigestComparison::Minority(revision) => {
+                tracing::error!(%from, %revision, "gossip: this node's state has diverged from the majority");
+                (self.core.fatal)(Fatal::Diverged { revision: revision.0 });
+            }
+        }
+        run.held_before
+    }
+
+    /// Stops this node if a majority has different identity keys, because one CURP would map to two
+    /// people. Returns whether some keys differ and this node is not known to be in the majority.
+    fn check_identity_keys(&self, voters: &[NodeId]) -> bool {
+        let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        let reported = voters.iter().filter_map(|id| Some((*id, peers.get(id)?.mismatched_key)));
+        let (same, others): (Vec<_>, Vec<_>) = reported.partition(|(_, key)| key.is_none());
+        drop(peers);
+        let Some(&(other, Some(version))) = others.first() else { return false };
+        if others.len() > voters.len() / 2 {
+            (self.core.fatal)(Fatal::OtherIdentityKeys { version, other });
+        }
+        let in_doubt =
+            same.len() + usize::from(voters.contains(&self.core.node)) <= voters.len() / 2;
+        if in_doubt {
+            tracing::error!(%other, version, "gossip: nodes have different identity keys and no majority is known");
+        }
+        in_doubt
+    }
+
+    /// Returns the last entry that a node has acknowledged to this leader. Returns 0 if this node
+    /// does not lead or is in an older term, because a later leader may have truncated that node's
+    /// log.
+    fn acknowledged(&self, id: NodeId, term: u64) -> u64 {
+        let metrics = self.core.metrics.borrow();
+        if metrics.current_term < term {
+            return 0;
+        }
+        let replication = metrics.replication.as_ref();
+        let log = replication.and_then(|all| all.get(&id.0).copied().flatten());
+        log.map_or(0, |log| log.index)
+    }
+
+    /// Returns what this node remembers of a member's process runs.
+    fn run_of(&self, id: NodeId) -> Option<ProcessRun> {
+        self.peers.lock().unwrap_or_else(PoisonError::into_inner).get(&id).map(|status| status.run)
+    }
+
+    /// Exchanges gossip with a member. Returns false if this node must stop.
+    async fn exchange(&self, member: &Member) -> bool {
+        let run = self.run_of(member.id);
+        let (held_before, held_before_start) =
+            (run.map_or(0, |entry| entry.held_before), run.map(|entry| entry.started));
+        let request = GossipMessage { held_before, held_before_start, ..self.local_status() };
+        let response =
+            self.core.peers.call(member, PeerCall::Gossip, &request, self.interval).await;
+        let response: Result<GossipMessage, _> = response;
+        let Ok(response) = response else { return true };
+        self.record_status(member.id, &response);
+        self.check_not_rolled_back(response.held_before)
+    }
+
+    /// Stops this node if it started with fewer entries than it `had` before. Returns false in that
+    /// case.
+    fn check_not_rolled_back(&self, held_before: u64) -> bool {
+        let (node, holds) = (self.core.node, self.run.held);
+        let may_continue = held_before <= holds;
+        if !may_continue {
+            (self.core.fatal)(Fatal::DiskRolledBack { node, had: held_before, holds });
+        }
+        may_continue
+    }
+
+    /// Keeps an unfit node from leading. A node with a skewed clock neither campaigns nor stays
+    /// leader. One with a nearly full disk defers to nodes with free space, if there are any.
+    fn check_fitness(&self) {
+        let voters = members::voters(&self.core.metrics.borrow());
+        let (skewed, full) = (self.core.clocks.is_skewed(&voters), self.core.gate.is_full());
+        let defers = skewed
+            || self.core.gate.is_stopping()
+            || (full && self.leadership_transfer.has_recent_leader());
+        self.core.raft.runtime_config().elect(!defers);
+        self.core.gate.set_clock_skewed(skewed);
+        let successors = if skewed { voters } else { self.fit_to_lead(voters) };
+        let steps_down = skewed || full && !successors.is_empty();
+        if steps_down && self.core.is_leader() && !self.core.gate.is_transferring_leadership() {
+            let leadership_transfer = self.leadership_transfer.clone();
+            self.core.tasks.spawn("leadership-transfer", async move {
+                leadership_transfer.transfer_to(&successors).await;
+            });
+        }
+    }
+
+    /// Returns the nodes that recently reported being fit to lead.
+    fn fit_to_lead(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+        let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        nodes.retain(|id| peers.get(id).is_some_and(|entry| !entry.unfit && self.is_recent(entry)));
+        nodes
+    }
+}

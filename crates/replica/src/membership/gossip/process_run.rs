@@ -1,0 +1,97 @@
+//! Detects rolled-back disks. A node whose disk was restored from an older copy does not know what
+//! it had acknowledged, and might vote for a leader that lacks it. Its peers remember this across
+//! its restarts, for as long as they keep running.
+
+use crate::raft::messages::{decode_store_id, encode_store_id};
+use bytes::Bytes;
+use prost::Message;
+
+/// A node's progress and start time.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct ProcessRunMessage {
+    /// The node's store ID, 16 bytes.
+    #[prost(bytes = "bytes", tag = "1")]
+    pub store: Bytes,
+    /// The node's clock at startup, in microseconds since 1970.
+    #[prost(uint64, tag = "2")]
+    pub started: u64,
+    /// The node's last applied entry, which is durable there.
+    #[prost(uint64, tag = "3")]
+    pub applied: u64,
+    /// The node's current term.
+    #[prost(uint64, tag = "4")]
+    pub term: u64,
+    /// Whether the node already takes part in consensus, in which case it may have acknowledged new
+    /// entries.
+    #[prost(bool, tag = "5")]
+    pub startup_checked: bool,
+}
+
+/// A node's process run, as its peers remember it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ProcessRun {
+    /// The node's store ID.
+    pub store: u128,
+    /// The node's clock at startup.
+    pub started: u64,
+    /// The last entry that the node is known to hold.
+    pub held: u64,
+    /// The last entry that it is known to have held in earlier runs with the same store.
+    pub held_before: u64,
+    /// The start time of the previous run, whose late messages are ignored.
+    pub previous_started: u64,
+}
+
+impl ProcessRun {
+    /// Returns the message that describes this run.
+    pub fn to_message(&self, applied: u64, term: u64, startup_checked: bool) -> ProcessRunMessage {
+        let (store, started) = (encode_store_id(self.store), self.started);
+        ProcessRunMessage { store, started, applied, term, startup_checked }
+    }
+
+    /// Returns the state after receiving a node's message. `acknowledged` is the last entry that
+    /// the node acknowledged to this one, if this one is still its leader.
+    pub fn updated(self, message: &ProcessRunMessage, acknowledged: u64) -> Self {
+        let ProcessRunMessage { started, applied, .. } = *message;
+        let store = decode_store_id(&message.store);
+        if store != self.store {
+            Self { store, started, held: applied, held_before: 0, previous_started: 0 }
+        } else if started == self.started {
+            Self { held: self.held.max(applied), ..self }
+        } else if started == self.previous_started {
+            self
+        } else {
+            let held_before = self.held_before.max(self.held).max(acknowledged);
+            Self { store, started, held: applied, held_before, previous_started: self.started }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn held_entries_are_remembered_while_store_is_the_same() {
+        let run = |store, started, held, held_before| {
+            let previous_started = if held_before > 5 { 1 } else { 0 };
+            ProcessRun { store, started, held, held_before, previous_started }
+        };
+        let rows = [
+            // The same run continues.
+            (run(7, 1, 20, 5), (7, 1, 30), 99, run(7, 1, 30, 5)),
+            // It restarts with fewer entries than it had applied or acknowledged.
+            (run(7, 1, 20, 5), (7, 2, 10), 0, run(7, 2, 10, 20)),
+            (run(7, 1, 20, 5), (7, 2, 10), 25, run(7, 2, 10, 25)),
+            // Its store was replaced.
+            (run(7, 1, 20, 5), (8, 2, 0), 25, run(8, 2, 0, 0)),
+            (ProcessRun::default(), (7, 1, 30), 0, run(7, 1, 30, 0)),
+            // A message from the previous run arrives late.
+            (run(7, 2, 10, 20), (7, 1, 19), 0, run(7, 2, 10, 20)),
+        ];
+        for (previous, (store, started, applied), acknowledged, expected) in rows {
+            let message = run(store, started, 0, 0).to_message(applied, 0, false);
+            assert_eq!(previous.updated(&message, acknowledged), expected);
+        }
+    }
+}

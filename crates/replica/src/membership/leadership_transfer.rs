@@ -1,0 +1,161 @@
+//! Leadership transfer: a leader that is stopping hands over first, so that no request is rejected
+//! meanwhile.
+//!
+//! openraft has no leadership transfer, and followers grant no vote until their leader's lease has
+//! expired. So once a follower has the whole log, the leader stops sending heartbeats and asks that
+//! follower to campaign as soon as the lease expires. Callers wait only that long.
+
+use crate::core::Core;
+use crate::member::{Member, NodeId};
+use crate::raft::config::Metrics;
+use crate::raft::members;
+use crate::raft::network::EmptyMessage;
+use crate::runtime::Instant;
+use crate::runtime::dependencies::PeerCall;
+use prost::Message;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+/// A request for a follower to start an election.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct ElectMessage {
+    /// The term of the outgoing leader.
+    #[prost(uint64, tag = "1")]
+    pub term: u64,
+}
+
+/// Both sides of a leadership transfer.
+#[derive(Clone)]
+pub(crate) struct LeadershipTransfer {
+    pub core: Core,
+    pub lease: Duration,
+    /// The time of the last message from a leader.
+    pub last_leader_contact: Arc<Mutex<Option<Instant>>>,
+    /// The number of transfers started. Only the newest attempt may clear the transfer state.
+    pub attempts: Arc<AtomicU64>,
+}
+
+/// How long to wait for in-flight entries to replicate before a transfer.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
+/// An extra wait after the lease, because other followers' leases may expire slightly later.
+const MARGIN: Duration = Duration::from_millis(10);
+/// The maximum number of elections that a node starts on request.
+const ATTEMPTS: u32 = 8;
+/// The number of leases after a leader's last message during which other nodes may campaign first:
+/// enough for two elections.
+const DEFER_LEASES: u32 = 4;
+
+impl LeadershipTransfer {
+    /// Transfers leadership. Returns false if this node still leads, or no follower could take
+    /// over.
+    pub async fn transfer(&self) -> bool {
+        let voters = members::voters(&self.core.metrics.borrow());
+        self.transfer_to(&voters).await
+    }
+
+    /// Like [`LeadershipTransfer::transfer`], but transfers to one of these voters.
+    pub async fn transfer_to(&self, voters: &[NodeId]) -> bool {
+        let term = self.core.metrics.borrow().current_term;
+        if !self.core.is_leader() {
+            return true;
+        }
+        let attempt = self.attempts.fetch_add(1, Ordering::AcqRel) + 1;
+        let is_newest = || self.attempts.load(Ordering::Acquire) == attempt;
+        self.core.gate.set_transferring_leadership(true);
+        let transferred = match self.wait_for_successor(voters).await.filter(|_| is_newest()) {
+            Some(successor) => self.request_election(&successor, term).await,
+            None => false,
+        };
+        if is_newest() {
+            self.core.raft.runtime_config().heartbeat(true);
+            self.core.gate.set_transferring_leadership(false);
+        }
+        transferred
+    }
+
+    /// Waits until one of these followers has the whole log, and returns it.
+    async fn wait_for_successor(&self, voters: &[NodeId]) -> Option<Member> {
+        let mut metrics = self.core.metrics.clone();
+        let deadline = Instant::now() + CATCH_UP_TIMEOUT;
+        loop {
+            if let Some(successor) = self.successor(&metrics.borrow_and_update(), voters) {
+                return Some(successor);
+            }
+            tokio::time::timeout_at(deadline, metrics.changed()).await.ok()?.ok()?;
+        }
+    }
+
+    fn successor(&self, metrics: &Metrics, voters: &[NodeId]) -> Option<Member> {
+        let last = metrics.last_log_index?;
+        if self.core.published.position().index < last {
+            return None;
+        }
+        let replication = metrics.replication.as_ref()?.iter();
+        let mut caught_up = replication.filter(|(id, log)| {
+            **id != self.core.node.0
+                && voters.contains(&NodeId(**id))
+                && log.is_some_and(|log| log.index >= last)
+        });
+        caught_up.next().and_then(|(id, _)| members::member(metrics, *id))
+    }
+
+    async fn request_election(&self, successor: &Member, term: u64) -> bool {
+        self.core.raft.runtime_config().heartbeat(false);
+        let message = ElectMessage { term };
+        let response = self.core.peers.call(successor, PeerCall::Elect, &message, self.lease).await;
+        let response: Result<EmptyMessage, _> = response;
+        if response.is_err() {
+            return false;
+        }
+        let mut metrics = self.core.metrics.clone();
+        let transferred = metrics.wait_for(|metrics| {
+            metrics.current_term > term
+                && metrics.current_leader.is_some_and(|l| l != self.core.node.0)
+        });
+        tokio::time::timeout(self.lease * 4, transferred).await.is_ok()
+    }
+
+    /// Records that a message from the current leader has just arrived.
+    pub fn record_leader_contact(&self) {
+        *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner) =
+            Some(Instant::now());
+    }
+
+    /// Returns whether a leader was in contact so recently that it still leads, or a successor may
+    /// yet be elected. A node that is a poor candidate lets the others campaign first.
+    pub fn has_recent_leader(&self) -> bool {
+        let last_leader_contact =
+            *self.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
+        last_leader_contact.is_some_and(|at| at.elapsed() < self.lease * DEFER_LEASES)
+    }
+
+    /// Starts an election as soon as the outgoing leader's lease expires.
+    pub fn campaign(&self, term: u64) {
+        let this = self.clone();
+        self.core.tasks.spawn("election", async move {
+            for _ in 0..ATTEMPTS {
+                let last_leader_contact =
+                    *this.last_leader_contact.lock().unwrap_or_else(PoisonError::into_inner);
+                if let Some(last_leader_contact) = last_leader_contact {
+                    tokio::time::sleep_until(last_leader_contact + this.lease + MARGIN).await;
+                }
+                let mut metrics = this.core.metrics.clone();
+                let has_new_leader = |metrics: &Metrics| {
+                    metrics.current_term > term && metrics.current_leader.is_some()
+                };
+                if has_new_leader(&metrics.borrow())
+                    || this.core.raft.trigger().elect().await.is_err()
+                {
+                    return;
+                }
+                let elected = tokio::time::timeout(MARGIN * 8, metrics.wait_for(has_new_leader))
+                    .await
+                    .is_ok();
+                if elected {
+                    return;
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,283 @@
+//! The raft state machine: applies entries to the ledger, extends the journal's chain, publishes
+//! the state, and responds to waiting callers.
+
+use crate::codec;
+use crate::journal::{self, Page};
+use crate::peers::digests::Digests;
+use crate::raft::checkpoint_worker;
+use crate::raft::config::{
+    Entry, LogId, RaftStorageError, RaftTypes, StoredMembership, machine_error,
+};
+use crate::raft::pending::PendingProposals;
+use crate::raft::snapshot::{CheckpointBuilder, CheckpointMetaMessage, Meta, SnapshotHandle};
+use crate::raft::submission::Submission;
+use crate::runtime::fatal::Fatal;
+use crate::views::published::{LastApplied, PublishedState};
+use crate::views::ring::EventBatch;
+use ledger::model::{FeatureLevel, Revision};
+use ledger::{Applied, Event, Ledger};
+use openraft::EntryPayload;
+use openraft::storage::{RaftStateMachine, Snapshot};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+use store::checkpoint::CheckpointReader;
+use tokio::sync::{Notify, mpsc, oneshot, watch};
+
+/// The components that the state machine uses.
+#[derive(Clone)]
+pub(crate) struct StateMachineContext {
+    /// The highest feature level that this node supports.
+    pub level: FeatureLevel,
+    pub published: Arc<PublishedState>,
+    pub digests: Arc<Digests>,
+    pub pending: Arc<PendingProposals>,
+    pub journal: mpsc::Sender<journal::Request>,
+    pub checkpoint_worker: mpsc::Sender<checkpoint_worker::Request>,
+    pub checkpoints: CheckpointReader,
+    /// The last entry that a durable checkpoint covers.
+    pub covered: Arc<watch::Sender<u64>>,
+    pub growth: Arc<LogGrowth>,
+    pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+}
+
+/// The amount of log applied since the last checkpoint, with a notifier for changes.
+#[derive(Default)]
+pub(crate) struct LogGrowth {
+    pub bytes: std::sync::atomic::AtomicU64,
+    pub entries: std::sync::atomic::AtomicU64,
+    pub changed: Notify,
+}
+
+/// Applies committed entries to the published state.
+pub(crate) struct StateMachine {
+    context: StateMachineContext,
+    last_applied: Option<LogId>,
+    membership: StoredMembership,
+}
+
+/// The number of commands applied before yielding to other tasks.
+const COMMANDS_PER_YIELD: usize = 1_024;
+
+/// A group's submissions and their results, sent once the new position is published.
+type Responses = (Vec<Submission>, Vec<Applied>);
+
+impl StateMachine {
+    /// Creates the state machine for the published state at the given log position.
+    pub fn new(context: StateMachineContext, meta: &Meta) -> Self {
+        let membership = meta.last_membership.clone();
+        Self { context, last_applied: meta.last_log_id, membership }
+    }
+
+    /// Applies one entry. Returns its number of commands, and the responses for any waiting
+    /// callers.
+    async fn apply_entry(
+        &mut self,
+        entry: Entry,
+    ) -> Result<(usize, Option<Responses>), RaftStorageError> {
+        let responses = match entry.payload {
+            EntryPayload::Blank => (0, None),
+            EntryPayload::Membership(membership) => {
+                self.membership = StoredMembership::new(Some(entry.log_id), membership);
+                (0, None)
+            }
+            EntryPayload::Normal(proposal) => {
+                let (moment, commands) = codec::decode_entry(&proposal.entry)
+                    .map_err(|error| self.fatal_error(&entry.log_id, &error.to_string()))?;
+                crate::raft::level_check::check(&commands, self.context.level)
+                    .map_err(|reason| self.fatal_error(&entry.log_id, &reason))?;
+                let result = self.context.published.modify(|ledger| {
+                    let mut events = Vec::with_capacity(commands.len());
+                    let apply = || ledger.apply(moment, &commands, &mut events);
+                    let applied = catch_unwind(AssertUnwindSafe(apply))
+                        // Report inside the lock, so that the node stops before a reader sees
+                        // partly applied state.
+                        .inspect_err(|panic| {
+                            self.report_fatal(&entry.log_id, &panic_message(&**panic))
+                        })
+                        .ok()?;
+                    Some((applied, self.record(ledger, commands.len(), events)))
+                });
+                let (applied, pages) =
+                    result.ok_or_else(|| machine_error("failed to apply an entry"))?;
+                for page in pages {
+                    let append = journal::Request::Append(page);
+                    self.context.journal.send(append).await.map_err(machine_error)?;
+                }
+                self.context.growth.grow(proposal.entry.len() as u64);
+                let group = self.context.pending.take_applied(&entry.log_id);
+                (commands.len(), group.map(|group| (group, applied)))
+            }
+        };
+        self.last_applied = Some(entry.log_id);
+        Ok(responses)
+    }
+
+    /// Adds an entry's events to the journal's chain and to the watch buffer, and returns their
+    /// pages. A reader that sees a revision can then watch from it.
+    fn record(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
+        let (last, moment) = (ledger.revision(), ledger.moment());
+        let chained = journal::chain_events(ledger, commands, events);
+        let pages = chained.into_iter().map(|(page, events)| {
+            let through = Revision(page.last);
+            let batch = EventBatch { through, moment, events: events.into() };
+            self.context.published.ring.push(batch, page.payload.len());
+            page
+        });
+        let pages = pages.collect();
+        self.context.digests.record_entry_end(last, || ledger.digest());
+        pages
+    }
+
+    /// Publishes the new position, then sends the results to the waiting callers.
+    fn respond(&self, responses: Vec<Responses>) {
+        self.context.published.notify_applied(last(self.last_applied));
+        // Respond only now, so that a caller can read its own write on this node.
+        for (group, mut applied) in responses {
+            // Go from the end, so that splitting off each part moves no other results.
+            for submission in group.into_iter().rev() {
+                let own = applied.split_off(applied.len() - submission.commands.len());
+                submission.respond(Ok(own));
+            }
+        }
+    }
+
+    fn fatal_error(&self, at: &LogId, reason: &str) -> RaftStorageError {
+        self.report_fatal(at, reason);
+        machine_error(reason)
+    }
+
+    /// Stops this node because it cannot apply an entry.
+    fn report_fatal(&self, at: &LogId, reason: &str) {
+        tracing::error!(index = at.index, reason, "state machine: failed to apply an entry");
+        (self.context.fatal)(Fatal::Apply { index: at.index, reason: reason.to_owned() });
+    }
+}
+
+impl LogGrowth {
+    fn grow(&self, bytes: u64) {
+        let relaxed = std::sync::atomic::Ordering::Relaxed;
+        self.bytes.fetch_add(bytes, relaxed);
+        self.entries.fetch_add(1, relaxed);
+        self.changed.notify_one();
+    }
+
+    /// Resets the counters when a checkpoint starts.
+    pub fn reset(&self) {
+        let relaxed = std::sync::atomic::Ordering::Relaxed;
+        self.bytes.store(0, relaxed);
+        self.entries.store(0, relaxed);
+    }
+}
+
+/// Converts the last applied log ID to a type that does not depend on openraft.
+pub(crate) fn last(applied: Option<LogId>) -> LastApplied {
+    applied.map_or_else(LastApplied::default, |id| LastApplied {
+        index: id.index,
+        term: id.leader_id.term,
+    })
+}
+
+/// Returns a panic's message.
+fn panic_message(panic: &(dyn std::any::Any + Send)) -> String {
+    let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
+    text.or_else(|| panic.downcast_ref::<String>().cloned())
+        .unwrap_or_else(|| String::from("an assertion failed"))
+}
+
+impl RaftStateMachine<RaftTypes> for StateMachine {
+    type SnapshotBuilder = CheckpointBuilder;
+
+    async fn applied_state(
+        &mut self,
+    ) -> Result<(Option<LogId>, StoredMembership), RaftStorageError> {
+        Ok((self.last_applied, self.membership.clone()))
+    }
+
+    async fn apply<I>(&mut self, entries: I) -> Result<Vec<()>, RaftStorageError>
+    where
+        I: IntoIterator<Item = Entry> + Send,
+        I::IntoIter: Send,
+    {
+        if self.context.pending.is_empty() {
+            // Let the response to the leader go first. Its callers wait for that, while none waits
+            // for this.
+            tokio::task::yield_now().await;
+        }
+        let mut responses = Vec::new();
+        let (mut count, mut since_yield) = (0, 0);
+        for entry in entries {
+            let (commands, waiting) = self.apply_entry(entry).await?;
+            responses.extend(waiting);
+            count += 1;
+            since_yield += commands;
+            if since_yield > COMMANDS_PER_YIELD {
+                since_yield = 0;
+                self.respond(std::mem::take(&mut responses));
+                tokio::task::yield_now().await;
+            }
+        }
+        self.respond(responses);
+        Ok(vec![(); count])
+    }
+
+    async fn get_snapshot_builder(&mut self) -> CheckpointBuilder {
+        self.context.growth.reset();
+        CheckpointBuilder {
+            view: self.context.published.view(),
+            last_applied: self.last_applied,
+            membership: self.membership.clone(),
+            journal: self.context.journal.clone(),
+            checkpoint_worker: self.context.checkpoint_worker.clone(),
+            covered: self.context.covered.clone(),
+        }
+    }
+
+    async fn begin_receiving_snapshot(&mut self) -> Result<Box<SnapshotHandle>, RaftStorageError> {
+        Ok(Box::new(SnapshotHandle::Nothing))
+    }
+
+    async fn install_snapshot(
+        &mut self,
+        meta: &Meta,
+        snapshot: Box<SnapshotHandle>,
+    ) -> Result<(), RaftStorageError> {
+        let SnapshotHandle::Received(manifest, ledger) = *snapshot else {
+            return Err(machine_error("cannot install a checkpoint that was not received"));
+        };
+        let (done, response) = oneshot::channel();
+        self.context
+            .checkpoint_worker
+            .send(checkpoint_worker::Request::Finish(manifest, done))
+            .await
+            .map_err(machine_error)?;
+        response.await.map_err(machine_error)?.map_err(machine_error)?;
+        let revision = ledger.revision();
+        let old_ledger = self.context.published.modify(|own| {
+            self.context.published.ring.reset(revision);
+            std::mem::replace(own, *ledger)
+        });
+        // Dropping the old ledger is slow, so do it outside the lock.
+        drop(old_ledger);
+        self.last_applied = meta.last_log_id;
+        self.membership = meta.last_membership.clone();
+        self.context.growth.reset();
+        self.context.digests.reset(revision);
+        self.respond(Vec::new());
+        let index = last(meta.last_log_id).index;
+        self.context.pending.on_checkpoint_install(index);
+        // Guard G2: the checkpoint is now durable, so the log may be purged up to it.
+        self.context.covered.send_replace(index);
+        Ok(())
+    }
+
+    async fn get_current_snapshot(
+        &mut self,
+    ) -> Result<Option<Snapshot<RaftTypes>>, RaftStorageError> {
+        let Some(checkpoint) = self.context.checkpoints.latest() else {
+            return Ok(None);
+        };
+        let meta = CheckpointMetaMessage::of(&checkpoint).map_err(machine_error)?.meta();
+        let snapshot = Box::new(SnapshotHandle::Stored(checkpoint));
+        Ok(Some(Snapshot { meta, snapshot }))
+    }
+}

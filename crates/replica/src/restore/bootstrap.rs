@@ -1,0 +1,144 @@
+//! Writes the data of the first node of a new incarnation.
+
+use super::{Recovery, numbers};
+use crate::checkpoint;
+use crate::codec;
+use crate::history::note_without_tree;
+use crate::member::NodeId;
+use crate::raft::messages::{
+    LogIdMessage, LogPositionMessage, MemberRecordMessage, MembershipMessage, VotersMessage,
+    encode_store_id,
+};
+use crate::raft::snapshot::CheckpointMetaMessage;
+use ledger::model::{Moment, Restoration};
+use prost::Message;
+use std::sync::Arc;
+use store::StoreError;
+use store::checkpoint::Checkpoints;
+use store::disk::Disk;
+use store::journal::{Journal, JournalOptions, JournalReader, JournalStart};
+
+/// The parameters of a new incarnation's first node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bootstrap {
+    /// The node's ID.
+    pub node: NodeId,
+    /// The address at which peers reach the node.
+    pub address: String,
+    /// The ID of the node's new store.
+    pub store: u128,
+    /// The new incarnation, which must be greater than that of every source.
+    pub incarnation: u64,
+    /// The current time.
+    pub now: Moment,
+}
+
+impl Recovery {
+    /// Returns the first number that this incarnation would issue if restored at `now`.
+    #[must_use]
+    pub fn first_number(&self, incarnation: u64, now: Moment) -> u64 {
+        numbers::first_number(&self.ledger, incarnation, now)
+    }
+
+    /// Writes the data with which the first node starts as a single-node cluster. Other nodes join
+    /// it with empty disks.
+    ///
+    /// # Errors
+    /// Fails on a disk error. The data written so far is then unusable.
+    ///
+    /// # Panics
+    /// Panics unless the incarnation is greater than that of every source.
+    pub fn bootstrap(
+        mut self,
+        disk: &Arc<dyn Disk>,
+        bootstrap: &Bootstrap,
+    ) -> Result<Restoration, StoreError> {
+        let mut journal = Journal::open(disk.clone(), "journal", &JournalOptions::default())?;
+        self.write_history(&mut journal)?;
+        for page in &self.pages {
+            journal.append(page.first, page.last, &page.payload)?;
+        }
+        let last = self.ledger.revision().0;
+        let first = numbers::begin(&mut self.ledger, bootstrap.incarnation, bootstrap.now);
+        self.ledger.adopt_newest_level();
+        // One empty batch covers the lost revisions, so the chain continues and no revision is used
+        // twice.
+        let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
+        self.ledger
+            .set_journal_head(ledger::Journal { events: self.ledger.journal().events, head });
+        journal.sync()?;
+        self.write_checkpoint(disk, bootstrap)?;
+        let restoration = self.ledger.restorations().last().copied();
+        Ok(restoration.unwrap_or_else(|| unreachable!("a restoration was just recorded")))
+    }
+
+    /// Copies the journal up to the initial checkpoint, or starts a new one there.
+    fn write_history(&self, journal: &mut Journal) -> Result<(), StoreError> {
+        if let Some(history) = &self.history {
+            match copy_journal(history, self.base.revision, journal) {
+                Err(error @ StoreError::Corrupt { .. }) => {
+                    tracing::warn!(%error, "restore: the earlier journal is corrupt and is left out");
+                }
+                copied => return copied,
+            }
+        }
+        if self.base.revision == 0 {
+            return Ok(());
+        }
+        let (base, note) = (self.base, self.note.clone());
+        journal.reset_to(JournalStart { segment: 1, base, previous_digest: [0; 32], note })
+    }
+
+    fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Bootstrap) -> Result<(), StoreError> {
+        let index = self.last.map_or(1, |last| last.index.max(1));
+        // Term 0 precedes all others, so every future leader is elected in this incarnation.
+        let last = Some(LogIdMessage { term: 0, node: 0, index });
+        let (id, store) = (to.node.0, encode_store_id(to.store));
+        let membership = MembershipMessage {
+            voters: vec![VotersMessage { ids: vec![id] }],
+            members: vec![MemberRecordMessage { id, address: to.address.clone(), store }],
+        };
+        let position = LogPositionMessage {
+            last,
+            membership_at: last,
+            membership: Some(membership),
+            id: format!("{}-{:016x}", self.ledger.revision(), self.ledger.digest().0),
+        };
+        let mut checkpoints = Checkpoints::open(disk.clone(), "checkpoints")?;
+        let mut writer = checkpoints.write()?;
+        let add = |name: &str, bytes: &[u8]| writer.add(name, bytes).map(drop);
+        let ledger_meta = checkpoint::write(&self.ledger, add)?;
+        let metadata = CheckpointMetaMessage {
+            position: Some(position),
+            ledger: ledger_meta.into(),
+            ..CheckpointMetaMessage::default()
+        };
+        writer.finish(&metadata.encode_to_vec())?;
+        Ok(())
+    }
+}
+
+/// Copies a journal up to a revision, verifying its chain.
+fn copy_journal(from: &JournalReader, through: u64, to: &mut Journal) -> Result<(), StoreError> {
+    let mut beginning = (*from.beginning()).clone();
+    if beginning.base.revision > 0 {
+        if beginning.note.is_empty() {
+            beginning.note = note_without_tree(beginning.base, 0, Moment::ZERO);
+        }
+        to.reset_to(beginning)?;
+    }
+    let next = to.end().revision + 1;
+    for batch in from.read_from(next) {
+        let batch = batch?;
+        if batch.last > through {
+            break;
+        }
+        let head = to.append(batch.first, batch.last, &batch.payload)?;
+        if head != batch.head {
+            let (file, offset) = (String::from("journal"), 0);
+            let reason = "a batch's hash does not continue the chain";
+            return Err(StoreError::Corrupt { file, offset, reason });
+        }
+    }
+    Ok(())
+}

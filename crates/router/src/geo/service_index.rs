@@ -1,0 +1,180 @@
+//! A spatial index of the catalogue's services.
+
+use crate::geo::kd_tree::{KdTree, Positioned};
+use crate::geo::sphere::{self, Point};
+use crate::geo::travel_time::MeasuredTravelTimes;
+use ledger::View;
+use ledger::model::{
+    Facility, FacilityId, FacilityStatus, InstitutionCode, Level, Need, Position, Revision,
+    Service, ServiceClass, ServiceId, ServiceKind, ServiceStatus,
+};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// An index of open services by class and position. It depends only on the catalogue, which rarely
+/// changes; availability is read from the view.
+#[derive(Debug, Default)]
+pub struct ServiceIndex {
+    revision: Revision,
+    classes: BTreeMap<ServiceClass, KdTree<IndexedService>>,
+    /// Every open service, by ID.
+    services: Vec<Option<IndexedService>>,
+    /// The number of services that were closed when the index was built, by class.
+    closed_count: BTreeMap<ServiceClass, u32>,
+    measured: Arc<MeasuredTravelTimes>,
+    /// The positions of facilities, to find the municipality where a journey begins; empty without
+    /// measured travel times.
+    towns: KdTree<Town>,
+}
+
+/// A facility's position and municipality.
+#[derive(Clone, Copy, Debug)]
+struct Town {
+    at: Point,
+    municipality: u16,
+}
+
+impl Positioned for Town {
+    fn at(&self) -> &Point {
+        &self.at
+    }
+}
+
+/// An indexed service.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct IndexedService {
+    at: Point,
+    pub service: ServiceId,
+    pub facility: FacilityId,
+    pub kind: ServiceKind,
+    pub institution: InstitutionCode,
+    pub level: Level,
+    pub municipality: u16,
+}
+
+impl IndexedService {
+    fn new(id: ServiceId, service: &Service, facility: &Facility) -> Self {
+        Self {
+            at: sphere::point(facility.profile.position),
+            service: id,
+            facility: service.facility,
+            kind: service.profile.kind,
+            institution: facility.profile.institution,
+            level: facility.profile.level,
+            municipality: facility.profile.municipality,
+        }
+    }
+
+    /// Returns the distance from `point` in metres.
+    pub fn metres_from(&self, point: &Point) -> u32 {
+        sphere::metres(sphere::chord_squared(&self.at, point))
+    }
+}
+
+impl Positioned for IndexedService {
+    fn at(&self) -> &Point {
+        &self.at
+    }
+}
+
+impl ServiceIndex {
+    /// Builds the index from a view's catalogue.
+    #[must_use]
+    pub fn build(view: &View) -> Self {
+        let mut classes: BTreeMap<ServiceClass, Vec<IndexedService>> = BTreeMap::new();
+        let mut closed_count: BTreeMap<ServiceClass, u32> = BTreeMap::new();
+        let mut services = Vec::new();
+        for (id, service) in view.services_from(ServiceId(0)) {
+            let class = service.profile.kind.class();
+            let facility = view.facility(service.facility);
+            let open_facility = facility.filter(|facility| {
+                facility.status == FacilityStatus::Open && service.status == ServiceStatus::Open
+            });
+            let spot = open_facility.map(|facility| IndexedService::new(id, service, facility));
+            match spot {
+                Some(spot) => classes.entry(class).or_default().push(spot),
+                None => *closed_count.entry(class).or_default() += 1,
+            }
+            services.resize(id.0 as usize, None);
+            services.push(spot);
+        }
+        let classes = classes.into_iter().map(|(class, services)| (class, KdTree::from(services)));
+        Self {
+            revision: view.catalogue_revision(),
+            classes: classes.collect(),
+            services,
+            closed_count,
+            measured: Arc::default(),
+            towns: KdTree::default(),
+        }
+    }
+
+    /// Adds measured travel times to the index.
+    #[must_use]
+    pub fn with_measured(self, measured: Arc<MeasuredTravelTimes>) -> Self {
+        if measured.is_empty() {
+            return self;
+        }
+        let indexed = self.services.iter().flatten();
+        let towns: BTreeMap<FacilityId, Town> = indexed
+            .map(|spot| (spot.facility, Town { at: spot.at, municipality: spot.municipality }))
+            .collect();
+        Self { measured, towns: KdTree::from(Vec::from_iter(towns.into_values())), ..self }
+    }
+
+    /// The catalogue revision that it was built from. Rebuild the index when the view's differs.
+    #[must_use]
+    pub const fn revision(&self) -> Revision {
+        self.revision
+    }
+
+    /// Visits the services of a class, nearest first: see [`KdTree::nearest`].
+    pub(crate) fn nearest<'a, F: Copy>(
+        &'a self,
+        class: ServiceClass,
+        near: Position,
+        visit: impl FnMut(&'a IndexedService, f64) -> Option<F>,
+    ) -> impl Iterator<Item = (f64, Option<F>)> {
+        let services =
+            self.classes.get(&class).map(|services| services.nearest(sphere::point(near), visit));
+        services.into_iter().flatten()
+    }
+
+    /// Returns the nearest facility with a service of this class, regardless of availability.
+    #[must_use]
+    pub fn nearest_facility(&self, class: ServiceClass, near: Position) -> Option<FacilityId> {
+        let mut nearest = self.nearest(class, near, |spot, _| Some(spot.facility));
+        nearest.find_map(|(_, facility)| facility)
+    }
+
+    /// Returns an indexed service, or `None` if it was closed or added later.
+    pub(crate) fn service(&self, id: ServiceId) -> Option<&IndexedService> {
+        self.services.get(id.0 as usize)?.as_ref()
+    }
+
+    /// Whether any open service is of the kind that a need requires, regardless of availability.
+    pub(crate) fn has_suitable(&self, need: &Need) -> bool {
+        self.open_count(need.kind.class()) > 0
+            && self.services.iter().flatten().any(|spot| need.suits_kind(spot.kind))
+    }
+
+    /// Returns the number of open services of a class.
+    pub(crate) fn open_count(&self, class: ServiceClass) -> usize {
+        self.classes.get(&class).map_or(0, KdTree::len)
+    }
+
+    /// Returns the number of closed services of a class.
+    pub(crate) fn closed_count(&self, class: ServiceClass) -> u32 {
+        self.closed_count.get(&class).copied().unwrap_or_default()
+    }
+
+    /// Returns the measured travel times and the origin municipality, which is that of the nearest
+    /// facility.
+    pub(crate) fn travel_times_from(
+        &self,
+        near: Option<Position>,
+    ) -> Option<(&MeasuredTravelTimes, u16)> {
+        let mut towns = self.towns.nearest(sphere::point(near?), |town, _| Some(town.municipality));
+        Some((&self.measured, towns.find_map(|(_, municipality)| municipality)?))
+    }
+}

@@ -1,0 +1,360 @@
+//! Checks one service against a query: it becomes a candidate, or is excluded for a reason.
+
+use crate::geo::service_index::IndexedService;
+use crate::geo::travel_time::{TravelEstimator, arrival_seconds};
+use crate::limits::SLOTS_SCANNED_MAX;
+use crate::ranking::candidate::Candidate;
+use crate::ranking::cost::{Cost, CostInputs};
+use crate::ranking::exclusion::Exclusion;
+use crate::ranking::query::{self, Query};
+use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, STALE_AFTER_SECONDS};
+use ledger::model::{
+    Agenda, AgendaId, AvailabilitySummary, Basis, BasisKind, FacilityId, InstitutionCode, Moment,
+    NeedKind, Place, Purpose, Registered, Routing, Service, ServiceId, ServiceKind, SlotId, Ward,
+};
+use ledger::{HoldTarget, Requester, View};
+
+/// A cheap first filter that uses only the catalogue and the availability summary. It excludes most
+/// services.
+#[derive(Clone, Copy)]
+pub(crate) struct Prefilter<'a> {
+    pub view: &'a View,
+    pub query: &'a Query,
+}
+
+/// Evaluates services for one query at one time, and caches what they have in common.
+pub(crate) struct Evaluator<'a> {
+    pub view: &'a View,
+    pub query: &'a Query,
+    pub now: Moment,
+    pub routing: &'a Routing,
+    pub roads: TravelEstimator<'a>,
+    /// Whether only travel time counts.
+    pub emergency: bool,
+    /// Whether to ignore the legal basis, to find out what consent would change.
+    pub ignore_legal_basis: bool,
+    legal_checks: Vec<(InstitutionCode, LegalCheck)>,
+}
+
+/// The legal basis for holding a place at an institution now, or the reason why there is none.
+type LegalCheck = Result<Option<Basis>, Exclusion>;
+
+impl Prefilter<'_> {
+    /// Returns a lower bound of the service's load in thousandths, or the reason for excluding it.
+    pub fn check(&self, indexed: &IndexedService) -> Result<u16, Exclusion> {
+        let requested = &self.query.institutions;
+        if !requested.is_empty() && !requested.contains(&indexed.institution) {
+            return Err(Exclusion::OtherInstitution);
+        }
+        if !self.query.need.suits_kind(indexed.kind) {
+            return Err(Exclusion::OtherType);
+        }
+        if !query::is_level_sufficient(&self.query.need, indexed.level) {
+            return Err(Exclusion::LowerLevel);
+        }
+        match self.view.availability(indexed.service) {
+            AvailabilitySummary::Full if !self.query.include_full => Err(Exclusion::Full),
+            AvailabilitySummary::Unreported => Err(Exclusion::NeverReported),
+            AvailabilitySummary::Unavailable if indexed.kind.is_bed() => {
+                Err(Exclusion::Unconfirmed)
+            }
+            AvailabilitySummary::Unavailable => Err(Exclusion::NoSlots),
+            _ if self.query.skipped_services.binary_search(&indexed.service).is_ok() => {
+                Err(Exclusion::Passed)
+            }
+            availability => Ok(availability.least_load_permille()),
+        }
+    }
+}
+
+impl<'a> Evaluator<'a> {
+    pub fn new(
+        view: &'a View,
+        query: &'a Query,
+        now: Moment,
+        routing: &'a Routing,
+        roads: TravelEstimator<'a>,
+    ) -> Self {
+        let emergency = query.requester.triage.is_some_and(|triage| view.is_emergency(triage));
+        let (ignore_legal_basis, legal_checks) = (false, Vec::new());
+        Self { view, query, now, routing, roads, emergency, ignore_legal_basis, legal_checks }
+    }
+
+    /// Builds the candidate for a service at this distance that passed the [`Prefilter`].
+    pub fn evaluate(
+        &mut self,
+        indexed: &IndexedService,
+        metres: Option<u32>,
+    ) -> Result<Candidate, Exclusion> {
+        let service = self.view.service(indexed.service).ok_or(Exclusion::Closed)?;
+        if !self.query.need.suits_intake(service.intake) {
+            return Err(Exclusion::OtherSex);
+        }
+        let (place, start) = self.place(indexed.service, service)?;
+        let cost_inputs = self.cost_inputs(indexed, service, start, metres);
+        let basis = self.permit(indexed, service, start, cost_inputs.travel_seconds)?;
+        let cost_inputs = CostInputs { crossing: basis.is_some(), ..cost_inputs };
+        if self.query.max_travel_seconds > 0
+            && cost_inputs.travel_seconds > self.query.max_travel_seconds
+        {
+            return Err(Exclusion::TooFar);
+        }
+        Ok(Candidate {
+            place,
+            service: indexed.service,
+            facility: indexed.facility,
+            distance_metres: metres,
+            facts: cost_inputs,
+            cost: Cost::of(&cost_inputs, self.routing, self.emergency),
+            basis: basis.map(|basis| basis.kind),
+            free: service.ward.as_ref().map_or(1, Ward::available),
+            last_report: service.ward.as_ref().map(|ward| ward.last_heard),
+            stale: u64::from(cost_inputs.report_age_seconds) > STALE_AFTER_SECONDS,
+        })
+    }
+
+    /// Returns a lower bound of a service's cost from its distance, minimum load and earliest
+    /// opening, without reading its record.
+    pub fn min_cost(&self, metres: Option<u32>, load_permille: u16, opens: Moment) -> u32 {
+        let travel_metres = metres.filter(|_| !self.query.is_remote());
+        let travel_seconds =
+            travel_metres.map_or(0, |travel_metres| self.roads.min_seconds(travel_metres));
+        let wait_seconds = saturate(opens.seconds_since(self.now));
+        let cost_inputs =
+            CostInputs { travel_seconds, wait_seconds, load_permille, ..CostInputs::default() };
+        Cost::of(&cost_inputs, self.routing, self.emergency).total()
+    }
+
+    /// Returns a lower bound for a service's next free slot. There is no bound for its own counter,
+    /// which can also book walk-in slots.
+    pub fn earliest_opening(&self, service: ServiceId, at: FacilityId) -> Moment {
+        if self.query.booker.counter == Some(at) {
+            Moment::ZERO
+        } else {
+            self.view.earliest_opening(service)
+        }
+    }
+
+    /// Returns the bed, or the first available slot and its start time.
+    fn place(
+        &self,
+        id: ServiceId,
+        service: &Service,
+    ) -> Result<(Place, Option<Moment>), Exclusion> {
+        match self.query.need.kind {
+            NeedKind::Bed { .. } => {
+                let overcapacity = self.query.include_full && self.view.allows_overcapacity(id);
+                let capacity = View::check_bed_capacity(service, self.now, overcapacity);
+                capacity.map_err(|rejection| Exclusion::of(&rejection))?;
+                let place = Place::Bed(id);
+                if !overcapacity && self.is_reserved_for_invitations(place) {
+                    return Err(Exclusion::Full);
+                }
+                Ok((place, None))
+            }
+            NeedKind::Slot { earliest, latest, .. } => {
+                // A slot that starts exactly now counts as started.
+                let next = Moment::from_micros(self.now.micros().saturating_add(1));
+                let window = [earliest.max(next), latest];
+                let (slot, start) = if self.query.extra_visits.is_empty() {
+                    self.first_slot(service, &self.query.intervals(self.view, service, window))?
+                } else {
+                    self.same_day(service, window)?[0]
+                };
+                Ok((Place::Slot(slot), Some(start)))
+            }
+        }
+    }
+
+    /// Whether a place's remaining capacity is reserved for higher-priority invitations.
+    fn is_reserved_for_invitations(&self, place: Place) -> bool {
+        let person = self.query.requester.person;
+        self.query.priority.is_some_and(|priority| {
+            self.view.is_reserved_for_invitations(place, person, priority, self.now)
+        })
+    }
+
+    /// Returns the first available slot that starts within these intervals.
+    pub fn first_slot(
+        &self,
+        service: &Service,
+        intervals: &[(Moment, Moment)],
+    ) -> Result<(SlotId, Moment), Exclusion> {
+        let all = || agendas(self.view, service);
+        let (_, any) = all().next().ok_or(Exclusion::NoSlots)?;
+        let opens = self.earliest_opening(any.service, any.facility);
+        let later = &intervals[intervals.partition_point(|(_, until)| *until <= opens)..];
+        let (mut first, mut scanned) = (None::<(SlotId, Moment)>, 0);
+        for (id, agenda) in all() {
+            let best = first.map_or(Moment::MAX, |(_, start)| start);
+            if scanned + agenda.shape.count_between(opens, best) > SLOTS_SCANNED_MAX {
+                break;
+            }
+            let mut intervals_with_slots =
+                intervals_with_slots(agenda, later).take_while(|(from, _)| *from < best);
+            let found = intervals_with_slots.find_map(|(from, until)| {
+                let (from, until) = (from.max(opens), until.min(best));
+                let found = agenda
+                    .available_slots(from, until)
+                    .filter(|(index, ..)| agenda.quota_admits(*index, self.query.booker, self.now))
+                    .map(|(index, start, _)| (SlotId { agenda: id, index }, start))
+                    .find(|(slot, _)| !self.is_reserved_for_invitations(Place::Slot(*slot)));
+                scanned +=
+                    agenda.shape.count_between(from, found.map_or(until, |(_, start)| start));
+                found
+            });
+            first = found.or(first);
+            if first.is_some_and(|(_, start)| start == opens) {
+                break;
+            }
+        }
+        let has_slots =
+            || all().any(|(_, agenda)| intervals_with_slots(agenda, intervals).next().is_some());
+        first.ok_or_else(|| if has_slots() { Exclusion::Full } else { Exclusion::NoSlots })
+    }
+
+    fn cost_inputs(
+        &self,
+        indexed: &IndexedService,
+        service: &Service,
+        start: Option<Moment>,
+        metres: Option<u32>,
+    ) -> CostInputs {
+        let ward = service.ward.as_ref();
+        let known_at = self.query.known_at;
+        // A teleconsultation involves no travel.
+        let travel_metres = metres.filter(|_| !self.query.is_remote());
+        CostInputs {
+            metres: metres.unwrap_or_default(),
+            travel_seconds: travel_metres
+                .map_or(0, |travel_metres| self.roads.seconds(travel_metres, indexed.municipality)),
+            wait_seconds: start.map_or(0, |start| saturate(start.seconds_since(self.now))),
+            load_permille: match ward {
+                Some(_) if wastes_isolation(indexed.kind, self.query.need.kind) => 1_000,
+                ward => ward.map_or(0, Ward::load_permille),
+            },
+            report_age_seconds: ward
+                .map_or(0, |ward| saturate(self.now.seconds_since(ward.last_heard))),
+            unreliability: service.unreliability.count_at(self.now),
+            divergence: ward.map_or(0, divergence),
+            crossing: false,
+            newcomer: known_at.is_some_and(|known| known != indexed.facility),
+        }
+    }
+
+    /// Returns the legal basis. A place reserved for the institution's own patients is given to
+    /// others only in an emergency or by judicial order.
+    fn permit(
+        &mut self,
+        indexed: &IndexedService,
+        service: &Service,
+        start: Option<Moment>,
+        travel_seconds: u32,
+    ) -> LegalCheck {
+        let (institution, now) = (indexed.institution, self.now);
+        let remote = self.query.is_remote();
+        let purpose = if remote { Purpose::Teleconsultation } else { Purpose::Booking };
+        let at = HoldTarget { institution, purpose, begins: now, through: now, now };
+        let default_arrival = now.plus_seconds(ARRIVAL_SECONDS_DEFAULT.into());
+        let known = self.legal_checks.iter().find(|(code, _)| *code == institution);
+        let mut legal_check = if let Some((_, legal_check)) = known {
+            *legal_check
+        } else {
+            let through = if start.is_none() { default_arrival } else { now };
+            let legal_check = self.check_basis(&HoldTarget { through, ..at });
+            self.legal_checks.push((institution, legal_check));
+            legal_check
+        };
+        // Today's basis may end before the visit or before a distant patient arrives, and the
+        // patient's coverage may end before that day.
+        let arrival = now.plus_seconds(arrival_seconds(travel_seconds).into());
+        let visit = |start| HoldTarget { begins: start, through: start, ..at };
+        let known = self.query.requester.person.is_some();
+        legal_check = match (legal_check, start) {
+            (Ok(Some(_)), Some(start)) => self.check_basis(&visit(start)),
+            (Ok(Some(_)), None) if arrival > default_arrival => {
+                self.check_basis(&HoldTarget { through: arrival, ..at })
+            }
+            (Ok(None), Some(start)) if known => {
+                self.check_basis(&HoldTarget { now: start, ..visit(start) }).map(|_| None)
+            }
+            _ => legal_check,
+        };
+        let permitted = Basis { kind: BasisKind::Consent, reference: 0, policy: None };
+        let crossing = if self.ignore_legal_basis {
+            legal_check.or(Ok(Some(permitted)))?
+        } else {
+            legal_check?
+        };
+        let reserve_applies = crossing.is_some_and(|basis| {
+            !matches!(basis.kind, BasisKind::Emergency | BasisKind::JudicialOrder)
+        });
+        let free = service.ward.as_ref().map(Ward::available);
+        if reserve_applies && free.is_some_and(|free| free <= u32::from(service.intake.reserved)) {
+            return Err(Exclusion::Reserved);
+        }
+        Ok(crossing)
+    }
+
+    fn check_basis(&self, at: &HoldTarget) -> LegalCheck {
+        if self.query.browsing && self.query.requester.person.is_none() {
+            return Ok(None);
+        }
+        // Consent can be requested only for the present.
+        let request_consent = self.query.requester.request_consent && at.now == self.now;
+        let request_consent =
+            request_consent && !self.query.denied_institutions.contains(&at.institution);
+        let found = self.view.may_hold(&Requester { request_consent, ..self.query.requester }, at);
+        found.map_err(|rejection| match Exclusion::of(&rejection) {
+            reason @ Exclusion::NeedsPermission => reason,
+            _ => Exclusion::NotPermitted,
+        })
+    }
+}
+
+/// Whether a ward has isolation that is not needed. It then counts as full, so that it stays free
+/// for patients who need it.
+const fn wastes_isolation(service: ServiceKind, need: NeedKind) -> bool {
+    match (service, need) {
+        (ServiceKind::Bed(bed), NeedKind::Bed { isolation, .. }) => bed.isolation && !isolation,
+        _ => false,
+    }
+}
+
+/// Counts a ward's discrepancies: beds reported or committed beyond those registered, and arrivals
+/// that its report contradicts.
+fn divergence(ward: &Ward) -> u32 {
+    let Registered::Confirmed(beds) = ward.registered else { return 0 };
+    let claimed = ward.claim.map_or(0, |claim| claim.beds.saturating_sub(beds));
+    let contradicted = ward.contradicted.0.unwrap_or(0);
+    claimed.saturating_add(ward.overcommitted()).saturating_add(contradicted)
+}
+
+fn saturate(seconds: u64) -> u32 {
+    u32::try_from(seconds).unwrap_or(u32::MAX)
+}
+
+/// Returns the agendas of a service, not sorted by time.
+pub(crate) fn agendas<'a>(
+    view: &'a View,
+    service: &'a Service,
+) -> impl Iterator<Item = (AgendaId, &'a Agenda)> {
+    service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)))
+}
+
+/// Returns those of the intervals in which an agenda has a slot.
+pub(crate) fn intervals_with_slots<'a>(
+    agenda: &'a Agenda,
+    mut intervals: &'a [(Moment, Moment)],
+) -> impl Iterator<Item = (Moment, Moment)> + 'a {
+    std::iter::from_fn(move || {
+        loop {
+            let (&(from, until), later) = intervals.split_first()?;
+            let next = agenda.shape.slot_start(agenda.slots_between(from, Moment::MAX).next()?);
+            intervals = &later[later.iter().take_while(|(_, until)| *until <= next).count()..];
+            if next < until {
+                return Some((from, until));
+            }
+        }
+    })
+}

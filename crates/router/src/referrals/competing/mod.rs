@@ -1,0 +1,44 @@
+//! Checks whether another referral has waited longer for the same place.
+
+use crate::geo::service_index::ServiceIndex;
+use crate::ranking::is_suitable;
+use crate::referrals::search::current_query;
+use ledger::View;
+use ledger::model::{Moment, Referral, ReferralId, ServiceId};
+
+/// The maximum number of waiting referrals to check, nationwide. If there are more, the decision is
+/// left to the worker, which plans all of them in queue order.
+const COMPETING_MAX: usize = 256;
+
+/// Returns whether a referral ahead of this one in the queue could use a place at this service.
+/// Also true if there are too many to check.
+pub(crate) fn has_competing_referral(
+    atlas: &ServiceIndex,
+    view: &View,
+    referral: &Referral,
+    service: ServiceId,
+    now: Moment,
+) -> bool {
+    let queue = view.queue(referral.need.kind.class());
+    let mut ahead =
+        queue.take_while(|(_, other)| other.queue_priority() <= referral.queue_priority());
+    let competes = |(id, other)| could_take(atlas, view, id, other, service, now);
+    ahead.by_ref().take(COMPETING_MAX).any(competes) || ahead.next().is_some()
+}
+
+/// Returns whether a searching referral could get a place at this service now.
+pub(crate) fn could_take(
+    atlas: &ServiceIndex,
+    view: &View,
+    id: ReferralId,
+    referral: &Referral,
+    service: ServiceId,
+    now: Moment,
+) -> bool {
+    view.held_elsewhere(id).is_none()
+        && current_query(view, referral, now)
+            .is_some_and(|query| is_suitable(atlas, view, &query, service, now))
+}
+
+#[cfg(test)]
+mod tests;

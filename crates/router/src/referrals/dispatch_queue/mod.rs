@@ -1,0 +1,146 @@
+//! The dispatch queue: selects the searching referrals to plan now, and tracks those already
+//! planned.
+//!
+//! This state is safe to lose at any time: each proposal carries its round, and the ledger rejects
+//! duplicates.
+
+use crate::geo::service_index::ServiceIndex;
+use crate::limits::{PLANNED_MAX, REFERRALS_SCANNED_MAX, REMEMBERED_MAX};
+use crate::referrals::freed::FreedPlaces;
+use crate::referrals::plan::plan;
+use ledger::View;
+use ledger::model::{Moment, ReferralId, Stage};
+use ledger::operations::MakeOffers;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+/// A referral without a place is planned again after this interval. It is planned sooner if more
+/// services of its class have free capacity, or if it is next in line for a freed place.
+const REPLAN_INTERVAL: Duration = Duration::from_secs(5);
+
+/// A rejected proposal is retried after this delay. By then the view includes the conflicting
+/// change, and a proposal that is always rejected costs little.
+const RETRY_DELAY: Duration = Duration::from_millis(200);
+
+/// Tracks which referrals have been planned. Times come from a monotonic clock.
+#[derive(Clone, Debug, Default)]
+pub struct DispatchQueue {
+    attempts: BTreeMap<ReferralId, Attempt>,
+    freed: FreedPlaces,
+    /// The referrals in the latest proposals. The newest view may not include those proposals yet,
+    /// so other free places go to the referrals behind them.
+    last_proposed: BTreeSet<ReferralId>,
+}
+
+/// The last planning attempt for a referral.
+#[derive(Clone, Copy, Debug)]
+struct Attempt {
+    /// The number of services of its class that had free capacity.
+    available_services: usize,
+    /// The referral's round at the time.
+    round: u32,
+    /// The latest time at which it is planned again.
+    retry_at: Duration,
+}
+
+/// The result of one planning pass.
+#[derive(Clone, Debug, Default)]
+pub struct PlannedOffers {
+    /// The proposals in queue order: most urgent and longest waiting first.
+    pub proposals: Vec<MakeOffers>,
+    /// Whether more referrals may be due immediately.
+    pub has_more: bool,
+}
+
+impl DispatchQueue {
+    /// Plans the referrals that are due. `now` is the log's time, and `clock` the local monotonic
+    /// time.
+    pub fn plan(
+        &mut self,
+        atlas: &ServiceIndex,
+        view: &View,
+        now: Moment,
+        clock: Duration,
+    ) -> PlannedOffers {
+        self.plan_with(atlas, view, now, clock, &mut |id| plan(atlas, view, id, now))
+    }
+
+    /// Like [`DispatchQueue::plan`], but the caller plans each referral, so it can isolate one that fails.
+    pub fn plan_with(
+        &mut self,
+        atlas: &ServiceIndex,
+        view: &View,
+        now: Moment,
+        clock: Duration,
+        plan_one: &mut dyn FnMut(ReferralId) -> Option<MakeOffers>,
+    ) -> PlannedOffers {
+        for id in self.freed.next_referrals(atlas, view, now, &self.last_proposed) {
+            self.attempts.remove(&id);
+        }
+        let due = queued_referrals(view).into_iter().filter(|id| self.is_due(view, *id, clock));
+        let due: Vec<ReferralId> = due.take(PLANNED_MAX).collect();
+        // Evict stale entries when idle, or when there are too many.
+        if due.is_empty() {
+            self.attempts.retain(|_, last| last.retry_at > clock);
+        } else if self.attempts.len() > REMEMBERED_MAX {
+            let is_searching = |id: &ReferralId| {
+                view.referral(*id).is_some_and(|referral| referral.stage == Stage::Searching)
+            };
+            self.attempts.retain(|id, _| is_searching(id));
+        }
+        let has_more = due.len() == PLANNED_MAX;
+        let mut proposals = Vec::new();
+        for id in due {
+            self.record_attempt(view, id, clock);
+            proposals.extend(plan_one(id));
+        }
+        self.last_proposed = proposals.iter().map(|proposal| proposal.referral).collect();
+        PlannedOffers { proposals, has_more }
+    }
+
+    /// Schedules a retry for referrals whose proposals were rejected or have an unknown outcome.
+    pub fn schedule_retry(&mut self, referrals: &[ReferralId], clock: Duration) {
+        for id in referrals {
+            if let Some(last) = self.attempts.get_mut(id) {
+                last.retry_at = clock + RETRY_DELAY;
+            }
+        }
+    }
+
+    fn is_due(&self, view: &View, id: ReferralId, clock: Duration) -> bool {
+        let Some(referral) = view.referral(id) else { return false };
+        self.attempts.get(&id).is_none_or(|last| {
+            last.round != referral.round
+                || last.retry_at <= clock
+                || view.available_service_count(referral.need.kind.class())
+                    > last.available_services
+        })
+    }
+
+    fn record_attempt(&mut self, view: &View, id: ReferralId, clock: Duration) {
+        if let Some(referral) = view.referral(id) {
+            let (round, retry_at) = (referral.round, clock + REPLAN_INTERVAL);
+            let available_services = view.available_service_count(referral.need.kind.class());
+            self.attempts.insert(id, Attempt { available_services, round, retry_at });
+        }
+    }
+}
+
+/// Returns the searching referrals in queue order. If there are too many, returns the head of each
+/// class's queue, so that a long queue for specialists does not starve referrals for beds.
+pub(crate) fn queued_referrals(view: &View) -> Vec<ReferralId> {
+    let mut queues: Vec<_> = view.queued_classes().map(|class| view.queue(class)).collect();
+    let mut queued_referrals = Vec::new();
+    while !queues.is_empty() && queued_referrals.len() < REFERRALS_SCANNED_MAX {
+        queues.retain_mut(|queue| {
+            let next = queue.next().map(|(id, referral)| (referral.queue_priority(), id));
+            queued_referrals.extend(next);
+            next.is_some()
+        });
+    }
+    queued_referrals.sort_unstable();
+    queued_referrals.into_iter().map(|(_, id)| id).collect()
+}
+
+#[cfg(test)]
+mod tests;

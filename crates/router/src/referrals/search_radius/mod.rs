@@ -1,0 +1,65 @@
+//! The search radius of a referral, which starts small and widens over time.
+
+use crate::geo::service_index::ServiceIndex;
+use crate::ranking::exclusion::Exclusion;
+use crate::ranking::query::Query;
+use crate::ranking::{Ranking, rank};
+use ledger::View;
+use ledger::model::{Moment, Referral, SearchRadius, Triage};
+
+/// The current search radius of one referral.
+pub(crate) struct SearchBoundary {
+    reach: SearchRadius,
+    /// The current maximum travel time, in seconds.
+    travel_seconds: u32,
+    /// Whether to wait before widening, even if no place is found.
+    waits_before_widening: bool,
+}
+
+impl SearchBoundary {
+    /// Returns the radius, or `None` for the whole country. The whole country is also searched once
+    /// the referral has been escalated.
+    pub fn new(
+        reach: &SearchRadius,
+        referral: &Referral,
+        triage: Triage,
+        now: Moment,
+    ) -> Option<Self> {
+        let travel_seconds = reach.radius_after(triage, now.seconds_since(referral.since));
+        let bounded = travel_seconds > 0 && referral.escalated.is_none();
+        let waits_before_widening = reach.widen_after.of(triage) > 0;
+        bounded.then_some(Self { reach: *reach, travel_seconds, waits_before_widening })
+    }
+
+    /// Returns the current maximum travel time, in seconds.
+    pub const fn travel_seconds(&self) -> u32 {
+        self.travel_seconds
+    }
+
+    /// Ranks the places within the radius. If there are none, widens the search immediately, unless
+    /// the policy requires a wait. There is no wait if the services that had a place declined. On
+    /// return, `query` holds the radius that was searched.
+    pub fn rank(
+        &self,
+        atlas: &ServiceIndex,
+        view: &View,
+        query: &mut Query,
+        now: Moment,
+    ) -> Ranking {
+        let mut previously_declined = 0;
+        query.max_travel_seconds = self.travel_seconds;
+        loop {
+            let ranking = rank(atlas, view, query, now);
+            let declined = ranking.excluded.count(Exclusion::Passed);
+            let waits = self.waits_before_widening && declined <= previously_declined;
+            if !ranking.candidates.is_empty() || query.max_travel_seconds == 0 || waits {
+                return ranking;
+            }
+            previously_declined = declined;
+            query.max_travel_seconds = self.reach.widened(query.max_travel_seconds);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,93 @@
+//! Formats dates and times in the local time of their facility.
+
+use crate::request::context::RequestContext;
+use calendar::{Local, LocalDate, Zone};
+use i18n::t;
+use ledger::model::Moment;
+use maud::{Markup, html};
+use output::Cell;
+use output::tables;
+use prost_types::Timestamp;
+
+/// The number of seconds in a day without a daylight saving change.
+pub const DAY_SECONDS: u64 = 86_400;
+
+/// Converts a timestamp to a `Moment`. `None` gives the epoch.
+pub fn moment(time: Option<Timestamp>) -> Moment {
+    time.and_then(|time| wire::time::moment("", &time).ok()).unwrap_or(Moment::ZERO)
+}
+
+/// Parses a time zone, defaulting to Mexico City for data without a facility.
+pub fn zone(name: &str) -> Zone {
+    Zone::parse(name).unwrap_or(Zone::CAPITAL)
+}
+
+fn local(time: Option<Timestamp>, name: &str) -> Local {
+    zone(name).local(moment(time))
+}
+
+/// Formats a local time as `08:30`.
+pub fn hour(time: Option<Timestamp>, zone: &str) -> String {
+    let minute = local(time, zone).time.second_of_day() / 60;
+    format!("{:02}:{:02}", minute / 60, minute % 60)
+}
+
+/// Formats a duration as `1 h 20 min`.
+pub fn duration(minutes: u32) -> String {
+    match (minutes / 60, minutes % 60) {
+        (0, minutes) => format!("{minutes} min"),
+        (hours, 0) => format!("{hours} h"),
+        (hours, minutes) => format!("{hours} h {minutes} min"),
+    }
+}
+
+/// Formats a local time as `2027-01-05 08:30:15`.
+pub fn exact(time: Option<Timestamp>, zone: &str) -> String {
+    let Local { date, time, .. } = local(time, zone);
+    format!("{date} {time}")
+}
+
+impl RequestContext<'_> {
+    /// Formats a date as `martes 5 de enero`, with the year unless it is the current one.
+    pub fn day(&self, date: LocalDate) -> String {
+        let parts = |date: LocalDate| -> Vec<usize> {
+            date.to_string().split('-').filter_map(|part| part.parse().ok()).collect()
+        };
+        let [year, month, day] = parts(date)[..] else { return date.to_string() };
+        let month =
+            t!(self, "web-january-february-march").split(' ').nth(month - 1).unwrap_or_default();
+        let weekday = self.cell_text(tables::weekday(date.weekday() as i32 + 1));
+        let day = t!(self, "web-weekday-day-month", weekday, day, month);
+        let is_this_year = parts(Zone::CAPITAL.local(self.now).date).first() == Some(&year);
+        if is_this_year { day } else { t!(self, "web-day-year", day, year) }
+    }
+
+    /// Formats the local date of a timestamp.
+    pub fn day_of(&self, time: Option<Timestamp>, zone: &str) -> String {
+        self.day(local(time, zone).date)
+    }
+
+    /// Formats a timestamp as `martes 5 de enero, 08:30`.
+    pub fn date_time(&self, time: Option<Timestamp>, zone: &str) -> String {
+        format!("{}, {}", self.day_of(time, zone), hour(time, zone))
+    }
+
+    /// Formats a timestamp, omitting the date if it is today.
+    pub fn short_time(&self, time: Option<Timestamp>, name: &str) -> String {
+        let is_today = local(time, name).date == zone(name).local(self.now).date;
+        if is_today { hour(time, name) } else { self.date_time(time, name) }
+    }
+
+    /// Returns a time zone's label, such as `hora de Tijuana`.
+    pub fn zone_label(&self, name: &str) -> String {
+        tables::zone_label(name).into_language(self.language)
+    }
+
+    /// Renders a text with the time elapsed in place of `{}`. The page's script keeps it ticking.
+    pub fn elapsed(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
+        let text = text("{}");
+        let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
+        let (then, seconds) = (moment(time).seconds(), self.now.seconds_since(moment(time)));
+        html! { (before) span data-since=(then) { (self.cell_text(Cell::Age { seconds })) } (after) }
+    }
+}

@@ -1,0 +1,132 @@
+//! The common page layout, and responses other than pages.
+
+use crate::components::forms;
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::fields::Fields;
+use crate::request::portal::{Portal, ROOT};
+use http::{HeaderValue, Response, StatusCode, header};
+use i18n::Language;
+use i18n::t;
+use maud::{DOCTYPE, Markup, html};
+use tonic::body::Body;
+
+impl RequestContext<'_> {
+    /// Renders a page.
+    pub fn page(&self, title: &str, body: Markup) -> PageResult {
+        Ok(self.render_layout(title, None, &body))
+    }
+
+    /// Renders a page whose `data-live` parts refresh when the event stream at this URL signals a
+    /// change.
+    pub fn live_page(&self, title: &str, stream: &str, body: Markup) -> PageResult {
+        Ok(self.render_layout(title, Some(stream), &body))
+    }
+
+    /// Wraps a body in the page layout, with an optional event stream.
+    pub fn render_layout(
+        &self,
+        title: &str,
+        stream: Option<&str>,
+        body: &Markup,
+    ) -> Response<Body> {
+        let config = &self.site.settings.config;
+        let asset = |name| format!("{ROOT}{name}?v={}", self.site.version);
+        let page = html! {
+            (DOCTYPE)
+            html lang=(self.tag()) {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    title { (title) " · " (config.name) }
+                    link rel="stylesheet" href=(asset("cupo.css"));
+                    link rel="icon" href=(asset("logo.svg"));
+                    script type="module" src=(asset("cupo.js")) {}
+                }
+                body class=[self.portal.map(Portal::code)] {
+                    (self.page_heading(&asset("logo.svg")))
+                    main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
+                        @if let Some(acting) = &self.acting {
+                            p.done { strong { (crate::components::representatives::person(self, acting)) } }
+                        }
+                        h1 id="title" data-live { (title) }
+                        @if stream.is_some() {
+                            @let refresh = html! { a href="" { (t!(self, "web-refresh")) } };
+                            p.alarm id="stale" role="alert" hidden {
+                                (t!(self, "web-screen-not-being-updated")) " " (refresh)
+                            }
+                            noscript { p { (refresh) } }
+                        }
+                        (body)
+                    }
+                    @if matches!(self.portal, None | Some(Portal::Citizen)) {
+                        footer {
+                            (t!(self, "web-emergency-call")) " " (forms::telephone("911")) ". "
+                            @if !config.telephone.is_empty() {
+                                (t!(self, "web-help")) " " (forms::telephone(&config.telephone))
+                            }
+                        }
+                    }
+                }
+            }
+        };
+        content("text/html; charset=utf-8", page.into_string())
+    }
+
+    fn page_heading(&self, logo: &str) -> Markup {
+        // Submitted form data may identify a person, so it must never go into a URL.
+        let (here, fields) = match self.is_post() {
+            true => (self.home(), Fields::default()),
+            false => (String::new(), self.fields.clone()),
+        };
+        let built_in =
+            [Language::Es, Language::En].map(|item| (item.tag(), t!(item, "web-english")));
+        let added = self.site.settings.translations.iter().map(|item| (&*item.tag, &*item.name));
+        let others = built_in.into_iter().chain(added).filter(|(tag, _)| *tag != self.tag());
+        html! {
+            header {
+                a.skip href="#main" { (t!(self, "web-skip-content")) }
+                a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.config.name) }
+                @if let Some(workplace) = self.portal {
+                    a href=(self.home()) { (self.translate(workplace)) }
+                }
+                div {
+                    @for (tag, name) in others {
+                        a href=(fields.clone().with("lang", tag).to_url(&here)) lang=(tag) { (name) }
+                    }
+                    @if !self.token.is_empty() {
+                        form method="post" action={ (self.home()) "sign-out" } {
+                            button { (t!(self, "web-sign-out")) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Builds a response with this media type.
+pub fn content(media_type: &'static str, body: impl Into<axum::body::Body>) -> Response<Body> {
+    let mut response = Response::new(Body::new(body.into()));
+    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type));
+    response
+}
+
+/// Builds a file download response.
+pub fn download(media_type: &'static str, name: &str, text: String) -> PageResult {
+    let mut response = content(media_type, text);
+    let disposition = HeaderValue::try_from(format!("attachment; filename=\"{name}\""));
+    response
+        .headers_mut()
+        .insert(header::CONTENT_DISPOSITION, disposition.map_err(|_| PageError::NotFound)?);
+    Ok(response)
+}
+
+/// Redirects with 303 See Other, so that a reload does not repeat a change.
+pub fn redirect(url: &str) -> PageResult {
+    let mut response = Response::new(Body::empty());
+    *response.status_mut() = StatusCode::SEE_OTHER;
+    let url = HeaderValue::try_from(url).map_err(|_| PageError::NotFound)?;
+    response.headers_mut().insert(header::LOCATION, url);
+    Ok(response)
+}

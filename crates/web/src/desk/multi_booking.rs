@@ -1,0 +1,166 @@
+//! Books several places at once: a teleconsultation with a local room and station, or a series.
+
+use super::case;
+use crate::components::{booking, datetime, forms, hours, places};
+use crate::request::context::RequestContext;
+use crate::request::error::{PageError, PageResult};
+use crate::request::portal::HOME;
+use crate::translation::capitalize;
+use i18n::t;
+use input::shifts;
+use ledger::limits::SERIES_VISITS_MAX;
+use ledger::model::Moment;
+use maud::{Markup, html};
+use output::tables;
+use wire::time::timestamp;
+use wire::v1::{self, service_kind::Kind};
+
+/// How long before a teleconsultation a local slot that covers it may start, in seconds.
+const EARLIER_SECONDS: u64 = 3_600;
+
+/// Renders what can be booked together with the slot in `service` and `start`.
+pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    render(context, None).await
+}
+
+async fn render(context: &RequestContext<'_>, error: Option<&str>) -> PageResult {
+    let (case, slot) = (case::require_case(context)?, hours::require_slot(context).await?);
+    let facility = context.facility(&slot.service).await?;
+    let local_resources = if places::is_remote(slot.kind) {
+        Some(local_resources(context, &slot).await?)
+    } else {
+        None
+    };
+    let query = context.fields.only(&["case", "need", "service", "start", "by"]);
+    let query = query.with("place", &slot.name);
+    let number = |name: &str, label, max: usize| {
+        html! { label {
+            (context.translate(label))
+            input type="number" name=(name) min="1" max=(max)
+                value=(context.fields.text(name)) required[name == "count"];
+        } }
+    };
+    let series = html! {
+        h2 { (t!(context, "web-desk-series-visits-hour")) }
+        p.hint { (t!(context, "web-desk-only-say-how-many")) }
+        div.numbers {
+            (number("count", t!("web-desk-how-many-visits"), SERIES_VISITS_MAX))
+            label {
+                (t!(context,
+                    "web-desk-days-mon-thu")) input name="days" value=(context.fields.text("days"));
+            }
+            (number("weeks", t!("web-desk-every-how-many-weeks"),
+                wire::convert::schedule::YEAR_WEEKS.into()))
+        }
+        div.actions {
+            button { (t!(context, "web-desk-book-all-none")) }
+            button name="some" value="1" { (t!(context, "web-desk-book-room")) }
+        }
+    };
+    let body = html! {
+        @if let Some(error) = error { (forms::alert(error)) }
+        p { strong { (case.0.text("mark")) } }
+        dl.slip { (booking::slip_lines(context, &facility, &slot.service, slot.start_time)) }
+        @if let Some(local_resources) = local_resources { (local_resources) }
+        (forms::form("series", query, series))
+    };
+    context.page(t!(context, "web-desk-book-several-places"), body)
+}
+
+/// Renders the choice of local rooms and stations that are free for the whole teleconsultation.
+async fn local_resources(
+    context: &RequestContext<'_>,
+    slot: &v1::Slot,
+) -> Result<Markup, PageError> {
+    let own_facility = context.facility(&context.caller.facility).await?;
+    let [start, end] = [slot.start_time, slot.end_time].map(datetime::moment);
+    let earliest_time = timestamp(Moment::from_seconds(start.seconds() - EARLIER_SECONDS));
+    let (latest_time, mut free) = (timestamp(start.plus_seconds(1)), Vec::new());
+    for item in own_facility.services.iter().filter(|item| item.name != slot.service) {
+        if matches!(item.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_))) {
+            continue;
+        }
+        let parent = item.name.clone();
+        let response = rpc!(
+            context,
+            Capacities.list_slots(ListSlotsRequest { parent, earliest_time, latest_time })
+        )?;
+        free.extend(
+            response
+                .slots
+                .into_iter()
+                .find(|local_slot| datetime::moment(local_slot.end_time) >= end),
+        );
+    }
+    let choice = html! {
+        @for (name, label) in [
+            ("room", t!("web-desk-consulting-room")),
+                ("station", t!("web-desk-telemedicine-station"))
+        ] {
+            label for=(name) { (context.translate(label)) }
+            select id=(name) name=(name) {
+                option value="" { (t!(context, "web-desk-not-needed")) }
+                @for local_slot in &free { option value=(local_slot.name) {
+                    (context.kind(local_slot.kind)) " (" (wire::names::code(&local_slot.service)) ")"
+                } }
+            }
+        }
+        p { button.main { (t!(context, "web-desk-keep-all-together")) } }
+    };
+    let query = context.fields.only(&["case", "need"]).with("place", &slot.name);
+    let hour = datetime::hour(slot.start_time, &own_facility.time_zone);
+    Ok(html! {
+        h2 {
+            (t!(context, "web-desk-facility-hour-clocks", hour,
+                clocks = context.zone_label(&own_facility.time_zone)))
+        }
+        @if free.is_empty() { p { (t!(context, "web-desk-nothing-free-length")) } }
+        @else { (forms::form("keep", query, choice)) }
+    })
+}
+
+/// Books a series, and lists its visits.
+pub async fn series(context: &RequestContext<'_>) -> PageResult {
+    let response = match book(context).await {
+        Ok(response) => response,
+        Err(failure) => return Box::pin(render(context, Some(&failure.message(context)))).await,
+    };
+    let facility = context.facility(context.fields.text("place")).await?;
+    let body = html! {
+        dl.slip { (booking::slip_lines(context, &facility, context.fields.text("service"), None)) }
+        ul.rows { @for item in &response.visits { li {
+            p { (capitalize(&context.date_time(item.start_time, &response.time_zone))) }
+            @match wire::names::code(&item.booking) {
+                "" => { span.late { (context.cell_text(tables::schedules::visit_problem(item.problem))) } }
+                id => {
+                    a href=(booking::url(id)) { (t!(context, "web-booking-number")) " " (id) }
+                }
+            }
+        } } }
+        div.actions {
+            a.button.main href=(HOME) { (t!(context, "web-desk-next-person")) }
+            button type="button" data-print { (t!(context, "web-booking-print")) }
+        }
+    };
+    let booked = response.visits.iter().filter(|item| !item.booking.is_empty()).count();
+    context.page(
+        &t!(context, "web-desk-visits-booked", booked, visits_count = response.visits.len()),
+        body,
+    )
+}
+
+async fn book(context: &RequestContext<'_>) -> Result<v1::BookSeriesResponse, PageError> {
+    let (fields, invalid) = (&context.fields, |error| context.invalid_input(&error));
+    let days = fields.has("days").then(|| shifts::days(fields.text("days")));
+    rpc_write!(
+        context,
+        Bookings.book_series(BookSeriesRequest {
+            place: context.required_field("place")?,
+            person: case::require_case(context)?.person(),
+            count: shifts::number::<1>(fields.text("count")).map_err(invalid)?,
+            weekdays: days.transpose().map_err(invalid)?.unwrap_or_default(),
+            every_weeks: shifts::number::<1>(fields.text("weeks")).map_err(invalid)?,
+            best_effort: fields.has("some"),
+        })
+    )
+}

@@ -1,0 +1,255 @@
+//! The context of one browser request: the user, page, form fields and language.
+
+use crate::limits::{FORM_BYTES_MAX, FORM_TIMEOUT};
+use crate::request::error::PageError;
+use crate::request::fields::Fields;
+use crate::request::portal::{Portal, ROOT};
+use crate::state::WebUi;
+use crate::translation::Translation;
+use crate::translation::capitalize;
+use http::request::Parts;
+use http::uri::Authority;
+use http::{HeaderValue, Method, header};
+use http_body_util::{BodyExt, LengthLimitError, Limited};
+use i18n::Language;
+use i18n::{Arguments, Localize, Message, t};
+use ledger::model::Moment;
+use output::Cell;
+use std::fmt::Display;
+use std::net::IpAddr;
+use std::str::FromStr;
+use std::sync::{Mutex, OnceLock, PoisonError};
+use tonic::body::Body;
+use tonic::service::Routes;
+use uuid::Uuid;
+use wire::v1;
+
+/// The context of one request.
+pub struct RequestContext<'a> {
+    /// The state shared by all requests.
+    pub site: &'a WebUi,
+    /// The gRPC services to call.
+    pub services: Routes,
+    /// The HTTP request without its body.
+    pub head: Parts,
+    /// The portal; `None` for the front page and shared resources.
+    pub portal: Option<Portal>,
+    /// The last segment of the path.
+    pub page: String,
+    /// The `X` of a path `for-X/page`, which stands for the person that the page is about;
+    /// otherwise empty. Links are relative, so they stay with that person and tabs never mix people
+    /// up.
+    pub subject_key: String,
+    /// The representation under which a citizen is acting for another person, if any.
+    pub acting: Option<v1::Representation>,
+    /// The form's fields, or the query's if there is no form.
+    pub fields: Fields,
+    /// The user's language; Spanish by default.
+    pub language: Language,
+    /// The operator-supplied translation, if the user chose one.
+    pub translation: Option<&'a Translation>,
+    /// The cluster's time when the request arrived.
+    pub now: Moment,
+    /// The user's token; empty if there is none.
+    pub token: String,
+    /// The authenticated user; empty until `sign_in` has run.
+    pub caller: v1::GetCallerResponse,
+    /// The patient who is present with the staff user, once known. Later calls include them.
+    pub present_patient: OnceLock<Uuid>,
+    cookies: Mutex<Vec<HeaderValue>>,
+}
+
+impl<'a> RequestContext<'a> {
+    /// Creates the context from everything but the body.
+    pub fn new(site: &'a WebUi, services: Routes, head: Parts) -> Self {
+        let path = head.uri.path().strip_prefix(ROOT).unwrap_or_default();
+        let portal_page =
+            path.split_once('/').and_then(|(part, page)| Some((Portal::from_code(part)?, page)));
+        let page = portal_page.map_or(path, |(_, page)| page);
+        let subject_key = page.strip_prefix("for-").and_then(|rest| rest.split_once('/'));
+        let (subject_key, page) = subject_key.unwrap_or(("", page));
+        let mut context = Self {
+            portal: portal_page.map(|(portal, _)| portal),
+            page: page.to_owned(),
+            subject_key: subject_key.to_owned(),
+            acting: None,
+            translation: None,
+            fields: Fields::read(head.uri.query().unwrap_or_default().as_bytes()),
+            language: Language::default(),
+            now: (site.clock)(),
+            token: String::new(),
+            caller: v1::GetCallerResponse::default(),
+            present_patient: OnceLock::new(),
+            cookies: Mutex::default(),
+            site,
+            services,
+            head,
+        };
+        let find_language =
+            |tag: &str| match site.settings.translations.iter().find(|entry| entry.tag == tag) {
+                Some(custom) => Some((Language::Es, Some(custom))),
+                None => Language::of_tag(tag).map(|language| (language, None)),
+            };
+        let chosen = find_language(context.fields.text("lang"));
+        (context.language, context.translation) =
+            chosen.or(find_language(context.cookie("lang"))).unwrap_or_default();
+        if chosen.is_some() {
+            context.set_cookie("/", "lang", context.tag());
+        }
+        context
+    }
+
+    /// Reads the form of a POST request, rejecting cross-site submissions.
+    pub async fn read_form(&mut self, body: Body) -> Result<(), PageError> {
+        match self.head.method {
+            Method::GET | Method::HEAD => return Ok(()),
+            Method::POST => {}
+            _ => return Err(PageError::NotFound),
+        }
+        let is_same_origin = match self.header("sec-fetch-site") {
+            "" => {
+                self.header("origin").split_once("://").is_some_and(|(_, part)| part == self.host())
+            }
+            site => site == "same-origin",
+        };
+        if !is_same_origin {
+            return Err(PageError::CrossSite);
+        }
+        let read = tokio::time::timeout(FORM_TIMEOUT, Limited::new(body, FORM_BYTES_MAX).collect());
+        let form = match read.await {
+            Ok(Ok(form)) => form,
+            Ok(Err(error)) if error.is::<LengthLimitError>() => {
+                return Err(PageError::FormTooLarge(t!(
+                    self,
+                    "web-form-cut-off-more",
+                    form_bytes_max = FORM_BYTES_MAX
+                )));
+            }
+            _ => {
+                return Err(PageError::InvalidInput(t!(
+                    self,
+                    "web-form-cut-off-more",
+                    form_bytes_max = FORM_BYTES_MAX
+                )));
+            }
+        };
+        self.fields = Fields::read(&form.to_bytes());
+        Ok(())
+    }
+
+    /// Returns whether the request is a POST.
+    pub fn is_post(&self) -> bool {
+        self.head.method == Method::POST
+    }
+
+    /// Parses a field that the UI itself generates. A missing or invalid one gives "not found".
+    pub fn required_field<T: FromStr>(&self, name: &str) -> Result<T, PageError> {
+        self.fields.parsed(name).filter(|_| self.fields.has(name)).ok_or(PageError::NotFound)
+    }
+
+    /// Returns a header, or an empty string if it is absent.
+    pub fn header(&self, name: &str) -> &str {
+        self.head.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
+    }
+
+    /// Returns the server's host and port as the browser sees them.
+    pub fn host(&self) -> &str {
+        self.head.uri.authority().map_or_else(|| self.header("host"), Authority::as_str)
+    }
+
+    /// Returns whether the browser addresses the server as localhost. All other hosts use TLS.
+    pub fn is_local(&self) -> bool {
+        self.host().parse::<Authority>().is_ok_and(|authority| {
+            let name = authority.host().trim_matches(['[', ']']);
+            name == "localhost" || name.parse::<IpAddr>().is_ok_and(|part| part.is_loopback())
+        })
+    }
+
+    /// Returns `https`, or `http` for a local connection without TLS.
+    pub fn scheme(&self) -> &str {
+        if self.is_local() { self.head.uri.scheme_str().unwrap_or("http") } else { "https" }
+    }
+
+    /// Returns the path of this portal's home page.
+    pub fn home(&self) -> String {
+        self.portal.map_or_else(|| ROOT.to_owned(), Portal::path)
+    }
+
+    /// Returns the tag of the user's language.
+    pub fn tag(&self) -> &str {
+        self.translation.map_or(self.language.tag(), |custom| &custom.tag)
+    }
+
+    /// Returns the page to go back to, relative to [`RequestContext::home`]: this one, or the one that
+    /// submitted the form.
+    pub fn back_url(&self) -> String {
+        if !self.is_post() {
+            let path = self.head.uri.path().strip_prefix(&self.home());
+            return self.fields.to_url(path.unwrap_or_default());
+        }
+        let home_url = format!("://{}{}", self.host(), self.home());
+        self.header("referer").split_once(&home_url).map_or("", |(_, page)| page).to_owned()
+    }
+
+    /// Returns a cookie, or an empty string if it is absent.
+    pub fn cookie(&self, name: &str) -> &str {
+        let lines = self.head.headers.get_all(header::COOKIE).iter();
+        let mut all = lines.filter_map(|line| line.to_str().ok()).flat_map(|line| line.split(';'));
+        all.find_map(|entry| {
+            entry.trim().strip_prefix("cupo_")?.strip_prefix(name)?.strip_prefix('=')
+        })
+        .unwrap_or_default()
+    }
+
+    /// Sets an HTTP-only session cookie for the pages under a path, or deletes it if the value is
+    /// empty. The value must not contain `;`.
+    pub fn set_cookie(&self, path: &str, name: &str, value: impl Display) {
+        let value = value.to_string();
+        let secure = if self.is_local() { "" } else { "; Secure" };
+        let expiry = if value.is_empty() { "; Max-Age=0" } else { "" };
+        let line =
+            format!("cupo_{name}={value}; Path={path}; HttpOnly; SameSite=Lax{secure}{expiry}");
+        let mut cookies = self.cookies.lock().unwrap_or_else(PoisonError::into_inner);
+        cookies.extend(HeaderValue::try_from(line));
+    }
+
+    /// Returns the `Set-Cookie` values for the response.
+    pub fn into_cookies(self) -> Vec<HeaderValue> {
+        self.cookies.into_inner().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns a text in the user's language.
+    pub fn translate(&self, message: impl Into<Message>) -> &'static str {
+        self.localize(message.into())
+    }
+
+    /// Formats a cell as the CLI's tables do, in the user's language.
+    pub fn cell_text(&self, cell: Cell) -> String {
+        if let Cell::Label { names, .. } = cell {
+            return self.translate(names).to_owned();
+        }
+        let cell_text = cell.human(self.language);
+        self.translation
+            .and_then(|custom| custom.get(&cell_text).or(custom.get(&capitalize(&cell_text))))
+            .map_or(cell_text, str::to_owned)
+    }
+
+    /// Formats a cell with an initial capital.
+    pub fn cell_title(&self, cell: Cell) -> String {
+        capitalize(&self.cell_text(cell))
+    }
+}
+
+impl Localize for RequestContext<'_> {
+    fn localize(&self, message: Message) -> &'static str {
+        let translated = self.translation.and_then(|custom| custom.bundle.text(message.id()));
+        translated.unwrap_or_else(|| self.language.localize(message))
+    }
+
+    fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String {
+        let translated = self
+            .translation
+            .and_then(|custom| custom.bundle.format(message.id(), arguments, self.language));
+        translated.unwrap_or_else(|| self.language.localize_with(message, arguments))
+    }
+}

@@ -1,0 +1,112 @@
+//! The simulated gateway: personal identifiers, and the tokens and envelopes made from them. All
+//! names contain canary strings, for which every disk and message is scanned.
+
+use super::clients::people::PEOPLE;
+use super::country::clues;
+use identity::{Curp, Destination, FacilityKey, Identifier, Keys, RandomBytes, seal};
+use ledger::model::{CommitmentId, Link, PersonId, Sealed};
+use std::num::{NonZeroU8, NonZeroU128};
+use std::sync::OnceLock;
+
+/// The canary prefix of every CURP in a run.
+const CURP_CANARY: &str = "PEGJ800101";
+/// The canary in every name in a run.
+const NAME_CANARY: &str = "Plantada";
+/// The identity keys of the simulation.
+const KEYS: &str = "current = 1\n[[key]]\nversion = 1\n\
+    secret = \"8f3a1c5e7b9d02f4a6c8e0b1d3f5a7c9e1b3d5f7091b2d3f4a5c6e7f80917263\"\n";
+
+/// Returns the link to a person: the token of their CURP.
+pub fn link(number: u32) -> Link {
+    static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
+    let links = LINKS.get_or_init(|| {
+        let keys = Keys::parse(KEYS).expect("the key file is valid");
+        (0..PEOPLE).map(|number| token(&keys, number)).collect()
+    });
+    links[number as usize]
+}
+
+fn token(keys: &Keys, number: u32) -> Link {
+    let curp = Curp::parse(&curp(number)).expect("one check digit is valid");
+    let token = keys.current(&Identifier::Curp(curp));
+    let version = NonZeroU8::new(token.version).expect("key versions start at 1");
+    Link { version, token: token.bytes }
+}
+
+/// Returns the CURP of person `number`.
+fn curp(number: u32) -> String {
+    let consonants = ["B", "C", "D", "F", "G", "H"];
+    let (first, other) = (number as usize % 6, number as usize / 6 % 6);
+    let stem = format!("{CURP_CANARY}MOC{}{}Z0", consonants[first], consonants[other]);
+    let all = (0..10).map(|digit| format!("{stem}{digit}"));
+    all.into_iter().find(|curp| Curp::parse(curp).is_ok()).unwrap_or(stem)
+}
+
+/// Returns a patient's identifying data sealed for the first facility, and its hash. All bookings
+/// share one envelope, because no node can open it to notice.
+pub fn envelope() -> (Sealed, [u8; 32]) {
+    static SEALED: OnceLock<(Sealed, [u8; 32])> = OnceLock::new();
+    let make = || {
+        let facility = clues(0);
+        let key = FacilityKey::generate(facility, &RandomBytes::new([11; 32]));
+        let person = PersonId(NonZeroU128::MIN);
+        let destination = Destination { commitment: CommitmentId(0), facility, person };
+        let patient = format!("{{\"nombre\":\"Josefa {NAME_CANARY}\",\"curp\":\"{}\"}}", curp(0));
+        let sealed =
+            seal(patient.as_bytes(), &key.public(), &destination, RandomBytes::new([12; 64]));
+        let sealed = sealed.expect("the plaintext is short and the key matches the facility");
+        let bytes = Sealed::new(&sealed.to_bytes()).expect("the envelope's size is within limits");
+        (bytes, sealed.hash())
+    };
+    SEALED.get_or_init(make).clone()
+}
+
+/// Returns the first canary found in `bytes`.
+pub fn find_canary(bytes: &[u8]) -> Option<&'static str> {
+    let texts = [CURP_CANARY, NAME_CANARY];
+    let first = texts[0].as_bytes()[0];
+    let mut rest = bytes;
+    while let Some(at) = rest.iter().position(|byte| *byte == first) {
+        rest = &rest[at..];
+        let matched = texts.into_iter().find(|text| rest.starts_with(text.as_bytes()));
+        if matched.is_some() {
+            return matched;
+        }
+        rest = &rest[1..];
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{CURP_CANARY, NAME_CANARY, curp, envelope, find_canary, link};
+    use crate::cluster::clients::people::PEOPLE;
+    use identity::Curp;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn canary_scan_finds_only_canaries() {
+        let rows: [(&[u8], Option<&str>); 6] = [
+            (b"", None),
+            (b"PEGJ80010", None),
+            (b"\0PEPEGJ800101MOC", Some(CURP_CANARY)),
+            (b"PPPPPlantad", None),
+            (b"PPlantada", Some(NAME_CANARY)),
+            (&[0x50; 64], None),
+        ];
+        for (bytes, expected) in rows {
+            assert_eq!(find_canary(bytes), expected, "{bytes:?}");
+        }
+    }
+
+    #[test]
+    fn tokens_and_envelopes_contain_no_canary() {
+        let (curps, tokens): (BTreeSet<_>, BTreeSet<_>) =
+            (0..PEOPLE).map(|number| (curp(number), link(number).token)).unzip();
+        assert_eq!((curps.len(), tokens.len()), (PEOPLE as usize, PEOPLE as usize));
+        assert!(curps.iter().all(|curp| Curp::parse(curp).is_ok()));
+        assert!(curps.iter().all(|curp| find_canary(curp.as_bytes()).is_some()));
+        assert!(tokens.iter().all(|token| find_canary(token).is_none()));
+        assert_eq!(find_canary(envelope().0.bytes()), None);
+    }
+}

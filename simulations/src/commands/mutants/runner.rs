@@ -1,0 +1,259 @@
+//! Builds and runs source mutants, in a copy of the source inside the target directory.
+//!
+//! The copy contains all mutants and is built once; each run is a process that selects one. A file
+//! is rewritten only if its content changed, so that incremental builds stay valid. Compiled
+//! dependencies are shared with this binary's build.
+
+use super::source::{SourceMutant, load_mutants, root};
+use super::switches::{VARIABLE, apply_all};
+use super::{MutantOutcome, MutantResult};
+use crate::commands::limits::{Limits, processors};
+use crate::commands::outln;
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+/// The crates that are optimised in the copy: the hottest ones. A mutant is caught within a few
+/// seeds, so optimising more would cost more time than it saves.
+const OPTIMIZED: [&str; 3] = ["ledger", "replica", "store"];
+/// Number of seeds of the control run without a mutant, which shows that the checkers do not always
+/// fail. Other commands run many more.
+const CONTROL_SEEDS: &str = "60";
+/// Timeout for one mutant. Beyond it, a run is considered hung.
+const MUTANT_TIMEOUT: Duration = Duration::from_secs(600);
+/// Interval for polling the child processes.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+/// The binary built from the copy.
+struct MutantBuild {
+    program: PathBuf,
+}
+
+/// A running process for one mutant.
+struct MutantRun {
+    child: Child,
+    started: Instant,
+    mutant: SourceMutant,
+}
+
+/// Runs the mutants, one per processor at a time. A control run without a mutant comes first,
+/// because a checker that always fails would catch everything.
+///
+/// # Errors
+/// Fails if the copy cannot be created or built, or if the control run finds a violation.
+pub fn run_mutants(
+    mutants: Vec<SourceMutant>,
+    limits: &Limits,
+    mut on_result: impl FnMut(MutantResult),
+) -> Result<(), String> {
+    let started = Instant::now();
+    let build = MutantBuild::open()?;
+    outln!(
+        "{:<53} {:>5.1} s  built",
+        "(all mutants in one binary)",
+        started.elapsed().as_secs_f64()
+    );
+    let started = Instant::now();
+    let clean = build.control()?;
+    outln!(
+        "{:<53} {:>5.1} s  {clean}",
+        "(control run without a mutant)",
+        started.elapsed().as_secs_f64()
+    );
+    let (started, mut mutants) = (Instant::now(), mutants.into_iter());
+    let mut runs: Vec<MutantRun> = Vec::new();
+    loop {
+        while runs.len() < processors()
+            && limits.has_time_left(started)
+            && let Some(mutant) = mutants.next()
+        {
+            runs.push(build.spawn_mutant(mutant)?);
+        }
+        if runs.is_empty() {
+            return Ok(());
+        }
+        std::thread::sleep(POLL_INTERVAL);
+        for at in (0..runs.len()).rev() {
+            if let Some(outcome) = runs[at].poll() {
+                on_result(runs.swap_remove(at).into_result(outcome));
+            }
+        }
+    }
+}
+
+impl MutantBuild {
+    /// Creates the copy with all mutants and builds it.
+    fn open() -> Result<Self, String> {
+        let program = std::env::current_exe().map_err(|error| error.to_string())?;
+        // The binary is in `target/PROFILE`, so its grandparent is the target directory.
+        let target_dir = program.ancestors().nth(2).unwrap_or(root());
+        let (source, built) = (target_dir.join("mutants/source"), target_dir.join("mutants/built"));
+        sync_copy(&source)?;
+        build(&source, &built, target_dir)?;
+        Ok(Self { program: built.join("debug/simulations") })
+    }
+
+    /// Spawns the copy's binary with the mutant of this number, or with none.
+    fn start(&self, mutant: Option<usize>, arguments: &[&str]) -> Result<Child, String> {
+        let mut command = Command::new(&self.program);
+        command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::null());
+        // Some mutants panic in every seed, and symbolising a backtrace takes longer than running a
+        // seed.
+        command.env("RUST_BACKTRACE", "0").env_remove(VARIABLE);
+        command.envs(mutant.map(|number| (VARIABLE, number.to_string())));
+        command.spawn().map_err(|error| format!("{}: {error}", self.program.display()))
+    }
+
+    /// Runs seeds without a mutant and returns the summary lines.
+    ///
+    /// # Errors
+    /// Returns the output if a run fails.
+    fn control(&self) -> Result<String, String> {
+        let run = self.start(None, &["run", "--seeds", CONTROL_SEEDS])?;
+        let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL_SEEDS];
+        let mut summaries = Vec::new();
+        for child in [run, self.start(None, &model)?] {
+            let output = child.wait_with_output().map_err(|error| error.to_string())?;
+            let text = String::from_utf8_lossy(&output.stdout).into_owned();
+            if !output.status.success() {
+                return Err(format!("the control run failed without a mutant:\n{text}"));
+            }
+            summaries
+                .extend(text.lines().find(|line| line.contains(" seeds, ")).map(str::to_owned));
+        }
+        Ok(summaries.join("; "))
+    }
+
+    fn spawn_mutant(&self, mutant: SourceMutant) -> Result<MutantRun, String> {
+        let child = self.start(Some(mutant.number), &["hunt", &mutant.name])?;
+        Ok(MutantRun { child, started: Instant::now(), mutant })
+    }
+}
+
+impl MutantRun {
+    /// Returns the outcome once the process has exited or timed out.
+    fn poll(&mut self) -> Option<MutantOutcome> {
+        match self.child.try_wait() {
+            Ok(Some(_)) => Some(self.parse_output()),
+            Ok(None) if self.started.elapsed() < MUTANT_TIMEOUT => None,
+            Ok(None) => {
+                let killed = self.child.kill().and_then(|()| self.child.wait());
+                let outcome = format!("a run did not finish within {MUTANT_TIMEOUT:?}");
+                Some(MutantOutcome::Failed(
+                    killed.map_or_else(|error| error.to_string(), |_| outcome),
+                ))
+            }
+            Err(error) => Some(MutantOutcome::Failed(error.to_string())),
+        }
+    }
+
+    /// Parses the output of a finished process: a number of seeds and a violation, or `nothing`.
+    fn parse_output(&mut self) -> MutantOutcome {
+        let mut text = String::new();
+        if let Some(stdout) = &mut self.child.stdout
+            && let Err(error) = stdout.read_to_string(&mut text)
+        {
+            return MutantOutcome::Failed(error.to_string());
+        }
+        let text = text.trim();
+        match text.split_once(' ').map(|(seeds, violation)| (seeds.parse(), violation)) {
+            Some((Ok(seeds), violation)) => MutantOutcome::Caught(seeds, violation.to_owned()),
+            _ if text == "nothing" => MutantOutcome::Missed(self.mutant.breaks.clone()),
+            _ => MutantOutcome::Failed(format!("unexpected output: {text:?}")),
+        }
+    }
+
+    fn into_result(self, outcome: MutantOutcome) -> MutantResult {
+        let (took, crate_name) = (self.started.elapsed(), self.mutant.crate_name().to_owned());
+        MutantResult {
+            name: self.mutant.name,
+            crate_name,
+            within: self.mutant.within,
+            took,
+            outcome,
+        }
+    }
+}
+
+/// Updates the copy to the current source with all mutants applied.
+fn sync_copy(copy: &Path) -> Result<(), String> {
+    let failed = |path: &Path, error| format!("{}: {error}", path.display());
+    let changed = apply_all(&load_mutants()?)?;
+    let mut expected = BTreeSet::new();
+    for name in sources()? {
+        let from = root().join(&name);
+        let text = match changed.get(&name) {
+            Some(text) => text.clone().into_bytes(),
+            None => match fs::read(&from) {
+                Ok(text) => text,
+                Err(error) if error.kind() == std::io::ErrorKind::NotFound => continue,
+                Err(error) => return Err(failed(&from, error)),
+            },
+        };
+        let to = copy.join(&name);
+        expected.insert(to.clone());
+        if fs::read(&to).is_ok_and(|before| before == text) {
+            continue;
+        }
+        let folder = to.parent().unwrap_or(copy);
+        fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
+        fs::write(&to, text).map_err(|error| failed(&to, error))?;
+    }
+    for path in files(copy).into_iter().filter(|path| !expected.contains(path)) {
+        fs::remove_file(&path).map_err(|error| failed(&path, error))?;
+    }
+    Ok(())
+}
+
+/// Builds the copy's `simulations` binary, reusing the dependencies compiled in `target_dir`.
+fn build(copy: &Path, built: &Path, target_dir: &Path) -> Result<(), String> {
+    let cargo = std::env::var("CARGO").unwrap_or_else(|_| String::from("cargo"));
+    let mut command = Command::new(cargo);
+    // Select the whole workspace, so that dependency features match the existing build.
+    let wanted = ["--workspace", "--bin", "simulations"];
+    command.current_dir(copy).args(["build", "--locked", "--quiet"]).args(wanted);
+    command.env("CARGO_TARGET_DIR", built).env("CARGO_BUILD_BUILD_DIR", target_dir);
+    // Give every crate of the copy different profile settings, or its artefacts would overwrite the
+    // original's.
+    let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
+    let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
+    for name in crates.filter(|name| !name.contains('.')).chain([String::from("simulations")]) {
+        let level = u8::from(OPTIMIZED.contains(&name.as_str()));
+        command.args(["--config", &format!("profile.dev.package.{name}.opt-level={level}")]);
+        command.args(["--config", &format!("profile.dev.package.{name}.debug=false")]);
+    }
+    let output = command.output().map_err(|error| format!("cargo: {error}"))?;
+    if output.status.success() {
+        return Ok(());
+    }
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    Err(format!("the mutated source in {} does not build:\n{stderr}", copy.display()))
+}
+
+/// Lists the project's files, except for cargo settings, which the copy inherits from its parent
+/// directories.
+fn sources() -> Result<Vec<PathBuf>, String> {
+    let mut command = Command::new("git");
+    command.current_dir(root()).args(["ls-files", "-z", "--cached", "--others"]);
+    command.arg("--exclude-standard");
+    let output = command.output().map_err(|error| format!("git: {error}"))?;
+    if !output.status.success() {
+        return Err(format!("git: {}", String::from_utf8_lossy(&output.stderr)));
+    }
+    let names = String::from_utf8_lossy(&output.stdout).into_owned();
+    let names = names.split('\0').filter(|name| !name.is_empty() && !name.starts_with(".cargo/"));
+    Ok(names.map(PathBuf::from).collect())
+}
+
+/// Lists all files under a directory. Empty if it does not exist.
+fn files(folder: &Path) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let path = entry.path();
+        if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
+    }
+    found
+}

@@ -1,0 +1,263 @@
+//! Slow consumers: clients that open streams and never read from them.
+
+use crate::support::client::request_id;
+use crate::support::country::{BEDS, WARD};
+use crate::support::http2;
+use crate::support::{Client, Cluster, Desk, Load, SyntheticCountry, reason_of};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::{Duration, Instant};
+use tokio::io::AsyncReadExt;
+use tokio::net::TcpStream;
+use tokio_stream::StreamExt;
+use tonic::transport::Endpoint;
+use tonic::{Code, Status, Streaming};
+use tonic_types::StatusExt;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::capacity_item::Item;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::cluster_service_client::ClusterServiceClient;
+use wire::v1::stream_capacity_response::Message;
+use wire::v1::{
+    BedCount, CapacityItem, ErrorReason, Operation, Report, StreamBookingsRequest,
+    StreamCapacityRequest, WatchRequest, WatchResponse, operation, report,
+};
+
+/// The number of reports per message.
+const REPORTS: u64 = 8_000;
+
+/// The number of report messages: together they exceed the events that a node buffers for lagging
+/// watchers.
+const MESSAGES: u64 = 34;
+
+/// The transient reasons for which a report can be rejected.
+const TRANSIENT: [ErrorReason; 4] = [
+    ErrorReason::NotReady,
+    ErrorReason::NoQuorum,
+    ErrorReason::Overloaded,
+    ErrorReason::OutcomeUnknown,
+];
+
+/// The number of unread watches.
+const WATCHES: usize = 32;
+
+/// The number of operations per message of a bulk stream.
+const OPERATIONS: usize = 4_000;
+
+/// The memory limit for all slow consumers together, in bytes.
+const MEMORY_MAX: u64 = 160 << 20;
+
+/// The idle timeout of a connection that sends nothing, plus a margin.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(13);
+
+/// The timeout of a connection that does not answer keep-alive pings, plus a margin.
+const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(45);
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn slow_consumer_blocks_only_itself_and_is_dropped() {
+    let mut cluster = Cluster::start().await;
+    let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
+    let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
+    let node_index = (cluster.leader().await + 1) % 3;
+    let address = cluster.nodes[node_index].address.clone();
+    let mut idle = TcpStream::connect(&address).await.expect("the node accepts connections");
+    let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.country.facilities[6]));
+
+    // Fill the node's buffer for lagging watchers before measuring memory.
+    let mut reports = Reports { client: cluster.client(), ward, sequence: 1 };
+    reports.send(MESSAGES).await;
+    let before = cluster.nodes[node_index].memory();
+    let mut watches = Vec::new();
+    for _ in 0..WATCHES {
+        watches.push(watch(&address).await);
+    }
+    let (bulk, accepted) = unread_bulk_stream(&address).await;
+    let (dead, hung) = (hung_watch(&address).await, Instant::now());
+    let load = Load::start(&desk, 4, 13);
+    let sent = Instant::now();
+    reports.send(MESSAGES).await;
+    let (sent, granted) = (sent.elapsed(), desk.history.granted());
+    assert!(granted > 0, "nothing was booked while the slow consumers were connected");
+    let grown = cluster.nodes[node_index].memory().saturating_sub(before);
+    // Flow-control windows, sockets and in-flight queues are full, so no more input is accepted.
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    let full = accepted.load(Ordering::Relaxed);
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    let accepted = accepted.load(Ordering::Relaxed);
+    eprintln!(
+        "{} reports in {sent:?}, {granted} booked concurrently; {WATCHES} unread watches and \
+         an unread bulk stream cost {} KiB; the bulk stream accepted {accepted} messages",
+        REPORTS * MESSAGES,
+        grown >> 10
+    );
+    assert!(grown < MEMORY_MAX, "slow consumers cost {grown} bytes");
+    assert_eq!(accepted, full, "an unread stream keeps accepting input");
+
+    for watch in watches {
+        assert_dropped(watch).await;
+    }
+    drop(bulk);
+    assert_closed_by(&mut idle, began + IDLE_TIMEOUT).await;
+    if std::env::var_os("CUPO_DEAF").is_some() {
+        tokio::time::sleep_until((hung + KEEP_ALIVE_TIMEOUT).into()).await;
+        let ended = tokio::time::timeout(Duration::from_secs(3), dead).await;
+        assert!(ended.is_ok(), "an unresponsive connection was not closed");
+    }
+    load.stop().await;
+    assert_eq!(desk.history.records().timed_out, [""; 0]);
+    cluster.wait_until_converged().await;
+}
+
+/// A ward that reports as often as it can.
+struct Reports {
+    client: Client,
+    ward: String,
+    sequence: u64,
+}
+
+impl Reports {
+    /// Sends report messages with alternating counts until this many are accepted. It retries
+    /// because the leader may change on a slow machine.
+    async fn send(&mut self, messages: u64) {
+        let mut left = messages;
+        for _ in 0..20 {
+            left = self.send_once(left).await.div_ceil(REPORTS);
+            if left == 0 {
+                return;
+            }
+        }
+        panic!("{left} report messages were not accepted");
+    }
+
+    /// Sends this many messages and waits for their outcomes. Returns the number of reports not
+    /// accepted.
+    async fn send_once(&mut self, messages: u64) -> u64 {
+        let facility = self.ward.split("/services/").next().expect("a ward has a facility");
+        let stream_id = request_id();
+        let request = |first: u64| StreamCapacityRequest {
+            facility: facility.to_owned(),
+            stream_id: stream_id.clone(),
+            items: (first..first + REPORTS).map(|sequence| self.report(sequence)).collect(),
+            ..Default::default()
+        };
+        let first = self.sequence + 1;
+        let requests: Vec<_> = (0..messages).map(|nth| request(first + nth * REPORTS)).collect();
+        self.sequence += messages * REPORTS;
+        let outbound = tokio_stream::iter(requests).chain(tokio_stream::pending());
+        let mut service = CapacityServiceClient::new(self.client.channel(0));
+        let mut responses =
+            service.stream_capacity(outbound).await.expect("a stream opens").into_inner();
+        let (mut left, mut lost) = (messages * REPORTS, 0);
+        while left > 0 {
+            // If pings time out, the connection is closed and the rest is sent again.
+            let Some(Ok(response)) = responses.next().await else { return lost + left };
+            if let Some(Message::Outcomes(batch)) = response.message {
+                for outcome in batch.outcomes {
+                    assert!(
+                        outcome.reason == 0 || TRANSIENT.contains(&outcome.reason()),
+                        "{outcome:?}"
+                    );
+                    lost += u64::from(outcome.reason != 0);
+                    left -= 1;
+                }
+            }
+        }
+        lost
+    }
+
+    fn report(&self, sequence: u64) -> CapacityItem {
+        let free = BEDS - u32::from(sequence.is_multiple_of(2));
+        let report = Report {
+            service: Some(report::Service::ServiceName(self.ward.clone())),
+            sequence,
+            incarnation: 1,
+            beds: Some(BedCount { free, open: free, ..Default::default() }),
+            available: free,
+            ..Default::default()
+        };
+        CapacityItem { sequence, item: Some(Item::Report(report)) }
+    }
+}
+
+/// Returns an endpoint with small flow-control windows.
+fn small_window_endpoint(address: &str) -> Endpoint {
+    let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("an address");
+    endpoint.initial_stream_window_size(1 << 16).initial_connection_window_size(1 << 16)
+}
+
+/// Opens a watch that is never read, on a connection that still answers pings.
+async fn watch(address: &str) -> Streaming<WatchResponse> {
+    let channel =
+        small_window_endpoint(address).connect().await.expect("the node accepts connections");
+    let watching = ClusterServiceClient::new(channel).watch(WatchRequest::default()).await;
+    watching.expect("the watch is accepted").into_inner()
+}
+
+/// Drains a watch and checks that it ends with a slow-reader error and a revision to resume from.
+async fn assert_dropped(mut watch: Streaming<WatchResponse>) {
+    let end: Status = loop {
+        match tokio::time::timeout(Duration::from_secs(5), watch.next()).await {
+            Ok(Some(Ok(_))) => {}
+            Ok(Some(Err(status))) => break status,
+            other => panic!("an unread watch is still open: {other:?}"),
+        }
+    };
+    assert_eq!((end.code(), reason_of(&end)), (Code::Aborted, Some(ErrorReason::SlowReader)));
+    let details = end.get_details_error_info().expect("the status has error details");
+    let resume = details.metadata.get("resumeRevision").and_then(|text| text.parse::<u64>().ok());
+    assert!(resume.is_some_and(|revision| revision > 0), "{details:?}");
+}
+
+/// Sends operations endlessly without reading responses, and counts the messages accepted.
+async fn unread_bulk_stream(
+    address: &str,
+) -> (Streaming<wire::v1::StreamBookingsResponse>, Arc<AtomicUsize>) {
+    let (accepted, stream_id) = (Arc::new(AtomicUsize::new(0)), request_id());
+    let counted = Arc::clone(&accepted);
+    let outbound = tokio_stream::iter(0_u64..).map(move |nth| {
+        counted.fetch_add(1, Ordering::Relaxed);
+        // This booking does not exist, so each operation is rejected and changes nothing.
+        let cancel = Operation { operation: Some(operation::Operation::Cancel(1 << 40)) };
+        StreamBookingsRequest {
+            stream_id: stream_id.clone(),
+            first_sequence: 1 + nth * OPERATIONS as u64,
+            operations: vec![cancel; OPERATIONS],
+            ..Default::default()
+        }
+    });
+    let channel =
+        small_window_endpoint(address).connect().await.expect("the node accepts connections");
+    let responses = BookingServiceClient::new(channel).stream_bookings(outbound).await;
+    (responses.expect("a stream opens").into_inner(), accepted)
+}
+
+/// Opens a watch on a connection that then stops responding, like a hung machine. Awaiting the
+/// returned future resumes polling, and it completes when the connection closes.
+async fn hung_watch(address: &str) -> impl Future<Output = ()> {
+    let stream = TcpStream::connect(address).await.expect("the node accepts connections");
+    let (sender, mut connection) =
+        h2::client::handshake(stream).await.expect("the handshake succeeds");
+    let call = async move {
+        let mut sender = sender.ready().await.expect("a call can be made");
+        let request = http2::grpc_request(address, "/cupo.v1.ClusterService/Watch");
+        let (response, mut outbound) = sender.send_request(request, false).expect("a call is sent");
+        // An empty message.
+        outbound.send_data(bytes::Bytes::from_static(&[0; 5]), true).expect("the message is sent");
+        (response.await.expect("the watch is accepted"), sender)
+    };
+    let response = tokio::select! {
+        response = call => response,
+        ended = &mut connection => panic!("the connection ended: {ended:?}"),
+    };
+    async move {
+        drop(connection.await);
+        drop(response);
+    }
+}
+
+/// Waits until the server closes a connection that sent nothing. The server may send data first.
+async fn assert_closed_by(idle: &mut TcpStream, until: Instant) {
+    let mut received = Vec::new();
+    let read = tokio::time::timeout_at(until.into(), idle.read_to_end(&mut received)).await;
+    assert!(read.is_ok(), "an idle connection was not closed");
+}
