@@ -5,9 +5,9 @@ api-written-desk-17 = the format is desk:17; the role is desk, facility, citizen
 api-cluster-begun-already = this cluster is already initialized: join the node to it instead
 api-node-member-already = node { $id } at { $address } is already a member
 api-node-no-member = node { $id } is not a member
-api-node-not-answer = node { $id } does not respond: { $reason }
+api-node-not-answer = node { $id } does not respond ({ $reason }); check that it is running
 api-node-address-not = the node at this address is { $found }, not { $expected }
-api-node-belongs-another = node { $id } belongs to another cluster: give it an empty directory and a new id
+api-node-belongs-another = node { $id } belongs to another cluster: give it an empty directory and a new ID
 api-node-another-cluster = node { $id } has a different cluster configuration: use identical files on all nodes
 api-node-cluster-data-only = node { $id } is in { $found }, and this cluster's data may only be in { $allowed }: add a node located there instead
 api-node-knows-feature-level = node { $id } supports feature level { $known }, but the cluster is at { $in_force }: upgrade that node
@@ -48,7 +48,7 @@ api-names-citizen = is a citizen; search by person instead
 
 api-field-person-needed = or the field person is required, but not both
 
-api-new-node-needs-number = the new node needs an id that has never been used; it cannot be { $dead }
+api-new-node-needs-number = the new node needs an ID that has never been used; it cannot be { $dead }
 api-node-only-votes = node { $id } is the only voter; add another before removing it
 
 api-staff-only = is for staff only; leave it out
@@ -65,7 +65,7 @@ api-names-somebody-18-month = is 18, or will be this month; they can choose a he
 
 api-all-shifts-over-already = all shifts have already ended; check their last date
 api-lies-closure-no-slots = falls within a closure and would have no slots; remove the closure first
-api-names-somebody-no-shift = specifies a practitioner who has no shift here; check their number
+api-names-somebody-no-shift = specifies a practitioner who has no shift here; check their staff number
 api-not-exist = does not exist; specify days, hours and practitioner as scheduled
 api-only-services = is only for teleconsultation services; leave it out
 api-shifts-overlap = has shifts from { $one } and from { $other } that overlap on { $date }; separate them, use one with more capacity, or specify a different practitioner in each (needs feature level 9)

@@ -40,7 +40,7 @@ auth-code-not-confirmed-time = the code was not confirmed in time
 auth-certificate-refused = its certificate was rejected: { $detail }
 auth-refuses-certificate-shown = it rejected the presented certificate: { $detail }
 auth-speaks-no-tls = it does not use TLS
-auth-not-node = { $found } is there, not node { $wanted }
+auth-not-node = the peer is { $found }, not node { $wanted }
 
 auth-cannot-connect-other-nodes = it cannot connect to other nodes: issue it with serverAuth and clientAuth
 auth-not-valid-node-address = it is not valid for the node's address: issue it with --address { $ip }

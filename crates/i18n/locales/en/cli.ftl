@@ -14,7 +14,7 @@ cli-missing = missing
 cli-ended = ended
 cli-stands-otherwise = differs
 cli-record-detail = record { $at }: { $detail }
-cli-no-booking = { $name } is not a booking: bookings/N or N
+cli-no-booking = { $name } is not a booking; use bookings/N or N
 cli-none-fields-name-id = it has none of the fields name, id and request_id
 cli-no-record = { $other } is not a record
 cli-file-empty-nothing = the file is empty, so nothing is compared
@@ -24,7 +24,7 @@ cli-booking-not-stand-hour = the booking is not active, or its slot was closed: 
 cli-practitioner-no-shift = practitioner { $practitioner } has no shift on { $date }: cupo schedule show
 
 cli-holds-no-place = they are holds, or this facility has no slot: ask each patient, then use booking transfer
-cli-appointments-still = appointments that are still stranded: { $total }
+cli-appointments-still = appointments that still need rescheduling: { $total }
 
 cli-cluster-name-1-32 = a cluster's name has 1 to 32 lower-case letters, digits and hyphens
 cli-not-node-3-facility = { $who } is not node:3, facility:OCIMB000011 or operator:1
@@ -43,10 +43,10 @@ cli-explained-1234-referrals = specify 1234, referrals/1234 or bookings/1234
 
 cli-warned = warned
 cli-skipped = skipped
-cli-refused = refused
+cli-refused = rejected
 cli-imported = would be imported
 cli-imported-2 = were imported
-cli-unchanged-already = { $unchanged } already there,{ " " }
+cli-unchanged-already = { $unchanged } unchanged,{ " " }
 cli-rows-skipped-refused = { $rows } rows: { $imported } { $verb }, { $unchanged }{ $skipped } skipped, { $refused } rejected; { $warned } with warnings
 cli-more-lines-report = the report has { $left } more lines: use -o csv to see them
 
@@ -91,7 +91,7 @@ cli-say-founds = specify the operator with --author operator:NUMBER or CUPO_AUTH
 cli-give-make = use one of those, or create it: cupo context use NAME --cluster …
 cli-say-where = specify the provider: cupo login --issuer URL, or use a token: cupo login --token -
 cli-repeat-cupo-login = run cupo login again; if it keeps failing, contact the provider's administrator
-cli-repeat = repeat
+cli-repeat = try again
 
 cli-wait-place-nearest-clinic = to wait for a place at the nearest clinic: { $command }
 
@@ -154,27 +154,27 @@ cli-another-disk-newer-copy = if there is another disk or a newer backup, add it
 cli-citizen-token-names-person = a citizen's token must identify the person: --person UUID
 cli-no-certificate-pem-key = it contains neither a PEM certificate nor a JWK
 
-cli-not-see-now = { $institution } may not serve this person now ({ $facts }): { $remedy }
+cli-not-see-now = { $institution } may not serve this person now ({ $facts }); emergencies are always treated: { $remedy }
 cli-credential-good-today = ; the credential is valid
 cli-credential-not-good = ; the credential is NOT valid: ask for another form of identification
 cli-see-now = { $institution } may serve this person, { $right }{ $card }
 cli-known-ago = { " " }(as of { $seconds } s ago)
 cli-since-date = { " " }since { $date }
 cli-own-institution = it is their own institution{ $since }
-cli-emergency-justified-policy = by emergency, to be justified (policy { $policy })
-cli-name-reference-since = by { $name } { $reference }{ $since } (policy { $policy })
+cli-emergency-justified-policy = as an emergency, which must be justified (policy { $policy })
+cli-name-reference-since = under { $name } { $reference }{ $since } (policy { $policy })
 
 cli-only-before-stands = only `as-before` is allowed here; pass counts with --free and --occupied
 cli-clues-service-missing = the CLUES or the service is missing
 cli-before-whole-hospital = `as-before` applies to the whole hospital: omit the counts, or specify their service
 cli-accepted = accepted
-cli-refused-2 = refused
+cli-refused-2 = rejected
 cli-nothing-booked-until = no bed can be booked until the number of beds is confirmed: { $confirm }
 cli-beds-registered = { $registered } beds are registered; the others are not offered: { $confirm }
 cli-patients-way-whom-no = { $by } incoming patients have no bed left: cupo booking list
 cli-kept-patients-way = { $kept } are reserved for incoming patients
 
-cli-nothing-not-signed = nothing: not signed in
+cli-nothing-not-signed = none: not signed in
 cli-word = self-declared, not verified
 cli-certificate = certificate
 cli-login = session

@@ -11,7 +11,7 @@ config-correct-file = fix the file; it is TOML, and cluster/three has an example
 config-unknown-key = unknown key { $key } ({ $origin })
 config-unknown-variable = unknown variable { $name }
 config-not-take = { $key } ({ $origin }) does not accept { $found }
-config-expected = { $expected } was expected
+config-expected = expected { $expected }
 config-key-cannot-value = { $key } cannot be { $value }
 config-takes-bound = allowed values: { $bound }
 config-misspelt-no-effect-refused = it is rejected because a misspelt name would have no effect
@@ -34,7 +34,7 @@ config-file-pem = a file (PEM)
 config-directory = a directory
 
 config-pages-cannot-use = the web UI cannot use { $file }
-config-fix-see-crates = fix it; see crates/pages/README.md
+config-fix-see-crates = fix it; see crates/cupo/docs/guides/web-ui.md
 config-colour-written-1f3a4d-dark = colour must be a dark colour like #1f3a4d, with a contrast of 5 or more with white
 config-logo-svg-most-bytes = logo must be an SVG of at most { $logo_bytes_max } bytes
 

@@ -4,7 +4,7 @@ demo-bookings-acknowledged-not = bookings/{ $id } was acknowledged but is missin
 demo-bookings-another-place = bookings/{ $id } is at a different place than was acknowledged
 demo-request-made-several = one request created several bookings: { $ids }
 demo-bookings-came-request = bookings/{ $id } was created by a rejected request
-demo-bookings-cancelled-lives = bookings/{ $id } was cancelled but is still live
+demo-bookings-cancelled-lives = bookings/{ $id } was cancelled but is still active
 demo-bookings-answer-two = bookings/{ $id } was returned for two requests
 demo-commitments-room = { $place } has { $live } holds or bookings but a capacity of { $room }
 
@@ -19,7 +19,7 @@ demo-facilities-beds-slots-open =
     You can also sign in: desk, ward, citizen, operator, auditor.
     { $logins }
 demo-kill-9-leader-node = killing the leader (node { $leader }) with kill -9
-demo-requests-bookings-acknowledged = { $asked } requests, { $booked } bookings acknowledged and live, { $unknown } without a response, { $kills } leader kills: { $broken_count } violations
+demo-requests-bookings-acknowledged = { $asked } requests, { $booked } bookings acknowledged and active, { $unknown } without a response, { $kills } leader kills: { $broken_count } violations
 
 demo-demo-cannot-go = the demo cannot continue
 demo-look-files-node-n = check the node-N.log files in its directory (--data DIR --keep preserves them)
@@ -34,7 +34,7 @@ demo-leader-revision-bookings = leader { $leader } · revision { $revision } · 
 demo-leader = leader
 demo-revision = revision
 demo-bookings = bookings/s
-demo-made = made
+demo-made = created
 demo-no-room = no capacity
 demo-no-answer = no response
 demo-node-ended = node { $node } exited ({ $how }); restarting it

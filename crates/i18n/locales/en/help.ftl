@@ -3,17 +3,17 @@
 help-find-book-beds = Find and book beds, appointments and teleconsultations in public hospitals
 help-exit-codes-0-done =
     Exit codes:
-      0  done
-      1  not done, for another reason
-      2  the command or the configuration is wrong
-      3  it does not exist
-      4  no room
-      5  conflict: its state or its author does not allow it
-      6  no majority of the cluster answers
+      0  success
+      1  other failure
+      2  invalid command or configuration
+      3  not found
+      4  no capacity
+      5  conflict: the resource's state or author does not allow it
+      6  cluster unavailable (no quorum)
       7  too many requests
-      8  not allowed
+      8  permission denied
 
-    Data go to stdout and everything else to stderr.
+    Data goes to stdout and everything else to stderr.
     Options take precedence over CUPO_* variables, and these over files.
 help-usage = Usage
 help-commands = Commands
@@ -21,15 +21,15 @@ help-command = COMMAND
 help-arguments = Arguments
 help-options = Options
 help-options-every-command = Global options
-help-number-node = Number of the node
+help-number-node = The node's ID
 help-service-code = The service's code
 help-only-state-two-letters = Only in this state, by the first two letters of the CLUES (OC)
-help-only-institution-imb = Only of this institution (IMB); may be repeated
+help-only-institution-imb = Only for this institution (IMB); may be repeated
 help-clues-facility-refers = CLUES of the referring facility
 help-needed = The kind of care
 help-places-order-preference = Places in order of preference, as `place find` shows them
 help-whom-number-uuid = The patient's number (UUID), never their CURP
-help-seconds-bed-waits-patient = Seconds that the bed waits for the patient, up to 604800 [default: 4 hours]
+help-seconds-bed-waits-patient = How long the bed is reserved for the patient, in seconds, up to 604800 [default: 4 hours]
 help-person = Only for this person
 help-facility = Only for this facility
 help-triage-level = Triage level: red, orange, yellow, green or blue
@@ -54,7 +54,7 @@ help-demo-seed-made = Seed for the synthetic data
 help-demo-directory-data = Data directory
 help-demo-keep-data-end = Keep the data on exit
 help-demo-end-after-long = Exit after this duration
-help-demo-without-screen = Without a screen: kill the leader with kill -9 and check that nothing is lost
+help-demo-without-screen = Run non-interactively: kill the leader with kill -9 and check that nothing is lost
 help-demo-bookings-per-second = Bookings per second
 
 help-version = Show only the version
@@ -88,7 +88,7 @@ help-audit-tail-by = Only events by this author, like desk:17
 help-certificate-authority = Create a cluster's certificate authority (CA); this is done once
 help-certificate-authority-cluster = The cluster's name (cluster.toml)
 help-certificate-node = Issue or renew a node's certificate
-help-certificate-node-node = Number of the node
+help-certificate-node-node = The node's ID
 help-certificate-node-address = The node's IP addresses and host names
 help-certificate-facility = Issue or renew the certificate of a facility's systems
 help-certificate-facility-clues = The facility's CLUES
@@ -111,7 +111,7 @@ help-cluster-change-join = Add a node, or update the address of one that still h
 help-cluster-change-replace = Replace a lost node with a new one
 help-cluster-change-remove = Remove a node
 help-cluster-new-node-address = Address of the node
-help-cluster-replacement-dead = Number of the lost node
+help-cluster-replacement-dead = ID of the lost node
 
 help-completions-shell = The shell
 
@@ -235,7 +235,7 @@ help-person-died-mistake = Undo a death recorded by mistake, with this reason; b
 help-person-verify = Check whether an institution may serve a person now
 help-person-represent = Record a person's representative: a parent, a guardian or a helper
 help-person-represent-by = The representative's number
-help-person-represent-kind = The kind of representation, based on a birth certificate, a court decision or the person's own statement
+help-person-represent-kind = The kind of representation, supported by a birth certificate, a court decision or the person's own statement
 help-person-represent-until = The first day it is no longer valid [default: in a year; with a child's CURP, when they turn 18]
 help-person-represent-end = End the representation
 
@@ -250,7 +250,7 @@ help-remind-destination-to = Append each reminder to this file, as a line of JSO
 help-remind-destination-webhook = Send each reminder to this address, signed
 help-remind-destination-secret = The secret that is shared with the webhook, in base64; for mail, USER:PASSWORD
 help-remind-destination-smtp = Send each reminder through this mail server: smtp://HOST:PORT or smtps://…
-help-remind-destination-mail-from = The sender of mail
+help-remind-destination-mail-from = The sender's email address
 help-remind-destination-mail-to = The recipient; { "{" }person{ "}" } is the person's number: { "{" }person{ "}" }@pacientes.example.mx
 
 help-remind-outbox = State file of pending and sent reminders; created if missing
@@ -271,7 +271,7 @@ help-snapshot-verify = Verify the servers' data and disks
 help-snapshot-verify-of = Verify the backup in this directory, offline
 help-snapshot-restore = Restore a lost cluster from the remaining backups and data
 
-help-snapshot-restore-from = The source: a backup, a node's data, or a folder with several; may be repeated
+help-snapshot-restore-from = The source: a backup, a node's data, or a directory with several; may be repeated
 help-snapshot-restore-accept-loss = Restore, accepting the data loss that the command reports without this option
 help-snapshot-restore-known-curp = Check the identity keys with the CURP of a registered person; - for stdin
 help-snapshot-restore-accept-other-keys = Restore although the identity keys are lost: known CURPs are no longer recognised
@@ -291,7 +291,7 @@ help-token-keys-publish = Print the public keys, for the nodes' callers file
 help-token-issue-author = The subject, like desk:17
 help-token-issue-facility = The subject's facility
 help-token-issue-institution = The subject's institution
-help-token-issue-person = The person's ID, if the subject is a citizen
+help-token-issue-person = The person's number, if the subject is a citizen
 help-token-issue-hours = Validity in hours, up to 24 [default: 12]
 help-token-issue-bound-to = The certificate (PEM) or public key (JWK, for DPoP) that the token is bound to
 

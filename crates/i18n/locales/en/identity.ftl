@@ -10,7 +10,7 @@ identity-character-17-curp-letter = character 17 of a CURP must be a letter A-Z 
 identity-last-character-curp-not = the check digit of this CURP does not match its first 17 characters; check for a typo and enter it again
 identity-temporary-identifier-1 = a temporary identifier has 1 to { $temporary_characters_max } characters, not { $characters }; use the wristband number
 identity-character-temporary-identifier = character { $position } of a temporary identifier must be A-Z, 0-9, a hyphen, a period or a slash
-identity-curp-nss = this is a CURP or an NSS; enter it as one, not as a temporary identifier
+identity-curp-nss = this is a CURP or an NSS, not a temporary identifier; enter the CURP in its own field, or use the wristband number
 
 identity-credential-text-begins = a credential's text must start with CUPO1:; scan the credential's own code
 identity-credential-text-most = a credential's text has at most { $credential_text_characters_max } characters, not { $bytes }
@@ -39,7 +39,7 @@ identity-key-booking = the key belongs to { $key }, but the booking is at { $des
 identity-nothing-sealed-key = cannot seal to this key because it has small order; ask the facility for another
 identity-bytes-no-envelope-version = these { $bytes } bytes are not a version 1 envelope of at most { $envelope_bytes_max } bytes
 identity-sealed-key = the envelope is sealed to key { $sealed_to }, not { $held }; open it with that key, or ask for it again
-identity-envelope-sealed-another = the envelope was sealed for another commitment, facility or person, or was modified; ask the sender for it again
+identity-envelope-sealed-another = the envelope was sealed for another booking, facility or person, or was modified; ask the sender for it again
 identity-key-file-most-bytes = a key file has at most { $key_file_bytes_max } bytes, not { $bytes }; is this the right file?
 identity-line-key-file-cannot = cannot parse line { $line } of the key file; expected `current = <version>` and, for each key, `[[key]]` with `version` and `secret`
 identity-key-file-1-keys = a key file has 1 to { $key_versions_max } keys, not { $count }; remove keys that have been rotated out

@@ -31,13 +31,13 @@ input-missing-say-how = is missing: specify how many of the free beds can take a
 input-field-problem = { $field }: { $problem }
 input-no-counts-skipped = has no counts and is skipped
 input-same-service-line = the same service is on line { $line }
-input-before-stands-alone = `as-before` stands alone: leave the other counts empty, or fill them all in
+input-before-stands-alone = `as-before` cannot be combined with numbers: leave the other counts empty, or fill them all in
 input-must-number-beds-before = must be a number of beds, or `as-before` if nothing has changed
 input-merged-row-above = is merged with the row above; give each service its own count
 input-table-date-but-no = the table has a date but no time, so the count is dated now; add the column `counted`
 input-missing-give-column = is missing; specify it in this column, or in the command for all rows
 input-must-service-code-name = must be a service's code or name, as in cupo facility get CLUES
-input-facility-no-beds = that facility has no such beds; see cupo ward list CLUES
+input-facility-no-beds = that facility has no such ward; see cupo ward list CLUES
 input-column-detail = { $column }: { $detail }
 
 input-calendar-day-written-2026 = write the date as 2026-11-22
@@ -106,6 +106,6 @@ input-asks-desk-17 = write the author as desk:17; the role is desk, facility, ci
 input-days-written-like-mon = days are written like mon-fri, "Monday to Friday" or "tuesday, thursday"
 input-write-only-weekdays = write only weekdays here; holidays have their own column or option
 
-input-either-write-like = { $day_first } or { $month_first }: it may be either; write it like this
+input-either-write-like = { $day_first } or { $month_first }: the date is ambiguous; write it in one of these forms
 
 input-must-whole-number-more = must be a whole number, { $min } or more

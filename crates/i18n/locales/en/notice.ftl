@@ -1,7 +1,7 @@
 ### Notices that commands print to stderr.
 
 notice-none = no results
-notice-no-rule-applied-not = no rule applied, which does not rule out an emergency: a person decides the level
+notice-no-rule-applied-not = no rule applied, which does not rule out an emergency: staff decide the triage level
 notice-wards-room = { $file }: { $rows } wards with free beds
 notice-not-renewed-previous-list = { $file } was NOT updated, and the previous list remains: { $why }
 notice-booking-not-belong = that booking does not belong to a referral: its place was chosen directly

@@ -30,10 +30,10 @@ output-sunday = Sunday
 output-mexico-city = Mexico City
 output-detail-time = { $city } time
 
-output-visit = visit
+output-visit = outpatient visit
 output-teleconsultation = teleconsultation
 output-bed = bed
-output-censable = censable
+output-censable = census bed
 output-adult = adult
 output-paediatric = paediatric
 output-isolation = isolation

@@ -3,10 +3,10 @@
 problem-findings-line = cannot parse line { $line }, { $text }: { $said }; cupo referral findings-sample prints an example
 problem-findings-word = { $key } = { $given } is not an allowed value; cupo referral findings-sample lists them
 problem-note-line = line { $line } is not valid TOML; cupo envelope note-sample prints an example note
-problem-note-key = a key is not part of the form, which has { $known }
+problem-note-key = there is an unknown key; the template has { $known }
 problem-note-text = { $key } must be a quoted string
 problem-note-missing = { $key } is missing, and NOM-004-SSA3-2012 requires it; add it
-problem-note-long = { $key } has { $characters } characters; at most { $most }
+problem-note-long = { $key } has { $characters } characters; at most { $most } are allowed
 problem-note-unprintable = { $key } contains { $code }, which cannot be printed; rephrase it
 problem-note-date = { $key } must be a date, like 2027-01-31
 problem-note-time = { $key } must be a time from 00:00 to 23:59

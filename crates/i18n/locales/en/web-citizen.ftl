@@ -10,7 +10,7 @@ web-citizen-i-keep = Keep it
 web-citizen-i-give-up = Release it
 web-citizen-back-my-appointments = Back to my appointments
 web-citizen-replaces-number = It replaces number { $number }. Add the appointment again to update your calendar.
-web-citizen-look-earlier = Look for an earlier one
+web-citizen-look-earlier = Look for an earlier date
 web-citizen-say-i-come = Confirm my attendance
 web-citizen-said-come = You have confirmed your attendance.
 
@@ -53,8 +53,8 @@ web-citizen-credential-qr-code = Your credential's QR code
 web-citizen-show-code-counter = Show this code at the counter. A screenshot is valid for up to { $days } days.
 web-citizen-code-text = Show the code as text
 web-citizen-no-valid-credential = You have no valid credential. Request one at your clinic; until then your CURP is enough.
-web-citizen-see-code-account-verified = To see your code, have your account verified. Until then use your card or CURP.
-web-citizen-code-cannot-shown = Your code cannot be shown here. Use your card or your CURP.
+web-citizen-see-code-account-verified = To see your code, have your account verified. Until then use your printed credential or CURP.
+web-citizen-code-cannot-shown = Your code cannot be shown here. Use your printed credential or your CURP.
 
 web-citizen-my-family = My family
 web-citizen-appointment-2 = Who is the appointment for?
@@ -65,7 +65,7 @@ web-citizen-book-child-mother-anybody = To book for your child, your mother or a
 web-citizen-whom-act = People you represent
 web-citizen-acts = Your representatives
 web-citizen-nobody = Nobody.
-web-citizen-person-themself = Only the person themselves can do this.
+web-citizen-person-themself = Only the patient can do this.
 web-citizen-not-represent-person-no = You do not represent that person, or your representation has ended. Ask at their clinic's counter.
 
 web-citizen-my-appointments = My appointments
@@ -76,7 +76,7 @@ web-citizen-must-moved = Must be rescheduled
 web-citizen-place-being-sought = We are looking for a place for you
 web-citizen-more = More
 
-web-citizen-permissions = Permissions
+web-citizen-permissions = Consents
 web-citizen-another-institution-sees = Another institution can serve you only with your consent, by court order or in an emergency.
 web-citizen-given-no-permission = You have not given any consent.
 web-citizen-bookings-depend = Bookings that depend on it: { $commitments_count }. If you withdraw it, you decide whether to keep them.
@@ -87,7 +87,7 @@ web-citizen-yes-report = Yes, report it
 web-citizen-we-withdrew-permission = We withdrew the consent and alerted the auditors.
 web-citizen-decide-whether-keep = Decide whether to keep your bookings
 web-citizen-staff-recorded-permissions = Staff recorded consents in your name: review them
-web-citizen-judicial-order = Judicial order { $case_number } of { $issuer }.
+web-citizen-judicial-order = Court order { $case_number }, issued by { $issuer }.
 web-citizen-looked-data = Who accessed the data
 web-citizen-newest-first-without = Newest first, excluding your own activity.
 web-citizen-nobody-else-part-log = There is no access by others in this part of the log.

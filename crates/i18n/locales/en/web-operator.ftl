@@ -1,8 +1,8 @@
 ### Web UI: operator pages.
 
 web-operator-days-rest = Holidays
-web-operator-ley-federal-del-trabajo = Those of the Ley Federal del Trabajo, art. 74, are already included. These are the institution's own.
-web-operator-own-days = The institution's own days
+web-operator-ley-federal-del-trabajo = The public holidays of the Ley Federal del Trabajo, art. 74, are already included. Add the institution's own here.
+web-operator-own-days = The institution's own holidays
 web-operator-days-whose-slots-open = Days whose slots are already open change when the schedules are recomputed, on each clinic's page or with this command. With --preview it only shows the changes.
 web-operator-date = Date
 web-operator-name = Name
@@ -15,7 +15,7 @@ web-operator-referrals-out-time = Overdue referrals
 web-operator-referred = Referred by:
 web-operator-all-beds = All beds
 web-operator-free-beds-state = Free beds by state
-web-operator-fewer-bed-ten-free = ⚠ fewer than one bed in ten is free · ▼ ▲ change in the last { $duration }
+web-operator-fewer-bed-ten-free = ⚠ fewer than one bed in ten is free · ▼ ▲ change since { $duration } ago
 web-operator-institution = By institution
 web-operator-hospitals-fullest-first = Hospitals, fullest first
 web-operator-name-2 = Name

@@ -2,16 +2,16 @@
 
 api-written-desk-17 = el formato es desk:17; el rol puede ser desk, facility, citizen, operator o auditor
 
-api-cluster-begun-already = el clúster ya está inicializado; agrega el nodo con join
+api-cluster-begun-already = el clúster ya está inicializado; agrega el nodo al clúster existente
 api-node-member-already = el nodo { $id } en { $address } ya es miembro
 api-node-no-member = el nodo { $id } no es miembro
 api-node-not-answer = el nodo { $id } no responde ({ $reason }); revisa que esté en ejecución
 api-node-address-not = el nodo en esa dirección es el { $found }, no el { $expected }
-api-node-belongs-another = el nodo { $id } es de otro clúster; inícialo con un directorio vacío y un id nuevo
+api-node-belongs-another = el nodo { $id } es de otro clúster; inícialo con un directorio vacío y un ID nuevo
 api-node-another-cluster = el nodo { $id } tiene otra configuración de clúster; usa el mismo archivo en todos los nodos
-api-node-cluster-data-only = el nodo { $id } está en { $found } y este clúster solo admite { $allowed }
-api-node-knows-feature-level = la versión del nodo { $id } admite hasta el nivel { $known }, pero el vigente es el { $in_force }; actualízalo
-api-node-another-identity-key = la llave de identidad { $version } del nodo { $id } es distinta; usa el mismo archivo identity_keys en todos los nodos
+api-node-cluster-data-only = el nodo { $id } está en { $found } y los datos de este clúster solo pueden estar en { $allowed }; agrega un nodo ubicado ahí
+api-node-knows-feature-level = la versión del nodo { $id } admite hasta el nivel de funciones { $known }, pero el vigente es el { $in_force }; actualízalo
+api-node-another-identity-key = la llave de identidad { $version } del nodo { $id } es distinta, así que una CURP correspondería a dos personas; usa el mismo archivo identity_keys en todos los nodos
 api-members-cannot-begin = no se puede inicializar un clúster con esos miembros ({ $reason })
 api-change-not-complete = el cambio no ha terminado ({ $reason }); repítelo para continuar
 
@@ -48,7 +48,7 @@ api-names-citizen = indica a un ciudadano; busca por persona
 
 api-field-person-needed = o el campo person debe indicarse, pero no ambos
 
-api-new-node-needs-number = el nodo nuevo necesita un id que nunca se haya usado; no puede ser { $dead }
+api-new-node-needs-number = el nodo nuevo necesita un ID que nunca se haya usado; no puede ser { $dead }
 api-node-only-votes = el nodo { $id } es el único votante; agrega otro antes de quitarlo
 
 api-staff-only = es solo para el personal; omítelo
@@ -56,18 +56,18 @@ api-server-cannot-verify = este servidor no puede verificar credenciales; pide l
 api-credential-misread-no = la credencial no se leyó bien o ya no es válida; escanéala de nuevo u omítela
 api-credential-belongs-another = la credencial es de otra persona; escanea la de quien otorga el consentimiento
 
-api-no-x25519-public-key = no es una llave pública X25519 de 32 bytes; genérela con cupo envelope key new
-api-no-sealed-envelope = no es un sobre sellado; séllelo con la llave pública de la unidad médica
+api-no-x25519-public-key = no es una llave pública X25519 de 32 bytes; genérala con cupo envelope key new
+api-no-sealed-envelope = no es un sobre cifrado; cífralo con la llave pública de la unidad médica
 
 api-names-minor = es menor de edad; indica a una persona adulta
 api-must-child-curp-tells = debe ser la CURP del hijo o la hija, que permite comprobar que es menor de edad
-api-names-somebody-18-month = ya tiene 18 años o los cumple este mes; puede elegir un ayudante
+api-names-somebody-18-month = ya tiene 18 años o los cumple este mes; puede elegir a una persona de apoyo
 
 api-all-shifts-over-already = todos los turnos ya terminaron; revisa su fecha final
 api-lies-closure-no-slots = coincide con un cierre y no tendría citas; quita primero el cierre
 api-names-somebody-no-shift = indica a un profesional que no tiene turnos aquí; revisa su matrícula
 api-not-exist = no existe; indica días, horas y matrícula como en el horario
 api-only-services = es solo para servicios de teleconsulta; omítelo
-api-shifts-overlap = tiene turnos de las { $one } y las { $other } que se traslapan el { $date }; sepáralos, usa uno solo con más cupo o indica una matrícula distinta en cada uno (requiere el nivel 9)
+api-shifts-overlap = tiene turnos de las { $one } y las { $other } que se traslapan el { $date }; sepáralos, usa uno solo con más cupo o indica una matrícula distinta en cada uno (requiere el nivel de funciones 9)
 
 api-must-key-sha-256 = debe ser la huella SHA-256 de la llave: 43 caracteres de base64url

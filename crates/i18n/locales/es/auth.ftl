@@ -8,7 +8,7 @@ auth-not-hold-should-pem = no tiene el contenido PEM esperado
 auth-key-another-certificate = la llave no corresponde al certificado
 auth-found-should-wanted = se emitió para { $found }, no para { $wanted }
 
-auth-line-issuer-key-file = no se puede interpretar la línea { $line }; el archivo del emisor debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
+auth-line-issuer-key-file = no se puede interpretar la línea { $line } del archivo de llaves del emisor; debe contener `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
 auth-issuer-1-keys-each = un emisor necesita de 1 a { $own_keys_max } llaves, cada una con una versión única de 1 a 255 y 32 bytes aleatorios en base64 (`openssl rand -base64 32`)
 auth-version-255-last = la versión 255 es la última; crea otro emisor
 auth-cluster-name-1-64 = el nombre de un clúster debe tener de 1 a 64 letras, dígitos y guiones
@@ -20,7 +20,7 @@ auth-mail-server-smtp-host = el servidor de correo debe ser smtp://HOST:PUERTO o
 auth-secret-mail-line-user = el secreto del correo debe ser una línea USUARIO:CONTRASEÑA
 auth-sender-not-mail-address = el remitente no es una dirección de correo
 
-auth-damaged = está dañado
+auth-damaged = tiene un formato incorrecto
 auth-expired = ya venció
 auth-not-valid-yet = todavía no es válido
 auth-revoked = fue revocado
@@ -40,44 +40,44 @@ auth-code-not-confirmed-time = el código no se confirmó a tiempo
 auth-certificate-refused = se rechazó su certificado: { $detail }
 auth-refuses-certificate-shown = rechazó el certificado presentado: { $detail }
 auth-speaks-no-tls = no usa TLS
-auth-not-node = ahí está { $found }, no el nodo { $wanted }
+auth-not-node = el otro extremo es { $found }, no el nodo { $wanted }
 
 auth-cannot-connect-other-nodes = no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
 auth-not-valid-node-address = no es válido para la dirección del nodo: expídelo con --address { $ip }
 
-auth-webhook-https-address-http = el webhook debe ser una dirección https://, o http:// en esta máquina
+auth-webhook-https-address-http = el webhook debe ser una URL https://, o http:// en esta máquina
 auth-secret-bytes-base64 = el secreto debe tener de { $least } a { $most } bytes en base64: { $make }
 
-auth-institution-three-letters = una institución son tres letras: IMS
+auth-institution-three-letters = la clave de institución debe tener tres letras, como IMS
 auth-audience-must-non-empty = audience debe ser un texto no vacío, o una lista de ellos
 auth-most-issuers-taken = se aceptan hasta { $issuers_max } emisores
 auth-issuer-name-problem = emisor { $name }: { $problem }
 auth-stands-twice = aparece dos veces
 auth-not-taken = { $weak } no se acepta; los algoritmos son { $algorithms }
-auth-say-where-keys = indica `keys`: un archivo o una dirección https
+auth-say-where-keys = indica `keys`: un archivo o una URL https
 
-auth-hours-must-1-24 = hours va de 1 a 24
-auth-not-say-how = { $file }: no dice cómo consultar a Llave MX: { $said }
+auth-hours-must-1-24 = hours debe ser de 1 a 24
+auth-not-say-how = { $file }: la configuración de Llave MX no es válida: { $said }
 
 auth-tokens-audience-but-only = sus tokens tienen la audiencia { $cluster }, pero solo se acepta { $accepted }; corrige su nombre o indica su `audience`
 auth-none-keys = ninguna de sus llaves sirve para { $algorithms }; corrige `algorithms` o `keys`
 auth-citizens-signs = [citizens] firma como { $name }; agrega un [[issuer]] con ese nombre
 auth-keys-lack-key-citizens = a sus `keys` les falta la llave de [citizens]; ejecuta de nuevo `cupo token keys publish`
 
-auth-no-set-keys-rfc = no es un juego de llaves (RFC 7517): { $error }
+auth-no-set-keys-rfc = no es un conjunto de llaves JWK (RFC 7517): { $error }
 auth-no-key-signatures = no tiene llaves de firma
 auth-keys-most-taken = tiene { $many } llaves; se aceptan hasta { $keys_max }
 
 auth-no-answer = { $address }: la respuesta no es válida
 
-auth-publishes-no-addresses = { $issuer } no publica sus direcciones: { $error }
-auth-calls-itself = { $issuer } dice llamarse { $name }
-auth-address-status = { $address }: código { $status }
-auth-timeout-global = no contestó a tiempo
-auth-https-address-needed = { $address }: hace falta una dirección https
-auth-no-certificate-pem = { $file }: no tiene un certificado en PEM
-auth-more-bytes = { $path }: pasa de { $answer_bytes_max } bytes
+auth-publishes-no-addresses = { $issuer } no tiene un documento de descubrimiento válido: { $error }
+auth-calls-itself = { $issuer } reporta otro nombre de emisor: { $name }
+auth-address-status = { $address }: código de estado { $status }
+auth-timeout-global = se agotó el tiempo de espera
+auth-https-address-needed = { $address }: se requiere una URL https
+auth-no-certificate-pem = { $file }: no contiene un certificado PEM
+auth-more-bytes = { $path }: tiene más de { $answer_bytes_max } bytes
 
-auth-role-desk-facility-citizen = un papel es desk, facility, citizen, operator o auditor
+auth-role-desk-facility-citizen = el rol debe ser desk, facility, citizen, operator o auditor
 
 auth-provider-unreachable = no se pudo consultar al proveedor ({ $detail })

@@ -14,17 +14,17 @@ cli-missing = falta
 cli-ended = terminó
 cli-stands-otherwise = no coincide
 cli-record-detail = registro { $at }: { $detail }
-cli-no-booking = { $name } no es una reserva: bookings/N o N
+cli-no-booking = { $name } no es una reserva; usa bookings/N o N
 cli-none-fields-name-id = no tiene name, id ni request_id
 cli-no-record = { $other } no es un registro
 cli-file-empty-nothing = el archivo está vacío, así que no se compara nada
 
 cli-booking-not-stand-hour = la reserva no está vigente o su horario se cerró: cupo booking history { $id }
 
-cli-practitioner-no-shift = la matrícula { $practitioner } no tiene turno el { $date }: cupo schedule show
+cli-practitioner-no-shift = el profesional con matrícula { $practitioner } no tiene turno el { $date }: cupo schedule show
 
 cli-holds-no-place = son apartados o no hay lugar en esta unidad: consulta a cada paciente y usa booking transfer
-cli-appointments-still = citas que siguen sin lugar: { $total }
+cli-appointments-still = citas que siguen pendientes de reprogramar: { $total }
 
 cli-cluster-name-1-32 = un nombre de clúster lleva de 1 a 32 letras minúsculas, dígitos y guiones
 cli-not-node-3-facility = { $who } no es node:3, facility:OCIMB000011 ni operator:1
@@ -46,8 +46,8 @@ cli-skipped = omitida
 cli-refused = rechazada
 cli-imported = se importarían
 cli-imported-2 = se importaron
-cli-unchanged-already = { $unchanged } ya estaban igual,{ " " }
-cli-rows-skipped-refused = { $rows } renglones: { $verb } { $imported }, { $unchanged }{ $skipped } omitidos, { $refused } rechazados; { $warned } con advertencias
+cli-unchanged-already = { $unchanged } sin cambios,{ " " }
+cli-rows-skipped-refused = { $rows } filas: { $verb } { $imported }, { $unchanged }{ $skipped } omitidas, { $refused } rechazadas; { $warned } con advertencias
 cli-more-lines-report = el informe tiene { $left } líneas más: usa -o csv para verlas
 
 cli-room-look-further = hay lugar en { $places }; o busca otro: cupo place find
@@ -91,7 +91,7 @@ cli-say-founds = indica el operador con --author operator:NÚMERO o con CUPO_AUT
 cli-give-make = usa uno de esos, o créalo: cupo context use NOMBRE --cluster …
 cli-say-where = indica el proveedor: cupo login --issuer URL, o usa un token: cupo login --token -
 cli-repeat-cupo-login = repite cupo login; si el problema continúa, avisa al administrador del proveedor
-cli-repeat = repite
+cli-repeat = inténtalo de nuevo
 
 cli-wait-place-nearest-clinic = para esperar un lugar en la unidad más cercana: { $command }
 
@@ -129,13 +129,13 @@ cli-written-21-00-8 = escríbelo como 21:00-8:00, con una duración de un minuto
 cli-services-appointments-told = Servicios: { $answers_count }. Citas por avisar: { $appointments }.
 cli-closure-absence = el { $day } tiene un cierre o una ausencia; se quita con { $except } --remove
 cli-slots-open-until = hay citas abiertas hasta el { $last }; para cerrar un día posterior usa { $except }
-cli-day-rest = el { $day } es día de descanso: { $name }
+cli-day-rest = el { $day } es día festivo: { $name }
 cli-no-institution = no existe la institución { $code }; las registradas son: { $codes }
-cli-days-rest = días de descanso: { $count }. Para aplicarlos a los días ya abiertos, recalcula: { $command }
+cli-days-rest = días festivos: { $count }. Para aplicarlos a los días ya abiertos, recalcula: { $command }
 
 cli-warning-column-clues = aviso: se usa la columna clues, que indica otra unidad: { $other }
 
-cli-practitioner-no-shift-check = la matrícula { $number } no tiene turnos aquí; revísala
+cli-practitioner-no-shift-check = el profesional con matrícula { $number } no tiene turnos aquí; revisa la matrícula
 cli-stopped-services-changed = Se detuvo en { $service }. Servicios cambiados: { $done_count } de { $all }.
 
 cli-cannot-use-2 = no se puede usar { $directory }
@@ -154,7 +154,7 @@ cli-another-disk-newer-copy = si hay otro disco o un respaldo más reciente, agr
 cli-citizen-token-names-person = el token de un ciudadano debe identificar a la persona: --person UUID
 cli-no-certificate-pem-key = no contiene un certificado PEM ni una llave JWK
 
-cli-not-see-now = { $institution } no tiene autorización para esto ahora ({ $facts }); una urgencia se atiende siempre: { $remedy }
+cli-not-see-now = { $institution } no tiene autorización para atender a esta persona ahora ({ $facts }); una urgencia siempre se atiende: { $remedy }
 cli-credential-good-today = ; la credencial está vigente
 cli-credential-not-good = ; la credencial NO es válida: pide otra identificación
 cli-see-now = { $institution } puede atender a esta persona, { $right }{ $card }

@@ -34,7 +34,7 @@ config-file-pem = un archivo (PEM)
 config-directory = un directorio
 
 config-pages-cannot-use = la interfaz web no puede usar { $file }
-config-fix-see-crates = corrígelo; consulta crates/pages/README.md
+config-fix-see-crates = corrígelo; consulta crates/cupo/docs/guides/web-ui.md
 config-colour-written-1f3a4d-dark = colour debe ser un color oscuro como #1f3a4d, con un contraste de 5 o más con el blanco
 config-logo-svg-most-bytes = logo debe ser un SVG de hasta { $logo_bytes_max } bytes
 

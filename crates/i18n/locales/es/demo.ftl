@@ -10,7 +10,7 @@ demo-commitments-room = { $place } tiene { $live } apartados o reservas y su cap
 
 demo-data-stay-beside = los datos se conservan en el directorio de { $kept }
 demo-facilities-beds-slots-open =
-    { $facilities } establecimientos, { $beds } camas, { $slots } citas.
+    { $facilities } unidades médicas, { $beds } camas, { $slots } citas.
 
     Abre http://{ $pages }/
 
@@ -34,7 +34,7 @@ demo-leader-revision-bookings = líder { $leader } · revisión { $revision } ·
 demo-leader = líder
 demo-revision = revisión
 demo-bookings = reservas/s
-demo-made = hechas
+demo-made = creadas
 demo-no-room = sin lugar
 demo-no-answer = sin respuesta
 demo-node-ended = el nodo { $node } se detuvo ({ $how }); reiniciándolo

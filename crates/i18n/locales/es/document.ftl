@@ -1,7 +1,7 @@
 ### Printed documents.
 
 document-beds-room = Camas disponibles
-document-read = Leído
+document-read = Fecha de corte
 document-revision = revisión
 document-wards-room = servicios con camas libres
 document-without = llenos
@@ -10,17 +10,17 @@ document-red-orange = Rojo y naranja: envía al paciente a la unidad más cercan
 document-no-bed-room = No hay camas disponibles.
 document-sent-telephone = Pacientes enviados por teléfono: captúralos en cuanto vuelva la red
 document-free = Libres
-document-facility = Establecimiento
+document-facility = Unidad médica
 document-telephone = Teléfono
 document-institution = Institución
 document-level = Nivel
 document-for = Para
-document-reported = Reportó
+document-reported = Último reporte
 document-time = Hora
 document-colour = Color
 document-age-sex = Edad y sexo
 document-clues = De (CLUES)
 document-clues-ward = A (CLUES y servicio)
-document-accepted = Quién aceptó
+document-accepted = Aceptó
 document-right = Fundamento
 document-entered = Capturado

@@ -1,10 +1,10 @@
 ### What is wrong with a field of a request. Each follows the name of the field.
 
-field-holds-looks-like-curp = parece contener una CURP o un NSS, y este texto se conserva por años; escríbalo sin datos que identifiquen a una persona
+field-holds-looks-like-curp = parece contener una CURP o un NSS, y este texto se conserva por años; escríbelo sin datos que identifiquen a una persona
 
-field-missing-give = es obligatorio; indícalo
+field-missing-give = es obligatorio
 field-must-form = debe tener la forma { $pattern }
-field-characters-clues-11 = tiene { $bytes } caracteres, y una CLUES tiene 11; cópiala completa
+field-characters-clues-11 = tiene { $bytes } caracteres, y una CLUES tiene 11; captúrala completa
 field-letter-z = una letra A-Z
 field-digit = un dígito
 field-must-character-clues = debe tener { $kind } en la posición { $position } para ser una CLUES válida
@@ -24,7 +24,7 @@ field-holds-biometric-data-serve = contiene datos biométricos, que cupo no util
 field-holds-disclose-emergency = incluye mostrar datos (disclose), pero una urgencia solo justifica la atención; quítalo
 field-must-degrees-globe = debe tener coordenadas válidas en grados: latitud de -90 a 90, longitud de -180 a 180
 field-must-iana-name-time = debe ser el nombre IANA de una zona horaria, como America/Tijuana
-field-belongs-another-facility = pertenece a un establecimiento distinto de aquel para el que se abrió este canal
+field-belongs-another-facility = pertenece a una unidad médica distinta de aquella para la que se abrió este canal
 field-given-beside = no se puede indicar junto con { $other }; indica solo uno de los dos
 field-must-greater-item-before = debe ser mayor que el del elemento anterior, que es { $before }
 

@@ -1,6 +1,6 @@
 ### Help of `cupo bench`.
 
-help-bench-how-many-facilities = Número de establecimientos
+help-bench-how-many-facilities = Número de unidades médicas
 help-bench-where-listen = Dirección en la que escucha
 help-bench-measure-how-fast = Mide el rendimiento
 help-bench-all-following-ratios = Las pruebas principales, con un resumen comparativo

@@ -19,7 +19,7 @@ help-booking-cancel = Cancela una reserva
 help-booking-cancel-following = Cancela también las citas siguientes de la serie
 help-booking-exchange = Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno
 help-booking-exchange-with = Número de la otra reserva
-help-booking-arrive = Registra el ingreso del paciente
+help-booking-arrive = Registra la llegada del paciente
 help-booking-discharge = Registra el egreso del paciente
 help-booking-fulfil = Registra que se atendió la consulta
 help-booking-no-show = Registra que el paciente no se presentó
@@ -48,6 +48,6 @@ help-booking-series-every-weeks = Cada N semanas [predeterminado: 1]
 help-booking-series-best-effort = Omite las citas sin lugar disponible [predeterminado: todas o ninguna]
 
 help-booking-list-day = Solo las de este día (AAAA-MM-DD), en la hora local de la unidad médica
-help-booking-list-practitioner = Las citas de un día de esta matrícula, en todos los servicios [sin --day: hoy]
+help-booking-list-practitioner = Las citas de un día del profesional con esta matrícula, en todos los servicios [sin --day: hoy]
 
 help-booking-about = Reservas

@@ -20,8 +20,8 @@ help-consent-given-witness = Número del testigo; necesario si la persona no usa
 help-consent-presented-credential = Archivo con el código escaneado de la credencial; - para stdin. Sin él, el consentimiento es una declaración del personal
 
 help-consent-review-show = Muestra un consentimiento y su evidencia
-help-consent-review-countersign = Refrenda un consentimiento que registró un colega
-help-consent-review-dispute = Reporta que la persona no dio un consentimiento: lo retira y avisa a auditoría
+help-consent-review-countersign = Da la segunda firma a un consentimiento que registró un colega
+help-consent-review-dispute = Reporta que la persona no dio un consentimiento: lo revoca y avisa a auditoría
 help-consent-dispute-bookings = Qué hacer con las reservas que dependen de él [predeterminado: preguntar a la persona]
 help-consent-review-disputes = Lista los consentimientos no reconocidos pendientes de auditoría
 help-consent-review-close-dispute = Cierra el reporte de un consentimiento no reconocido

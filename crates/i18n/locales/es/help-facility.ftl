@@ -10,7 +10,7 @@ help-facility-watch = Muestra los cambios de disponibilidad de una unidad médic
 help-facility-add = Agrega una sala con camas, o un servicio de consulta o de teleconsulta
 help-facility-confirm = Confirma cuántas camas tiene un servicio
 help-facility-confirm-beds = Cuántas camas
-help-facility-merge = Une un registro duplicado con el que se conserva, que recibe sus claves
+help-facility-merge = Fusiona un registro duplicado con el que se conserva, que recibe sus claves
 help-facility-merge-duplicate = CLUES del registro duplicado
 help-facility-merge-into = CLUES del registro que se conserva
 help-facility-close = Cierra una unidad médica o un servicio, si no tiene reservas
@@ -20,7 +20,7 @@ help-facility-intake-sex = Solo pacientes de este sexo
 help-facility-intake-reserved = Camas reservadas para derechohabientes de su institución
 help-facility-intake-automatic = Acepta automáticamente a los pacientes que cumplen los criterios
 
-help-facility-part-service = Solo este servicio, por su código
+help-facility-part-service = Solo este servicio, por su clave
 help-facility-new-service-service = Su clave: minúsculas, dígitos y guiones
 help-facility-new-service-specialty = Especialidad, por nombre o número
 help-facility-new-service-teleconsultation = Servicio de teleconsulta: la agenda de un especialista o una estación

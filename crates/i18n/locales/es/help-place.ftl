@@ -22,7 +22,7 @@ help-place-sheet-every = Cada cuánto se actualiza
 
 help-place-suiting-weekday = Solo estos días de la semana: jueves, o lunes,martes
 help-place-suiting-hours = Solo en este horario, en hora local de la unidad: 8:00-12:00, mañana, tarde o noche
-help-place-slots-place = Un lugar de los resultados de place find, o facilities/CLUES/services/CÓDIGO
+help-place-slots-place = Un lugar de los resultados de place find, o facilities/CLUES/services/CLAVE
 help-place-slots-day = Muestra los horarios de este día [predeterminado: los próximos días con disponibilidad]
 
 help-place-taking-also = Otro lugar que se reserva a la vez (todos o ninguno): opciones en orden de preferencia, separadas por comas; se puede repetir, hasta 8 lugares
@@ -30,6 +30,6 @@ help-place-taking-another = Permite la reserva aunque la persona ya tenga otra c
 help-place-hold-create-seconds = Segundos, de 5 a 7200 [predeterminado: 300, o el plazo de respuesta de la persona]
 help-place-hold-create-ask-person = Aparta el lugar mientras se pide el consentimiento, si hace falta
 help-place-fenced-hold = Número del apartado
-help-place-fenced-fencing = Número de resguardo (fencing token) que se entregó con el apartado
+help-place-fenced-fencing = Token de resguardo (fencing token) que se entregó con el apartado
 help-place-booking-places-places = Lugares en orden de preferencia [predeterminado: el siguiente disponible, como en `booking stranded`]
 help-place-booking-places-following = Recorre también las citas siguientes de la serie; usa el primer lugar indicado

@@ -9,10 +9,10 @@ help-schedule-hours-day = El día (AAAA-MM-DD)
 help-schedule-hours-from = Las citas que empiezan a partir de esta hora [predeterminado: todo el día]
 help-schedule-hours-to = Las que empiezan antes de esta hora [predeterminado: hasta medianoche]
 
-help-schedule-calendar-holidays = Muestra o sustituye los días de descanso propios de una institución
+help-schedule-calendar-holidays = Muestra o sustituye los días festivos propios de una institución
 help-schedule-holidays-institution = La institución
 help-schedule-holidays-file = Tabla con un día por fila: fecha, nombre, fuente; - para stdin
-help-schedule-holidays-clear = Borra todos los días de descanso propios de la institución
+help-schedule-holidays-clear = Borra todos los días festivos propios de la institución
 help-schedule-calendar-recompute = Recalcula las citas tras un cambio de zona horaria o de festivos, y muestra a quién avisar
 help-schedule-recompute-service = Clave del servicio [predeterminado: todos los que tienen horario]
 help-schedule-recompute-all = En todas las unidades médicas

@@ -1,17 +1,17 @@
 ### Command-line help.
 
-help-find-book-beds = Busca y reserva camas, consultas y teleconsultas en hospitales públicos
+help-find-book-beds = Busca y reserva camas, citas y teleconsultas en hospitales públicos
 help-exit-codes-0-done =
     Códigos de salida:
-      0  hecho
-      1  no se hizo, por otra razón
-      2  hay un error en el comando o en la configuración
-      3  no existe
+      0  éxito
+      1  otro error
+      2  comando o configuración no válidos
+      3  no se encontró
       4  no hay lugar
-      5  conflicto: su estado o su autor no lo permite
-      6  no responde la mayoría del clúster
+      5  conflicto: el estado o el autor del recurso no lo permite
+      6  clúster no disponible (sin quórum)
       7  demasiadas solicitudes
-      8  no está permitido
+      8  permiso denegado
 
     Los datos van a stdout y todo lo demás a stderr.
     Las opciones tienen prioridad sobre las variables CUPO_*, y estas sobre los archivos.
@@ -21,18 +21,18 @@ help-command = COMANDO
 help-arguments = Argumentos
 help-options = Opciones
 help-options-every-command = Opciones globales
-help-number-node = Número del nodo
-help-service-code = Código del servicio
+help-number-node = ID del nodo
+help-service-code = Clave del servicio
 help-only-state-two-letters = Solo de esta entidad, por las dos primeras letras de la CLUES (OC)
 help-only-institution-imb = Solo de esta institución (IMB); puede repetirse
 help-clues-facility-refers = CLUES de la unidad que refiere
 help-needed = Tipo de atención
 help-places-order-preference = Lugares en orden de preferencia, como los muestra `place find`
 help-whom-number-uuid = El número (UUID) del paciente, nunca su CURP
-help-seconds-bed-waits-patient = Segundos que la cama espera al paciente, hasta 604800 [predeterminado: 4 horas]
+help-seconds-bed-waits-patient = Segundos que la cama queda reservada para el paciente, hasta 604800 [predeterminado: 4 horas]
 help-person = Solo de esta persona
 help-facility = Solo de esta unidad médica
-help-triage-level = red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
+help-triage-level = Nivel de triage: red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
 help-person-number = Número de la persona
 help-secret-key-file = Archivo de la llave secreta
 help-file-cupo1-text = Archivo con el texto CUPO1; - para stdin
@@ -49,12 +49,12 @@ help-environment-variables-take = Variables de entorno (tienen prioridad sobre l
 help-triage-findings-toml = Hallazgos del triage, en TOML; - para stdin
 help-declare-overcapacity-no = Declara sobrecupo si no hay lugar, con este motivo, sin nombres de personas
 
-help-demo-how-many-facilities = Número de establecimientos
+help-demo-how-many-facilities = Número de unidades médicas
 help-demo-seed-made = Semilla para generar los datos sintéticos
 help-demo-directory-data = Directorio de datos
 help-demo-keep-data-end = Conserva los datos al terminar
 help-demo-end-after-long = Termina después de este tiempo
-help-demo-without-screen = Sin pantalla: detiene al líder con kill -9 y verifica que no se pierda nada
+help-demo-without-screen = Modo no interactivo: detiene al líder con kill -9 y verifica que no se pierda nada
 help-demo-bookings-per-second = Reservas por segundo
 
 help-version = Muestra solo la versión
@@ -67,7 +67,7 @@ help-affiliation-feed-from-part = Número de la primera parte del archivo [prede
 
 help-audit-head = Muestra la cabecera firmada de la bitácora de cada servidor
 help-audit-tail = Muestra los eventos a partir de una revisión
-help-audit-search = Busca consultas y decisiones por unidad médica o por integrante del personal
+help-audit-search = Busca accesos y decisiones por unidad médica o por integrante del personal
 help-audit-search-to = Hasta esta revisión
 help-audit-who-saw = Muestra quién consultó los datos de una persona o decidió sobre ella, y con qué fundamento
 help-audit-who-saw-person = La persona
@@ -88,7 +88,7 @@ help-audit-tail-by = Solo los eventos de este autor, como desk:17
 help-certificate-authority = Crea la autoridad certificadora (CA) de un clúster; se hace una sola vez
 help-certificate-authority-cluster = Nombre del clúster (cluster.toml)
 help-certificate-node = Expide o renueva el certificado de un nodo
-help-certificate-node-node = Número del nodo
+help-certificate-node-node = ID del nodo
 help-certificate-node-address = Direcciones IP y nombres de host del nodo
 help-certificate-facility = Expide o renueva el certificado de los sistemas de una unidad médica
 help-certificate-facility-clues = CLUES de la unidad médica
@@ -111,7 +111,7 @@ help-cluster-change-join = Agrega un nodo, o actualiza la dirección de uno que 
 help-cluster-change-replace = Reemplaza un nodo perdido por uno nuevo
 help-cluster-change-remove = Quita un nodo
 help-cluster-new-node-address = Dirección del nodo
-help-cluster-replacement-dead = Número del nodo perdido
+help-cluster-replacement-dead = ID del nodo perdido
 
 help-completions-shell = El shell
 
@@ -212,10 +212,10 @@ help-need-needed-until = Hasta esta fecha u hora [predeterminado: 30 días despu
 help-need-needed-level = De este nivel de atención o mayor
 help-need-needed-sex = Sexo del paciente; si se omite, solo servicios que admiten a ambos
 
-help-order-enter = Registra una orden judicial; no surte efecto hasta que se refrenda
+help-order-enter = Registra una orden judicial; no surte efecto hasta que recibe la segunda firma
 help-order-enter-issuer = El juzgado
 help-order-enter-case-number = Número de expediente del juzgado, sin nombres
-help-order-countersign = Refrenda una orden; debe hacerlo otra persona
+help-order-countersign = Da la segunda firma a una orden; debe hacerlo otra persona autorizada
 help-order-end = Da por terminada una orden antes de su vencimiento
 help-order-list = Lista las órdenes judiciales
 help-order-justification-list = Lista las justificaciones pendientes, empezando por la más antigua
@@ -227,7 +227,7 @@ help-person-register = Registra a una persona, o la localiza si ya está registr
 help-person-show = Muestra el registro de una persona en el padrón
 help-person-link = Asocia otro identificador a una persona
 help-person-unlink = Quita un identificador de la persona equivocada (rectificación)
-help-person-merge = Une dos registros de una persona; no se puede deshacer
+help-person-merge = Fusiona dos registros de una persona; no se puede deshacer
 help-person-merge-into = Número del registro que se conserva
 help-person-erase = Borra lo que identifica a una persona (cancelación); no se puede deshacer
 help-person-died = Registra una defunción: ya no se buscan ni se reservan lugares para la persona
@@ -271,7 +271,7 @@ help-snapshot-verify = Verifica los datos de los servidores y sus discos
 help-snapshot-verify-of = Verifica el respaldo de este directorio, sin conectarse a un servidor
 help-snapshot-restore = Restaura un clúster perdido a partir de los respaldos y datos que quedan
 
-help-snapshot-restore-from = Origen de los datos: un respaldo, los datos de un nodo o una carpeta con varios; se puede repetir
+help-snapshot-restore-from = Origen de los datos: un respaldo, los datos de un nodo o un directorio con varios; se puede repetir
 help-snapshot-restore-accept-loss = Restaura y acepta la pérdida de datos que el comando informa sin esta opción
 help-snapshot-restore-known-curp = Comprueba las llaves de identidad con la CURP de una persona registrada; - para stdin
 help-snapshot-restore-accept-other-keys = Restaura aunque se hayan perdido las llaves de identidad: las CURP ya no se reconocen
@@ -302,15 +302,15 @@ help-verify-person-max-staleness = Antigüedad máxima de la respuesta; permite 
 
 help-ward-report = Reporta las camas de un servicio o de todo el hospital
 help-ward-list = Muestra los últimos conteos de un hospital; con -o csv, como tabla para report --table
-help-ward-report-service = Código del servicio; o «igual»: todo el hospital sigue como en su último reporte
-help-ward-report-unchanged = «igual»: el servicio sigue como en su último reporte
-help-ward-report-table = Una tabla (.xlsx o CSV) con un renglón por servicio, en el formato de ward list; - para stdin
+help-ward-report-service = Clave del servicio; o «igual»: todo el hospital sigue como en su último reporte
+help-ward-report-unchanged = El servicio sigue como en su último reporte
+help-ward-report-table = Una tabla (.xlsx o CSV) con una fila por servicio, en el formato de ward list; - para stdin
 help-ward-report-counted = Hora del conteo, en hora local del hospital [predeterminado: ahora]
 help-ward-beds-free = Camas vacías y limpias
 help-ward-beds-occupied = Ocupadas
 help-ward-beds-dirty = Por limpiar
 help-ward-beds-cleaning = En limpieza
-help-ward-beds-out-of-order = Descompuestas
+help-ward-beds-out-of-order = Fuera de servicio
 help-ward-beds-open = Camas habilitadas [predeterminado: el total menos las tres categorías siguientes]
 help-ward-beds-blocked = Bloqueadas por falta de personal, oxígeno u otro recurso
 help-ward-beds-surge = Solo para contingencias

@@ -2,7 +2,7 @@
 
 identity-curp-18-characters-not = una CURP tiene 18 caracteres, no { $characters }; captúrala completa, sin espacios
 identity-curp-begins-letter-vowel = una CURP comienza con una letra, una vocal o X, y dos letras; revisa los caracteres 1 a 4
-identity-characters-5-10-curp = los caracteres 5 a 10 de una CURP deben ser una fecha de nacimiento válida (aammdd); revísalos
+identity-characters-5-10-curp = los caracteres 5 a 10 de una CURP deben ser una fecha de nacimiento válida (aammdd): anterior a 2000 si el carácter 17 es un dígito, de 2000 en adelante si es una letra; revísalos
 identity-character-11-curp-h = el carácter 11 de una CURP debe ser H, M o X; revísalo
 identity-characters-12-13-curp = los caracteres 12 y 13 de una CURP deben ser la clave de una entidad, o NE si nació en el extranjero; revísalos
 identity-characters-14-16-curp = los caracteres 14 a 16 de una CURP deben ser consonantes; revísalos
@@ -31,25 +31,25 @@ identity-key-not-among-published-keys = la llave { $id } no está publicada; obt
 identity-signature-not-key-list = la firma no corresponde a la llave { $id }: la lista es falsa o está dañada; obtenla de nuevo
 identity-issued-when-key-not-use = se expidió el { $issued }, cuando la llave { $id } no estaba en uso; consigue una lista más reciente
 identity-list-before-hand = la lista es del { $issued }, anterior a la que ya tienes ({ $current }); conserva la más reciente
-identity-bytes-no-credential = estos { $bytes } bytes no son una credencial; usa una credencial firmada
-identity-module-takes-1-pixels = un módulo mide de 1 a { $module_pixels_max } pixeles por lado, no { $module_pixels }
+identity-bytes-no-credential = estos { $bytes } bytes no son una credencial; usa una credencial firmada por un emisor
+identity-module-takes-1-pixels = un módulo del código QR debe medir de 1 a { $module_pixels_max } pixeles por lado, no { $module_pixels }
 identity-sheet-takes-1-cards = en una hoja caben de 1 a { $sheet_cards_max } tarjetas, no { $cards }; imprime varias hojas
-identity-envelope-takes-bytes-not = en un sobre caben { $envelope_plaintext_bytes_max } bytes, no { $bytes }; envía los datos del paciente y de la nota de traslado, sin imágenes
-identity-key-booking = la llave es de { $key } y la reserva es en { $destination }; usa la llave de ese establecimiento
-identity-nothing-sealed-key = con esta llave no se puede cifrar: es de orden pequeño; pide otra al establecimiento
+identity-envelope-takes-bytes-not = en un sobre caben hasta { $envelope_plaintext_bytes_max } bytes, no { $bytes }; envía los datos del paciente y de la nota de traslado, sin imágenes
+identity-key-booking = la llave es de { $key } y la reserva es en { $destination }; usa la llave de esa unidad médica
+identity-nothing-sealed-key = con esta llave no se puede cifrar: es de orden pequeño; pide otra a la unidad médica
 identity-bytes-no-envelope-version = estos { $bytes } bytes no son un sobre de la versión 1, de hasta { $envelope_bytes_max } bytes
-identity-sealed-key = se cifró para la llave { $sealed_to } y esta es { $held }; ábrelo con aquella o pídelo de nuevo
-identity-envelope-sealed-another = el sobre es de otra reserva, establecimiento o persona, o fue alterado; pídelo de nuevo a quien lo envió
+identity-sealed-key = el sobre se cifró para la llave { $sealed_to } y esta es { $held }; ábrelo con aquella o pídelo de nuevo
+identity-envelope-sealed-another = el sobre se cifró para otra reserva, unidad médica o persona, o fue alterado; pídelo de nuevo a quien lo envió
 identity-key-file-most-bytes = un archivo de llaves tiene hasta { $key_file_bytes_max } bytes, no { $bytes }; ¿es el archivo correcto?
-identity-line-key-file-cannot = la línea { $line } no es válida; el archivo debe tener `current = <versión>` y, por cada llave, `[[key]]` con `version` y `secret`
+identity-line-key-file-cannot = la línea { $line } del archivo de llaves no es válida; debe tener `current = <versión>` y, por cada llave, `[[key]]` con `version` y `secret`
 identity-key-file-1-keys = el archivo debe tener de 1 a { $key_versions_max } llaves, no { $count }; quita las que ya no se usan
 identity-versions-keys-count-1 = las versiones van de 1 a 255; usa una distinta de 0
 identity-version-given-twice = la versión { $version } está repetida; cada llave nueva necesita una versión nueva
 identity-versions-same-secret = las versiones { $one } y { $other } tienen el mismo secreto; genera uno para cada una
-identity-secret-version-not-32 = el secreto de la versión { $version } debe tener 32 bytes al azar, en hexadecimal (64 dígitos) o base64 (44 caracteres); genera uno con `openssl rand -hex 32`
+identity-secret-version-not-32 = el secreto de la versión { $version } debe tener 32 bytes aleatorios, en hexadecimal (64 dígitos) o base64 (44 caracteres); genera uno con `openssl rand -hex 32`
 identity-version-called-current-no = `current` indica la versión { $version }, que no tiene llave; agrégala o elige otra versión
 identity-line-signing-key-file = la línea { $line } no es válida; el archivo de la llave debe tener `secret = "…"`
-identity-secret-not-32-random = el secreto debe tener 32 bytes al azar, en hexadecimal (64 dígitos) o base64 (44 caracteres)
+identity-secret-not-32-random = el secreto debe tener 32 bytes aleatorios, en hexadecimal (64 dígitos) o base64 (44 caracteres)
 identity-line-published-keys-cannot = la línea { $line } de las llaves públicas no es válida; cada `[[key]]` debe tener `public`, `from`, `until` y `honoured_until`
 identity-most-keys-published-not = se pueden publicar hasta { $published_keys_max } llaves, no { $count }; quita las que ya no son válidas
 identity-public-key-no-ed25519 = `public` de la llave { $place } no es una llave pública Ed25519 de 32 bytes en hexadecimal o base64
@@ -57,6 +57,6 @@ identity-day-key-not-date = una fecha de la llave { $place } no está escrita co
 identity-until-honoured-key-not = `from`, `until` y `honoured_until` de la llave { $id } no van en ese orden; corrígelos
 identity-key-published-twice = la llave { $id } está publicada dos veces; quita una o genera otra
 identity-line-facility-key-file = la línea { $line } no es válida; una llave privada debe tener `facility` y `secret`; una pública, `facility`, `public` y `fingerprint`
-identity-facility-key-file-no = `facility` no es una CLUES: cinco letras y seis dígitos
-identity-key-not-32-random = la llave debe tener 32 bytes al azar, en hexadecimal (64 dígitos) o base64 (44 caracteres)
-identity-key-fingerprint-not-file = la huella de la llave es { $of_the_key } y no coincide con la del archivo; verifícala con el establecimiento
+identity-facility-key-file-no = `facility` del archivo de la llave no es una CLUES válida: debe tener cinco letras y seis dígitos
+identity-key-not-32-random = la llave debe tener 32 bytes aleatorios, en hexadecimal (64 dígitos) o base64 (44 caracteres)
+identity-key-fingerprint-not-file = la huella de la llave es { $of_the_key } y no coincide con la del archivo; verifícala con la unidad médica

@@ -1,7 +1,7 @@
 ### Errors and warnings of table imports.
 
 import-too-far-ahead = es una fecha demasiado lejana; revisa el año
-import-before = es anterior a from
+import-before = es anterior a `from`
 import-damaged-letters-write = { $column }: tiene caracteres dañados; escríbelo otra vez
 import-neither-curp-nor-number = no tiene CURP ni número
 import-gives-both-curp-number = tiene CURP y número: deja solo uno
@@ -26,7 +26,7 @@ import-out-operation = fuera de operación
 import-not-yet-open = aún no entra en operación
 import-no-place-care = no es una unidad de atención médica: { $what }
 import-closed-stays-cupo = se cerró en cupo y seguirá cerrado; se reabre con cupo facility reopen
-import-code-former = es una clave anterior: la actual del establecimiento es { $present }
+import-code-former = es una clave anterior: la actual de la unidad médica es { $present }
 import-empty = está vacío
 import-no-number = «{ $text }» no es un número
 import-no-state = no existe la entidad «{ $text }»

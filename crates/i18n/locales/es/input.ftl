@@ -1,13 +1,13 @@
 ### Errors in values that people type.
 
-input-counts-not-add-up = las cuentas no suman el total de camas; revísalas
+input-counts-not-add-up = los conteos no suman el total de camas; revísalos
 input-total-shows-others = según el total, las demás no se pueden usar
 input-unusable-beds-subtracted = se descuentan las que no se pueden usar; si ya estaban descontadas, indica el total
 input-free-beds-offered = se ofrecen { $usable } de { $vacant } camas libres: { $detail }
 
 input-or = { " " }o{ " " }
 input-text-choices = «{ $text }» puede ser { $choices }
-input-must-parent-guardian = debe ser parent (madre o padre), guardian (tutor) o helper (ayudante)
+input-must-parent-guardian = debe ser parent (madre o padre), guardian (tutor) o helper (persona de apoyo)
 input-purpose-availability-booking = la finalidad debe ser availability, booking, teleconsultation, referral-documents o prescription
 input-deed-hold-book-receive = la acción debe ser hold, book, receive o disclose
 input-basis-consent-judicial = el fundamento debe ser consent, judicial-order, emergency, consent-request o kept
@@ -37,7 +37,7 @@ input-merged-row-above = está combinada con la fila de arriba; escribe el conte
 input-table-date-but-no = la tabla tiene fecha pero no hora, así que se usa la hora actual para el conteo; agrega la columna «hora de corte»
 input-missing-give-column = falta; indícala en esta columna, o en el comando para todas las filas
 input-must-service-code-name = debe ser la clave o el nombre de un servicio, como en cupo facility get CLUES
-input-facility-no-beds = ese establecimiento no tiene ese servicio con camas; consulta cupo ward list CLUES
+input-facility-no-beds = esa unidad médica no tiene ese servicio con camas; consulta cupo ward list CLUES
 input-column-detail = { $column }: { $detail }
 
 input-calendar-day-written-2026 = escribe la fecha como 2026-11-22
@@ -75,7 +75,7 @@ input-field-problem-2 = { $field }: { $problem }
 input-differs-columns = no coincide con las columnas desde y hasta; deja un solo horario
 input-must-yes-no = debe ser sí o no
 
-input-state-name-inegi-number = indica el estado con su nombre, su clave del INEGI o las dos primeras letras de sus CLUES: Oaxaca, 20 u OC
+input-state-name-inegi-number = indica la entidad con su nombre, su clave del INEGI o las dos primeras letras de sus CLUES: Oaxaca, 20 u OC
 input-or-2 = { " " }o{ " " }
 input-write-letters = «{ $text }» puede ser { $names }: escribe su clave de dos letras
 
@@ -106,6 +106,6 @@ input-asks-desk-17 = escribe el autor como desk:17; el rol puede ser desk, facil
 input-days-written-like-mon = los días se escriben como lun-vie, «lunes a viernes» o «martes, jueves»
 input-write-only-weekdays = escribe aquí solo días de la semana; los festivos van en su propia columna u opción
 
-input-either-write-like = { $day_first } o { $month_first }: puede ser cualquiera de los dos; escríbelo así
+input-either-write-like = { $day_first } o { $month_first }: la fecha es ambigua; escríbela de una de estas formas
 
 input-must-whole-number-more = debe ser un número entero, { $min } o más

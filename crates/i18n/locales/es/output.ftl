@@ -5,7 +5,7 @@ output-disk-nearly-full = disco casi lleno
 output-clock-wrong = reloj desajustado
 output-state-differs = estado distinto al de otro nodo
 output-no-majority = no hay quórum
-output-stalled = no logra continuar
+output-stalled = está bloqueada
 output-failed = falló
 output-failed-item = falló en { $item }
 output-task-failures = la tarea { $task } { $state } (fallas: { $count })
@@ -13,7 +13,7 @@ output-removed-cluster = fue retirado del clúster: detenlo
 output-no-member = no es miembro: cupo cluster join
 
 output-person-permission = consentimiento de la persona
-output-more-distance = mayor distancia
+output-more-distance = un radio mayor
 output-more-time = una fecha posterior
 output-no-isolation = cama sin aislamiento
 output-neither-isolation-nor = cama sin aislamiento ni ventilador

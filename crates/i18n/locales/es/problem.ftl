@@ -1,12 +1,12 @@
 ### Problems in input files. Variables are filled from the details of the problem.
 
-problem-findings-line = la línea { $line } no es válida: «{ $text }»; cupo referral findings-sample muestra un ejemplo
+problem-findings-line = la línea { $line } no se puede interpretar: «{ $text }»; cupo referral findings-sample muestra un ejemplo
 problem-findings-word = { $key } no puede ser «{ $given }»; cupo referral findings-sample muestra los valores permitidos
 problem-note-line = la línea { $line } no es TOML válido; cupo envelope note-sample muestra una nota de ejemplo
 problem-note-key = hay una clave desconocida; la plantilla tiene { $known }
 problem-note-text = { $key } debe ser un texto entre comillas
 problem-note-missing = falta { $key }, que exige la NOM-004-SSA3-2012; indícalo
-problem-note-long = { $key } tiene { $characters } caracteres; caben { $most }
+problem-note-long = { $key } tiene { $characters } caracteres; se permiten { $most } como máximo
 problem-note-unprintable = { $key } contiene { $code }, que no se puede imprimir; escríbelo con otras palabras
 problem-note-date = { $key } debe ser una fecha, como 2027-01-31
 problem-note-time = { $key } debe ser una hora de 00:00 a 23:59
@@ -18,10 +18,10 @@ problem-export-checksum = este bloque fue alterado: su suma de verificación no 
 problem-export-frame = hay un bloque inesperado
 problem-export-text = un texto tiene un formato incorrecto
 problem-export-gap = el lote no sigue al anterior: faltan revisiones o se repiten
-problem-export-chain = el contenido del lote no coincide con su huella
+problem-export-chain = el contenido del lote no coincide con su hash
 problem-export-events = los eventos no coinciden con su lote
 problem-export-signature = la firma no corresponde a lo firmado
 problem-export-stranger = está firmado con una llave que no es de confianza
-problem-export-head = un resumen firmado no coincide con los lotes anteriores: se alteraron junto con sus huellas
+problem-export-head = una cabecera firmada no coincide con los lotes anteriores: se alteraron junto con sus hashes
 problem-export-end = el registro final no coincide con el contenido anterior
 problem-export-where = en el byte { $offset }, desde la revisión { $first }

@@ -1,10 +1,10 @@
 ### Web UI:  pages.
 
 toml-position = error de TOML en la línea { $line }, columna { $column }
-toml-invalid-type = no puede ser { $found }, se esperaba { $expected }
-toml-invalid-value = no puede ser { $found }, se esperaba { $expected }
-toml-unknown-variant = no se conoce el valor `{ $name }`, se esperaba { $known }
-toml-unknown-field = no se conoce la clave `{ $name }`, se esperaba { $known }
+toml-invalid-type = tipo no válido: { $found }, se esperaba { $expected }
+toml-invalid-value = valor no válido: { $found }, se esperaba { $expected }
+toml-unknown-variant = valor desconocido `{ $name }`, se esperaba { $known }
+toml-unknown-field = clave desconocida `{ $name }`, se esperaba { $known }
 toml-missing-field = falta la clave `{ $name }`
 toml-either = { $first } o { $second }
 toml-one-of = uno de { $names }

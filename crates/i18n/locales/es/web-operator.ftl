@@ -1,8 +1,8 @@
 ### Web UI: operator pages.
 
-web-operator-days-rest = Días de descanso
-web-operator-ley-federal-del-trabajo = Los del art. 74 de la Ley Federal del Trabajo ya están incluidos. Aquí van los propios de la institución.
-web-operator-own-days = Días propios de la institución
+web-operator-days-rest = Días festivos
+web-operator-ley-federal-del-trabajo = Los días de descanso obligatorio (art. 74 de la Ley Federal del Trabajo) ya están incluidos. Agrega aquí los propios de la institución.
+web-operator-own-days = Días festivos de la institución
 web-operator-days-whose-slots-open = Los días que ya tienen citas abiertas cambian al recalcular los horarios, desde la página de cada clínica o con este comando. Con --preview solo muestra los cambios.
 web-operator-date = Fecha
 web-operator-name = Nombre
@@ -15,7 +15,7 @@ web-operator-referrals-out-time = Referencias con plazo vencido
 web-operator-referred = Refiere:
 web-operator-all-beds = Todas las camas
 web-operator-free-beds-state = Camas libres por estado
-web-operator-fewer-bed-ten-free = ⚠ menos de una cama libre de cada diez · ▼ ▲ cambio en los últimos { $duration }
+web-operator-fewer-bed-ten-free = ⚠ menos de una cama libre de cada diez · ▼ ▲ cambio respecto a hace { $duration }
 web-operator-institution = Por institución
 web-operator-hospitals-fullest-first = Hospitales, los más llenos primero
 web-operator-name-2 = Nombre
