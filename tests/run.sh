@@ -12,7 +12,7 @@ trap 'rm -f "$log"' EXIT
 available() {
   case $1 in
     'a browser') test -d tests/browser/node_modules ;;
-    'network namespaces') tests/network/check.sh probe ;;
+    'network namespaces') tests/faults/network/check.sh probe ;;
     'permission to mount')
       local tmpfs=(mount -t tmpfs tmpfs "${TMPDIR:-/tmp}")
       unshare -m "${tmpfs[@]}" || unshare -Urm "${tmpfs[@]}"

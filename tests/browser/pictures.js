@@ -12,13 +12,13 @@ try {
   await who.chooses("Referral desk");
   await who.chooses("The demo's citizen");
   await who.enters("ICU adult with ventilator, red");
-  await who.page.screenshot({ path: join(root, "crates/pages/desk.png") });
+  await who.page.screenshot({ path: join(root, "crates/web/desk.png") });
 
   await who.page.setViewportSize({ width: 360, height: 740 });
   await who.opens("/?lang=es");
   await who.chooses("Mis citas");
   await who.opens("/web/citizen/book?for=4&near=17.06,-96.72&part=0");
-  await who.page.screenshot({ path: join(root, "crates/pages/citizen.png") });
+  await who.page.screenshot({ path: join(root, "crates/web/citizen.png") });
 } finally {
   await Promise.all([browser.close(), demo.stop()]);
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Lists the CLI arguments that a binary accepts: one line per command with all its flags, plus a
 # line for each additional flag value. With --help appended, each line is parsed but not executed.
-#   tests/released/commands.sh PROGRAM
+#   tests/compatibility/commands.sh PROGRAM
 set -euo pipefail
 program=$(realpath "$1") proto=$(dirname "$0")/../../proto/cupo/v1
 export CUPO_LANG=en

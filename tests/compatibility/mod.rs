@@ -1,8 +1,8 @@
 //! Backward compatibility tests: data stored by a release opens completely and accepts new writes,
 //! and scripts written against its CLI still work.
 //!
-//! `tests/released/release.sh` records a release: a data set for each format, with the responses it
-//! gave, and `commands.txt`.
+//! `tests/compatibility/release.sh` records a release: a data set for each format, with the
+//! responses it gave, and `commands.txt`.
 
 use crate::support::cluster::{free_ports, lock_cluster_slot};
 use crate::support::node::Node;
@@ -34,7 +34,8 @@ struct ReleasedData {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn data_of_every_released_format_opens_and_accepts_writes() {
-    let sets = fs::read_dir(root().join("tests/released")).expect("tests/released is readable");
+    let sets =
+        fs::read_dir(root().join("tests/compatibility")).expect("tests/compatibility is readable");
     let sets = sets.map(|entry| entry.expect("an entry").path());
     let sets: Vec<_> = sets.filter(|path| path.extension().is_some_and(|e| e == "gz")).collect();
     assert!(!sets.is_empty(), "no released data sets found");
@@ -133,7 +134,7 @@ impl ReleasedData {
 
 /// Returns the lines of the release's `commands.txt` that start with `prefix`, without that prefix.
 fn released_lines(prefix: &str) -> Vec<String> {
-    let text = fs::read_to_string(root().join("tests/released/commands.txt"));
+    let text = fs::read_to_string(root().join("tests/compatibility/commands.txt"));
     let text = text.expect("commands.txt is readable");
     let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(prefix)).collect();
     assert!(lines.len() > 10, "{prefix:?} matches only {} lines", lines.len());
@@ -163,7 +164,7 @@ fn released_flags_and_variables_are_still_accepted() {
 async fn released_script_runs_and_gets_the_same_columns() {
     let _permit = lock_cluster_slot().await;
     let directory = tempfile::tempdir().expect("a temporary directory");
-    let mut script = isolated_command(&root().join("tests/released/story.sh"));
+    let mut script = isolated_command(&root().join("tests/compatibility/story.sh"));
     script.arg(cupo(&[]).get_program()).arg(directory.path()).arg("once");
     let result = tokio::task::spawn_blocking(|| run(script))
         .await

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Records a release's interface, so that tests can check later versions against it: its commands and
 # columns, its messages, its digests, and a data set if it has a new format or feature level.
-#   tests/released/release.sh PROGRAM [format-N | level-N]
+#   tests/compatibility/release.sh PROGRAM [format-N | level-N]
 # PROGRAM must be built from this checkout.
 set -euo pipefail
 program=$(realpath "$1") name=${2:-}

@@ -2,7 +2,7 @@
 # A script written against a release. It makes three nodes store every kind of record that the CLI
 # can create, once before a checkpoint and once after it, so that each kind is in both the state and
 # the log.
-#   tests/released/story.sh PROGRAM FOLDER [once]      once: skip the part after the checkpoint
+#   tests/compatibility/story.sh PROGRAM FOLDER [once]      once: skip the part after the checkpoint
 # Output in FOLDER:
 #   data/     one node's data; it opens alone on any port, because the other two were removed
 #   answers/  the final query results, one file per query

@@ -1,4 +1,5 @@
-//! The worst day: nodes are lost with their disks, and `cluster/docs/backup.md` is followed word by word.
+//! The worst day: nodes are lost with their disks, and `cluster/docs/backup.md` is followed word by
+//! word.
 
 use crate::support::Client;
 use crate::support::country::{self, SyntheticCountry};

@@ -41,7 +41,7 @@ fn sources_follow_conventions() {
 fn ignored_tests_name_a_requirement_known_to_the_runner() {
     let runner =
         std::fs::read_to_string(root().join("tests/run.sh")).expect("tests/run.sh is readable");
-    for path in sources().iter().filter(|path| !path.ends_with("tests/tidy.rs")) {
+    for path in sources().iter().filter(|path| !path.ends_with("tests/lint/tidy.rs")) {
         let text = std::fs::read_to_string(path).expect("a source file is UTF-8 text");
         let attributes = text.lines().map(str::trim).filter(|line| line.starts_with("#["));
         let ignores = |line: &&str| {
@@ -79,7 +79,7 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
             found.push(format!("{number}: more than {COLUMNS_MAX} columns"));
         }
         for (word, advice) in BANNED {
-            if line.contains(word) && !path.ends_with("tests/tidy.rs") {
+            if line.contains(word) && !path.ends_with("tests/lint/tidy.rs") {
                 found.push(format!("{number}: {word}: {advice}"));
             }
         }

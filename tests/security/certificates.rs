@@ -226,7 +226,7 @@ async fn three_machine_setup_in_the_manual_works() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs network namespaces"]
 async fn key_rotation_across_machines_rejects_no_caller() {
-    let test = "certificates::key_rotation_across_machines_rejects_no_caller";
+    let test = "security::certificates::key_rotation_across_machines_rejects_no_caller";
     run_in_namespaces(test, change_keys()).await;
 }
 

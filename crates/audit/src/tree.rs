@@ -54,8 +54,8 @@ impl Frontier {
         &self.peaks
     }
 
-    /// Adds a leaf and calls `on_complete` for every subtree that it completes, from the leaf upwards.
-    /// These are the nodes that the caller must store to serve proofs.
+    /// Adds a leaf and calls `on_complete` for every subtree that it completes, from the leaf
+    /// upwards. These are the nodes that the caller must store to serve proofs.
     pub fn push(&mut self, leaf: Hash, mut on_complete: impl FnMut(&Hash)) {
         let mut top = leaf;
         on_complete(&top);

@@ -27,8 +27,8 @@ pub struct Connections {
 }
 
 impl Connections {
-    /// Creates `per_server` connections to every address. One HTTP/2 connection has a single writer task,
-    /// so several are faster at high rates.
+    /// Creates `per_server` connections to every address. One HTTP/2 connection has a single writer
+    /// task, so several are faster at high rates.
     ///
     /// # Errors
     /// Fails if an address is invalid.

@@ -62,8 +62,8 @@ async fn publish_clinic(
     Ok(())
 }
 
-/// Builds a schedule request for each service of a clinic that was loaded at `loaded_at`, with slots
-/// open `days` days ahead.
+/// Builds a schedule request for each service of a clinic that was loaded at `loaded_at`, with
+/// slots open `days` days ahead.
 #[must_use]
 pub fn requests(
     clinic: &Establishment,

@@ -6,8 +6,7 @@ use std::path::{Path, PathBuf};
 
 type Variables = BTreeSet<String>;
 
-/// Prefixes of the messages whose arguments are only known at run time. The tests of their crates
-/// check that every variable gets a value.
+/// Prefixes of the messages whose arguments are only known at run time, not at the call site.
 const RUN_TIME_ARGUMENTS: [&str; 3] = ["reason-", "problem-", "reminder-text-"];
 
 /// Messages that quote a library's English error in English only, so their variables may differ.

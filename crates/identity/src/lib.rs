@@ -10,8 +10,8 @@
 //! no input can cause a panic; verifying a credential needs only the published keys and a
 //! revocation list.
 //!
-//! Must not use: clocks (dates and times are arguments), random number generators ([`RandomBytes`] bytes
-//! are arguments), disks, networks, threads.
+//! Must not use: clocks (dates and times are arguments), random number generators ([`RandomBytes`]
+//! bytes are arguments), disks, networks, threads.
 
 mod credential;
 mod curp;

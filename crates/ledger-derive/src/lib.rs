@@ -1,5 +1,5 @@
 //! `#[derive(Digestible)]`, for use inside the `ledger` crate. The generated code is part of the
-//! storage format, which `ledger/src/digest.rs` specifies and tests.
+//! storage format, which `ledger/src/digest/mod.rs` specifies and tests.
 
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};

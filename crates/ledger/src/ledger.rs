@@ -305,8 +305,8 @@ impl Ledger {
         self.state.check_capacity(place, now, 0, false)
     }
 
-    /// Checks whether a bed of this service could be granted at `now`. `overcapacity` skips the capacity
-    /// check.
+    /// Checks whether a bed of this service could be granted at `now`. `overcapacity` skips the
+    /// capacity check.
     ///
     /// # Errors
     /// As for [`Ledger::check_capacity`].

@@ -47,7 +47,7 @@ pub const PEER_CONNECTIONS_MAX: usize = 256;
 pub const DESCRIPTORS_RESERVED: usize = 512;
 
 /// The maximum client connections, regardless of the descriptor limit. An idle one takes 34 KiB
-/// (measured by `tests/idle.rs`), so the total is about a gigabyte.
+/// (measured by `tests/faults/idle.rs`), so the total is about a gigabyte.
 pub const CONNECTIONS_MAX: usize = 32_768;
 
 const _: () = {

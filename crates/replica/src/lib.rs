@@ -1,9 +1,9 @@
 //! Raft consensus: timestamps and batches commands, replicates them with openraft, and publishes
 //! views.
 //!
-//! Start at [`Replica`]: call [`Replica::start`] with [`Settings`] (configuration) and [`Dependencies`]
-//! (clock, disk, network, threads), then use [`Replica::propose`], [`Replica::read`] and
-//! [`Replica::watch`].
+//! Start at [`Replica`]: call [`Replica::start`] with [`Settings`] (configuration) and
+//! [`Dependencies`] (clock, disk, network, threads), then use [`Replica::propose`],
+//! [`Replica::read`] and [`Replica::watch`].
 //!
 //! Invariants:
 //! - A group of commands is acknowledged only after a majority has synced it (`raft::writer`).

@@ -2,9 +2,9 @@
 //! reports. The cases are a common bed, a rare bed, and an appointment among 30 million open slots
 //! with the next ten working days full.
 //!
-//! Run `cargo bench -p router --bench rank`. `FACILITIES`, `SEARCHES_PER_BOOKING` and `COMMANDS_PER_SECOND` set
-//! the size. The default rate is half of what a cluster commits per second (`cargo bench -p replica
-//! --bench permission`).
+//! Run `cargo bench -p router --bench rank`. `FACILITIES`, `SEARCHES_PER_BOOKING` and
+//! `COMMANDS_PER_SECOND` set the size. The default rate is half of what a cluster commits per
+//! second (`cargo bench -p replica --bench permission`).
 
 use ledger::model::{
     AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel, Horizon,

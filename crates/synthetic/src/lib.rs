@@ -1,8 +1,8 @@
 //! Generates a synthetic country from a seed: facilities in the 32 states with beds and weekly
 //! schedules, and simulated wards that report.
 //!
-//! Start at [`SyntheticCountry`]. No facility is real. States, towns and population come from INEGI;
-//! institutions and the format of their codes from DGIS.
+//! Start at [`SyntheticCountry`]. No facility is real. States, towns and population come from
+//! INEGI; institutions and the format of their codes from DGIS.
 //!
 //! Invariants: the same seed gives the same country, byte for byte, on every machine; every code
 //! has a valid check digit; every time zone of Mexico has facilities.

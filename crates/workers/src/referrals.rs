@@ -2,9 +2,9 @@
 //! offers.
 //!
 //! It decides nothing itself. Each proposal names the round that it was planned for, so repeats
-//! after a crash and concurrent workers are harmless, and its own state (`DispatchQueue`) can be discarded.
-//! Proposals are applied in priority order, so a freed place goes to the next referral without a
-//! race.
+//! after a crash and concurrent workers are harmless, and its own state (`DispatchQueue`) can be
+//! discarded. Proposals are applied in priority order, so a freed place goes to the next referral
+//! without a race.
 
 use crate::limits::{DISPATCH_IDLE_FACTOR, DISPATCH_INTERVAL};
 use crate::node::Node;

@@ -4,8 +4,8 @@
 //!
 //! Start at [`compare`] with a [`Scenario`]. [`model`] builds one from the synthetic country, and
 //! [`occupancy`] from the daily hospital occupancy of 2020 and 2021. [`simulate`] simulates it;
-//! [`Counters`] counts the outcomes from journal events alone, as an auditor would; [`report`] writes
-//! the results.
+//! [`Counters`] counts the outcomes from journal events alone, as an auditor would; [`report`]
+//! writes the results.
 //!
 //! Invariants: the same scenario gives the same report, byte for byte; every exchange mode gets the
 //! same patients, with the same random consent, waiting time, stay and declined offers, so only the
@@ -47,8 +47,8 @@ pub struct ModeResult {
     pub final_state: FinalState,
 }
 
-/// Simulates a scenario once per exchange mode, two independent runs at a time. Calls `on_result` as
-/// each run finishes.
+/// Simulates a scenario once per exchange mode, two independent runs at a time. Calls `on_result`
+/// as each run finishes.
 #[must_use]
 pub fn compare(scenario: &Scenario, on_result: impl Fn(&ModeResult) + Sync) -> Vec<ModeResult> {
     let run = |exchange| {

@@ -58,8 +58,8 @@ impl Mutant {
     /// Returns a node's response as this mutant modifies it.
     pub fn tamper(self, call: PeerCall, response: Bytes) -> Bytes {
         match (self, call) {
-            // Append the level field of a `HandshakeMessage` again: in protobuf, the last value of a field
-            // wins.
+            // Append the level field of a `HandshakeMessage` again: in protobuf, the last value of
+            // a field wins.
             (Self::LevelsLie, PeerCall::Handshake) => {
                 let level = FeatureLevel::NEWEST.0.to_le_bytes()[0];
                 [&response[..], &[7 << 3, level]].concat().into()
@@ -72,7 +72,8 @@ impl Mutant {
     /// microseconds into the run.
     pub fn forged(self, call: PeerCall, micros: u64) -> Option<Bytes> {
         match (self, call) {
-            // An `AppendResponseMessage` with kind 1 (all entries accepted) and a roughly correct clock.
+            // An `AppendResponseMessage` with kind 1 (all entries accepted) and a roughly correct
+            // clock.
             (Self::AppendsAcknowledgedUnread, PeerCall::Append)
                 if DISCARD_WINDOW.contains(&micros) =>
             {

@@ -45,8 +45,8 @@ impl Limits {
 }
 
 impl Seeds {
-    /// Calls `run_seed` for each seed starting at `from`, on all processors, until it returns false or
-    /// a limit is reached. Returns the number of seeds run and whether that is enough.
+    /// Calls `run_seed` for each seed starting at `from`, on all processors, until it returns false
+    /// or a limit is reached. Returns the number of seeds run and whether that is enough.
     pub fn each(&self, from: u64, run_seed: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
         let Self { seeds, bounds } = self;
         let (started, next, stopped) = (Instant::now(), AtomicU64::new(0), AtomicBool::new(false));

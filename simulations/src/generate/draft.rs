@@ -72,8 +72,8 @@ impl Draft<'_> {
         SlotId { agenda, index: self.rng.below(slots + out_of_range) as u16 }
     }
 
-    /// Picks a commitment that usually matches `filter`, and occasionally another, an evicted one or
-    /// one that does not exist.
+    /// Picks a commitment that usually matches `filter`, and occasionally another, an evicted one
+    /// or one that does not exist.
     pub fn commitment(&mut self, filter: impl Fn(&Commitment) -> bool) -> CommitmentId {
         let matching = |filter: &dyn Fn(&Commitment) -> bool| -> Vec<CommitmentId> {
             let existing = self.model.commitments.iter();

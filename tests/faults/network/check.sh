@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs three nodes in separate network namespaces, cuts and rate-limits their links under load, and
-# checks the result from outside. `tests/network.rs` calls this script, which reruns that test inside
+# checks the result from outside. `tests/faults/network/mod.rs` calls this script, which reruns that test inside
 # the namespaces. `check.sh TEST` runs another test there, and `check.sh probe` only checks that the
 # namespaces can be set up.
 #
@@ -25,11 +25,11 @@ if [ "${1:-}" != inside ]; then
     fi
     tests=${CUPO_TESTS:-}
     if [ -z "$tests" ]; then
-        cd "$here/../.."
+        cd "$here/../../.."
         cargo build -p cupo
         tests=$(cargo test -p tests --no-run 2>&1 | sed -n 's/.*(\(.*\/tests-[^)]*\)).*/\1/p')
     fi
-    test=${1:-network::acknowledged_writes_survive_network_faults_exactly_once}
+    test=${1:-faults::network::acknowledged_writes_survive_network_faults_exactly_once}
     exec unshare -Urnm --kill-child --fork bash "$0" inside "$(realpath "$tests")" "$test"
 fi
 

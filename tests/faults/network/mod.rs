@@ -39,7 +39,7 @@ const FAULT_KINDS: u8 = 5;
 #[ignore = "needs network namespaces"]
 async fn acknowledged_writes_survive_network_faults_exactly_once() {
     run_in_namespaces(
-        "network::acknowledged_writes_survive_network_faults_exactly_once",
+        "faults::network::acknowledged_writes_survive_network_faults_exactly_once",
         run_scenario(),
     )
     .await;
@@ -53,14 +53,14 @@ pub async fn run_in_namespaces(test: &'static str, scenario: impl Future<Output 
     }
     let _permit = lock_cluster_slot().await;
     let test_exe = std::env::current_exe().expect("the path of the test executable is available");
-    let script = root().join("tests/network/check.sh");
+    let script = root().join("tests/faults/network/check.sh");
     let run = move || Command::new(script).arg(test).env("CUPO_TESTS", test_exe).output();
     let output = tokio::task::spawn_blocking(run).await.expect("the blocking task does not panic");
     let output = output.expect("the script can be run");
     let stderr = String::from_utf8_lossy(&output.stderr);
     let (status, out) = (output.status, String::from_utf8_lossy(&output.stdout));
     eprintln!("{stderr}");
-    assert!(status.success(), "tests/network/check.sh exited with {status}\n{out}");
+    assert!(status.success(), "tests/faults/network/check.sh exited with {status}\n{out}");
     assert!(out.contains(" 1 passed"), "there is no test {test}\n{out}");
 }
 
@@ -77,7 +77,7 @@ pub async fn namespaced_cluster(host: fn(usize) -> Ipv4Addr) -> Cluster {
 
 /// Runs the scenario. Must be called inside the namespaces.
 async fn run_scenario() {
-    let scenario = Scenario::generate(SECONDS, "tests/network/check.sh");
+    let scenario = Scenario::generate(SECONDS, "tests/faults/network/check.sh");
     let mut cluster = namespaced_cluster(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
     cluster.bootstrap().await;
     let inject = async |kind, rng: &mut StdRng| {

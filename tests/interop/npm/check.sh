@@ -5,7 +5,7 @@
 # package index, chromium (or CHROMIUM), and the built binary (cargo build).
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
-root=$(cd "$here/../.." && pwd)
+root=$(cd "$here/../../.." && pwd)
 cupo=${CUPO_PROGRAM:-$root/target/debug/cupo}
 [ -x "$cupo" ] || { echo "there is no $cupo: cargo build" >&2; exit 1; }
 browser=${CHROMIUM:-$(command -v chromium)} || { echo 'there is no chromium' >&2; exit 1; }

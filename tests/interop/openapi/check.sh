@@ -5,7 +5,7 @@
 set -eu
 seconds=${1:-180}
 
-root=$(cd "$(dirname "$0")/../.." && pwd)
+root=$(cd "$(dirname "$0")/../../.." && pwd)
 cupo=${CUPO_PROGRAM:-$root/target/debug/cupo}
 work=$(mktemp -d)
 demo=

@@ -7,7 +7,7 @@ script=${1:-check.py}
 facilities=${2:-64}
 
 here=$(cd "$(dirname "$0")" && pwd)
-root=$(cd "$here/../.." && pwd)
+root=$(cd "$here/../../.." && pwd)
 cupo=${CUPO_PROGRAM:-$root/target/debug/cupo}
 work=$(mktemp -d)
 demo=

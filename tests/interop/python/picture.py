@@ -1,5 +1,5 @@
 """Draws the manual's map from a running demo: where an intensive care bed is free, and the answer
-to one search. Run it with `tests/python/check.sh picture.py 3000 > crates/cupo/demo.svg`."""
+to one search. Run it with `tests/interop/python/check.sh picture.py 3000 > crates/cupo/demo.svg`."""
 
 import sys
 import time

@@ -41,8 +41,8 @@ impl Calendar<'_> {
     }
 }
 
-/// Generates all slots from `now` to the horizon. Slots up to `open_until` stay open even if the horizon
-/// is shorter.
+/// Generates all slots from `now` to the horizon. Slots up to `open_until` stay open even if the
+/// horizon is shorter.
 ///
 /// # Errors
 /// Fails if a shift has no slots or exceeds a limit.

@@ -1,6 +1,7 @@
 //! Scripts depend on exit codes, so a released reason must keep its exit code.
 //!
-//! `CUPO_RELEASE=1` appends the current codes to the file that `tests/released/release.sh` records.
+//! `CUPO_RELEASE=1` appends the current codes to the file that `tests/compatibility/release.sh`
+//! records.
 
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
@@ -10,7 +11,7 @@ use wire::v1::ErrorReason;
 
 #[test]
 fn released_reasons_keep_their_exit_codes() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/commands.txt");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility/commands.txt");
     let reasons = (0..1_000).filter_map(|number| ErrorReason::try_from(number).ok());
     let current: BTreeMap<&str, String> = reasons
         .map(|reason| {

@@ -32,8 +32,8 @@ pub(crate) struct CallerIdentity {
     pub person: Option<PersonId>,
     /// Whether the request carries that person's valid signed credential.
     pub credential_presented: bool,
-    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`] checks that this
-    /// is allowed.
+    /// The citizen's own person id, when acting for another person. [`CallerIdentity::check_valid`]
+    /// checks that this is allowed.
     pub representative: Option<PersonId>,
     /// Whether a helper of that person may make this call.
     pub allows_helpers: bool,

@@ -1,7 +1,7 @@
 //! Serves gRPC, gRPC-Web and plain JSON on one port, over HTTP/1.1 and HTTP/2.
 //!
-//! Start at [`ProtocolRouter`]. A JSON request is transcoded to gRPC and reaches the same services through
-//! the same admission, with the same headers and connection (`call`). Routes come from the
+//! Start at [`ProtocolRouter`]. A JSON request is transcoded to gRPC and reaches the same services
+//! through the same admission, with the same headers and connection (`call`). Routes come from the
 //! `google.api.http` annotations in `proto/` (`paths`), and `openapi` documents them. Streams are
 //! server-sent events (`events`).
 //!

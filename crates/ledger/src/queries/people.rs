@@ -146,8 +146,8 @@ impl Ledger {
     /// Returns the legal basis that a hold would use at this time, or `None` if it needs none.
     ///
     /// # Errors
-    /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or a
-    /// legal denial.
+    /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], or
+    /// a legal denial.
     pub fn may_hold(
         &self,
         requester: &Requester,

@@ -1,8 +1,8 @@
 //! Table definitions that pair each column with its cell, so that headers and values cannot get out
 //! of step.
 //!
-//! [`sheet!`] is the only way to create a [`TableSchema`] and its [`Row`]s. The type parameter ties them
-//! together.
+//! [`sheet!`] is the only way to create a [`TableSchema`] and its [`Row`]s. The type parameter ties
+//! them together.
 
 use super::cell::Cell;
 use super::printer::Column;

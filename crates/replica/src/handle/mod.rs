@@ -218,8 +218,8 @@ impl Replica {
         self.inner.history.query(query)
     }
 
-    /// Returns a page of the events about a person, newest first. `merged_ids` lists the IDs of merged
-    /// duplicates.
+    /// Returns a page of the events about a person, newest first. `merged_ids` lists the IDs of
+    /// merged duplicates.
     ///
     /// # Errors
     /// Same as [`Replica::history`].

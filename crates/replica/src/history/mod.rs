@@ -1,8 +1,8 @@
 //! A read model of the history of bookings (by person, by facility and time, or by ID) and of
 //! referrals. It indexes the journal asynchronously, at its own pace.
 //!
-//! Start at [`History::query`], [`History::person_events`], [`History::referral`], [`History::trail`],
-//! [`History::tree`], [`JournalFollower::step`] and [`JournalFollower::prune`].
+//! Start at [`History::query`], [`History::person_events`], [`History::referral`],
+//! [`History::trail`], [`History::tree`], [`JournalFollower::step`] and [`JournalFollower::prune`].
 //!
 //! Invariants:
 //! - Every response gives the revision up to which it is complete.
@@ -51,8 +51,8 @@ pub const ENTRY_EVENTS_MAX: usize = 64;
 const _: () = assert!(PAGE_ENTRIES_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 const _: () = assert!(ENTRY_EVENTS_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 
-/// The read side of the history. Any number of threads can query it while a [`JournalFollower`] adds to
-/// it.
+/// The read side of the history. Any number of threads can query it while a [`JournalFollower`]
+/// adds to it.
 pub struct History {
     storage: Box<dyn IndexStorage>,
     /// The index, or `None` while there is no usable one.

@@ -98,7 +98,8 @@ pub(super) fn mark_complete(revision: u64) -> Change {
     Change::Put { key: key::trails_complete(), value: revision.to_be_bytes().to_vec() }
 }
 
-/// Backfills the trails of about `max_events` already indexed events. Returns the amount of work done.
+/// Backfills the trails of about `max_events` already indexed events. Returns the amount of work
+/// done.
 pub(super) fn backfill(
     index: &dyn Index,
     journal: &JournalReader,

@@ -64,8 +64,8 @@ impl<T: Positioned> KdTree<T> {
     /// between, it yields lower bounds for the remaining distances, so that the caller can stop
     /// early.
     ///
-    /// `visit` is called once for each item in the buckets that the search reaches, in no particular
-    /// order.
+    /// `visit` is called once for each item in the buckets that the search reaches, in no
+    /// particular order.
     pub fn nearest<'a, F: Copy>(
         &'a self,
         from: Point,

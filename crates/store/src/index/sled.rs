@@ -24,8 +24,8 @@ pub struct SledIndex {
 }
 
 impl SledIndex {
-    /// Opens the index in the directory `path`, or creates it at revision 0. `matches_journal` must return
-    /// whether the mark matches the journal's head at that revision.
+    /// Opens the index in the directory `path`, or creates it at revision 0. `matches_journal` must
+    /// return whether the mark matches the journal's head at that revision.
     ///
     /// # Errors
     /// [`IndexError::Unusable`] if the caller must call [`SledIndex::reset`] and rebuild the index.

@@ -148,8 +148,8 @@ pub(crate) fn read_header(
     Header::decode(&bytes[..read], stream.name, number, &file)
 }
 
-/// Visits the records of a segment and returns the end of the last intact one. If `allow_torn_tail` is
-/// set, a torn tail is allowed, unless a later record shows that it had been synced.
+/// Visits the records of a segment and returns the end of the last intact one. If `allow_torn_tail`
+/// is set, a torn tail is allowed, unless a later record shows that it had been synced.
 pub(crate) fn replay_segment(
     disk: &Arc<dyn Disk>,
     file: &str,

@@ -43,8 +43,8 @@ trait Subject {
     /// The data that had been confirmed durable at some point.
     type Guarantee: Clone + Default;
 
-    /// Opens the structure on `disk` and performs up to [`OPERATIONS_MAX`] random operations. Returns each
-    /// guarantee with the number of recorded steps at which it was given.
+    /// Opens the structure on `disk` and performs up to [`OPERATIONS_MAX`] random operations.
+    /// Returns each guarantee with the number of recorded steps at which it was given.
     fn run_workload(
         disk: &RecordingDisk,
         previous: &Self::Guarantee,

@@ -91,8 +91,8 @@ pub fn days(context: &RequestContext<'_>, query: &Fields, days: &[v1::FreeDay]) 
     }))
 }
 
-/// Renders the `hours` page: the days of `service`, or the times of its `day`. `render_slot` renders the
-/// control for one slot from its fields and label.
+/// Renders the `hours` page: the days of `service`, or the times of its `day`. `render_slot`
+/// renders the control for one slot from its fields and label.
 pub async fn page(
     context: &RequestContext<'_>,
     render_slot: fn(Fields, &str) -> Markup,

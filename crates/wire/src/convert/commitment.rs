@@ -120,7 +120,8 @@ pub fn teleconsultation(view: &View, id: CommitmentId) -> Option<(Modality, Opti
     teleconsultation_at(view, view.service_of(specialist.place)?.0, specialist.modality())
 }
 
-/// Like [`teleconsultation`], from the specialist's service and the modality set on the booking, if any.
+/// Like [`teleconsultation`], from the specialist's service and the modality set on the booking, if
+/// any.
 #[must_use]
 pub fn teleconsultation_at(
     view: &View,

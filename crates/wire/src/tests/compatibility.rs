@@ -37,7 +37,7 @@ fn set(bytes: &[u8]) -> FileDescriptorSet {
 
 fn release(mut current: FileDescriptorSet) {
     current.file.iter_mut().for_each(|file| file.source_code_info = None);
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/released.bin");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/tests/released.bin");
     std::fs::write(path, current.encode_to_vec()).expect("failed to write released.bin");
 }
 

@@ -41,8 +41,8 @@ impl Report {
     /// Rejections, in order: [`Rejection::UnknownService`], [`Rejection::FacilityClosed`],
     /// [`Rejection::ServiceClosed`], [`Rejection::WrongKind`], [`Rejection::OtherIncarnation`],
     /// [`Rejection::OutOfBounds`]; then an older report returns [`Done::Stale`]; then
-    /// [`Rejection::Inconsistent`], [`Rejection::WatermarkWentBack`], [`Rejection::WatermarkAhead`],
-    /// [`Rejection::CountedOutside`].
+    /// [`Rejection::Inconsistent`], [`Rejection::WatermarkWentBack`],
+    /// [`Rejection::WatermarkAhead`], [`Rejection::CountedOutside`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = context.state.open_service(self.service)?;
         let ward = service.ward.as_ref().ok_or(Rejection::WrongKind)?;

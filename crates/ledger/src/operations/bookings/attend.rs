@@ -26,9 +26,9 @@ impl Attend {
 
 impl ApplyContext<'_> {
     /// Returns an appointment that has not started. Rejections, in order: those of a
-    /// [booking](ApplyContext::active_booking), [`Rejection::WrongKind`] for a bed, [`Rejection::AlreadyArrived`],
-    /// [`Rejection::SlotBegun`], and [`Rejection::Blocked`], so that a patient does not travel to a
-    /// closed slot.
+    /// [booking](ApplyContext::active_booking), [`Rejection::WrongKind`] for a bed,
+    /// [`Rejection::AlreadyArrived`], [`Rejection::SlotBegun`], and [`Rejection::Blocked`], so that
+    /// a patient does not travel to a closed slot.
     pub(crate) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
         let booking = self.active_booking(id)?;
         let Place::Slot(slot) = booking.place else { return Err(Rejection::WrongKind) };

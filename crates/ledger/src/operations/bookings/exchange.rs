@@ -26,8 +26,8 @@ impl Exchange {
     /// Rejections, for each booking in turn: those of a [booking](Step::booking),
     /// [`Rejection::WrongKind`] for a bed and a slot, [`Rejection::NotArrived`]. Then
     /// [`Rejection::SameWard`]. Then for each: a legal denial at the new place,
-    /// [`Rejection::PersonDied`], [`Rejection::RoleMissing`] for an anonymous cross-institution move,
-    /// and [`Rejection::OutOfBounds`] for too many dependents of one basis.
+    /// [`Rejection::PersonDied`], [`Rejection::RoleMissing`] for an anonymous cross-institution
+    /// move, and [`Rejection::OutOfBounds`] for too many dependents of one basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if context.state.level.supports(Feature::Quotas)
             && matches!(context.active_booking(self.one)?.place, Place::Slot(_))
@@ -106,8 +106,8 @@ impl Exchange {
 }
 
 impl ApplyContext<'_> {
-    /// Returns an [upcoming](ApplyContext::upcoming) appointment, or [`Rejection::GrantedTogether`] if it is
-    /// part of a group.
+    /// Returns an [upcoming](ApplyContext::upcoming) appointment, or [`Rejection::GrantedTogether`]
+    /// if it is part of a group.
     fn movable(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
         let booking = self.upcoming(id)?;
         if booking.group.count > 1 { Err(Rejection::GrantedTogether) } else { Ok(booking) }

@@ -72,8 +72,8 @@ pub enum Terms {
     Book,
 }
 
-/// Returns the deadline of a hold granted now. It is never after `consent_deadline`, the deadline of a pending
-/// consent request.
+/// Returns the deadline of a hold granted now. It is never after `consent_deadline`, the deadline
+/// of a pending consent request.
 fn held_until(now: Moment, seconds: u32, consent_deadline: Option<Moment>) -> Moment {
     let seconds = match (seconds, consent_deadline) {
         (0, Some(_)) => HOLD_SECONDS_MAX,
@@ -100,8 +100,8 @@ impl Hold {
     }
 
     /// Rejections, in order: [`Rejection::OutOfBounds`], [`Rejection::ReasonMissing`],
-    /// [`Rejection::TooManyCommitments`], [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`],
-    /// [`Rejection::PersonErased`], [`Rejection::PersonDied`].
+    /// [`Rejection::TooManyCommitments`], [`Rejection::PersonMissing`],
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::PersonDied`].
     ///
     /// If every candidate of an item fails, the most actionable of their rejections is returned: a
     /// legal denial at a place with capacity; else [`Rejection::HoldsAnother`],

@@ -15,9 +15,9 @@ pub struct SetModality {
 }
 
 impl SetModality {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::NotRemote`],
-    /// [`Rejection::AlreadyEnded`] for the specialist, then a legal denial: consent to a
-    /// teleconsultation does not cover an in-person visit.
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
+    /// [`Rejection::NotRemote`], [`Rejection::AlreadyEnded`] for the specialist, then a legal
+    /// denial: consent to a teleconsultation does not cover an in-person visit.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.active_booking(self.commitment)?;
         let commitment = context.state.specialist(self.commitment).ok_or(Rejection::NotRemote)?;

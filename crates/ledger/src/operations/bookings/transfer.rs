@@ -26,11 +26,11 @@ pub struct Transfer {
 }
 
 impl Transfer {
-    /// Rejections, in order: [`Rejection::OutOfBounds`]; those of a [booking](ApplyContext::active_booking); those
-    /// of [moving the group](Step::move_sides) if it has other live members and the patient has
-    /// arrived at none, else those of a [`Hold`](super::Hold)'s candidates;
-    /// [`Rejection::RoleMissing`] for an anonymous cross-institution move; [`Rejection::OutOfBounds`]
-    /// for too many dependents of one basis.
+    /// Rejections, in order: [`Rejection::OutOfBounds`]; those of a
+    /// [booking](ApplyContext::active_booking); those of [moving the group](Step::move_sides) if it
+    /// has other live members and the patient has arrived at none, else those of a
+    /// [`Hold`](super::Hold)'s candidates; [`Rejection::RoleMissing`] for an anonymous
+    /// cross-institution move; [`Rejection::OutOfBounds`] for too many dependents of one basis.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let bound = if !(1..=CANDIDATES_MAX).contains(&self.candidates.len()) {
             Some(Limit::Candidates)

@@ -16,8 +16,8 @@ pub struct ReopenFacility {
 }
 
 impl ReopenFacility {
-    /// Rejections, in order: [`Rejection::UnknownFacility`]; [`Rejection::FacilityClosed`] for a merged
-    /// duplicate.
+    /// Rejections, in order: [`Rejection::UnknownFacility`]; [`Rejection::FacilityClosed`] for a
+    /// merged duplicate.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let number = u64::from(self.facility.0);
         let facility = context.state.facilities.get(number).ok_or(Rejection::UnknownFacility)?;

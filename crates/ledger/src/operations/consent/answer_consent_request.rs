@@ -42,9 +42,9 @@ pub enum ConsentAnswer {
 impl AnswerConsentRequest {
     /// Returns the new consent's ID, or the number of holds released. The holds move to whichever
     /// basis permits them now, and are released if the policy accepts none. Rejections, in order:
-    /// [`Rejection::RoleMissing`], [`Rejection::WitnessMissing`], [`Rejection::UnknownConsentRequest`],
-    /// [`Rejection::OtherPerson`], [`Rejection::OutOfBounds`] for an end before the visit or too many
-    /// consents.
+    /// [`Rejection::RoleMissing`], [`Rejection::WitnessMissing`],
+    /// [`Rejection::UnknownConsentRequest`], [`Rejection::OtherPerson`], [`Rejection::OutOfBounds`]
+    /// for an end before the visit or too many consents.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         context.check_channel(self.channel, self.witness)?;
         let request = context.state.permissions.requests.get(self.request.0);

@@ -25,9 +25,10 @@ pub struct AttachEnvelope {
 }
 
 impl AttachEnvelope {
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::PersonMissing`], a
-    /// legal denial of the disclosure, [`Rejection::WrongEnvelopeKey`] for an envelope that the
-    /// facility could not decrypt, [`Rejection::CatalogueFull`].
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
+    /// [`Rejection::PersonMissing`], a legal denial of the disclosure,
+    /// [`Rejection::WrongEnvelopeKey`] for an envelope that the facility could not decrypt,
+    /// [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.active_booking(self.commitment)?;
         let person = booking.person.ok_or(Rejection::PersonMissing)?;

@@ -20,9 +20,9 @@ pub struct Disclose {
 }
 
 impl Disclose {
-    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], a legal denial
-    /// (journalled for any caller), [`Rejection::RoleMissing`]. Without a policy, the role of a
-    /// caller who names no institution is not checked.
+    /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], a legal
+    /// denial (journalled for any caller), [`Rejection::RoleMissing`]. Without a policy, the role
+    /// of a caller who names no institution is not checked.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (person, _) = context.state.people.person(self.person)?;
         let basis = match self.institution {

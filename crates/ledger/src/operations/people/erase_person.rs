@@ -28,8 +28,9 @@ pub struct ErasePerson {
 
 impl ErasePerson {
     /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
-    /// [`Rejection::OtherPerson`] if a citizen does not name themselves, [`Rejection::HasCommitments`]
-    /// for commitments that depend on the person's consents or orders.
+    /// [`Rejection::OtherPerson`] if a citizen does not name themselves,
+    /// [`Rejection::HasCommitments`] for commitments that depend on the person's consents or
+    /// orders.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (id, _) = context.state.people.person(self.person)?;
         if context.state.level.supports(Feature::OwnershipChecks) {

@@ -18,7 +18,8 @@ pub struct LinkPerson {
 
 impl LinkPerson {
     /// Rejections, in order: [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
-    /// [`Rejection::PersonTaken`] if the token belongs to another person, [`Rejection::OutOfBounds`].
+    /// [`Rejection::PersonTaken`] if the token belongs to another person,
+    /// [`Rejection::OutOfBounds`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let (id, person) = context.state.people.person(self.person)?;
         match context.state.people.find(&self.link) {

@@ -21,8 +21,8 @@ pub struct UnlinkPerson {
 
 impl UnlinkPerson {
     /// Rejections, in order: [`Rejection::OutOfBounds`] for too many tokens,
-    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::PersonTaken`] if a token
-    /// belongs to another person.
+    /// [`Rejection::UnknownPerson`], [`Rejection::PersonErased`], [`Rejection::PersonTaken`] if a
+    /// token belongs to another person.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if self.links.len() > LINKS_PER_PERSON_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Links });

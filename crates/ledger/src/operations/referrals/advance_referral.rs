@@ -39,9 +39,9 @@ pub enum Progress {
 impl AdvanceReferral {
     /// Rejections, in order: [`Rejection::RoleMissing`] (only a facility admits),
     /// [`Rejection::UnknownReferral`], [`Rejection::Forgotten`], [`Rejection::ReferralClosed`],
-    /// [`Rejection::NotYours`], [`Rejection::WrongStage`], [`Rejection::OutOfBounds`] for an arrival time
-    /// in the past, or more than [`ARRIVAL_SECONDS_MAX`] after both the departure and the
-    /// appointment.
+    /// [`Rejection::NotYours`], [`Rejection::WrongStage`], [`Rejection::OutOfBounds`] for an
+    /// arrival time in the past, or more than [`ARRIVAL_SECONDS_MAX`] after both the departure and
+    /// the appointment.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let author = context.author.ok_or(Rejection::RoleMissing)?;
         let referral = context.state.referrals.open(self.referral)?;
@@ -98,8 +98,8 @@ impl AdvanceReferral {
 
 impl ApplyContext<'_> {
     /// Extends a bed's deadline to the estimated arrival plus a margin, but never shortens it below
-    /// the normal deadline. If `is_update` is set, the estimate replaces the previous one. Slots are
-    /// unaffected.
+    /// the normal deadline. If `is_update` is set, the estimate replaces the previous one. Slots
+    /// are unaffected.
     fn extend_for_arrival(
         &mut self,
         booking: CommitmentId,

@@ -38,9 +38,9 @@ impl AnswerOffer {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownReferral`],
     /// [`Rejection::Forgotten`], [`Rejection::ReferralClosed`], [`Rejection::UnknownOffer`],
     /// [`Rejection::OfferOver`]. Accepting a held place can then meet a legal denial; accepting an
-    /// invitation can meet [`Rejection::AlreadyHeld`] and the rejections of a [`Hold`](super::Hold).
-    /// An acceptance rejected in these ways is still recorded: the offer stays open, and its
-    /// timeout does not count as unanswered.
+    /// invitation can meet [`Rejection::AlreadyHeld`] and the rejections of a
+    /// [`Hold`](super::Hold). An acceptance rejected in these ways is still recorded: the offer
+    /// stays open, and its timeout does not count as unanswered.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let referral = context.state.referrals.open(self.referral)?;
         let offer = *open_offer(context, referral, self.offer)?;
@@ -80,7 +80,8 @@ fn open_offer<'a>(
 
 impl ApplyContext<'_> {
     /// Accepts an open offer. Its place is booked, or held while the patient's consent is
-    /// requested. `overcapacity_reason` is the reason for accepting over capacity. A rejection changes nothing.
+    /// requested. `overcapacity_reason` is the reason for accepting over capacity. A rejection
+    /// changes nothing.
     pub(crate) fn accept(
         &mut self,
         id: ReferralId,

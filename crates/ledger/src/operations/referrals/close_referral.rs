@@ -48,8 +48,8 @@ impl EarlyCloseReason {
 impl CloseReferral {
     /// Rejections, in order: [`Rejection::RoleMissing`] (a citizen cannot report a death or an
     /// improvement), [`Rejection::UnknownReferral`], [`Rejection::Forgotten`],
-    /// [`Rejection::ReferralClosed`], [`Rejection::NotYours`], [`Rejection::WrongStage`] once the patient
-    /// has arrived.
+    /// [`Rejection::ReferralClosed`], [`Rejection::NotYours`], [`Rejection::WrongStage`] once the
+    /// patient has arrived.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let author = context.author.ok_or(Rejection::RoleMissing)?;
         let clinical = matches!(self.exit, EarlyCloseReason::Died | EarlyCloseReason::Improved);

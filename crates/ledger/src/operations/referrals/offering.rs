@@ -67,8 +67,8 @@ impl Offering {
     /// Makes the offers for this round, or changes nothing. Rejections, in order:
     /// [`Rejection::WrongStage`], [`Rejection::NotAnEmergency`], [`Rejection::UnknownAgenda`],
     /// [`Rejection::UnknownSlot`], [`Rejection::UnknownService`], [`Rejection::PassedOver`],
-    /// [`Rejection::AlreadyHeld`]; then those of a [`Hold`](super::Hold) if a place is taken, or the
-    /// first candidate's legal denial if no invitation could be accepted.
+    /// [`Rejection::AlreadyHeld`]; then those of a [`Hold`](super::Hold) if a place is taken, or
+    /// the first candidate's legal denial if no invitation could be accepted.
     pub(crate) fn make(
         &self,
         context: &mut ApplyContext<'_>,

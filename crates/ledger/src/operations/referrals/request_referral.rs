@@ -34,8 +34,8 @@ pub struct RequestReferral {
 }
 
 impl RequestReferral {
-    /// Returns the new referral. Rejections, in order: [`Rejection::RoleMissing`] for an anonymous or
-    /// unauthorised caller, or a citizen who sets a triage level or origin;
+    /// Returns the new referral. Rejections, in order: [`Rejection::RoleMissing`] for an anonymous
+    /// or unauthorised caller, or a citizen who sets a triage level or origin;
     /// [`Rejection::OutOfBounds`], [`Rejection::UnknownFacility`], [`Rejection::FacilityClosed`],
     /// [`Rejection::PersonMissing`], [`Rejection::UnknownPerson`], [`Rejection::PersonErased`],
     /// [`Rejection::PersonDied`], [`Rejection::OutOfBounds`] for too many referrals of one person,

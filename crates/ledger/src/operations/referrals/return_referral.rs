@@ -36,9 +36,9 @@ pub enum Return {
 impl ReturnReferral {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::OutOfBounds`],
     /// [`Rejection::UnknownReferral`], [`Rejection::Forgotten`], [`Rejection::ReferralClosed`],
-    /// [`Rejection::WrongStage`]; for a visit [`Rejection::UnknownAgenda`], [`Rejection::UnknownSlot`],
-    /// [`Rejection::UnknownService`], [`Rejection::NotTheOrigin`] and those of a
-    /// [`Hold`](super::Hold)'s candidates.
+    /// [`Rejection::WrongStage`]; for a visit [`Rejection::UnknownAgenda`],
+    /// [`Rejection::UnknownSlot`], [`Rejection::UnknownService`], [`Rejection::NotTheOrigin`] and
+    /// those of a [`Hold`](super::Hold)'s candidates.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         if let Return::Visit { candidates } = &self.method
             && !(1..=OFFER_CANDIDATES_MAX).contains(&candidates.len())

@@ -27,9 +27,9 @@ impl ApplyContext<'_> {
     /// Returns the caller's active hold, after the checks shared by confirm, release and extend.
     /// Rejections, in order: [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`],
     /// [`Rejection::NotYours`], [`Rejection::FencingMismatch`], [`Rejection::Expired`],
-    /// [`Rejection::AlreadyReleased`], [`Rejection::AlreadyCancelled`], [`Rejection::AlreadyEnded`],
-    /// [`Rejection::AlreadyArrived`], [`Rejection::AlreadyBooked`], [`Rejection::OfReferral`],
-    /// [`Rejection::Internal`].
+    /// [`Rejection::AlreadyReleased`], [`Rejection::AlreadyCancelled`],
+    /// [`Rejection::AlreadyEnded`], [`Rejection::AlreadyArrived`], [`Rejection::AlreadyBooked`],
+    /// [`Rejection::OfReferral`], [`Rejection::Internal`].
     pub fn active_hold(
         &self,
         id: CommitmentId,
@@ -63,9 +63,9 @@ impl ApplyContext<'_> {
     }
 
     /// Returns a live booking, after the checks shared by all operations on bookings. Rejections,
-    /// in order: [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`], [`Rejection::NotYours`],
-    /// [`Rejection::Expired`], [`Rejection::AlreadyReleased`], [`Rejection::AlreadyCancelled`],
-    /// [`Rejection::AlreadyEnded`], [`Rejection::NotBooked`].
+    /// in order: [`Rejection::UnknownCommitment`], [`Rejection::Forgotten`],
+    /// [`Rejection::NotYours`], [`Rejection::Expired`], [`Rejection::AlreadyReleased`],
+    /// [`Rejection::AlreadyCancelled`], [`Rejection::AlreadyEnded`], [`Rejection::NotBooked`].
     pub fn active_booking(&self, id: CommitmentId) -> Result<Commitment, Rejection> {
         let commitment = self.accessible_commitment(id)?;
         match commitment.status {

@@ -84,8 +84,8 @@ impl ApplyContext<'_> {
         upcoming.iter().for_each(|(.., place)| self.offer_to_waiting_list(*place));
     }
 
-    /// Closes the person's open referrals that match `should_close`, and releases these holds with their
-    /// groups.
+    /// Closes the person's open referrals that match `should_close`, and releases these holds with
+    /// their groups.
     fn close_needs(
         &mut self,
         person: PersonId,

@@ -2,8 +2,8 @@
 //! double booking.
 //!
 //! A hold never blocks a booking, so an urgent need can always be booked directly. Holds made by
-//! referrals follow a separate rule (`elsewhere.rs`) and neither block nor are blocked here: a
-//! desk's hold must not delay a referral, and a desk cannot release a referral's hold.
+//! referrals follow a separate rule (`competing_referrals.rs`) and neither block nor are blocked
+//! here: a desk's hold must not delay a referral, and a desk cannot release a referral's hold.
 
 use crate::limits::{DAILY_VISITS_MAX, LISTED_CONFLICTS_MAX, SAME_DAY_SECONDS};
 use crate::model::{
@@ -159,8 +159,8 @@ impl State {
         self.people.ids_of(merged.unwrap_or(person))
     }
 
-    /// Rejects a second place in the same slot for a person. `already_taking` is set if the current command
-    /// already takes one.
+    /// Rejects a second place in the same slot for a person. `already_taking` is set if the current
+    /// command already takes one.
     pub fn check_slot_not_duplicated(
         &self,
         place: Place,

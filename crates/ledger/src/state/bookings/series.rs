@@ -66,8 +66,9 @@ impl ApplyContext<'_> {
 
     /// Returns a booked visit and the following booked visits of its series, by time.
     ///
-    /// Rejections, in order: those of a [booking](ApplyContext::active_booking), [`Rejection::NotInSeries`],
-    /// [`Rejection::AlreadyArrived`], and [`Rejection::NotYours`] for any of the following visits.
+    /// Rejections, in order: those of a [booking](ApplyContext::active_booking),
+    /// [`Rejection::NotInSeries`], [`Rejection::AlreadyArrived`], and [`Rejection::NotYours`] for
+    /// any of the following visits.
     pub fn rest_of_series(&self, id: CommitmentId) -> Result<Vec<CommitmentId>, Rejection> {
         let booking = self.active_booking(id)?;
         booking.series().ok_or(Rejection::NotInSeries)?;

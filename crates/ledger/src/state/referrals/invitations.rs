@@ -67,8 +67,8 @@ impl State {
 }
 
 impl ApplyContext<'_> {
-    /// Returns the requester, with the referral's priority or else `default_priority`. Returns `None` for
-    /// a facility or operator acting without a referral, since a facility knows its own
+    /// Returns the requester, with the referral's priority or else `default_priority`. Returns
+    /// `None` for a facility or operator acting without a referral, since a facility knows its own
     /// invitations.
     pub fn requester(
         &self,

@@ -2,8 +2,8 @@
 //! release computed.
 //!
 //! The codec's snapshots hold an example of every stored field, including those that no data set
-//! reaches. `CUPO_RELEASE=1` adds the digests of new examples to `tests/released/digests.txt`, and
-//! never changes a listed one.
+//! reaches. `CUPO_RELEASE=1` adds the digests of new examples to `tests/compatibility/digests.txt`,
+//! and never changes a listed one.
 
 use super::goldens::load_goldens;
 use super::records;
@@ -25,7 +25,7 @@ macro_rules! digest {
 
 #[test]
 fn every_stored_type_keeps_its_digest() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released/digests.txt");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility/digests.txt");
     let released = std::fs::read_to_string(&file).expect("digests.txt is readable");
     let mut current = BTreeSet::new();
     for snapshot in ["acts", "outcomes", "records", "refusals"] {

@@ -96,8 +96,8 @@ impl EntryReader {
     }
 }
 
-/// Checks that a node that supports level `supported` can apply the entries after `covered`. Corrupt
-/// entries are reported later, when they are applied.
+/// Checks that a node that supports level `supported` can apply the entries after `covered`.
+/// Corrupt entries are reported later, when they are applied.
 ///
 /// # Errors
 /// [`StartError::Newer`] for the first entry that needs a newer version.

@@ -1,5 +1,5 @@
 //! Opens data of every released format at its final timestamp. Checkpoint, log, journal and index
-//! must yield exactly the state and journal that the release had. `tests/released/release.sh`
+//! must yield exactly the state and journal that the release had. `tests/compatibility/release.sh`
 //! creates a data set.
 
 mod contents;
@@ -76,9 +76,9 @@ async fn level_8_data_set_is_complete_and_keeps_its_digest() {
     assert_eq!(restored.digest(), Digest(0xf901_1bac_7bab_202b));
 }
 
-/// Unpacks a data set of `tests/released/`.
+/// Unpacks a data set of `tests/compatibility/`.
 fn unpack(name: &str) -> TempDir {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compatibility");
     let set = folder.join(format!("{name}.tar.gz"));
     let directory = tempfile::tempdir().unwrap();
     let tar = Command::new("tar").arg("-xzf").arg(&set).arg("-C").arg(directory.path()).status();

@@ -65,7 +65,8 @@ impl DispatchQueue {
         self.plan_with(atlas, view, now, clock, &mut |id| plan(atlas, view, id, now))
     }
 
-    /// Like [`DispatchQueue::plan`], but the caller plans each referral, so it can isolate one that fails.
+    /// Like [`DispatchQueue::plan`], but the caller plans each referral, so it can isolate one that
+    /// fails.
     pub fn plan_with(
         &mut self,
         atlas: &ServiceIndex,

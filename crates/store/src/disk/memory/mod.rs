@@ -136,9 +136,9 @@ impl MemoryDisk {
         self.state().faults.fake_syncs = fake;
     }
 
-    /// Keeps the last sync in flight after it returns, until [`MemoryDisk::complete_syncs`], so that a
-    /// power cut can still interrupt it. This is for simulators in which code runs in zero time and
-    /// the duration of its syncs elapses afterwards, before the result is reported.
+    /// Keeps the last sync in flight after it returns, until [`MemoryDisk::complete_syncs`], so
+    /// that a power cut can still interrupt it. This is for simulators in which code runs in zero
+    /// time and the duration of its syncs elapses afterwards, before the result is reported.
     pub fn set_defer_syncs(&self, defer: bool) {
         self.state().faults.defer_syncs = defer;
     }
